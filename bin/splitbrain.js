@@ -1,8 +1,4 @@
 #!/usr/bin/env node
-import module from 'node:module';
-
-// Since 22.1 Node can keep what it compiled: the next command starts sooner.
-module.enableCompileCache?.();
 // Node's own exit code 1 would read as "a property is violated": a package without its build ends with 70.
 const { main } = await import('../dist/cli/main.js').catch((error) => {
   process.stderr.write(`splitbrain is not built: run \`npm run build\`. ${error.message}\n`);

@@ -15,8 +15,6 @@ import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { protocolEntries } from './when-asked.mjs';
-
 /** What people's programs import; also as CommonJS, which is all that jest loads before Node 24.9. */
 const LIBRARY = ['index', 'bun', 'jest', 'node-test', 'services'];
 /** What the package is entered by: the library, the command line, and the threads and processes that they start. */
@@ -28,7 +26,6 @@ const ENTRIES = [
   'cli/run-hash-worker',
   'campaign/pool/worker',
   'process/web-crypto/thread',
-  'servers/gateway/program',
   'servers/postgres/pglite/thread',
   'servers/postgres/steps/thread',
   'servers/mysql/steps/thread',
@@ -36,6 +33,8 @@ const ENTRIES = [
   'campaign/modules/runner-stand-ins',
   'campaign/bench/checker-case',
 ];
+/** Modules that are whole by themselves: what loads the others, and what runs in simulated worlds. */
+const PLAIN = ['start/load', 'servers/gateway/program'];
 const DECLARED = [...LIBRARY, 'vitest'];
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
@@ -116,8 +115,9 @@ if (existsSync(join(root, 'src'))) {
   rmSync(dist, { recursive: true, force: true });
   process.exitCode = declare();
   pruneDeclarations();
-  const entries = [...ENTRIES, ...protocolEntries(join(root, 'src'))];
-  writeLicences(await bundle(root, sourcesOf(entries), dist), join(dist, 'LICENCES.txt'));
+  const joined = await bundle(root, sourcesOf(ENTRIES), dist, dist, 'scripts');
+  for (const name of PLAIN) joined.push(...(await bundle(root, sourcesOf([name]), dist)));
+  writeLicences(joined, join(dist, 'LICENCES.txt'));
   await writeCommonJs();
   await buildPages(root);
   if (process.exitCode === 0) indexScenarios();

@@ -4,8 +4,9 @@ import { dirname, join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { chunkGroups } from './chunks.mjs';
+import { asScripts, scriptOf } from './scripts.mjs';
 import { toldFields } from './told-fields.mjs';
-import { loadsWhenAsked } from './when-asked.mjs';
+import { lateEntries, loadsWhenAsked } from './when-asked.mjs';
 
 /** Node's own, and the runners whose tests import us: there must be one of each. */
 const NOT_JOINED = [/^node:/, 'vitest', '@jest/globals', 'bun:test'];
@@ -15,31 +16,40 @@ const TOLD_SOURCES = /\/src\/protocols\/[^/"]+\//;
 /**
  * Writes each entry of `entries` (name to source file) to `<folder>/<name>.js`. What several need stands in chunks.
  * `origin`: the folder that the sources see in place of `<root>/src` when they ask where they are (`import.meta.url`).
+ * `format`: `esm`, `cjs`, or `scripts`: modules that load scripts, some of them only when they are asked for.
  */
 export async function bundle(root, entries, folder, origin = folder, format = 'esm') {
   // Only a checkout has it: an installed package ships what this file made.
   const { rolldown } = await import('rolldown');
   const source = join(root, 'src');
+  const isScripts = format === 'scripts';
+  const late = isScripts ? lateEntries(source) : [];
   const joined = await rolldown({
-    input: entries,
+    input: {
+      ...entries,
+      ...Object.fromEntries(late.map((name) => [name, join(source, `${name}.ts`)])),
+    },
     platform: 'node',
+    ...(isScripts ? { preserveEntrySignatures: 'allow-extension' } : {}),
     external: NOT_JOINED,
     plugins: [
-      loadsWhenAsked(source, entries),
+      ...(isScripts ? [loadsWhenAsked(source), asScripts(Object.keys(entries))] : []),
       // The second copy explores nothing, and what makes it small writes characters as they are.
-      ...(format === 'esm' ? [toldFields(source), oneByteEach()] : []),
+      ...(format === 'cjs' ? [] : [toldFields(source), oneByteEach()]),
       staysInPlace(source, folder, origin, format),
     ],
   });
   const { output } = await joined.write({
     dir: folder,
-    format,
-    entryFileNames: '[name].js',
+    format: isScripts ? 'esm' : format,
+    entryFileNames: isScripts ? ({ name }) => `chunks/${scriptOf(name)}` : '[name].js',
     chunkFileNames: 'chunks/[name]-[hash].js',
-    codeSplitting: { groups: chunkGroups(source) },
-    sourcemap: format === 'esm' && 'hidden',
+    ...(isScripts ? { codeSplitting: chunkGroups(source) } : {}),
+    sourcemap: format !== 'cjs' && 'hidden',
     // The second copy is only run: names stay, for errors and reports tell them.
     minify: format === 'cjs' && { mangle: false, compress: true, codegen: true },
+    // A quarter of what every start would read.
+    ...(isScripts ? { comments: { jsdoc: false } } : {}),
     sourcemapExcludeSources: true,
   });
   await joined.close();

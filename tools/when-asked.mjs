@@ -1,37 +1,97 @@
-// Keeps the protocols out of what every command and every test loads: a run needs one or two of the fifteen.
+// Keeps out of what every command and every test loads what few of them need: the protocols, of which a run needs one or two of the
+// fifteen, and the modules listed here. The sources import all of it as they import anything.
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
+
+import { parseAst } from 'rolldown/parseAst';
+
+import { scriptOf } from './scripts.mjs';
+
+/** Each is loaded, with what it alone needs, when one of its functions is first called. They export nothing but functions. */
+const LATE = [
+  // YAML and zod, which people's own nodes do without.
+  'scenario/compile',
+  'scenario/nemesis-entry',
+  'scenario/service-file',
+  'campaign/documents/document',
+  'campaign/modules/own-modules',
+  'campaign/modules/runner-globals',
+  'campaign/testing/test-document',
+  // Many runs, and what becomes of one that failed.
+  'campaign/run/campaign',
+  'campaign/shrink/shrink',
+  'campaign/testing/explain-seed',
+  'campaign/zoo/explore-hunt',
+  'campaign/zoo/zoo',
+  'report/test-failure',
+  // Most runs are judged by linearizability alone, or by their invariants.
+  'checker/check',
+  'checker/check-transactions',
+  'checker/lattice/check-all',
+  'checker/work-budgets',
+  'history/read-history',
+];
 
 const REGISTRY = 'scenario/registry.ts';
 const IMPORTS = /^import \{ (\w+) \} from '\.\.\/(protocols\/([\w-]+)\/index)\.ts';$/gm;
+const STAND_IN = '\0late:';
 
 /** Entries of their own, so that each can be loaded by itself. */
-export function protocolEntries(source) {
+export function lateEntries(source) {
   const registry = readFileSync(join(source, REGISTRY), 'utf8');
-  return Array.from(registry.matchAll(IMPORTS), ([, , entry]) => entry);
+  return [...LATE, ...Array.from(registry.matchAll(IMPORTS), ([, , entry]) => entry)];
 }
 
-/**
- * A plugin for the bundler: the registry loads a protocol that is one of `entries` when somebody first asks for it. Folders are named
- * as their protocols.
- */
-export function loadsWhenAsked(source, entries) {
+/** A plugin for the bundler. */
+export function loadsWhenAsked(source) {
+  const guard = JSON.stringify(join(source, 'sim/engine/guard.ts'));
+  const head = `import { AmbientGuard } from ${guard};`;
   return {
     name: 'loads-when-asked',
+    resolveId(specifier, importer) {
+      if (importer === undefined || !specifier.startsWith('.')) return null;
+      const file = relative(source, join(importer, '..', specifier));
+      const entry = file.replaceAll(sep, '/').replace(/\.ts$/, '');
+      return LATE.includes(entry) ? STAND_IN + entry : null;
+    },
+    load(id) {
+      return id.startsWith(STAND_IN) ? head + standIn(source, id.slice(STAND_IN.length)) : null;
+    },
     transform(code, id) {
-      if (id !== join(source, REGISTRY)) return null;
-      let loading = code;
-      for (const [line, name, entry, protocol] of code.matchAll(IMPORTS)) {
-        if (!Object.hasOwn(entries, entry)) continue;
-        const listed = `[${name}.name]: ${name},`;
-        if (!code.includes(listed)) throw new Error(`${REGISTRY} does not list ${listed}`);
-        loading = loading
-          .replace(line, '')
-          .replace(listed, `get '${protocol}'() { return load('../${entry}.js').${name}; },`);
-      }
-      if (loading === code) return null;
-      const load = `import { createRequire } from 'node:module'; const load = createRequire(import.meta.url);`;
-      return { code: `${load}${loading}`, map: null };
+      return id === join(source, REGISTRY) ? { code: head + withGetters(code), map: null } : null;
     },
   };
+}
+
+/** The first call may come in the middle of a run, which lets nobody read files. */
+const loading = (entry) => `AmbientGuard.asTool(() => __load('${scriptOf(entry)}'))`;
+
+function standIn(source, entry) {
+  const file = join(source, `${entry}.ts`);
+  const { body } = parseAst(readFileSync(file, 'utf8'), { lang: 'ts' }, file);
+  const values = body.filter(
+    ({ type, exportKind }) => /^Export/.test(type) && exportKind !== 'type',
+  );
+  const functions = values.map(({ declaration }) => {
+    if (!/^(?:FunctionDeclaration|TSDeclareFunction)$/.test(declaration?.type))
+      throw new Error(
+        `src/${entry}.ts is loaded late (tools/when-asked.mjs): export only functions`,
+      );
+    const { name } = declaration.id;
+    return `export function ${name}(...args) { return (late ??= ${loading(entry)}).${name}(...args); }`;
+  });
+  return ['let late;', ...new Set(functions)].join('\n');
+}
+
+/** Folders are named as their protocols. */
+function withGetters(registry) {
+  let code = registry;
+  for (const [line, name, entry, protocol] of registry.matchAll(IMPORTS)) {
+    const listed = `[${name}.name]: ${name},`;
+    if (!code.includes(listed)) throw new Error(`${REGISTRY} does not list ${listed}`);
+    code = code
+      .replace(line, '')
+      .replace(listed, `get '${protocol}'() { return ${loading(entry)}.${name}; },`);
+  }
+  return code;
 }

@@ -38,6 +38,7 @@ export const isBundled = (file: string): boolean =>
 export function allScenarios(): ScenarioEntry[] {
   const own = resolve(OWN_SCENARIOS);
   const roots = own === resolve(BUNDLED) ? [BUNDLED] : [own, BUNDLED];
+  const here = join(process.cwd(), sep);
   const entries = new Map<string, ScenarioEntry>();
   for (const root of roots)
     for (const file of yamlFiles(root)) {
@@ -45,7 +46,7 @@ export function allScenarios(): ScenarioEntry[] {
       const qualifiedName = below.split(sep).join('/');
       if (!entries.has(qualifiedName))
         entries.set(qualifiedName, {
-          file: shortest(file),
+          file: file.startsWith(here) ? file.slice(here.length) : file,
           name: qualifiedName.split('/').at(-1)!,
           qualifiedName,
         });
@@ -131,12 +132,6 @@ export function scenariosNamed(arg: string, known: readonly ScenarioEntry[]): Sc
   }
   const isMeant = namePattern(arg);
   return known.filter(({ name, qualifiedName }) => isMeant(name) || isMeant(qualifiedName));
-}
-
-/** An absolute path, from the working directory when it is below it. */
-function shortest(file: string): string {
-  const here = join(process.cwd(), sep);
-  return file.startsWith(here) ? file.slice(here.length) : file;
 }
 
 /**

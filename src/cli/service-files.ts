@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 
 import { hasServices } from '../scenario/has-services.ts';
 
@@ -10,15 +10,23 @@ export const RESOLVED = join('.splitbrain', 'resolved');
 
 /** The scenario files below a folder. */
 export function yamlFiles(folder: string): string[] {
-  if (!existsSync(folder)) return [];
-  return (
-    readdirSync(folder, { recursive: true })
-      .map(String)
-      // Of what lies below the folder only: the bundled scenarios of an installed package are in node_modules themselves.
-      .filter((file) => /\.ya?ml$/.test(file) && !file.split(sep).includes('node_modules'))
-      .map((file) => join(folder, file))
-      .sort((a, b) => (a < b ? -1 : 1))
-  );
+  return existsSync(folder) ? yamlFilesBelow(folder).sort((a, b) => (a < b ? -1 : 1)) : [];
+}
+
+/** Node's own recursion asks for every file whether it is a folder, and enters node_modules. */
+function yamlFilesBelow(folder: string): string[] {
+  const before = join(folder, '-').slice(0, -1);
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = before + entry.name;
+    if (entry.isDirectory() || (entry.isSymbolicLink() && isFolder(path)))
+      return entry.name === 'node_modules' ? [] : yamlFilesBelow(path);
+    return /\.ya?ml$/.test(entry.name) ? [path] : [];
+  });
+}
+
+/** False also where a link leads nowhere, or round in a circle. */
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
 }
 
 /** The scenario files with services that a word may mean: it is one, or a folder of such; these bring code, as a module does. */

@@ -146,6 +146,8 @@ const TYPE_WORDS: Readonly<Record<string, string>> = {
 
 /** What a schema expects that has no words of its own; for `safeParse`. */
 export const OWN_WORDS: z.core.ParseContext<z.core.$ZodIssue> = {
+  // To compile a parser for each kind of object takes longer than to check a file without.
+  jitless: true,
   error(issue) {
     if (issue.code === 'invalid_type')
       return `expected ${TYPE_WORDS[issue.expected] ?? issue.expected}`;

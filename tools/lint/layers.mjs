@@ -5,6 +5,8 @@ import { dirname, join, normalize, sep } from 'node:path';
 
 /** For every room, the rooms it may import from (itself always). */
 const allowed = {
+  // Loads the built package; no source imports it.
+  start: [],
   text: [],
   wire: [],
   'sim/engine': [],

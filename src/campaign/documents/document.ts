@@ -44,7 +44,12 @@ export interface RecordedSubject {
  */
 export function readSubject(text: string, file: string, protocols: Protocols = PROTOCOLS): Subject {
   compileScenario(text, file, protocols);
-  return { document: parse(text) as ScenarioDocument, file, protocols };
+  return { document: written(text) as ScenarioDocument, file, protocols };
+}
+
+/** What a file's YAML text says, unchecked. */
+export function written(text: string): object {
+  return parse(text) as object;
 }
 
 /** The document as a runnable scenario. @throws ScenarioError */

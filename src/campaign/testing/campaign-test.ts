@@ -1,5 +1,3 @@
-import { parse } from 'yaml';
-
 import { readTextFile } from '../../text/decode-text.ts';
 import type { RunResult } from '../../scenario/run-result.ts';
 import { hasServices } from '../../scenario/has-services.ts';
@@ -13,6 +11,7 @@ import {
   compileDocument,
   readSubject,
   withDocument,
+  written,
   type Protocols,
   type ScenarioDocument,
   type Subject,
@@ -102,7 +101,7 @@ async function subjectOf(scenario: string | URL, options: CampaignTestOptions): 
   const file = options.file ?? (isText ? 'scenario' : String(scenario).replace(/^file:\/\//, ''));
   const { change } = options;
   if (!isText && hasServices(text) && change !== undefined)
-    return subjectOfServices({ ...(parse(text) as object), ...change }, file);
+    return subjectOfServices({ ...written(text), ...change }, file);
   const subject =
     !isText && (PROGRAM.test(file) || hasServices(text))
       ? await subjectOfModule(file)
@@ -111,8 +110,8 @@ async function subjectOf(scenario: string | URL, options: CampaignTestOptions): 
 }
 
 /** Services that no file has like this. */
-async function subjectOfServices(written: object, file: string): Promise<Subject> {
-  const { scenario, protocol } = simulationOfFile(JSON.stringify(written), file, false);
+async function subjectOfServices(services: object, file: string): Promise<Subject> {
+  const { scenario, protocol } = simulationOfFile(JSON.stringify(services), file, false);
   await servicesReady();
   return { document: scenario, file, protocols: { ...PROTOCOLS, [protocol.name]: protocol } };
 }

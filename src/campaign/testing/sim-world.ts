@@ -1,7 +1,7 @@
 import type { ConsistencyLevel } from '../../checker/lattice/consistency.ts';
 import type { ModelName } from '../../checker/model-table.ts';
 import type { Model } from '../../checker/models/model.ts';
-import type { NemesisEntry } from '../../scenario/drawn-faults.ts';
+import type { NemesisEntry } from '../../scenario/nemesis-entry.ts';
 import { judgeNodes } from '../../scenario/judged.ts';
 import { programsNamed, type NodeSources } from '../../scenario/node-source.ts';
 import type { Rule, RunningSimulation } from '../../scenario/own-simulation.ts';

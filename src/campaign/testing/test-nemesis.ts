@@ -1,4 +1,4 @@
-import type { NemesisEntry } from '../../scenario/drawn-faults.ts';
+import type { NemesisEntry } from '../../scenario/nemesis-entry.ts';
 import { nemesisOfNodes } from '../../scenario/own-simulation.ts';
 import type { ServiceOptions } from '../../scenario/services.ts';
 import { writeDuration } from '../../scenario/units.ts';

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 
 import { isConsistencyLevel } from '../../checker/lattice/consistency.ts';
 import type { EndedRun, InvariantViolation } from '../../protocols/protocol.ts';
-import { nemesisOf } from '../../scenario/drawn-faults.ts';
+import { nemesisOf } from '../../scenario/nemesis-entry.ts';
 import { clientNamesOf, nodeNamesOf } from '../../scenario/node-source.ts';
 import { nodesScenario } from '../../scenario/nodes-scenario.ts';
 import { runScenarioInTurns, type RunOptions } from '../../scenario/run.ts';

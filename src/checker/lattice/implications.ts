@@ -13,10 +13,8 @@ export class LatticeContradiction extends Error {
   }
 }
 
-/** Also over several steps: the consistencies between need not have been asked for. */
-const ALL_IMPLICATIONS = CONSISTENCIES.flatMap((strong) =>
-  impliedBy(strong).map((weak) => [strong, weak] as const),
-);
+/** Also over several steps: the consistencies between need not have been asked for. Made when first needed. */
+let allImplications: readonly (readonly [strong: Consistency, weak: Consistency])[] | undefined;
 
 /** All that hold where this one does. */
 export function impliedBy(strong: Consistency): readonly Consistency[] {
@@ -37,7 +35,10 @@ export function applyImplications(
   words: VerdictWords,
 ): Map<Consistency, ModelVerdict> {
   const result = new Map(verdicts);
-  for (const [strong, weak] of ALL_IMPLICATIONS) {
+  allImplications ??= CONSISTENCIES.flatMap((strong) =>
+    impliedBy(strong).map((weak) => [strong, weak] as const),
+  );
+  for (const [strong, weak] of allImplications) {
     const stronger = result.get(strong);
     const weaker = result.get(weak);
     if (stronger === undefined || weaker === undefined) continue;

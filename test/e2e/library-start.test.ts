@@ -1,0 +1,63 @@
+import { afterAll, expect, it } from 'vitest';
+
+import { Workshop } from './cli.ts';
+
+const LIBRARY = JSON.stringify(new URL('../../dist/index.js', import.meta.url).href);
+const shop = new Workshop();
+afterAll(() => {
+  shop.remove();
+});
+
+function printed(program: string, flags = '') {
+  shop.write('program.mjs', program);
+  const { stdout, stderr } = shop.shell(`'${process.execPath}' ${flags} program.mjs`);
+  expect(stderr).toBe('');
+  return stdout.trim();
+}
+
+it('reads scenarios only with those who have one', () => {
+  const program = `
+    import { compileScenario, PROTOCOLS, simulate } from ${LIBRARY};
+    const hasZod = () => Object.getOwnPropertyNames(globalThis).some((name) => name.includes('zod'));
+    simulate({ seed: '1', nodes: { a: () => ({}) }, durationUs: 1000 });
+    const before = hasZod();
+    try { compileScenario('name: x', 'x.yaml', PROTOCOLS); } catch (error) { console.log(before, hasZod(), error.name); }
+  `;
+  expect(printed(program)).toBe('false true ScenarioError');
+});
+
+it('loads what is first asked for in the middle of a run, which may read no file', () => {
+  const program = `
+    import { check, HistoryBuilder, PROTOCOLS, simulate } from ${LIBRARY};
+    const seen = [];
+    const onStart = () => {
+      const history = new HistoryBuilder();
+      history.invoke(0, 'write', 'x', 1, 0);
+      history.complete(0, 'ok', 1, 1);
+      seen.push(PROTOCOLS.saga.name, check(history.build(), { model: 'kv' }).verdict);
+    };
+    simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, durationUs: 1000 });
+    console.log(...seen);
+  `;
+  expect(printed(program)).toBe('saga holds');
+});
+
+it('guards the globals of a test runner that gives each file its own', () => {
+  const program = `
+    import { readFileSync } from 'node:fs';
+    import { createContext, runInContext, SourceTextModule } from 'node:vm';
+    const context = createContext({});
+    const own = runInContext('globalThis', context);
+    for (const name of Object.getOwnPropertyNames(globalThis)) if (!(name in own)) own[name] = globalThis[name];
+    const moduleAt = (url) => new SourceTextModule(readFileSync(new URL(url), 'utf8'), {
+      context, identifier: url, initializeImportMeta: (meta) => { meta.url = url; },
+    });
+    const library = moduleAt(${LIBRARY});
+    await library.link((specifier, { identifier }) => moduleAt(new URL(specifier, identifier).href));
+    await library.evaluate();
+    const onStart = runInContext('() => { Math.random(); }', context);
+    try { library.namespace.simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, durationUs: 1000 }); }
+    catch (error) { console.log(error.api); }
+  `;
+  expect(printed(program, '--experimental-vm-modules --no-warnings')).toBe('Math.random');
+});
