@@ -51,12 +51,19 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunResult 
 /** Who copies a result as any plain object copies its figures too. */
 function withOwnFigures(result: RunResult): RunResult {
   const measured = new MeasuredRun(result.world, result.history);
-  return Object.defineProperty(result, 'figures', {
-    get: () => measured.figures,
-    enumerable: true,
-    configurable: true,
-  });
+  Object.defineProperty(result, MEASURED, { value: measured, configurable: true });
+  return Object.defineProperty(result, 'figures', OWN_FIGURES);
 }
+
+const MEASURED = Symbol('measured');
+/** One getter for all results: V8 keeps each among its old objects, and with it the world behind it until a full collection. */
+const OWN_FIGURES: PropertyDescriptor = {
+  get(this: { readonly [MEASURED]: MeasuredRun }) {
+    return this[MEASURED].figures;
+  },
+  enumerable: true,
+  configurable: true,
+};
 
 /** Events of one step: a fraction of a second. */
 const STEP_EVENTS = 20_000;

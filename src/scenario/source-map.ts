@@ -21,19 +21,14 @@ const MOMENTS = new RegExp(`\\b(?:${MOMENT_KEYS.join('|')}): *\\d+(?:\\.\\d+)?(u
 export class YamlSource {
   readonly value: unknown;
   readonly #text: string;
-  readonly #document: Document.Parsed;
-  readonly #lines: LineCounter;
+  readonly #lines = new LineCounter();
+  #parsed: Document.Parsed | null = null;
 
   /** @throws ScenarioError listing every place where the text is not YAML. */
   constructor(text: string, file: string) {
     this.#text = text;
-    this.#lines = new LineCounter();
-    this.#document = parseDocument(text, {
-      lineCounter: this.#lines,
-      prettyErrors: false,
-      // Its warnings would go past the problems that we tell.
-      logLevel: 'error',
-    });
+    this.value = writtenAsJson(text);
+    if (this.value !== undefined) return;
     const { errors } = this.#document;
     if (errors.length > 0) {
       const { commas, others } = missingCommas(text, errors);
@@ -56,6 +51,15 @@ export class YamlSource {
         },
       ]);
     }
+  }
+
+  get #document(): Document.Parsed {
+    return (this.#parsed ??= parseDocument(this.#text, {
+      lineCounter: this.#lines,
+      prettyErrors: false,
+      // Its warnings would go past the problems that we tell.
+      logLevel: 'error',
+    }));
   }
 
   #commaProblem({ offset, before }: MissingComma): ScenarioProblem {
@@ -118,6 +122,21 @@ export class YamlSource {
     }
     const { line, col } = this.#lines.linePos(offset ?? 0);
     return { line, column: col };
+  }
+}
+
+/**
+ * The object of which `JSON.stringify` made this text; undefined for any other text. Searches compile one for each run, and YAML's
+ * parser takes as long as a short run: it is left until somebody asks for a place.
+ */
+function writtenAsJson(text: string): unknown {
+  if (!text.startsWith('{"')) return undefined;
+  try {
+    const value: unknown = JSON.parse(text);
+    // Then no key stands twice, and no number has lost digits.
+    return JSON.stringify(value) === text ? value : undefined;
+  } catch {
+    return undefined;
   }
 }
 

@@ -93,17 +93,29 @@ export class Znode {
 
   childCreated(name: string, zxid: number): void {
     this.children.add(name);
-    const creates = (this.creates + 1) | 0;
-    this.#fields = { ...this.#fields, creates, cversion: this.#nextCversion(), pzxid: zxid };
+    this.#childrenChanged((this.creates + 1) | 0, zxid);
   }
 
   childDeleted(name: string, zxid: number): void {
     this.children.delete(name);
-    this.#fields = { ...this.#fields, cversion: this.#nextCversion(), pzxid: zxid };
+    this.#childrenChanged(this.creates, zxid);
   }
 
-  #nextCversion(): number {
-    return (this.#fields.cversion + 1) | 0;
+  /** Field by field: every lock that is taken comes here on every server, and a spread of large numbers is slow. */
+  #childrenChanged(creates: number, pzxid: number): void {
+    const { data, czxid, mzxid, ctime, mtime, version, cversion, ephemeralOwner } = this.#fields;
+    this.#fields = {
+      data,
+      czxid,
+      mzxid,
+      ctime,
+      mtime,
+      version,
+      cversion: (cversion + 1) | 0,
+      creates,
+      ephemeralOwner,
+      pzxid,
+    };
   }
 
   /** What a snapshot keeps and an undone transaction restores; never changed in place. */
@@ -119,10 +131,13 @@ export class Znode {
   hashAt(path: string): number {
     const { czxid, mzxid, pzxid, version, creates, ephemeralOwner } = this.#fields;
     let hash = 0x811c9dc5;
-    for (let at = 0; at < path.length; at += 1)
-      hash = Math.imul(hash ^ path.charCodeAt(at), 0x01000193);
-    for (const number of [czxid, mzxid, pzxid, version, creates, ephemeralOwner])
-      hash = Math.imul(hash ^ (number % 0x1_0000_0000), 0x01000193);
-    return hash >>> 0;
+    for (let at = 0; at < path.length; at += 1) hash = mix(hash, path.charCodeAt(at));
+    hash = mix(mix(mix(hash, czxid), mzxid), pzxid);
+    return mix(mix(mix(hash, version), creates), ephemeralOwner) >>> 0;
   }
+}
+
+/** A step of FNV-1a, with the lower 32 bits of the number. */
+function mix(hash: number, number: number): number {
+  return Math.imul(hash ^ number, 0x01000193);
 }
