@@ -3,11 +3,17 @@ import { characterOf, stringOf } from './edn-text.ts';
 import { exactNumber } from './exact-number.ts';
 import { HistoryError } from './history-error.ts';
 import { checkLength, DEEPEST, refuseDepth } from './limits.ts';
+import { setField } from './set-field.ts';
+import { digitsEnd, integerOf } from './small-integer.ts';
 
 /** Thrown by {@link EdnParser.form} when the text ends inside a form and more may come. */
 export class EdnNeedsMore extends Error {}
 
-const DELIMITERS = new Set(' \t\r\n,()[]{}";');
+/** 1 for the code of each character that ends a token. */
+const DELIMITERS = Uint8Array.from({ length: 0x80 }, (_, code) =>
+  Number(' \t\r\n,()[]{}";'.includes(String.fromCharCode(code))),
+);
+const isDelimiter = (code: number): boolean => code < 0x80 && DELIMITERS[code] === 1;
 const SYMBOLIC: Readonly<Record<string, number>> = { NaN, Inf: Infinity, '-Inf': -Infinity };
 
 /**
@@ -135,6 +141,7 @@ export class EdnParser {
     this.#space();
     const c = this.#text[this.#at];
     if (c === undefined) return this.#ended('a form');
+    if (c >= '0' && c <= '9') return this.#number();
     if (c === '{') return this.#map();
     if (c === '[') return this.#sequence(']');
     if (c === '(') return this.#sequence(')');
@@ -171,12 +178,7 @@ export class EdnParser {
     for (let i = 0; i < items.length; i += 2) {
       const key = items[i];
       const name = typeof key === 'string' ? key : canonicalJson(key);
-      Object.defineProperty(map, name.includes('/') ? name : prefix + name, {
-        value: items[i + 1],
-        enumerable: true,
-        configurable: true,
-        writable: true,
-      });
+      setField(map, name.includes('/') ? name : prefix + name, items[i + 1]);
     }
     if (this.#depth > 1 && ('type' in map || 'op/type' in map)) this.#places.set(map, place);
     return map;
@@ -242,6 +244,16 @@ export class EdnParser {
     );
   }
 
+  /** Most numbers are a few digits and nothing else. */
+  #number(): unknown {
+    const start = this.#at;
+    const end = digitsEnd(this.#text, start);
+    if (!isDelimiter(this.#text.charCodeAt(end))) return this.#atom();
+    this.#at = end;
+    this.#column += end - start;
+    return integerOf(this.#text, start, end);
+  }
+
   #atom(): unknown {
     const [line, column] = [this.#line, this.#column];
     const token = this.#token();
@@ -262,7 +274,7 @@ export class EdnParser {
 
   #token(atLeast = 0): string {
     let end = this.#at + atLeast;
-    while (end < this.#text.length && !DELIMITERS.has(this.#text[end]!)) end++;
+    while (end < this.#text.length && !isDelimiter(this.#text.charCodeAt(end))) end++;
     if (end >= this.#text.length && !this.#final) throw new EdnNeedsMore();
     const token = this.#text.slice(this.#at, end);
     this.#advance(token.length);

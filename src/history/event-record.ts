@@ -167,14 +167,15 @@ function splitIndependent(
 }
 
 /** Micro-operations under their short names: `["r", key, value]`, `["w", key, value]`, `["append", key, value]`. */
-function normalTransaction(value: unknown): unknown {
-  if (!Array.isArray(value)) return value;
-  return value.map((micro: unknown) => {
-    if (!Array.isArray(micro)) return micro;
-    const [f, ...rest] = micro as unknown[];
-    return [f === 'read' ? 'r' : f === 'write' ? 'w' : f, ...rest];
-  });
+export function normalTransaction(value: unknown): unknown {
+  if (!Array.isArray(value) || !value.some(hasLongName)) return value;
+  return value.map((micro: unknown) =>
+    hasLongName(micro) ? micro.with(0, micro[0] === 'read' ? 'r' : 'w') : micro,
+  );
 }
+
+const hasLongName = (micro: unknown): micro is unknown[] =>
+  Array.isArray(micro) && (micro[0] === 'read' || micro[0] === 'write');
 
 function textOf(error: unknown): string {
   return typeof error === 'string' ? error : canonicalJson(error);

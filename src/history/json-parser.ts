@@ -1,6 +1,8 @@
 import { exactNumber } from './exact-number.ts';
 import { HistoryError, type SourcePlace } from './history-error.ts';
 import { DEEPEST, refuseDepth } from './limits.ts';
+import { setField } from './set-field.ts';
+import { digitsEnd, integerOf } from './small-integer.ts';
 
 /** `NaN` and the infinities are no JSON, but Python and JavaScript libraries write them. */
 const WORDS: readonly [word: string, value: unknown][] = [
@@ -54,6 +56,8 @@ export class JsonParser {
       this.#depth--;
       return value;
     }
+    const integer = this.#smallInteger();
+    if (integer >= 0) return integer;
     for (const [word, value] of WORDS)
       if (this.#text.startsWith(word, this.#at)) {
         this.#at += word.length;
@@ -77,8 +81,7 @@ export class JsonParser {
       const value = this.#value();
       if (this.#depth === 1 && /^time$/i.test(name) && /[-\d]/.test(this.#text[start]!))
         this.timeText = this.#text.slice(start, this.#at);
-      if (name === '__proto__') defineField(object, name, value);
-      else object[name] = value;
+      setField(object, name, value);
       this.#space();
       if (this.#take('}')) return object;
       if (!this.#take(',')) this.#refuse('"," or "}"');
@@ -117,6 +120,18 @@ export class JsonParser {
     }
   }
 
+  /** Most numbers are a few digits and nothing else; -1 for whatever is not. */
+  #smallInteger(): number {
+    const text = this.#text;
+    const start = this.#at;
+    const end = digitsEnd(text, start);
+    if (end === start || (text[start] === '0' && end - start > 1)) return -1;
+    const next = text[end];
+    if (next !== ',' && next !== ']' && next !== '}') return -1;
+    this.#at = end;
+    return integerOf(text, start, end);
+  }
+
   #number(): string {
     const match = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/.exec(
       this.#text.slice(this.#at, this.#at + LONGEST_NUMBER),
@@ -127,7 +142,8 @@ export class JsonParser {
   }
 
   #space(): void {
-    while (' \t\r\n'.includes(this.#text[this.#at] ?? 'x')) this.#at++;
+    let c = this.#text[this.#at];
+    while (c === ' ' || c === '\t' || c === '\r' || c === '\n') c = this.#text[++this.#at];
   }
 
   #take(c: string): boolean {
@@ -155,10 +171,4 @@ export class JsonParser {
         : 'Write one event a line, as JSON.',
     );
   }
-}
-
-/** A field of a name that an assignment would take for something else. */
-function defineField(object: object, name: string, value: unknown): void {
-  const everything = { enumerable: true, configurable: true, writable: true };
-  Object.defineProperty(object, name, { value, ...everything });
 }

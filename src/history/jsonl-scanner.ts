@@ -1,6 +1,7 @@
 import type { Buffer } from 'node:buffer';
 
 import { ByteStrings } from './byte-strings.ts';
+import { normalTransaction } from './event-record.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { JsonParser } from './json-parser.ts';
 import {
@@ -15,6 +16,7 @@ import {
   WORD,
   type Piece,
 } from './line-shapes.ts';
+import { TransactionScanner, UNKNOWN } from './transaction-scanner.ts';
 import { valueEnd } from './value-end.ts';
 import { ABSENT, NULL_VALUE, type ValueTable } from './value-table.ts';
 
@@ -22,6 +24,7 @@ const QUOTE = 0x22;
 const MINUS = 0x2d;
 const ZERO = 0x30;
 const NINE = 0x39;
+const BRACKET = 0x5b;
 /** Scanned lines begin with the event's brace. */
 const EVENT_COLUMN = 1;
 /** Integers longer than this many digits are left to the parser, which keeps them exact. */
@@ -31,8 +34,6 @@ const SMALL_DIGITS = 9;
 const SMALL_PROCESSES = 4096;
 /** Longer lists are seldom the same twice: remembering them would cost more than it saves. */
 const LONGEST_COMPOSITE = 64;
-/** No code: the parser has to look at the line. */
-const UNKNOWN = -1;
 const NOT_OURS: readonly string[] = ['nemesis', ':nemesis'];
 
 /**
@@ -48,7 +49,10 @@ export class JsonlScanner {
   readonly #processNames: ByteStrings;
   readonly #strings: ByteStrings;
   readonly #composites: ByteStrings;
+  readonly #transactions: TransactionScanner;
   #at = 0;
+  /** Whether the line's value was scanned as a transaction. */
+  #isPacked = false;
   /** What the line says went wrong. */
   #error: string | undefined;
 
@@ -59,6 +63,7 @@ export class JsonlScanner {
     );
     this.#strings = new ByteStrings((text) => builder.values.internString(text));
     this.#composites = new ByteStrings((text) => codeOfJson(text, builder.values));
+    this.#transactions = new TransactionScanner(builder.values, this.#strings);
   }
 
   /** Takes the shape of a line that {@link scan} did not know; the newline belongs to it. */
@@ -81,6 +86,7 @@ export class JsonlScanner {
       let value = ABSENT;
       let time = NaN;
       this.#error = undefined;
+      this.#isPacked = false;
       for (;;) {
         const piece = pieceAt(bytes, view, this.#at, end, pieces);
         if (piece === undefined) return begin;
@@ -111,8 +117,9 @@ export class JsonlScanner {
     return end;
   }
 
-  #record(piece: Piece, process: number, key: number, value: number, time: number): boolean {
-    if (process === UNKNOWN) return false;
+  #record(piece: Piece, process: number, key: number, written: number, time: number): boolean {
+    const value = this.#valueFor(piece, written);
+    if (process === UNKNOWN || value === UNKNOWN) return false;
     const line = this.line + 1;
     const builder = this.#builder;
     const { type } = piece;
@@ -128,6 +135,16 @@ export class JsonlScanner {
     if (this.#error !== undefined) builder.explain(index, this.#error);
     this.line = line;
     return true;
+  }
+
+  /** Only in a `txn` do micro-operations get their short names, and a line may say its function last. */
+  #valueFor({ isTransaction }: Piece, code: number): number {
+    if (this.#isPacked) return isTransaction || !this.#transactions.isRenamed ? code : UNKNOWN;
+    if (!isTransaction) return code;
+    const { values } = this.#builder;
+    const value = values.decode(code);
+    const normal = normalTransaction(value);
+    return normal === value ? code : values.intern(normal);
   }
 
   /** The integer that begins here; NaN for what is none, or has to be kept exact. */
@@ -161,6 +178,12 @@ export class JsonlScanner {
     ) {
       this.#at = at + 4;
       return meant === PROCESS ? UNKNOWN : NULL_VALUE;
+    }
+    if (first === BRACKET && meant === VALUE) {
+      const code = this.#transactions.scan(bytes, at);
+      this.#isPacked = code !== UNKNOWN;
+      this.#at = this.#transactions.end;
+      if (this.#isPacked) return code;
     }
     const end = valueEnd(bytes, at);
     if (end < 0) return UNKNOWN;

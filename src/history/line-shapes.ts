@@ -27,6 +27,7 @@ export interface Piece {
   /** Of the event that ends with this piece: its type and its function. */
   readonly type: number;
   readonly name: string;
+  readonly isTransaction: boolean;
   /** The function's number in the history; -1 before its first operation. */
   f: number;
 }
@@ -43,7 +44,7 @@ const TYPES = new Map([
   ['"fail"', FAIL],
   ['"info"', INFO],
 ]);
-/** Other spellings and transactions are the parser's. */
+/** Other spellings are the parser's. */
 const FUNCTION = /^"([^":\\\x80-\xff][^"\\\x80-\xff]*)"$/;
 const HOLES = new Map([
   ['process', PROCESS],
@@ -82,7 +83,16 @@ export class LineShapes {
       let piece = pieces.find((one) => text.equals(one.text) && one.next === next);
       if (piece === undefined) {
         const { type, f: name } = shape;
-        piece = { text, words: wordsOf(text), next, after: [], type, name, f: -1 };
+        piece = {
+          text,
+          words: wordsOf(text),
+          next,
+          after: [],
+          type,
+          name,
+          isTransaction: name === 'txn',
+          f: -1,
+        };
         pieces.push(piece);
       }
       pieces = piece.after;
@@ -115,7 +125,7 @@ function shapeOf(bytes: Buffer): Shape | undefined {
   pieces.push([line.slice(piece), END]);
   const type = TYPES.get(said.get('type') ?? '');
   const f = FUNCTION.exec(said.get('f') ?? '')?.[1];
-  if (type === undefined || f === undefined || f === 'txn') return undefined;
+  if (type === undefined || f === undefined) return undefined;
   if (!said.has('process') || said.has('final') || said.has('final?')) return undefined;
   return { pieces, type, f };
 }

@@ -15,8 +15,8 @@ export function transactionShape(history: History): TransactionShape {
   const named = isNamed(history);
   let shape: TransactionShape;
   for (let index = 0; index < history.length; index++) {
-    const value = values.decode(columns.input[index]!);
-    const found = shapeOf(value);
+    const code = columns.input[index]!;
+    const found = values.packedNumber(code) === undefined ? shapeOf(values.decode(code)) : 'plain';
     // What is called a transaction and has another shape is refused where it is read, with its place.
     if (found === undefined || (shape !== undefined && found !== 'empty' && found !== shape))
       return named ? 'plain' : undefined;

@@ -1,5 +1,5 @@
 import { History } from '../../history/history.ts';
-import { ABSENT, NULL_VALUE } from '../../history/value-table.ts';
+import { ABSENT, NULL_VALUE, type ValueTable } from '../../history/value-table.ts';
 
 /** Operations that answer with what others put there; a length or a fencing token is a number of its own. */
 const ANSWERING: readonly string[] = [
@@ -40,6 +40,7 @@ export function withOneSpelling(history: History): { history: History; taken?: s
       return code;
     const f = columns.functions[columns.f[index]!]!;
     if (!ANSWERING.includes(f)) return code;
+    if (f === 'txn' && written === 'number' && hasOnlyIntegers(values, code)) return code;
     let made = respelled.get(code);
     if (made === undefined) {
       const value = values.decode(code);
@@ -77,12 +78,21 @@ function spellingOfWrites({ columns, values }: History): Spelling | undefined {
     const code = columns.input[index]!;
     if (found === 'number' && (code & 1) === 0) continue;
     const f = columns.functions[columns.f[index]!]!;
+    if (f === 'txn' && found === 'number' && hasOnlyIntegers(values, code)) continue;
     if (seen.has(code) || (f !== 'txn' && ANSWERING.includes(f))) continue;
     seen.add(code);
     const value = values.decode(code);
     if (!(f === 'txn' ? writtenBy(value).every(fits) : fits(value))) return undefined;
   }
   return found;
+}
+
+const isIntegerOrNull = (code: number): boolean => (code & 1) === 0 || code === NULL_VALUE;
+
+/** Whether the codes of a transaction show that it writes and reads no text; most do, and need not be unpacked. */
+function hasOnlyIntegers(values: ValueTable, code: number): boolean {
+  const id = values.packedNumber(code);
+  return id !== undefined && values.transactions.everyValue(id, isIntegerOrNull);
 }
 
 const WHOLE = /^(?:0|-?[1-9]\d{0,14})$/;

@@ -27,7 +27,7 @@ export function digraph(
 /** Edges by the node they leave; with `ends` swapped, by the node they enter. */
 export function adjacency(nodes: number, ends: Int32Array): Adjacency {
   const start = new Int32Array(nodes + 1);
-  for (const node of ends) start[node + 1]! += 1;
+  for (let edge = 0; edge < ends.length; edge += 1) start[ends[edge]! + 1]! += 1;
   for (let v = 0; v < nodes; v += 1) start[v + 1]! += start[v]!;
   const cursor = start.slice();
   const edges = new Int32Array(ends.length);
@@ -59,7 +59,7 @@ export function components(graph: Digraph): { component: Int32Array; cyclic: boo
     if (index[root] !== -1) continue;
     enter(root);
     while (path.length > 0) {
-      const v = path.at(-1)!;
+      const v = path[path.length - 1]!;
       if (cursor[v]! < start[v + 1]!) {
         const w = graph.to[edges[cursor[v]!]!]!;
         cursor[v]! += 1;

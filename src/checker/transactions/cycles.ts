@@ -1,8 +1,8 @@
 import type { AnomalyAlias, AnomalyName } from './anomaly.ts';
 import { adjacency, components, digraph, type Adjacency, type Digraph } from './components.ts';
-import { NOTHING, type Dependency } from './dependency.ts';
-import { endedBefore, processEdges, realtimeEdges } from './session-order.ts';
-import type { Transaction } from './transaction.ts';
+import { NOTHING, type Dependency, type DependencyGraph } from './dependency.ts';
+import { eventsOf } from './event-graph.ts';
+import { endedBefore, orderEdges, type SessionOrder } from './session-order.ts';
 
 /** A cycle of dependencies and what it is called. */
 export interface Cycle {
@@ -18,13 +18,6 @@ export const SHAPES: readonly Shape[] = ['G0', 'G1c', 'G-single', 'G-nonadjacent
 /** Edge visits spent on every kind of cycle: to find one at all, and to make it short. Verdicts do not depend on it. */
 const SEARCH_WORK = 3_000_000;
 
-/** Transactions, the joints after them, and the known dependencies. */
-export interface DependencyGraph {
-  readonly transactions: readonly Transaction[];
-  readonly joints: number;
-  readonly edges: readonly Dependency[];
-}
-
 /**
  * For every kind of cycle that the dependencies have, a short example. Process and real-time order come in for two
  * transactions that contradict it, and for longer cycles only when there is no cycle without: nearly everything is on
@@ -32,10 +25,8 @@ export interface DependencyGraph {
  */
 export function findCycles(graph: DependencyGraph): Cycle[] {
   const found = new Map<Shape, Cycle>();
-  const whole = withOrder(graph, 'realtime');
   // Whoever has no cycle with all edges has none with some.
-  const nodes = whole.transactions.length + whole.joints;
-  if (!components(digraph(nodes, whole.edges)).cyclic) return [];
+  if (!components(eventsOf(graph, 'realtime', false).graph).cyclic) return [];
   const search = new CycleSearch(graph);
   for (const shape of SHAPES) {
     const cycle = search.find(shape);
@@ -47,7 +38,7 @@ export function findCycles(graph: DependencyGraph): Cycle[] {
       if (!found.has(shape)) found.set(shape, cycle);
     }
     if (found.size > 0) continue;
-    const ordered = new CycleSearch(type === 'realtime' ? whole : withOrder(graph, type));
+    const ordered = new CycleSearch(withOrder(graph, type));
     const shape = SHAPES.find((candidate) => {
       const cycle = ordered.find(candidate);
       if (cycle !== undefined) found.set(candidate, cycle);
@@ -69,23 +60,17 @@ export function findCycle(graph: DependencyGraph, shapes: readonly Shape[]): Cyc
 }
 
 /** Adds process order, or real-time order, which includes it. */
-export function withOrder(graph: DependencyGraph, type: 'process' | 'realtime'): DependencyGraph {
-  const { transactions, joints, edges } = graph;
-  const process = processEdges(transactions);
-  if (type === 'process') return { transactions, joints, edges: [...edges, ...process] };
-  const realtime = realtimeEdges(transactions, transactions.length + joints);
-  return {
-    transactions,
-    joints: joints + realtime.joints,
-    edges: [...edges, ...process, ...realtime.edges],
-  };
+export function withOrder(graph: DependencyGraph, order: SessionOrder): DependencyGraph {
+  const { transactions, joints } = graph;
+  const edges = [...graph.edges];
+  const more = orderEdges(transactions, order, transactions.length + joints, (from, to, type) => {
+    edges.push({ from, to, type, key: NOTHING, earlier: NOTHING, later: NOTHING });
+  });
+  return { transactions, joints: joints + more, edges };
 }
 
 /** Pairs of transactions of which the first depends on the second although it had ended before that one began. */
-function againstOrder(
-  { transactions, edges }: DependencyGraph,
-  type: 'process' | 'realtime',
-): Cycle[] {
+function againstOrder({ transactions, edges }: DependencyGraph, type: SessionOrder): Cycle[] {
   const found = new Map<AnomalyName, Cycle>();
   for (const edge of edges) {
     const [later, earlier] = [transactions[edge.from], transactions[edge.to]];

@@ -27,6 +27,13 @@ export type DependencyType = 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
 /** No key, no value: value codes are never -1. */
 export const NOTHING = -1;
 
+/** Transactions, the joints after them, and the known dependencies. */
+export interface DependencyGraph {
+  readonly transactions: readonly Transaction[];
+  readonly joints: number;
+  readonly edges: readonly Dependency[];
+}
+
 /** What a history of transactions tells: which took part, and in which order versions were installed and read. */
 export interface Dependencies {
   /** Committed transactions, and unknown ones of which something was read. Edges use indices into this list. */

@@ -1,6 +1,6 @@
 import { withOrder, withoutJoints } from './cycles.ts';
 import type { Dependencies, Dependency } from './dependency.ts';
-import { eventsOf } from './isolation.ts';
+import { eventsOf } from './event-graph.ts';
 
 /** An edge between two events; events of one transaction are linked without a dependency. */
 interface EventEdge {
@@ -21,7 +21,7 @@ export function forcedCycle(
 ): Dependency[] | undefined {
   const known = order === undefined ? dependencies : withOrder(dependencies, order);
   const { length } = known.transactions;
-  const { graph, nodes } = eventsOf(length, known.joints, known.edges, snapshots);
+  const { graph, nodes } = eventsOf(known, undefined, snapshots);
   const edges: EventEdge[] = Array.from(graph.from, (from, at) => ({
     from,
     to: graph.to[at]!,

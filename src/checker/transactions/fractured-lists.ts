@@ -15,10 +15,25 @@ export interface Fracture {
 }
 
 /** A writer of two keys: who sees the one list from `from` on must see the other one longer than `until`. */
-interface Demand extends Fracture {
+interface Demand {
   readonly from: number;
-  readonly until: number;
+  writer: number;
+  /** Its elements in the one list and in the other one. */
+  seen: number;
+  missed: number;
+  until: number;
 }
+
+/** The first and the last place of a transaction's appends in one list, and the elements there. */
+interface Span {
+  first: number;
+  last: number;
+  from: number;
+  to: number;
+}
+
+/** The place of an element that nobody read: behind all others, and still a small integer. */
+const UNREAD = 0x3fffffff;
 
 /**
  * Finds reads of two lists that show only part of what some transaction appended to both. For every pair of keys with a
@@ -30,46 +45,47 @@ export class FracturedLists {
 
   constructor(all: readonly Transaction[], orders: readonly ListOrder[]) {
     const position = new Map(orders.map(({ key, position: places }) => [key.key, places]));
-    for (const [writer, { steps, outcome }] of all.entries()) {
-      if (outcome === 'aborted') continue;
-      const spans = new Map<number, { first: number; last: number; from: Element; to: Element }>();
+    for (let writer = 0; writer < all.length; writer += 1) {
+      const { steps, outcome } = all[writer]!;
+      if (outcome === 'aborted' || steps.length < 2) continue;
+      const spans = new Map<number, Span>();
       for (const { f, key, value } of steps) {
         if (f === 'read') continue;
-        const at = position.get(key)?.get(value) ?? Infinity;
+        const at = position.get(key)?.get(value) ?? UNREAD;
         const span = spans.get(key);
-        const here = { key, element: value };
-        if (span === undefined) spans.set(key, { first: at, last: at, from: here, to: here });
+        if (span === undefined) spans.set(key, { first: at, last: at, from: value, to: value });
         else {
-          if (at < span.first) Object.assign(span, { first: at, from: here });
-          if (at >= span.last) Object.assign(span, { last: at, to: here });
+          if (at < span.first) [span.first, span.from] = [at, value];
+          if (at >= span.last) [span.last, span.to] = [at, value];
         }
       }
       if (spans.size < 2) continue;
-      for (const [x, seen] of spans)
-        for (const [y, missed] of spans)
-          if (x !== y && seen.first !== Infinity)
-            this.#at(x, y).push({
-              ...{ writer, seen: seen.from, missed: missed.to },
-              ...{ from: seen.first, until: missed.last },
-            });
+      for (const [x, { first, from: seen }] of spans)
+        for (const [y, { last, to: missed }] of spans)
+          if (x !== y && first !== UNREAD)
+            this.#add(x, y, { from: first, writer, seen, missed, until: last });
     }
     for (const pairs of this.#demands.values())
       for (const demands of pairs.values()) {
         demands.sort((a, b) => a.from - b.from);
         for (let at = 1; at < demands.length; at += 1) {
-          const strictest = demands[at - 1]!;
-          if (strictest.until >= demands[at]!.until)
-            demands[at] = { ...strictest, from: demands[at]!.from };
+          const { writer, seen, missed, until } = demands[at - 1]!;
+          const demand = demands[at]!;
+          if (until < demand.until) continue;
+          demand.writer = writer;
+          demand.seen = seen;
+          demand.missed = missed;
+          demand.until = until;
         }
       }
   }
 
-  #at(x: number, y: number): Demand[] {
+  #add(x: number, y: number, demand: Demand): void {
     let pairs = this.#demands.get(x);
     if (pairs === undefined) this.#demands.set(x, (pairs = new Map<number, Demand[]>()));
-    let demands = pairs.get(y);
-    if (demands === undefined) pairs.set(y, (demands = []));
-    return demands;
+    const demands = pairs.get(y);
+    if (demands === undefined) pairs.set(y, [demand]);
+    else demands.push(demand);
   }
 
   /** `reads`: what one transaction read first of every key. */
@@ -79,7 +95,9 @@ export class FracturedLists {
       if (pairs === undefined) continue;
       for (const [y, other] of reads) {
         const demand = y === x ? undefined : lastBefore(pairs.get(y) ?? [], base);
-        if (demand !== undefined && demand.until >= other.base) return demand;
+        if (demand === undefined || demand.until < other.base) continue;
+        const { writer, seen, missed } = demand;
+        return { writer, seen: { key: x, element: seen }, missed: { key: y, element: missed } };
       }
     }
     return undefined;

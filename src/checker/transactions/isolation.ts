@@ -1,11 +1,12 @@
 import { NEVER } from '../../history/history.ts';
 import type { AnomalyName } from './anomaly.ts';
 import { adjacency, components, digraph, type Digraph } from './components.ts';
-import { findCycles, withOrder, type Cycle, type DependencyGraph } from './cycles.ts';
+import { findCycles, type Cycle } from './cycles.ts';
 import type { Dependencies, Dependency, DependencyType } from './dependency.ts';
+import { eventsOf } from './event-graph.ts';
 import { searchOrder } from './order-search.ts';
 import { topologicalOrder } from './topological-order.ts';
-import { VersionRules, type TransactionNodes } from './version-rules.ts';
+import { VersionRules } from './version-rules.ts';
 
 /** Isolation levels, weakest first; each line of `strongerThan` in the lattice says what implies what. */
 export type IsolationLevel =
@@ -91,12 +92,10 @@ export class IsolationJudge {
   readonly #searched = new Map<IsolationLevel, IsolationOutcome>();
   /** By level, the order of transactions that a search ended with: most of it is right, whatever came out. */
   readonly #orders = new Map<IsolationLevel, Int32Array>();
-  readonly #ordered = new Map<'process' | 'realtime' | undefined, DependencyGraph>();
 
   constructor(dependencies: Dependencies, work = DEFAULT_ORDER_WORK) {
     this.#dependencies = dependencies;
     this.#work = work;
-    this.#ordered.set(undefined, dependencies);
   }
 
   /** A short example of every kind of cycle among the known dependencies. */
@@ -118,6 +117,8 @@ export class IsolationJudge {
     if (level === 'read-uncommitted') return this.#acyclic(['ww']);
     if (level === 'read-committed') return this.#acyclic(['ww', 'wr']);
     if (level === 'read-atomic') return this.#acyclic(['ww', 'wr'], this.#dependencies.atomicEdges);
+    // Without predicates, the two forbid the same.
+    if (level === 'repeatable-read') return this.#search('serializable', this.#work);
     const stronger = SERIAL[level];
     if (stronger !== undefined) {
       // Most stores do more than they promise, and one event per transaction is soon put in order.
@@ -154,9 +155,8 @@ export class IsolationJudge {
 
   #searchAnew(level: IsolationLevel, work: number): IsolationOutcome {
     const snapshots = level.includes('snapshot');
-    const { transactions, joints, edges } = this.#known(orderOf(level));
-    const events = eventsOf(transactions.length, joints, edges, snapshots);
-    const { graph, nodes } = events;
+    const { transactions } = this.#dependencies;
+    const { graph, nodes } = eventsOf(this.#dependencies, orderOf(level), snapshots);
     const procedure = 'cycle search';
     const cycle = shortCycle(graph);
     if (cycle !== undefined) return this.#violated(procedure, cycle.nodes.map(nodes.owner));
@@ -194,13 +194,6 @@ export class IsolationJudge {
     }
   }
 
-  #known(order: 'process' | 'realtime' | undefined): DependencyGraph {
-    let graph = this.#ordered.get(order);
-    if (graph === undefined)
-      this.#ordered.set(order, (graph = withOrder(this.#dependencies, order!)));
-    return graph;
-  }
-
   /** `ids`: transactions, and nodes that are none. */
   #violated(procedure: string, ids: readonly number[]): IsolationOutcome {
     const { transactions } = this.#dependencies;
@@ -208,41 +201,6 @@ export class IsolationJudge {
     const operations = [...own].map((id) => transactions[id]!.operation);
     return { verdict: 'violated', procedure, operations };
   }
-}
-
-/** The graph of events of a level, and which events belong to which transaction. */
-export function eventsOf(
-  transactions: number,
-  joints: number,
-  edges: readonly Dependency[],
-  snapshots: boolean,
-): { readonly graph: Digraph; readonly nodes: TransactionNodes } {
-  if (!snapshots) {
-    const same = (id: number): number => id;
-    const owner = (node: number): number => (node < transactions ? node : -1);
-    return {
-      graph: digraph(transactions + joints, edges),
-      nodes: { start: same, commit: same, owner },
-    };
-  }
-  const start = (id: number): number => (id < transactions ? 2 * id : id + transactions);
-  const commit = (id: number): number => (id < transactions ? 2 * id + 1 : id + transactions);
-  const from = new Int32Array(edges.length + transactions);
-  const to = new Int32Array(edges.length + transactions);
-  for (const [at, edge] of edges.entries()) {
-    const missed = edge.type === 'rw';
-    from[at] = missed ? start(edge.from) : commit(edge.from);
-    to[at] = missed ? commit(edge.to) : start(edge.to);
-  }
-  for (let id = 0; id < transactions; id += 1) {
-    from[edges.length + id] = start(id);
-    to[edges.length + id] = commit(id);
-  }
-  const owner = (node: number): number => (node < 2 * transactions ? node >> 1 : -1);
-  return {
-    graph: { nodes: 2 * transactions + joints, from, to },
-    nodes: { start, commit, owner },
-  };
 }
 
 /** Some short cycle: the shortest through one node of the smallest component that has any. */

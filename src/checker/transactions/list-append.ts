@@ -1,5 +1,6 @@
 import { NOTHING, type Dependencies, type OpenVersions } from './dependency.ts';
 import { Findings } from './findings.ts';
+import { readsOfSeveralKeys } from './first-reads.ts';
 import { FracturedLists } from './fractured-lists.ts';
 import type { ListKey, ListRead } from './list-reads.ts';
 import type { Transaction } from './transaction.ts';
@@ -41,6 +42,12 @@ export interface ListOrder {
   readonly elements: readonly number[];
   readonly position: ReadonlyMap<number, number>;
   readonly reader: number;
+}
+
+function isPrefix(list: Int32Array, elements: readonly number[]): boolean {
+  if (list.length > elements.length) return false;
+  for (let at = 0; at < list.length; at += 1) if (list[at] !== elements[at]) return false;
+  return true;
 }
 
 class ListAnalyser {
@@ -90,7 +97,7 @@ class ListAnalyser {
     let longest: ListRead | undefined;
     for (const read of key.reads)
       if (read.list.length > (longest?.list.length ?? 0)) longest = read;
-    const elements = longest?.list ?? [];
+    const elements = [...(longest?.list ?? [])];
     const position = new Map<number, number>();
     elements.forEach((element, at) => {
       if (!position.has(element)) position.set(element, at);
@@ -138,7 +145,7 @@ class ListAnalyser {
         (t) =>
           `${t} read ${this.#words.key(key)} as ${this.#words.list(list)}, which does not begin with the initial ${this.#words.list(this.#initial)}`,
       );
-    const fits = list.every((element, at) => element === order.elements[at]);
+    const fits = isPrefix(list, order.elements);
     if (!fits)
       this.#found.report(
         'incompatible-order',
@@ -187,8 +194,7 @@ class ListAnalyser {
         (a, t) => `${t} read ${what}, which ${a} had appended, but ${a} aborted`,
         ['dirty-read'],
       );
-      const updater = list
-        .slice(at + 1)
+      const updater = [...list.subarray(at + 1)]
         .map((later) => appends.get(later)?.transaction)
         .find((index) => index !== undefined && this.#all[index]!.outcome !== 'aborted');
       if (updater !== undefined)
@@ -296,15 +302,8 @@ class ListAnalyser {
   /** A transaction that sees part of what another one did must see all of it. */
   findFracturedReads(orders: readonly ListOrder[]): void {
     const fractured = new FracturedLists(this.#all, orders);
-    const reads = new Map<number, Map<number, ListRead>>();
-    for (const { key } of orders)
-      for (const read of key.reads) {
-        const own = reads.get(read.transaction);
-        if (own === undefined) reads.set(read.transaction, new Map([[key.key, read]]));
-        else if (!own.has(key.key)) own.set(key.key, read);
-      }
-    for (const [transaction, own] of reads) {
-      if (own.size < 2) continue;
+    const reads = orders.flatMap(({ key }) => key.reads);
+    for (const [transaction, own] of readsOfSeveralKeys(reads, this.#all.length)) {
       const found = fractured.find(own);
       if (found === undefined || found.writer === transaction) continue;
       const { writer, seen, missed } = found;

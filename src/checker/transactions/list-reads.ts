@@ -4,7 +4,7 @@ import type { Transaction } from './transaction.ts';
 export interface ListRead {
   readonly transaction: number;
   readonly key: number;
-  readonly list: readonly number[];
+  readonly list: Int32Array;
   readonly base: number;
   /** Agrees with what the transaction had read and appended before. */
   readonly internal: boolean;
@@ -93,14 +93,18 @@ function collectReads(
       done.set(key, (done.get(key) ?? 0) + 1);
       continue;
     }
-    const list = value as readonly number[];
+    const list = value as Int32Array;
     const own = appended.get(key) ?? [];
     const count = done.get(key) ?? 0;
     const ownSeen = endsWith(list, own, count);
     const base = ownSeen ? list.length - count : list.length;
     const before = found.get(key);
     const read = {
-      ...{ transaction, key, list, base, updates: own.length > 0 },
+      transaction,
+      key,
+      list,
+      base,
+      updates: own.length > 0,
       internal: ownSeen && (before === undefined || sameStart(before, list, base)),
       future: own.length > count ? own.slice(count).find((e) => list.includes(e)) : undefined,
     };
@@ -109,14 +113,14 @@ function collectReads(
   }
 }
 
-const sameStart = (before: ListRead, list: readonly number[], base: number): boolean => {
+const sameStart = (before: ListRead, list: Int32Array, base: number): boolean => {
   if (before.base !== base) return false;
   for (let at = 0; at < base; at += 1) if (before.list[at] !== list[at]) return false;
   return true;
 };
 
 /** Whether the list ends with the first `count` elements of `own`. */
-const endsWith = (list: readonly number[], own: readonly number[], count: number): boolean => {
+const endsWith = (list: Int32Array, own: readonly number[], count: number): boolean => {
   const start = list.length - count;
   if (start < 0) return false;
   for (let at = 0; at < count; at += 1) if (list[start + at] !== own[at]) return false;

@@ -1,5 +1,6 @@
 import { NOTHING, type Dependencies, type Dependency, type OpenVersions } from './dependency.ts';
 import { Findings } from './findings.ts';
+import { readsOfSeveralKeys } from './first-reads.ts';
 import { WHOLE_HISTORY, type Surroundings } from './list-append.ts';
 import type { Transaction } from './transaction.ts';
 import type { TransactionWords } from './transaction-words.ts';
@@ -12,6 +13,7 @@ interface Write {
 
 interface RegisterRead {
   readonly transaction: number;
+  readonly key: number;
   readonly value: number;
   /** The first read of the key, before any own write. */
   readonly first: boolean;
@@ -175,7 +177,7 @@ class RegisterAnalyser {
       if (own) continue;
       if (before === undefined) last.set(key, { value: seen, written: false });
       else if (before.value === seen) continue;
-      register.reads.push({ transaction: index, value: seen, first: before === undefined });
+      register.reads.push({ transaction: index, key, value: seen, first: before === undefined });
     }
   }
 
@@ -253,18 +255,12 @@ class RegisterAnalyser {
 
   /** What a transaction read came from others whole: their writes to other keys it read are not newer than what it read. */
   #linkAtomically(): void {
-    const first = new Map<number, Map<number, number>>();
-    for (const { key, reads } of this.#registers.values())
-      for (const read of reads) {
-        if (!read.first) continue;
-        const values = first.get(read.transaction);
-        if (values === undefined) first.set(read.transaction, new Map([[key, read.value]]));
-        else values.set(key, read.value);
-      }
-    for (const [reader, values] of first) {
-      if (values.size < 2) continue;
+    const first = [...this.#registers.values()].flatMap(({ reads }) =>
+      reads.filter((read) => read.first),
+    );
+    for (const [reader, values] of readsOfSeveralKeys(first, this.#all.length)) {
       const sources = new Set<number>();
-      for (const [key, value] of values) {
+      for (const { key, value } of values.values()) {
         const source = this.#registers.get(key)!.writes.get(value)?.transaction;
         if (source === undefined || source === reader || sources.has(source)) continue;
         sources.add(source);
@@ -276,7 +272,7 @@ class RegisterAnalyser {
   /** `reader` saw one write of `source`, so it saw the others, or newer versions. */
   #seeWhole(
     reader: number,
-    values: ReadonlyMap<number, number>,
+    values: ReadonlyMap<number, RegisterRead>,
     source: number,
     seen: { readonly key: number; readonly value: number },
   ): void {
@@ -284,7 +280,7 @@ class RegisterAnalyser {
     for (const { f, key, value } of this.#all[source]!.steps)
       if (f !== 'read' && values.has(key)) left.set(key, value);
     for (const [key, written] of left) {
-      const found = values.get(key)!;
+      const found = values.get(key)!.value;
       if (key === seen.key || found === written) continue;
       if (found === this.#initial) {
         this.#found.report(
@@ -300,7 +296,12 @@ class RegisterAnalyser {
       const [from, to] = [this.#id[source]!, this.#id[owner]!];
       if (from < 0 || to < 0) continue;
       this.#atomicEdges.push({
-        ...{ from, to, type: 'ww', key, earlier: written, later: found },
+        from,
+        to,
+        type: 'ww',
+        key,
+        earlier: written,
+        later: found,
         seen: { reader: this.#id[reader]!, ...seen },
       });
     }

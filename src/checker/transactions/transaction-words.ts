@@ -28,7 +28,8 @@ export class TransactionWords {
   }
 
   /** A list; of a long one, both ends. */
-  list(codes: readonly number[]): string {
+  list(elements: Iterable<number>): string {
+    const codes = [...elements];
     const text = (some: readonly number[]): string =>
       some.map((code) => this.value(code)).join(' ');
     if (codes.length <= MOST_ELEMENTS) return `[${text(codes)}]`;

@@ -1,10 +1,19 @@
 import { HistoryError } from '../../history/history-error.ts';
 import { FAIL, INFO, NEVER, OK, type History } from '../../history/history.ts';
+import {
+  APPEND_STEP,
+  OF_LIST,
+  READ_STEP,
+  STEP_LENGTH,
+  WRITE_STEP,
+  type Step,
+} from '../../history/packed-transactions.ts';
+import { ABSENT, NULL_VALUE } from '../../history/value-table.ts';
 
 /** One micro-operation of a transaction. Keys and values are codes of the history's value table. */
 export type MicroOperation =
   | { readonly f: 'append' | 'write'; readonly key: number; readonly value: number }
-  | { readonly f: 'read'; readonly key: number; readonly value: number | readonly number[] };
+  | { readonly f: 'read'; readonly key: number; readonly value: number | Int32Array };
 
 /** What is known about the outcome: committed, aborted, or maybe committed (then its reads are not known). */
 export type Outcome = 'committed' | 'aborted' | 'unknown';
@@ -27,13 +36,15 @@ export type TransactionReading =
     }
   | { readonly kind: 'not transactions'; readonly reason: string };
 
-const functions: ReadonlyMap<string, 'append' | 'write' | 'read'> = new Map([
+/** The names of functions, and those under which they are packed. */
+const SHORT_NAMES: ReadonlyMap<string, string> = new Map([
   ['append', 'append'],
-  ['w', 'write'],
-  ['write', 'write'],
-  ['r', 'read'],
-  ['read', 'read'],
+  ['w', 'w'],
+  ['write', 'w'],
+  ['r', 'r'],
+  ['read', 'r'],
 ]);
+const EMPTY_LIST = new Int32Array(0);
 
 /**
  * Reads a history of `txn` operations whose value is a list of `[function, key, value]` with the functions append, r/read
@@ -48,15 +59,17 @@ export function transactionsOf(history: History): TransactionReading {
       kind: 'not transactions',
       reason: `operation "${columns.functions[columns.f[stranger]!]!}" (#${stranger}) is not a txn`,
     };
-  const raw: RawStep[][] = [];
+  const packed = new Int32Array(history.length);
   let appends = -1;
   let writes = -1;
+  let readsList = false;
   for (let index = 0; index < history.length; index += 1) {
-    const steps = stepsOf(history, index);
-    raw.push(steps);
-    for (const step of steps) {
-      if (step.f === 'append') appends = index;
-      if (step.f === 'write') writes = index;
+    packed[index] = stepsOf(history, index);
+    const steps = history.values.transactions.steps.at(packed[index]!);
+    for (let at = 0; at < steps.length; at += STEP_LENGTH) {
+      if (steps[at]! % OF_LIST === APPEND_STEP) appends = index;
+      if (steps[at]! % OF_LIST === WRITE_STEP) writes = index;
+      if (steps[at] === READ_STEP + OF_LIST) readsList = true;
     }
   }
   if (appends >= 0 && writes >= 0)
@@ -66,16 +79,15 @@ export function transactionsOf(history: History): TransactionReading {
         `#${appends} appends and #${writes} writes: a history is either list-append or read-write registers; ` +
         'record a workload that only appends, or one that only writes',
     };
-  const lists =
-    appends >= 0 || (writes < 0 && raw.flat().some((step) => Array.isArray(step.value)));
-  const transactions = raw.map((steps, index): Transaction => {
+  const lists = appends >= 0 || (writes < 0 && readsList);
+  const transactions = Array.from(packed, (id, index): Transaction => {
     const status = columns.status[index]!;
     const outcome = status === FAIL ? 'aborted' : status === INFO ? 'unknown' : 'committed';
     return {
       operation: index,
       process: columns.process[index]!,
       outcome,
-      steps: steps.flatMap((step) => codedStep(history, index, step, lists, outcome)),
+      steps: microOperations(history, index, id, lists, outcome),
       invoke: columns.invoke[index]!,
       complete: status === INFO ? NEVER : columns.complete[index]!,
     };
@@ -86,60 +98,82 @@ export function transactionsOf(history: History): TransactionReading {
 /** Some Jepsen histories leave `:f` out. */
 const isTransaction = (name: string): boolean => name === 'txn' || name === '';
 
-interface RawStep {
-  readonly f: 'append' | 'write' | 'read';
-  readonly key: unknown;
-  readonly value: unknown;
-}
-
-/** What an operation did: its answer, and what it was invoked with where there is none. */
-function stepsOf(history: History, index: number): RawStep[] {
+/** What an operation did, as the number of its packed steps: its answer, and what it was invoked with where there is none. */
+function stepsOf(history: History, index: number): number {
   const { columns, values } = history;
   const ok = columns.status[index] === OK;
-  const answer = ok ? values.decode(columns.output[index]!) : undefined;
-  if (answer !== undefined && answer !== null) return rawSteps(history, index, answer);
-  const asked = rawSteps(history, index, values.decode(columns.input[index]!));
+  const answer = ok ? columns.output[index]! : ABSENT;
+  if (answer !== ABSENT && answer !== NULL_VALUE) return packedOf(history, index, answer);
+  const asked = packedOf(history, index, columns.input[index]!);
+  const isRead = (f: number, at: number): boolean =>
+    at % STEP_LENGTH === 0 && f % OF_LIST === READ_STEP;
   // Who only wrote needs no answer; a read without one tells nothing, and is refused.
-  return ok && asked.some(({ f }) => f === 'read') ? rawSteps(history, index, answer) : asked;
+  return ok && values.transactions.steps.at(asked).some(isRead)
+    ? packedOf(history, index, answer)
+    : asked;
 }
 
-function rawSteps(history: History, index: number, value: unknown): RawStep[] {
+/** The usual spelling was packed when it was recorded; any other one is here. */
+function packedOf(history: History, index: number, code: number): number {
+  const { values } = history;
+  const known = values.packedNumber(code);
+  if (known !== undefined) return known;
+  const value = values.decode(code);
   if (!Array.isArray(value))
     throw shapeError(
       history,
       index,
       `value ${value === undefined ? 'missing' : JSON.stringify(value)}`,
     );
-  return value.map((step: unknown) => {
+  const steps = value.map((step: unknown): Step => {
     const f = Array.isArray(step)
-      ? functions.get(String(step[0]).replace(/^:/, '').toLowerCase())
+      ? SHORT_NAMES.get(String(step[0]).replace(/^:/, '').toLowerCase())
       : undefined;
     if (!Array.isArray(step) || f === undefined || step.length < 2)
       throw shapeError(history, index, `micro-operation ${JSON.stringify(step)}`);
-    return { f, key: step[1] as unknown, value: step[2] as unknown };
+    return [f, step[1], step[2] ?? null];
   });
+  return values.transactions.pack(steps, (part) => values.intern(part));
 }
 
-function codedStep(
+/** Of a transaction that did not commit, the reads are left out. */
+function microOperations(
   history: History,
   index: number,
-  step: RawStep,
+  id: number,
   lists: boolean,
   outcome: Outcome,
 ): MicroOperation[] {
   const { values } = history;
-  const key = values.intern(step.key);
-  if (step.f !== 'read') return [{ f: step.f, key, value: values.intern(step.value ?? null) }];
-  if (outcome !== 'committed') return [];
-  if (!lists) return [{ f: 'read', key, value: values.intern(step.value ?? null) }];
-  const list: unknown = step.value ?? [];
-  if (!Array.isArray(list))
-    throw shapeError(
-      history,
-      index,
-      `read of ${JSON.stringify(step.key)} as ${JSON.stringify(list)}`,
-    );
-  return [{ f: 'read', key, value: list.map((element) => values.intern(element)) }];
+  const { transactions } = values;
+  const packed = transactions.steps.at(id);
+  const steps: MicroOperation[] = [];
+  for (let at = 0; at < packed.length; at += STEP_LENGTH) {
+    const f = packed[at]! % OF_LIST;
+    const isList = packed[at]! >= OF_LIST;
+    const key = packed[at + 1]!;
+    const code = packed[at + 2]!;
+    if (f === READ_STEP && outcome !== 'committed') continue;
+    if (f !== READ_STEP || !lists) {
+      const value = isList
+        ? values.intern(transactions.unpackList(code, (element) => values.decode(element)))
+        : code;
+      steps.push({
+        f: f === READ_STEP ? 'read' : f === WRITE_STEP ? 'write' : 'append',
+        key,
+        value,
+      });
+    } else if (isList || code === NULL_VALUE)
+      steps.push({ f: 'read', key, value: isList ? transactions.lists.at(code) : EMPTY_LIST });
+    else
+      throw shapeError(
+        history,
+        index,
+        `read of ${JSON.stringify(values.decode(key))} as ${JSON.stringify(values.decode(code))}`,
+      );
+  }
+  // An array that grew has room for 17 elements; its copy has none to spare.
+  return steps.slice();
 }
 
 function shapeError(history: History, index: number, what: string): HistoryError {

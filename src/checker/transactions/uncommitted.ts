@@ -11,10 +11,12 @@ export function committedAlone(all: readonly Transaction[]): readonly Transactio
   for (const [key, values] of writtenBy(committed))
     for (const value of values) dirty.get(key)?.delete(value);
   if ([...dirty.values()].every(({ size }) => size === 0)) return committed;
-  return committed.map((transaction) => ({
-    ...transaction,
-    steps: transaction.steps.flatMap((step) => withoutDirty(step, dirty)),
-  }));
+  // Few transactions read what is dirty: the others are not copied.
+  return committed.map((transaction) =>
+    transaction.steps.some((step) => readsDirty(step, dirty))
+      ? { ...transaction, steps: transaction.steps.flatMap((step) => withoutDirty(step, dirty)) }
+      : transaction,
+  );
 }
 
 type Written = ReadonlyMap<number, Set<number>>;
@@ -29,6 +31,14 @@ function writtenBy(transactions: readonly Transaction[]): Written {
       else values.add(value);
     }
   return written;
+}
+
+function readsDirty({ f, key, value }: MicroOperation, dirty: Written): boolean {
+  const values = f === 'read' ? dirty.get(key) : undefined;
+  if (values === undefined) return false;
+  if (typeof value === 'number') return values.has(value);
+  for (let at = 0; at < value.length; at += 1) if (values.has(value[at]!)) return true;
+  return false;
 }
 
 function withoutDirty(step: MicroOperation, dirty: Written): MicroOperation[] {

@@ -1,14 +1,7 @@
 import { adjacency, type Adjacency } from './components.ts';
 import type { OpenVersions } from './dependency.ts';
+import type { TransactionNodes } from './event-graph.ts';
 import type { OrderRules, ReportRule } from './order-search.ts';
-
-/** The nodes of transaction `t`: serializable, one for both; under snapshot isolation, its start and its commit. */
-export interface TransactionNodes {
-  readonly start: (transaction: number) => number;
-  readonly commit: (transaction: number) => number;
-  /** The transaction of a node, or -1 for a joint. */
-  readonly owner: (node: number) => number;
-}
 
 /**
  * What an order must do for keys whose order of versions is open. A read returns the last version before it: another
@@ -22,6 +15,10 @@ export class VersionRules implements OrderRules {
   readonly #of: Adjacency;
   readonly #key: Int32Array;
   readonly #version: Int32Array;
+  /** Where each key's versions begin among those of all keys, and for each of these the last round that touched it. */
+  readonly #firstVersion: Int32Array;
+  readonly #touchedIn: Int32Array;
+  #round = 0;
 
   constructor(
     open: readonly OpenVersions[],
@@ -44,10 +41,13 @@ export class VersionRules implements OrderRules {
       this.#version[at] = version;
       at += 1;
     };
+    this.#firstVersion = new Int32Array(relevant.length + 1);
     for (const [key, { writers, readers, read }] of relevant.entries()) {
+      this.#firstVersion[key + 1] = this.#firstVersion[key]! + writers.length;
       for (const [version, writer] of writers.entries()) note(writer, key, version);
       for (const [index, reader] of readers.entries()) note(reader, key, read[index]!);
     }
+    this.#touchedIn = new Int32Array(this.#firstVersion[relevant.length]!);
     this.#of = adjacency(transactions, owner);
   }
 
@@ -61,16 +61,21 @@ export class VersionRules implements OrderRules {
       for (const key of this.#keys) work += key.checkAll(rank, report);
       return work;
     }
-    const touched = new Map<number, Set<number>>();
+    const touched = new Map<number, number[]>();
+    this.#round += 1;
     for (const node of moved) {
       const owner = this.#nodes.owner(node);
       if (owner < 0) continue;
       for (let at = this.#of.start[owner]!; at < this.#of.start[owner + 1]!; at += 1) {
         const entry = this.#of.edges[at]!;
-        const versions = touched.get(this.#key[entry]!);
-        if (versions === undefined)
-          touched.set(this.#key[entry]!, new Set([this.#version[entry]!]));
-        else versions.add(this.#version[entry]!);
+        const key = this.#key[entry]!;
+        const version = this.#version[entry]!;
+        const among = this.#firstVersion[key]! + version;
+        if (this.#touchedIn[among] === this.#round) continue;
+        this.#touchedIn[among] = this.#round;
+        const versions = touched.get(key);
+        if (versions === undefined) touched.set(key, [version]);
+        else versions.push(version);
       }
     }
     for (const [key, versions] of touched)
@@ -98,7 +103,7 @@ class KeyVersions {
   ) {
     this.#writers = writers;
     this.#readers = readers;
-    this.#reads = adjacency(writers.length, Int32Array.from(read));
+    this.#reads = adjacency(writers.length, new Int32Array(read));
     this.#nodes = nodes;
     this.#snapshots = snapshots;
     this.#sorted = Int32Array.from(writers.keys());
@@ -117,7 +122,7 @@ class KeyVersions {
   }
 
   /** Looks at versions of which the writer or a reader moved, and at their neighbours. */
-  checkSome(rank: Int32Array, versions: ReadonlySet<number>, report: ReportRule): number {
+  checkSome(rank: Int32Array, versions: readonly number[], report: ReportRule): number {
     let first = this.#sorted.length;
     let last = 0;
     const places: number[] = [];
