@@ -7,6 +7,9 @@ export interface ClosingPath {
 }
 
 const FIXED = -1;
+const CLOSES = -1;
+/** Up to so many numbers are sorted by insertion: a call of the built-in sort takes longer. */
+const FEW = 24;
 
 /**
  * A graph without cycles whose topological order is kept up while edges come and go (Pearce and Kelly, JEA 2006): an edge
@@ -34,8 +37,13 @@ export class IncrementalOrder {
   #visit = 0;
   readonly #previous: Int32Array;
   readonly #over: Int32Array;
+  /** The node at every place. */
+  readonly #nodeAt: Int32Array;
+  /** The nodes that the last search forward found, and those of the last one backward. */
+  readonly #after: Int32Array;
+  readonly #before: Int32Array;
 
-  /** `rank` has to be a topological order of the graph. */
+  /** `rank` has to be a topological order of the graph, with the places from 0 on. */
   constructor(graph: Digraph, rank: Int32Array) {
     this.rank = rank;
     this.#graph = graph;
@@ -46,6 +54,10 @@ export class IncrementalOrder {
     this.#seen = new Int32Array(graph.nodes);
     this.#previous = new Int32Array(graph.nodes);
     this.#over = new Int32Array(graph.nodes);
+    this.#after = new Int32Array(graph.nodes);
+    this.#before = new Int32Array(graph.nodes);
+    this.#nodeAt = new Int32Array(graph.nodes);
+    for (let node = 0; node < graph.nodes; node += 1) this.#nodeAt[rank[node]!] = node;
   }
 
   /** How many edges were added; `removeTo` takes this number. */
@@ -59,7 +71,7 @@ export class IncrementalOrder {
     if (from === to) return { nodes: [from], added: [] };
     if (this.rank[from]! > this.rank[to]!) {
       const after = this.#forward(to, from);
-      if (after === undefined) return this.#pathTo(from, to);
+      if (after === CLOSES) return this.#pathTo(from, to);
       this.#reorder(after, this.#backward(from, to));
     }
     const edge = this.#from.length;
@@ -80,64 +92,95 @@ export class IncrementalOrder {
     }
   }
 
-  /** Nodes that can be reached from `start` and lie before `end`; undefined if `end` can be reached. */
-  #forward(start: number, end: number): number[] | undefined {
+  /** Finds the nodes that can be reached from `start` and lie before `end`, and counts them; CLOSES if `end` can be reached. */
+  #forward(start: number, end: number): number {
     const limit = this.rank[end]!;
-    const visit = (this.#visit += 1);
-    const found = [start];
-    this.#seen[start] = visit;
-    const enter = (node: number, from: number, edge: number): void => {
-      if (this.#seen[node] === visit || this.rank[node]! > limit) return;
-      this.#seen[node] = visit;
-      this.#previous[node] = from;
-      this.#over[node] = edge;
-      found.push(node);
-    };
-    for (const node of found) {
-      if (node === end) return undefined;
+    const found = this.#after;
+    this.#seen[start] = this.#visit += 1;
+    found[0] = start;
+    let count = 1;
+    for (let next = 0; next < count; next += 1) {
+      const node = found[next]!;
+      if (node === end) return CLOSES;
       const last = this.#out.start[node + 1]!;
-      for (let at = this.#out.start[node]!; at < last; at += 1)
-        enter(this.#graph.to[this.#out.edges[at]!]!, node, FIXED);
+      for (let at = this.#out.start[node]!; at < last; at += 1) {
+        const to = this.#graph.to[this.#out.edges[at]!]!;
+        if (this.#entersForward(to, limit, node, FIXED)) found[count++] = to;
+      }
       this.work += last - this.#out.start[node]! + 1;
       for (let edge = this.#firstOut[node]!; edge !== FIXED; edge = this.#nextOut[edge]!) {
         this.work += 1;
-        enter(this.#to[edge]!, node, edge);
+        const to = this.#to[edge]!;
+        if (this.#entersForward(to, limit, node, edge)) found[count++] = to;
       }
     }
-    return found;
+    return count;
   }
 
-  /** Nodes that lead to `end` and lie after `start`. */
-  #backward(end: number, start: number): number[] {
+  #entersForward(node: number, limit: number, from: number, edge: number): boolean {
+    if (this.#seen[node] === this.#visit || this.rank[node]! > limit) return false;
+    this.#seen[node] = this.#visit;
+    this.#previous[node] = from;
+    this.#over[node] = edge;
+    return true;
+  }
+
+  /** Finds the nodes that lead to `end` and lie after `start`, and counts them. */
+  #backward(end: number, start: number): number {
     const limit = this.rank[start]!;
-    const visit = (this.#visit += 1);
-    const found = [end];
-    this.#seen[end] = visit;
-    const enter = (node: number): void => {
-      if (this.#seen[node] === visit || this.rank[node]! < limit) return;
-      this.#seen[node] = visit;
-      found.push(node);
-    };
-    for (const node of found) {
+    const found = this.#before;
+    this.#seen[end] = this.#visit += 1;
+    found[0] = end;
+    let count = 1;
+    for (let next = 0; next < count; next += 1) {
+      const node = found[next]!;
       const last = this.#in.start[node + 1]!;
-      for (let at = this.#in.start[node]!; at < last; at += 1)
-        enter(this.#graph.from[this.#in.edges[at]!]!);
+      for (let at = this.#in.start[node]!; at < last; at += 1) {
+        const from = this.#graph.from[this.#in.edges[at]!]!;
+        if (this.#entersBackward(from, limit)) found[count++] = from;
+      }
       this.work += last - this.#in.start[node]! + 1;
       for (let edge = this.#firstIn[node]!; edge !== FIXED; edge = this.#nextIn[edge]!) {
         this.work += 1;
-        enter(this.#from[edge]!);
+        const from = this.#from[edge]!;
+        if (this.#entersBackward(from, limit)) found[count++] = from;
       }
     }
-    return found;
+    return count;
   }
 
-  /** Puts the one set before the other, in the places that both had. */
-  #reorder(after: readonly number[], before: readonly number[]): void {
-    const byRank = (a: number, b: number): number => this.rank[a]! - this.rank[b]!;
-    const nodes = [...[...before].sort(byRank), ...[...after].sort(byRank)];
-    const places = Int32Array.from(nodes, (node) => this.rank[node]!).sort((a, b) => a - b);
-    for (const [at, node] of nodes.entries()) this.rank[node] = places[at]!;
-    this.moved.push(...nodes);
+  #entersBackward(node: number, limit: number): boolean {
+    if (this.#seen[node] === this.#visit || this.rank[node]! < limit) return false;
+    this.#seen[node] = this.#visit;
+    return true;
+  }
+
+  /** Puts the nodes that were found backward before those that were found forward, in the places that both had. */
+  #reorder(afterCount: number, beforeCount: number): void {
+    const { moved } = this;
+    const first = moved.length;
+    const before = this.#toPlaces(this.#before, beforeCount);
+    const after = this.#toPlaces(this.#after, afterCount);
+    for (let at = 0; at < beforeCount; at += 1) moved.push(this.#nodeAt[before[at]!]!);
+    for (let at = 0; at < afterCount; at += 1) moved.push(this.#nodeAt[after[at]!]!);
+    for (let at = first, b = 0, a = 0; at < moved.length; at += 1) {
+      const isBefore = a === afterCount || (b < beforeCount && before[b]! < after[a]!);
+      const place = isBefore ? before[b++]! : after[a++]!;
+      this.rank[moved[at]!] = place;
+      this.#nodeAt[place] = moved[at]!;
+    }
+  }
+
+  /** Replaces the first `count` nodes by their places, lowest first. */
+  #toPlaces(nodes: Int32Array, count: number): Int32Array {
+    for (let next = 0; next < count; next += 1) {
+      const place = this.rank[nodes[next]!]!;
+      let at = next;
+      for (; count <= FEW && at > 0 && nodes[at - 1]! > place; at -= 1) nodes[at] = nodes[at - 1]!;
+      nodes[at] = place;
+    }
+    if (count > FEW) nodes.subarray(0, count).sort((a, b) => a - b);
+    return nodes;
   }
 
   #pathTo(end: number, start: number): ClosingPath {

@@ -1,3 +1,4 @@
+import { ConfigTable } from '../search/config-table.ts';
 import type { Digraph } from './components.ts';
 import { IncrementalOrder, type ClosingPath } from './incremental-order.ts';
 
@@ -33,6 +34,8 @@ interface Clause {
   readonly parents: readonly Clause[];
 }
 
+const NO_PARENTS: readonly Clause[] = [];
+
 /**
  * Looks for an order of the nodes that agrees with the graph and with all rules: conflict-driven clause learning
  * (Marques-Silva and Sakallah, 1996) over "which of two nodes comes first", with the graph as the theory. A variable only
@@ -52,21 +55,21 @@ export function searchOrder(
 class OrderSearch {
   readonly #order: IncrementalOrder;
   readonly #rules: OrderRules;
-  readonly #nodes: number;
   #work = 0;
   #decisions = 0;
   /** Per variable, a pair of nodes: the literal 2v says that the first comes before the second, 2v + 1 the opposite. */
-  readonly #variables = new Map<number, number>();
-  readonly #first: number[] = [];
-  readonly #second: number[] = [];
+  readonly #variables = new ConfigTable(2);
+  /** What is looked up among `variables` or `known`. */
+  readonly #pair = new Int32Array(2);
   /** 0 open, 1 true, -1 false. */
   readonly #value: number[] = [];
   readonly #level: number[] = [];
   readonly #reason: (Clause | undefined)[] = [];
   readonly #marked: boolean[] = [];
   /** Clauses by a literal that, when it becomes false, may leave them with one. */
-  readonly #watches: Clause[][] = [];
-  readonly #known = new Set<number>();
+  readonly #watches: (Clause[] | undefined)[] = [];
+  /** The two literals of every rule that is watched. */
+  readonly #known = new ConfigTable(2);
   readonly #trail: number[] = [];
   #propagated = 0;
   /** Literals of the edges that were added to the order. */
@@ -79,29 +82,31 @@ class OrderSearch {
   constructor(graph: Digraph, rank: Int32Array, rules: OrderRules) {
     this.#order = new IncrementalOrder(graph, rank);
     this.#rules = rules;
-    this.#nodes = graph.nodes;
   }
 
   run(budget: number): OrderResult {
     const { rank, moved } = this.#order;
+    const pending = this.#pending;
     const report: ReportRule = (a, b, c, d) => {
-      this.#pending.push(a, b, c, d);
+      pending.push(a, b, c, d);
     };
     this.#work += this.#rules.broken(rank, undefined, report);
     for (;;) {
       const work = this.#work + this.#order.work;
-      if (this.#pending.length === 0) {
+      if (pending.length === 0) {
         if (moved.length === 0) return { kind: 'order', work, decisions: this.#decisions };
         const since = moved.splice(0);
         this.#work += since.length + this.#rules.broken(rank, since, report);
         continue;
       }
-      if (work > budget) return { kind: 'budget', work, open: this.#pending.length / 4 };
-      const [a, b, c, d] = this.#pending.slice(-4) as [number, number, number, number];
-      if (rank[a]! < rank[b]! || rank[c]! < rank[d]!) {
-        this.#pending.length -= 4;
-        continue;
-      }
+      if (work > budget) return { kind: 'budget', work, open: pending.length / 4 };
+      const d = pending.pop()!;
+      const c = pending.pop()!;
+      const b = pending.pop()!;
+      const a = pending.pop()!;
+      if (rank[a]! < rank[b]! || rank[c]! < rank[d]!) continue;
+      // It stays until the order keeps it: a conflict may take back what mends it now.
+      pending.push(a, b, c, d);
       let conflict = this.#mend(a, b, c, d) ?? this.#propagate();
       while (conflict !== undefined) {
         const learnt = this.#learn(conflict);
@@ -118,15 +123,13 @@ class OrderSearch {
 
   /** Makes one of two orders true; the nearer one is tried first. */
   #mend(a: number, b: number, c: number, d: number): Clause | undefined {
-    const [one, other] = [this.#literal(a, b), this.#literal(c, d)];
-    const rule: Clause = { literals: [one, other], nodes: [a, b, c, d], parents: [] };
-    const [isOne, isOther] = [this.#valueOf(one), this.#valueOf(other)];
+    const one = this.#literal(a, b);
+    const other = this.#literal(c, d);
+    const rule: Clause = { literals: [one, other], nodes: [a, b, c, d], parents: NO_PARENTS };
+    const isOne = this.#valueOf(one);
+    const isOther = this.#valueOf(other);
     if (isOne < 0 && isOther < 0) return rule;
-    const name = one * 0x4000000 + other;
-    if (!this.#known.has(name)) {
-      this.#known.add(name);
-      this.#watch(rule);
-    }
+    if (this.#known.add(this.#pairOf(one, other), 0) >= 0) this.#watch(rule);
     if (isOne < 0) return this.#assign(other, rule);
     if (isOther < 0) return this.#assign(one, rule);
     const { rank } = this.#order;
@@ -136,21 +139,24 @@ class OrderSearch {
   }
 
   #literal(before: number, after: number): number {
-    const [low, high] = before < after ? [before, after] : [after, before];
-    const name = low * this.#nodes + high;
-    let variable = this.#variables.get(name);
-    if (variable === undefined) {
-      variable = this.#first.length;
-      this.#variables.set(name, variable);
-      this.#first.push(low);
-      this.#second.push(high);
+    const low = Math.min(before, after);
+    const pair = this.#pairOf(low, Math.max(before, after));
+    let variable = this.#variables.find(pair, 0);
+    if (variable < 0) {
+      variable = this.#variables.add(pair, 0);
       this.#value.push(0);
       this.#level.push(0);
       this.#reason.push(undefined);
       this.#marked.push(false);
-      this.#watches.push([], []);
+      this.#watches.push(undefined, undefined);
     }
     return 2 * variable + (before === low ? 0 : 1);
+  }
+
+  #pairOf(first: number, second: number): Int32Array {
+    this.#pair[0] = first;
+    this.#pair[1] = second;
+    return this.#pair;
   }
 
   #valueOf(literal: number): number {
@@ -159,8 +165,15 @@ class OrderSearch {
   }
 
   #watch(clause: Clause): void {
-    this.#watches[clause.literals[0]!]!.push(clause);
-    this.#watches[clause.literals[1]!]!.push(clause);
+    this.#watchBy(clause.literals[0]!, clause);
+    this.#watchBy(clause.literals[1]!, clause);
+  }
+
+  /** Most literals watch one clause or none, and an empty array that grows makes room for 17. */
+  #watchBy(literal: number, clause: Clause): void {
+    const watching = this.#watches[literal];
+    if (watching === undefined) this.#watches[literal] = [clause];
+    else watching.push(clause);
   }
 
   /** Makes a literal true and adds its edge; a cycle is a conflict. */
@@ -171,8 +184,8 @@ class OrderSearch {
     this.#level[variable] = this.#levels.length;
     this.#reason[variable] = reason;
     this.#trail.push(literal);
-    const [from, to] = [this.#first[variable]!, this.#second[variable]!];
-    const closing = swapped ? this.#order.add(to, from) : this.#order.add(from, to);
+    const ends = this.#variables.data;
+    const closing = this.#order.add(ends[literal]!, ends[literal ^ 1]!);
     if (closing === undefined) {
       this.#edgeLiterals.push(literal);
       return undefined;
@@ -183,7 +196,7 @@ class OrderSearch {
   /** Of the orders that close a cycle, at least one is false. */
   #cycle(literal: number, { nodes, added }: ClosingPath): Clause {
     const literals = [literal ^ 1, ...added.map((edge) => this.#edgeLiterals[edge]! ^ 1)];
-    return { literals, nodes, parents: [] };
+    return { literals, nodes, parents: NO_PARENTS };
   }
 
   /** Follows clauses of which one literal is left. */
@@ -191,7 +204,8 @@ class OrderSearch {
     while (this.#propagated < this.#trail.length) {
       const wrong = this.#trail[this.#propagated]! ^ 1;
       this.#propagated += 1;
-      const watching = this.#watches[wrong]!;
+      const watching = this.#watches[wrong];
+      if (watching === undefined) continue;
       let kept = 0;
       for (let at = 0; at < watching.length; at += 1) {
         const clause = watching[at]!;
@@ -203,7 +217,7 @@ class OrderSearch {
           const other = literals.findIndex((one, place) => place > 1 && this.#valueOf(one) >= 0);
           if (other > 0) {
             [literals[1], literals[other]] = [literals[other]!, wrong];
-            this.#watches[literals[1]]!.push(clause);
+            this.#watchBy(literals[1], clause);
             continue;
           }
         }
@@ -216,7 +230,7 @@ class OrderSearch {
         watching.length = kept;
         return conflict;
       }
-      watching.length = kept;
+      if (kept < watching.length) watching.length = kept;
     }
     return undefined;
   }

@@ -8,7 +8,8 @@ export function topologicalOrder(graph: Digraph, preference: Float64Array): Int3
   const out = adjacency(graph.nodes, graph.from);
   const indegree = new Int32Array(graph.nodes);
   for (const to of graph.to) indegree[to]! += 1;
-  const byPreference = Int32Array.from({ length: graph.nodes }, (_, node) => node);
+  // A plain array: its sort makes use of what is in order already, and most is.
+  const byPreference = Array.from({ length: graph.nodes }, (_, node) => node);
   byPreference.sort((a, b) => preference[a]! - preference[b]! || a - b);
   const place = new Int32Array(graph.nodes);
   byPreference.forEach((node, index) => (place[node] = index));
