@@ -18,7 +18,7 @@ export class ConfigTable {
   }
 
   get bytes(): number {
-    return this.data.byteLength + this.#index.byteLength + this.#slotOf.byteLength;
+    return this.#capacity * (this.stride + LOAD + 1) * Int32Array.BYTES_PER_ELEMENT;
   }
 
   /** Adds a copy of the record at `offset` of `source`; its number, or -1 when the set held it already. */
@@ -91,5 +91,5 @@ function hashOf(source: Int32Array, offset: number, stride: number): number {
     hash ^= hash >>> 15;
   }
   hash = Math.imul(hash, 0xc2b2ae35);
-  return (hash ^ (hash >>> 13)) >>> 0;
+  return hash ^ (hash >>> 13);
 }

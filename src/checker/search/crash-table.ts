@@ -13,6 +13,11 @@ export class CrashTable {
     return this.#vectors[vector]![kind] ?? 0;
   }
 
+  /** The same for all kinds; it may end before those of which none was used. */
+  counts(vector: number): Uint16Array {
+    return this.#vectors[vector]!;
+  }
+
   total(vector: number): number {
     return this.#totals[vector]!;
   }
@@ -48,8 +53,11 @@ export class CrashTable {
   atMost(a: number, b: number): boolean {
     if (a === b) return true;
     if (this.#totals[a]! > this.#totals[b]!) return false;
-    const [x, y] = [this.#vectors[a]!, this.#vectors[b]!];
-    for (let i = 0; i < x.length; i++) if (x[i]! > (y[i] ?? 0)) return false;
+    const x = this.#vectors[a]!;
+    const y = this.#vectors[b]!;
+    // The last count of a vector is never 0.
+    if (x.length > y.length) return false;
+    for (let i = 0; i < x.length; i++) if (x[i]! > y[i]!) return false;
     return true;
   }
 }

@@ -26,18 +26,31 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
   for (let id = starts.count - 1; id >= 0; id--) {
     for (let i = 0; i < stride; i++) record[i] = starts.data[id * stride + i]!;
     record[stride] = 0;
-    const number = visited.add(record, 0);
-    parents[number] = -1;
-    stack.push(number);
+    const start = visited.add(record, 0);
+    parents[start] = -1;
+    stack.push(start);
   }
   let deepest = 0;
   const bytes = (): number => engine.bytes + visited.bytes + stack.length * 8;
   const isSpent = (): boolean => engine.work > budget.configurations || bytes() > budget.bytes;
-  for (;;) {
-    const number = stack.pop();
-    if (number === undefined) break;
+  /** The configuration that is being extended, and how many completions it has behind it. */
+  let number = 0;
+  let r = 0;
+  const accept = (config: Int32Array, ops: readonly number[]): void => {
+    for (let i = 0; i < stride; i++) record[i] = config[i]!;
+    record[stride] = r + 1;
+    const next = visited.add(record, 0);
+    if (next < 0) return;
+    stack.push(next);
+    if (witness) {
+      parents[next] = number;
+      used[next] = ops;
+    }
+  };
+  while (stack.length > 0) {
+    number = stack.pop()!;
     const base = number * (stride + 1);
-    const r = visited.data[base + stride]!;
+    r = visited.data[base + stride]!;
     if (r > deepest) deepest = r;
     if (r === last) {
       if (!witness) return { outcome: 'linearizable', work: engine.work, order: undefined };
@@ -49,33 +62,20 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
       return { outcome: 'linearizable', work: engine.work, order };
     }
     const first = stack.length;
-    timeline.extend(
-      visited.data,
-      base,
-      r,
-      (config, ops) => {
-        for (let i = 0; i < stride; i++) record[i] = config[i]!;
-        record[stride] = r + 1;
-        const next = visited.add(record, 0);
-        if (next < 0) return;
-        stack.push(next);
-        if (witness) {
-          parents[next] = number;
-          used[next] = ops;
-        }
-      },
-      isSpent,
-    );
+    timeline.extend(visited.data, base, r, accept, isSpent);
     // The shortest extension was found first: visit it first.
-    for (let i = first, j = stack.length - 1; i < j; i++, j--)
-      [stack[i], stack[j]] = [stack[j]!, stack[i]!];
+    for (let i = first, j = stack.length - 1; i < j; i++, j--) {
+      const later = stack[j]!;
+      stack[j] = stack[i]!;
+      stack[i] = later;
+    }
     if (isSpent())
       return {
         outcome: 'exhausted',
         work: engine.work,
         resource: bytes() > budget.bytes ? 'bytes' : 'configurations',
         provenReturns: deepest,
-        open: engine.pending.length,
+        open: engine.openCount,
         crashed: engine.crashAvailable.reduce((sum, count) => sum + count, 0),
         configurations: visited.count,
       };

@@ -2,12 +2,14 @@ import { ConfigTable } from './config-table.ts';
 import { CrashTable } from './crash-table.ts';
 import { IMPOSSIBLE } from './machine.ts';
 import type { Machine } from './machine.ts';
-import { CRASH, STATE, USED } from './open-operations.ts';
+import { CRASH, lowestSlot, STATE, USED } from './open-operations.ts';
 import type { OpenOperations } from './open-operations.ts';
-import { goalsOf } from './register-goals.ts';
+import { RegisterGoals } from './register-goals.ts';
 
 /** Receives each configuration that survives a completion, and (when tracing) the operations used for it, in order. */
 export type Found = (config: Int32Array, used: readonly number[]) => void;
+
+const UNTRACED: readonly number[] = [];
 
 /**
  * The moves that all searches share: just-in-time linearization (Lowe 2017). A configuration is what one partial
@@ -26,7 +28,7 @@ export class JitEngine implements OpenOperations {
   readonly crash = new CrashTable();
   /** Configurations generated so far: the measure of work. */
   work = 0;
-  pending: number[] = [];
+  readonly pending: Int32Array;
   readonly slotOp: number[] = [];
   readonly slotAction: number[] = [];
   /** Per slot: the position of the completion, as far as it is known. */
@@ -38,9 +40,10 @@ export class JitEngine implements OpenOperations {
   /** Operations of each crashed kind, in order of invocation. */
   readonly crashOps: number[][] = [];
   readonly #crashKinds = new Map<number, number>();
-  /** Per slot: open slots with the same action and an earlier deadline. */
-  readonly #rivals: number[][] = [];
+  /** Among the open slots, those whose action never changes a state, and those whose action changes any state. */
+  readonly #pureMask: Int32Array;
   readonly #totalMask: Int32Array;
+  readonly #goals: RegisterGoals | undefined;
   readonly #open: ConfigTable;
   readonly #scratch: Int32Array;
   /** With tracing: for each configuration in `#open`, where it came from and the operation used. */
@@ -53,13 +56,21 @@ export class JitEngine implements OpenOperations {
     this.words = words;
     this.stride = 2 + 2 * words;
     this.#tracing = tracing;
+    this.pending = new Int32Array(words);
+    this.#pureMask = new Int32Array(words);
     this.#totalMask = new Int32Array(words);
+    this.#goals = machine.register && new RegisterGoals(this, machine.register);
     this.#open = new ConfigTable(this.stride);
     this.#scratch = new Int32Array(this.stride);
   }
 
   get bytes(): number {
     return this.#open.bytes + this.crash.bytes + (this.machine.bytes ?? 0);
+  }
+
+  /** How many slots are open. */
+  get openCount(): number {
+    return this.slotOp.filter((op) => op >= 0).length;
   }
 
   /** The kind of a crashed operation; new actions get new kinds. */
@@ -75,41 +86,27 @@ export class JitEngine implements OpenOperations {
     return kind;
   }
 
-  /** Occupies a slot. */
+  /** Occupies a free slot. */
   open(slot: number, op: number, action: number, deadline: number, optional: boolean): void {
     this.slotOp[slot] = op;
     this.slotAction[slot] = action;
     this.slotDeadline[slot] = deadline;
     this.slotOptional[slot] = optional;
-    this.#rivals[slot] ??= [];
+    const word = slot >> 5;
+    const bit = 1 << slot;
+    this.pending[word]! |= bit;
+    if (this.machine.isPure(action)) this.#pureMask[word]! |= bit;
+    else if (this.machine.isTotal(action)) this.#totalMask[word]! |= bit;
   }
 
   /** Frees a slot. */
   close(slot: number): void {
     this.slotOp[slot] = -1;
-  }
-
-  /** To be called when the open operations have changed, before {@link extend}. */
-  prepare(): void {
-    this.pending = [];
-    this.#totalMask.fill(0);
-    for (let slot = 0; slot < this.slotOp.length; slot++) {
-      if ((this.slotOp[slot] ?? -1) < 0) continue;
-      this.pending.push(slot);
-      const action = this.slotAction[slot]!;
-      if (this.machine.isTotal(action) && !this.machine.isPure(action))
-        this.#totalMask[slot >> 5]! |= 1 << (slot & 31);
-    }
-    for (const slot of this.pending) {
-      const rivals = this.#rivals[slot]!;
-      rivals.length = 0;
-      for (const other of this.pending)
-        if (
-          this.slotAction[other] === this.slotAction[slot] &&
-          this.slotDeadline[other]! < this.slotDeadline[slot]!
-        )
-          rivals.push(other);
-    }
+    const word = slot >> 5;
+    const others = ~(1 << slot);
+    this.pending[word]! &= others;
+    this.#pureMask[word]! &= others;
+    this.#totalMask[word]! &= others;
   }
 
   /**
@@ -129,26 +126,31 @@ export class JitEngine implements OpenOperations {
     const config = this.#scratch;
     for (let i = 0; i < this.stride; i++) config[i] = source[offset + i]!;
     const state = config[STATE]!;
-    for (const slot of fresh)
+    for (let at = 0; at < fresh.length; at++) {
+      const slot = fresh[at]!;
       if (
         this.slotOptional[slot] === true ||
         this.machine.step(state, this.slotAction[slot]!) === state
       )
         config[USED + words + (slot >> 5)]! |= 1 << (slot & 31);
+    }
     const word = USED + (goal >> 5);
     const bit = 1 << (goal & 31);
     const wasUsed = (config[word]! & bit) !== 0;
     const wasSpared = (config[word + words]! & bit) !== 0;
-    this.#open.clear();
-    this.#open.add(config, 0);
+    // A spared operation counts as done; or its effect is wanted after all, and this is the last chance to use it.
+    const isDone = wasUsed || (wasSpared && this.machine.isPure(this.slotAction[goal]!));
+    if (!isDone) {
+      this.#open.clear();
+      this.#open.add(config, 0);
+    }
     if (wasUsed || wasSpared) {
       config[word]! &= ~bit;
       config[word + words]! &= ~bit;
       this.work++;
-      found(config, []);
-      // A spared operation counts as done; or its effect is wanted after all, and this is the last chance to use it.
-      if (wasUsed || this.machine.isPure(this.slotAction[goal]!)) return;
+      found(config, UNTRACED);
     }
+    if (isDone) return;
     if (this.#tracing) {
       this.#traceParent = [-1];
       this.#traceOp = [-1];
@@ -166,23 +168,25 @@ export class JitEngine implements OpenOperations {
       this.#move(id, goal, action, machine.step(state, action), -1, goal, found);
       return;
     }
-    const goals = goalsOf(this, data, base, goal);
-    for (const slot of this.pending) {
-      const word = slot >> 5;
-      const bit = 1 << (slot & 31);
-      if ((this.#open.data[base + USED + word]! & bit) !== 0) continue;
-      const action = this.slotAction[slot]!;
-      if (slot !== goal && machine.isPure(action)) continue;
-      const spared = (this.#open.data[base + USED + words + word]! & bit) !== 0;
-      if (goals !== undefined && slot !== goal && !goals.admits(action, !spared)) continue;
-      const after = machine.step(state, action);
-      if (after === IMPOSSIBLE || (after === state && !machine.isBlind(action))) continue;
-      if (this.#hasBetterRival(slot, spared, base)) continue;
-      this.#move(id, slot, action, after, -1, goal, found);
+    const goals = this.#goals?.find(data, base, goal) === true ? this.#goals : undefined;
+    for (let word = 0; word < words; word++) {
+      const idle = this.#pureMask[word]! & ~(word === goal >> 5 ? 1 << goal : 0);
+      const unused = this.pending[word]! & ~data[base + USED + word]!;
+      for (let left = unused & ~idle; left !== 0; left &= left - 1) {
+        const slot = lowestSlot(word, left);
+        const action = this.slotAction[slot]!;
+        const spared = (data[base + USED + words + word]! & (1 << slot)) !== 0;
+        if (goals !== undefined && slot !== goal && !goals.admits(action, !spared)) continue;
+        const after = machine.step(state, action);
+        if (after === IMPOSSIBLE || (after === state && !machine.isBlind(action))) continue;
+        if (this.#hasBetterRival(slot, spared, data, base)) continue;
+        this.#move(id, slot, action, after, -1, goal, found);
+      }
     }
-    const crash = this.#open.data[base + CRASH]!;
+    const counts = this.crash.counts(data[base + CRASH]!);
     for (let kind = 0; kind < this.crashActions.length; kind++) {
-      if (this.crash.count(crash, kind) >= this.crashAvailable[kind]!) continue;
+      const taken = kind < counts.length ? counts[kind]! : 0;
+      if (taken >= this.crashAvailable[kind]!) continue;
       const action = this.crashActions[kind]!;
       if (machine.isPure(action)) continue;
       if (goals !== undefined && !goals.admits(action, false)) continue;
@@ -199,23 +203,26 @@ export class JitEngine implements OpenOperations {
   #orderIsIdle(data: Int32Array, base: number, goal: number): boolean {
     const { machine, words } = this;
     if (machine.commutes?.(this.slotAction[goal]!) !== true) return false;
-    for (const slot of this.pending) {
-      const action = this.slotAction[slot]!;
-      if (machine.commutes(action)) continue;
-      const word = base + USED + (slot >> 5);
-      const settled = data[word]! | (machine.isPure(action) ? data[word + words]! : 0);
-      if ((settled & (1 << (slot & 31))) === 0) return false;
+    for (let word = 0; word < words; word++) {
+      const at = base + USED + word;
+      const settled = data[at]! | (data[at + words]! & this.#pureMask[word]!);
+      for (let left = this.pending[word]! & ~settled; left !== 0; left &= left - 1)
+        if (!machine.commutes(this.slotAction[lowestSlot(word, left)]!)) return false;
     }
     return this.crashActions.every((action) => machine.commutes!(action) || machine.isPure(action));
   }
 
   /** Of open operations with equal actions the one that must complete first is used first; see the class comment. */
-  #hasBetterRival(slot: number, spared: boolean, base: number): boolean {
-    for (const rival of this.#rivals[slot]!) {
-      const word = rival >> 5;
-      const bit = 1 << (rival & 31);
-      if ((this.#open.data[base + USED + word]! & bit) !== 0) continue;
-      if (spared || (this.#open.data[base + USED + this.words + word]! & bit) === 0) return true;
+  #hasBetterRival(slot: number, spared: boolean, data: Int32Array, base: number): boolean {
+    const { words, slotAction, slotDeadline } = this;
+    for (let word = 0; word < words; word++) {
+      const at = base + USED + word;
+      const worse = spared ? data[at]! : data[at]! | data[at + words]!;
+      for (let left = this.pending[word]! & ~worse; left !== 0; left &= left - 1) {
+        const other = lowestSlot(word, left);
+        if (slotAction[other] === slotAction[slot] && slotDeadline[other]! < slotDeadline[slot]!)
+          return true;
+      }
     }
     return false;
   }
@@ -242,11 +249,11 @@ export class JitEngine implements OpenOperations {
     if (machine.isBlind(action))
       for (let w = 0; w < words; w++)
         config[USED + words + w]! |= this.#totalMask[w]! & ~config[USED + w]!;
-    for (const other of this.pending) {
-      const bit = 1 << (other & 31);
-      const word = USED + (other >> 5);
-      if (((config[word]! | config[word + words]!) & bit) !== 0) continue;
-      if (machine.step(after, this.slotAction[other]!) === after) config[word + words]! |= bit;
+    for (let w = 0; w < words; w++) {
+      const settled = config[USED + w]! | config[USED + words + w]!;
+      for (let left = this.pending[w]! & ~settled; left !== 0; left &= left - 1)
+        if (machine.step(after, this.slotAction[lowestSlot(w, left)]!) === after)
+          config[USED + words + w]! |= left & -left;
     }
     this.work++;
     const word = USED + (goal >> 5);
@@ -264,14 +271,15 @@ export class JitEngine implements OpenOperations {
     }
     config[word]! &= ~bit;
     config[word + words]! &= ~bit;
-    const used: number[] = [];
-    if (this.#tracing) {
-      used.push(this.#operationOf(slot, kind, data[base + CRASH]!));
-      for (let at = id; this.#traceParent[at]! >= 0; at = this.#traceParent[at]!)
-        used.push(this.#traceOp[at]!);
-      used.reverse();
-    }
-    found(config, used);
+    found(config, this.#tracing ? this.#wayOf(id, slot, kind, data[base + CRASH]!) : UNTRACED);
+  }
+
+  /** The operations that led to a configuration, and the one that is used after it. */
+  #wayOf(id: number, slot: number, kind: number, crash: number): number[] {
+    const used = [this.#operationOf(slot, kind, crash)];
+    for (let at = id; this.#traceParent[at]! >= 0; at = this.#traceParent[at]!)
+      used.push(this.#traceOp[at]!);
+    return used.reverse();
   }
 
   #operationOf(slot: number, kind: number, crash: number): number {

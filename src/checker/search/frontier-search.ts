@@ -42,7 +42,7 @@ export function frontierSearch(task: SearchTask, budget: Budget, witness = false
           work: engine.work,
           resource: engine.work > budget.configurations ? 'configurations' : 'bytes',
           provenReturns: r,
-          open: engine.pending.length,
+          open: engine.openCount,
           crashed: engine.crashAvailable.reduce((sum, count) => sum + count, 0),
           configurations: found.count,
         };

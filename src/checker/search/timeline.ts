@@ -36,12 +36,9 @@ export class Timeline {
         returns.push(e);
       } else if (task.complete[i] !== NEVER) this.slotOf[i] = free.pop() ?? slots++;
     }
-    this.returns = Int32Array.from(returns);
+    this.returns = new Int32Array(returns);
     this.engine = new JitEngine(task.machine, Math.max(1, Math.ceil(slots / WORD_BITS)), tracing);
-    for (const event of this.events) {
-      const i = event >> 1;
-      if (this.slotOf[i]! < 0) this.#kindOps(i).push(i);
-    }
+    for (let i = 0; i < this.slotOf.length; i++) if (this.slotOf[i]! < 0) this.#kindOps(i).push(i);
   }
 
   /** The operation that completion `r` completes. */
@@ -90,7 +87,6 @@ export class Timeline {
     }
     this.#fresh = fresh;
     this.#current = r;
-    this.engine.prepare();
   }
 
   #apply(event: number, direction: 1 | -1): void {

@@ -155,7 +155,6 @@ export class ObjectStream {
     }
     const slot = this.#slots.get(call);
     if (slot === undefined) return true;
-    this.#engine.prepare();
     const { stride, words, crash } = this.#engine;
     const found = new ConfigTable(stride);
     const { work, bytes } = this.#engine;

@@ -18,8 +18,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     rule: 'only operations that are possible in every state are spared by an overwrite',
     file: engine,
-    from: 'if (this.machine.isTotal(action) && !this.machine.isPure(action))',
-    to: 'if (!this.machine.isPure(action))',
+    from: 'else if (this.machine.isTotal(action))',
+    to: 'else',
   },
   {
     rule: 'an overwrite spares only if it is blind',
@@ -30,8 +30,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     rule: 'a spared operation may still be used at its own completion',
     file: engine,
-    from: 'if (wasUsed || this.machine.isPure(this.slotAction[goal]!)) return;',
-    to: 'return;',
+    from: '(wasSpared && this.machine.isPure(this.slotAction[goal]!))',
+    to: 'wasSpared',
   },
   {
     rule: 'after the completing operation was spared on the way, it may still be used',
@@ -42,20 +42,20 @@ export const MUTANTS: readonly Mutant[] = [
   {
     rule: 'of equal operations only the one that must complete earlier takes precedence',
     file: engine,
-    from: 'this.slotDeadline[other]! < this.slotDeadline[slot]!',
+    from: 'slotDeadline[other]! < slotDeadline[slot]!',
     to: 'other !== slot',
   },
   {
     rule: 'no more crashed operations are used than were invoked',
     file: engine,
-    from: 'this.crash.count(crash, kind) >= this.crashAvailable[kind]!',
-    to: 'this.crash.count(crash, kind) > this.crashAvailable[kind]!',
+    from: 'taken >= this.crashAvailable[kind]!',
+    to: 'taken > this.crashAvailable[kind]!',
   },
   {
     rule: 'a used operation is not used again',
     file: engine,
-    from: 'if ((this.#open.data[base + USED + word]! & bit) !== 0) continue;\n      const action',
-    to: 'if (this.#open.count > 60) return;\n      const action',
+    from: 'const unused = this.pending[word]! & ~data[base + USED + word]!;',
+    to: 'if (this.#open.count > 60) return;\n      const unused = this.pending[word]!;',
   },
   {
     rule: 'dominance: spared is better than free and used',
@@ -78,8 +78,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     rule: 'goals: the way to a value may lead over several compare-and-sets',
     file: goals,
-    from: 'let grew = sources.length > 0',
-    to: 'let grew = false',
+    from: 'next < this.#count',
+    to: 'false',
   },
   {
     rule: 'goals: a compare-and-set that is owed may be used whatever it leaves',
@@ -90,13 +90,13 @@ export const MUTANTS: readonly Mutant[] = [
   {
     rule: 'goals: to be refused, a compare-and-set needs any other value',
     file: goals,
-    from: 'if (kind === OTHER) return undefined;',
+    from: 'if (kind === OTHER) return false;',
     to: '',
   },
   {
     rule: 'goals: other operations that wait have goals, too',
     file: goals,
-    from: 'if (kind === WRITE || ((used || spared) && slot !== goal)) continue;',
+    from: 'if (kind === WRITE || ((spared & (1 << slot)) !== 0 && slot !== goal)) continue;',
     to: 'if (kind === WRITE || slot !== goal) continue;',
   },
   {
