@@ -54,7 +54,7 @@ export class VerdictMaker {
   /** The zone check has judged every register that is not in `zones.unjudged`. */
   zonesJudged(registers: RegisterColumns, zones: ZoneResult): void {
     const used = new Uint8Array(registers.objects);
-    for (const object of registers.object) used[object] = 1;
+    for (let i = 0; i < registers.object.length; i++) used[registers.object[i]!] = 1;
     for (let object = 0; object < used.length; object++) {
       if (used[object] === 0) continue;
       const reason = zones.unjudged.get(object);

@@ -35,6 +35,7 @@ export function compileRegisters(
   const object = new Int32Array(n);
   const functions = c.functions.map((f) => model.registerFunction(f));
   const falseCode = history.values.intern(false);
+  const refusals = c.errors.map((error, at) => casWasRefused(at === 0 ? null : error, dialect));
   const pairs = new Map<number, readonly [number, number]>();
   const pairOf = (index: number): readonly [number, number] => {
     const code = c.input[index]!;
@@ -60,14 +61,12 @@ export function compileRegisters(
       from[i] = seen;
     } else if (f === 'cas') {
       const pair = pairOf(i);
-      const error = c.error[i]! === 0 ? null : c.errors[c.error[i]!]!;
       const refused =
-        status === FAIL
-          ? casWasRefused(error, dialect)
-          : c.output[i] === falseCode && status !== INFO;
+        status === FAIL ? refusals[c.error[i]!]! : c.output[i] === falseCode && status !== INFO;
       if (status === FAIL && !refused) continue;
       kind[i] = refused ? OTHER : CAS;
-      [from[i], to[i]] = pair;
+      from[i] = pair[0];
+      to[i] = pair[1];
     } else {
       if (status === FAIL) continue;
       kind[i] = WRITE;

@@ -24,6 +24,7 @@ export function registerTasks(
   columns: RegisterColumns,
   wanted: ReadonlySet<number>,
 ): ObjectTask[] {
+  if (wanted.size === 0) return [];
   const machine = new RegisterMachine();
   const ops = new Map<number, number[]>();
   for (const object of wanted) ops.set(object, []);
@@ -41,7 +42,7 @@ export function registerTasks(
     });
     tasks.push({
       name: number === 0 ? undefined : nameOf(history.columns.keys[number - 1]),
-      op: Int32Array.from(list),
+      op: new Int32Array(list),
       task: { machine, starts: [columns.initial], action, ...timesOf(history, list) },
     });
   }
@@ -146,10 +147,12 @@ function timesOf(
   history: History,
   list: readonly number[],
 ): Pick<SearchTask, 'op' | 'invoke' | 'complete' | 'optional'> {
+  const op = new Int32Array(list);
+  const { invoke, complete } = history.columns;
   return {
-    op: Int32Array.from(list),
-    invoke: Int32Array.from(list, (i) => history.columns.invoke[i]!),
-    complete: Int32Array.from(list, (i) => history.columns.complete[i]!),
+    op,
+    invoke: op.map((i) => invoke[i]!),
+    complete: op.map((i) => complete[i]!),
     optional: undefined,
   };
 }

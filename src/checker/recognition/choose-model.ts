@@ -75,8 +75,9 @@ export function chooseModel(history: History): Choice | undefined {
 }
 
 function usedFunctions({ columns }: History): Set<string> {
-  const used = new Set<number>(columns.f);
-  return new Set([...used].map((f) => columns.functions[f]!));
+  const uses = columns.functions.map((name, f) => ({ name, first: columns.f.indexOf(f) }));
+  const used = uses.filter(({ first }) => first >= 0).sort((a, b) => a.first - b.first);
+  return new Set(used.map(({ name }) => name));
 }
 
 interface AnswerSeen {

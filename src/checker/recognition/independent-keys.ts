@@ -27,13 +27,16 @@ export type PairReading =
  * nil when there is one object, and with `[key nil]` when there are many. So does a compare-and-set: `[key [from to]]`.
  */
 export function readPairs(history: History): PairReading {
-  const first: Partial<Record<Sign, number>> = {};
+  const first: Partial<Record<Sign, number | undefined>> = {};
   let asked = -1;
-  for (let index = 0; index < history.length; index++) {
+  let index = 0;
+  for (; index < history.length && first.plain === undefined; index++) {
     const sign = signOf(history, index);
     first[sign] ??= index;
     if (asked < 0 && sign === 'either' && asks(history, index)) asked = index;
   }
+  // After one plain value nothing counts but a keyed one.
+  first.keyed ??= firstKeyed(history, index);
   const { keyed, hint, plain } = first;
   if (keyed !== undefined)
     return plain === undefined
@@ -43,6 +46,16 @@ export function readPairs(history: History): PairReading {
   if (hint !== undefined) return { kind: 'keyed', shownBy: hint };
   // Where nothing was asked, both readings give the same verdict.
   return asked < 0 ? { kind: 'plain' } : { kind: 'ambiguous', operations: [asked] };
+}
+
+/** Only who takes no argument can show it, and only with a value from the table. */
+function firstKeyed(history: History, from: number): number | undefined {
+  const { functions, f, input } = history.columns;
+  const mayShow = functions.map((name) => !WITH_ARGUMENT.includes(name));
+  for (let index = from; index < input.length; index++)
+    if (input[index]! > ABSENT && mayShow[f[index]!]! && signOf(history, index) === 'keyed')
+      return index;
+  return undefined;
 }
 
 /** Whether it asked for something, and its answer may count. */

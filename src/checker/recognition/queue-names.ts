@@ -11,6 +11,7 @@ const KNOWN: readonly string[] = ['enqueue', 'dequeue'];
  */
 export function withQueueNames(history: History): { history: History; taken?: string } {
   const { columns, dialect } = history;
+  if (!columns.functions.some((name) => TAKES.includes(name))) return { history };
   const used = [...new Set(columns.f)].map((f) => columns.functions[f]!);
   const puts = used.filter((name) => PUTS.includes(name));
   const takes = used.filter((name) => TAKES.includes(name));

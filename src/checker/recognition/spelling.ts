@@ -52,8 +52,7 @@ export function withOneSpelling(history: History): { history: History; taken?: s
     return made;
   };
   // Most histories stay as they are: nothing is copied for them.
-  const first = columns.output.findIndex((code, index) => ofAnswer(code, index) !== code);
-  if (first < 0) return { history };
+  if (!columns.output.some((code, index) => ofAnswer(code, index) !== code)) return { history };
   const output = columns.output.map(ofAnswer);
   const example = JSON.stringify(others[0]);
   const taken =
@@ -76,10 +75,10 @@ function spellingOfWrites({ columns, values }: History): Spelling | undefined {
   };
   for (let index = 0; index < columns.input.length; index++) {
     const code = columns.input[index]!;
-    if (found === 'number' && (code & 1) === 0) continue;
+    if (code === NULL_VALUE || (found === 'number' && (code & 1) === 0) || seen.has(code)) continue;
     const f = columns.functions[columns.f[index]!]!;
     if (f === 'txn' && found === 'number' && hasOnlyIntegers(values, code)) continue;
-    if (seen.has(code) || (f !== 'txn' && ANSWERING.includes(f))) continue;
+    if (f !== 'txn' && ANSWERING.includes(f)) continue;
     seen.add(code);
     const value = values.decode(code);
     if (!(f === 'txn' ? writtenBy(value).every(fits) : fits(value))) return undefined;

@@ -1,5 +1,9 @@
+import { ConfigTable } from './config-table.ts';
 import { CAS, IMPOSSIBLE, OTHER, READ, WRITE } from './machine.ts';
 import type { Machine, RegisterActions } from './machine.ts';
+
+/** So few fit into arrays that are quickly made. */
+const FIRST_ACTIONS = 4;
 
 /** A register whose states are value codes: reads, writes, compare-and-set, and compare-and-set that found another value. */
 export class RegisterMachine implements Machine, RegisterActions {
@@ -7,20 +11,23 @@ export class RegisterMachine implements Machine, RegisterActions {
   readonly #kinds: number[] = [];
   readonly #froms: number[] = [];
   readonly #tos: number[] = [];
-  readonly #known = new Map<string, number>();
+  readonly #known = new ConfigTable(3, FIRST_ACTIONS);
+  readonly #asked = new Int32Array(3);
 
   /** The action of this kind with these value codes; `from` or `to` is ignored where it has no meaning. */
   action(kind: number, from: number, to: number): number {
     const a = kind === WRITE ? 0 : from;
     const b = kind === READ || kind === OTHER ? a : to;
-    const name = `${kind} ${a} ${b}`;
-    let action = this.#known.get(name);
-    if (action === undefined) {
-      action = this.#kinds.length;
+    const asked = this.#asked;
+    asked[0] = kind;
+    asked[1] = a;
+    asked[2] = b;
+    let action = this.#known.find(asked, 0);
+    if (action < 0) {
+      action = this.#known.add(asked, 0);
       this.#kinds.push(kind === CAS && a === b ? READ : kind);
       this.#froms.push(a);
       this.#tos.push(b);
-      this.#known.set(name, action);
     }
     return action;
   }

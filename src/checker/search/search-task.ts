@@ -16,22 +16,35 @@ export interface SearchTask {
   readonly optional: Uint8Array | undefined;
 }
 
+const MOST_OVERTAKEN = 32;
+
 /** Events of a task in order of position: twice the operation's number, plus 1 for a completion. */
 export function eventsOf(task: SearchTask): Int32Array {
   const n = task.op.length;
-  const completed: number[] = [];
-  for (let i = 0; i < n; i++) if (task.complete[i] !== NEVER) completed.push(i);
-  let sorted = true;
-  for (let i = 1; i < completed.length && sorted; i++)
-    sorted = task.complete[completed[i - 1]!]! < task.complete[completed[i]!]!;
-  if (!sorted) completed.sort((a, b) => task.complete[a]! - task.complete[b]!);
+  const completed = inOrderOfCompletion(task.complete);
   const events = new Int32Array(n + completed.length);
   let at = 0;
   let next = 0;
-  for (const i of completed) {
+  for (let done = 0; done < completed.length; done++) {
+    const i = completed[done]!;
     while (next < n && task.invoke[next]! < task.complete[i]!) events[at++] = 2 * next++;
     events[at++] = 2 * i + 1;
   }
   while (next < n) events[at++] = 2 * next++;
   return events;
+}
+
+/** Few operations overtake one that began before them: insertion sorts those, until it has cost more than a sort. */
+function inOrderOfCompletion(complete: Int32Array): number[] {
+  const completed: number[] = [];
+  let steps = MOST_OVERTAKEN * complete.length;
+  for (let i = 0; i < complete.length; i++) {
+    const end = complete[i]!;
+    if (end === NEVER) continue;
+    let at = completed.length;
+    for (; at > 0 && complete[completed[at - 1]!]! > end && steps > 0; at--, steps--)
+      completed[at] = completed[at - 1]!;
+    completed[at] = i;
+  }
+  return steps > 0 ? completed : completed.sort((a, b) => complete[a]! - complete[b]! || a - b);
 }
