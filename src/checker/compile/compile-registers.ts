@@ -13,6 +13,7 @@ export const DROPPED = 255;
 export interface RegisterColumns {
   /** `READ`, `WRITE`, `CAS`, `OTHER` or {@link DROPPED}. */
   readonly kind: Uint8Array;
+  /** What a read or a compare-and-set demands, and what a write or a compare-and-set leaves; else without meaning. */
   readonly from: Int32Array;
   readonly to: Int32Array;
   /** The register of each operation: 0 without key, else the key's index plus 1. */
@@ -30,10 +31,12 @@ export function compileRegisters(
   const c = history.columns;
   const n = history.length;
   const kind = new Uint8Array(n);
-  const from = new Int32Array(n);
-  const to = new Int32Array(n);
   const object = new Int32Array(n);
   const functions = c.functions.map((f) => model.registerFunction(f));
+  // Of plain reads and writes the history's own columns say it: they are copied only to be changed.
+  const compares = functions.includes('cas');
+  const from = compares ? c.output.slice() : c.output;
+  let to = compares ? c.input.slice() : c.input;
   const falseCode = history.values.intern(false);
   const refusals = c.errors.map((error, at) => casWasRefused(at === 0 ? null : error, dialect));
   const pairs = new Map<number, readonly [number, number]>();
@@ -49,7 +52,8 @@ export function compileRegisters(
     return pair;
   };
   for (let i = 0; i < n; i++) {
-    object[i] = c.key[i]! - NO_KEY;
+    // Memory that stays 0 is never given by the system.
+    if (c.key[i] !== NO_KEY) object[i] = c.key[i]! - NO_KEY;
     const status = c.status[i]!;
     const f = functions[c.f[i]!];
     kind[i] = DROPPED;
@@ -58,7 +62,6 @@ export function compileRegisters(
       if (status === FAIL || status === INFO || seen === ABSENT) continue;
       if (seen === NULL_VALUE && dialect.nilRead === 'unknown') continue;
       kind[i] = READ;
-      from[i] = seen;
     } else if (f === 'cas') {
       const pair = pairOf(i);
       const refused =
@@ -70,7 +73,9 @@ export function compileRegisters(
     } else {
       if (status === FAIL) continue;
       kind[i] = WRITE;
-      to[i] = f === 'delete' ? NULL_VALUE : c.input[i] === ABSENT ? NULL_VALUE : c.input[i]!;
+      if (f !== 'delete' && c.input[i] !== ABSENT) continue;
+      if (to === c.input) to = to.slice();
+      to[i] = NULL_VALUE;
     }
   }
   return {

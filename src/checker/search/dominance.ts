@@ -1,3 +1,4 @@
+import { bitCount } from './bit-count.ts';
 import type { ConfigTable } from './config-table.ts';
 import type { CrashTable } from './crash-table.ts';
 import { CRASH, STATE, USED } from './open-operations.ts';
@@ -70,10 +71,4 @@ function dominates(
       return false;
   }
   return crash.atMost(a[aBase + CRASH]!, b[bBase + CRASH]!);
-}
-
-function bitCount(word: number): number {
-  let x = word - ((word >>> 1) & 0x55555555);
-  x = (x & 0x33333333) + ((x >>> 2) & 0x33333333);
-  return Math.imul((x + (x >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }

@@ -2,6 +2,7 @@ import { NEVER } from '../../history/history.ts';
 import type { HistoryColumns } from '../../history/history.ts';
 import { CAS, OTHER, READ, WRITE } from '../search/machine.ts';
 import type { RegisterColumns } from '../compile/compile-registers.ts';
+import { byPosition } from './by-position.ts';
 import { WriterTable } from './writer-table.ts';
 
 /** Why the zones cannot judge a register: it compares and sets, or a value was written twice (or is the initial one). */
@@ -34,6 +35,15 @@ export interface ZoneResult {
   readonly initialLastBegin: Int32Array;
 }
 
+const NO_POSITIONS = new Int32Array(0);
+const ONE_WITH_CAS: ZoneResult = {
+  unjudged: new Map([[0, 'cas']]),
+  violation: undefined,
+  firstEnd: NO_POSITIONS,
+  lastBegin: NO_POSITIONS,
+  initialLastBegin: NO_POSITIONS,
+};
+
 /**
  * Linearizability of read/write registers whose written values are all different, in linear time (Gibbons and Korach
  * 1997). The cluster of a value is its write and the reads of it; f is the first completion in it, s the last invocation.
@@ -46,6 +56,8 @@ export function zoneCheck(columns: HistoryColumns, registers: RegisterColumns): 
   const { kind, from, to, object, objects, initial } = registers;
   const { invoke, complete } = columns;
   const n = kind.length;
+  // The one register of a history that compares and sets leaves nothing to judge.
+  if (objects === 1 && (kind.includes(CAS) || kind.includes(OTHER))) return ONE_WITH_CAS;
   const reasons = new Uint8Array(objects);
   const writers = new WriterTable(registers);
   for (let i = 0; i < n; i++) {
@@ -90,17 +102,15 @@ export function zoneCheck(columns: HistoryColumns, registers: RegisterColumns): 
   const result = { unjudged, firstEnd, lastBegin, initialLastBegin, violation };
   if (violation !== undefined) return result;
 
-  const zoneAt = new Int32Array(positions);
-  for (let i = 0; i < n; i++) {
-    if (kind[i] !== WRITE || reasons[object[i]!] !== 0) continue;
-    if (complete[i] === NEVER && wasRead[i] === 0) continue;
-    zoneAt[Math.min(firstEnd[i]!, lastBegin[i]!)] = i + 1;
-  }
+  const zones = byPosition(n, positions, (i) => {
+    if (kind[i] !== WRITE || reasons[object[i]!] !== 0) return -1;
+    if (complete[i] === NEVER && wasRead[i] === 0) return -1;
+    return Math.min(firstEnd[i]!, lastBegin[i]!);
+  });
   const heldUntil = initialLastBegin.slice();
   const holder = new Int32Array(objects).fill(-1);
-  for (let position = 0; position < positions; position++) {
-    const w = zoneAt[position]! - 1;
-    if (w < 0) continue;
+  for (let next = 0; next < zones.length; next++) {
+    const w = zones[next]!;
     const o = object[w]!;
     const f = firstEnd[w]!;
     if (heldUntil[o]! > f) {

@@ -1,0 +1,28 @@
+import { bitCount } from '../search/bit-count.ts';
+
+/**
+ * The operations that have a position (not -1), in its order. No two have the same one, and all lie below `positions`. A
+ * counting sort with one bit for each position: linear in time, and small beside the history.
+ */
+export function byPosition(
+  operations: number,
+  positions: number,
+  positionOf: (operation: number) => number,
+): Int32Array {
+  const taken = new Int32Array((positions >> 5) + 1);
+  for (let operation = 0; operation < operations; operation++) {
+    const position = positionOf(operation);
+    if (position >= 0) taken[position >> 5]! |= 1 << position;
+  }
+  const before = new Int32Array(taken.length + 1);
+  for (let word = 0; word < taken.length; word++)
+    before[word + 1] = before[word]! + bitCount(taken[word]!);
+  const sorted = new Int32Array(before[taken.length]!);
+  for (let operation = 0; operation < operations; operation++) {
+    const position = positionOf(operation);
+    if (position < 0) continue;
+    const word = position >> 5;
+    sorted[before[word]! + bitCount(taken[word]! & ~(-1 << position))] = operation;
+  }
+  return sorted;
+}
