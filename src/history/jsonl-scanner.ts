@@ -47,7 +47,6 @@ export class JsonlScanner {
   readonly #shapes = new LineShapes();
   readonly #processes = new Int32Array(SMALL_PROCESSES).fill(-1);
   readonly #processNames: ByteStrings;
-  readonly #strings: ByteStrings;
   readonly #composites: ByteStrings;
   readonly #transactions: TransactionScanner;
   #at = 0;
@@ -61,9 +60,8 @@ export class JsonlScanner {
     this.#processNames = new ByteStrings((name) =>
       NOT_OURS.includes(name) ? UNKNOWN : builder.processIndex(name),
     );
-    this.#strings = new ByteStrings((text) => builder.values.internString(text));
     this.#composites = new ByteStrings((text) => codeOfJson(text, builder.values));
-    this.#transactions = new TransactionScanner(builder.values, this.#strings);
+    this.#transactions = new TransactionScanner(builder.values);
   }
 
   /** Takes the shape of a line that {@link scan} did not know; the newline belongs to it. */
@@ -194,7 +192,7 @@ export class JsonlScanner {
       // A date is a time, too.
       if (meant === TIME) return UNKNOWN;
       return meant === VALUE || meant === KEY
-        ? this.#strings.code(bytes, at + 1, end - 1)
+        ? this.#builder.values.internBytes(bytes, at + 1, end - 1)
         : NULL_VALUE;
     }
     if (meant === PROCESS || meant === TIME || meant === ERROR) return UNKNOWN;

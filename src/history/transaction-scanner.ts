@@ -1,6 +1,5 @@
 import type { Buffer } from 'node:buffer';
 
-import type { ByteStrings } from './byte-strings.ts';
 import { APPEND_STEP, OF_LIST, READ_STEP, WRITE_STEP } from './packed-transactions.ts';
 import { stringEnd } from './value-end.ts';
 import { NULL_VALUE, type ValueTable } from './value-table.ts';
@@ -33,14 +32,11 @@ export class TransactionScanner {
   /** Whether it said `read` or `write`, which were packed as `r` and `w`. */
   isRenamed = false;
   readonly #values: ValueTable;
-  readonly #strings: ByteStrings;
   readonly #steps: number[] = [];
   readonly #list: number[] = [];
 
-  /** `strings` gives the codes of `values`. */
-  constructor(values: ValueTable, strings: ByteStrings) {
+  constructor(values: ValueTable) {
     this.#values = values;
-    this.#strings = strings;
   }
 
   /** The code of the transaction that begins at `start`, or {@link UNKNOWN}. The line has its newline. */
@@ -110,7 +106,7 @@ export class TransactionScanner {
     const start = this.end;
     if (bytes[start] !== QUOTE) return this.#takeText(bytes, 'null') ? NULL_VALUE : UNKNOWN;
     this.end = stringEnd(bytes, start);
-    return this.end < 0 ? UNKNOWN : this.#strings.code(bytes, start + 1, this.end - 1);
+    return this.end < 0 ? UNKNOWN : this.#values.internBytes(bytes, start + 1, this.end - 1);
   }
 
   #take(bytes: Buffer, byte: number): boolean {

@@ -1,5 +1,8 @@
+import type { Buffer } from 'node:buffer';
+
 import { canonicalJson } from './canonical-json.ts';
 import { isPackable, PackedTransactions, type Step } from './packed-transactions.ts';
+import { StringTable } from './string-table.ts';
 
 /** The code of `null`, which is a value like any other (an empty register, an empty dequeue). */
 export const NULL_VALUE = 1;
@@ -18,7 +21,7 @@ const LARGEST_DIRECT = 0x3fffffff;
 export class ValueTable {
   /** An integer that has a code of its own never stands here as a value: it is the number of a packed transaction. */
   readonly #values: unknown[] = [null, undefined];
-  readonly #byString = new Map<string, number>();
+  readonly #strings = new StringTable(this.#values);
   readonly #byJson = new Map<string, number>([['null', NULL_VALUE]]);
   /** Codes by the number of a packed transaction. */
   readonly #byPacked: number[] = [];
@@ -44,11 +47,12 @@ export class ValueTable {
   }
 
   internString(value: string): number {
-    const known = this.#byString.get(value);
-    if (known !== undefined) return known;
-    const code = this.#add(value);
-    this.#byString.set(value, code);
-    return code;
+    return codeAt(this.#strings.placeOf(value));
+  }
+
+  /** The code of the string whose UTF-8 is `bytes[from, to)`. */
+  internBytes(bytes: Buffer, from: number, to: number): number {
+    return codeAt(this.#strings.placeOfBytes(bytes, from, to));
   }
 
   /** The code of the transaction whose packed steps are the first `length` items. */
@@ -104,10 +108,11 @@ export class ValueTable {
   }
 
   #add(value: unknown): number {
-    this.#values.push(value);
-    return ((this.#values.length - 1) << 1) | 1;
+    return codeAt(this.#values.push(value) - 1);
   }
 }
+
+const codeAt = (place: number): number => (place << 1) | 1;
 
 const isPackedNumber = (entry: unknown): entry is number =>
   typeof entry === 'number' && ValueTable.isDirect(entry);

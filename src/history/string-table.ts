@@ -1,0 +1,90 @@
+import type { Buffer } from 'node:buffer';
+
+/** So few fit into an array that is quickly made: most runs record a handful of strings. */
+const FIRST_SLOTS = 8;
+/** The multiplier and the start of the FNV-1a hash. */
+const PRIME = 0x01000193;
+const BASIS = 0x811c9dc5 | 0;
+/** What a slot holds: the hash of a string, and its place in the list plus 1. */
+const [HASH, PLACE, FIELDS] = [0, 1, 2];
+const FIRST_NOT_ASCII = 0x80;
+
+/**
+ * Finds strings in a list of values by their characters or by their bytes, and adds those that are not there. It keeps no
+ * copy of them, and takes a third of the memory of a map.
+ */
+export class StringTable {
+  readonly #values: unknown[];
+  #slots = new Int32Array(FIELDS * FIRST_SLOTS);
+  #count = 0;
+
+  /** Others may add to `values`, too, but no strings. */
+  constructor(values: unknown[]) {
+    this.#values = values;
+  }
+
+  /** The place of a string in the list. */
+  placeOf(text: string): number {
+    let hash = BASIS;
+    for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), PRIME);
+    const slots = this.#slots;
+    let slot = firstSlot(slots, hash);
+    for (; slots[slot + PLACE] !== 0; slot = nextSlot(slots, slot)) {
+      const place = slots[slot + PLACE]! - 1;
+      if (slots[slot + HASH] === hash && this.#values[place] === text) return place;
+    }
+    return this.#add(slot, hash, text);
+  }
+
+  /** The same for the UTF-8 in `bytes[from, to)`. Of ASCII that was seen before, no string is made. */
+  placeOfBytes(bytes: Buffer, from: number, to: number): number {
+    let hash = BASIS;
+    let bits = 0;
+    for (let at = from; at < to; at++) {
+      hash = Math.imul(hash ^ bytes[at]!, PRIME);
+      bits |= bytes[at]!;
+    }
+    if (bits >= FIRST_NOT_ASCII) return this.placeOf(bytes.toString('utf8', from, to));
+    const slots = this.#slots;
+    let slot = firstSlot(slots, hash);
+    for (; slots[slot + PLACE] !== 0; slot = nextSlot(slots, slot)) {
+      const place = slots[slot + PLACE]! - 1;
+      if (slots[slot + HASH] === hash && spells(bytes, from, to, this.#values[place] as string))
+        return place;
+    }
+    return this.#add(slot, hash, bytes.toString('latin1', from, to));
+  }
+
+  #add(slot: number, hash: number, text: string): number {
+    const length = this.#values.push(text);
+    this.#slots[slot + HASH] = hash;
+    this.#slots[slot + PLACE] = length;
+    // Half of the slots stay free.
+    if (2 * FIELDS * ++this.#count === this.#slots.length) this.#grow();
+    return length - 1;
+  }
+
+  #grow(): void {
+    const old = this.#slots;
+    const slots = new Int32Array(2 * old.length);
+    for (let from = 0; from < old.length; from += FIELDS) {
+      if (old[from + PLACE] === 0) continue;
+      let slot = firstSlot(slots, old[from + HASH]!);
+      while (slots[slot + PLACE] !== 0) slot = nextSlot(slots, slot);
+      slots[slot + HASH] = old[from + HASH]!;
+      slots[slot + PLACE] = old[from + PLACE]!;
+    }
+    this.#slots = slots;
+  }
+}
+
+const firstSlot = (slots: Int32Array, hash: number): number =>
+  Math.imul(hash ^ (hash >>> 15), FIELDS) & (slots.length - 1);
+
+const nextSlot = (slots: Int32Array, slot: number): number => (slot + FIELDS) & (slots.length - 1);
+
+function spells(bytes: Buffer, from: number, to: number, text: string): boolean {
+  if (text.length !== to - from) return false;
+  for (let at = from; at < to; at++) if (bytes[at] !== text.charCodeAt(at - from)) return false;
+  return true;
+}

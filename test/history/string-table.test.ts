@@ -1,0 +1,29 @@
+import { test as property, fc } from '@fast-check/vitest';
+import { expect, test } from 'vitest';
+
+import { ValueTable } from '../../src/history/value-table.ts';
+
+const text = fc.string({ unit: fc.constantFrom('a', 'b', '\0', 'é', '键', '😀'), maxLength: 4 });
+
+property.prop([fc.array(fc.tuple(text, fc.boolean()), { minLength: 50, maxLength: 300 })])(
+  'a string has one code, whether it comes as characters or as bytes',
+  (all) => {
+    const values = new ValueTable();
+    const codes = all.map(([one, asBytes]) => {
+      const bytes = Buffer.from(`"${one}"`);
+      return asBytes ? values.internBytes(bytes, 1, bytes.length - 1) : values.intern(one);
+    });
+    const texts = all.map(([one]) => one);
+    expect(codes.map((code) => values.decode(code))).toEqual(texts);
+    expect(new Set(codes).size).toBe(new Set(texts).size);
+  },
+);
+
+test('strings with the same hash stay apart', () => {
+  const values = new ValueTable();
+  // Equal under FNV-1a, and equally long.
+  const texts = ['declinate', 'macallums'];
+  const codes = texts.map((one) => values.internBytes(Buffer.from(one), 0, one.length));
+  expect(codes.map((code) => values.decode(code))).toEqual(texts);
+  expect(texts.map((one) => values.intern(one))).toEqual(codes);
+});
