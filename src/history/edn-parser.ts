@@ -141,7 +141,6 @@ export class EdnParser {
     this.#space();
     const c = this.#text[this.#at];
     if (c === undefined) return this.#ended('a form');
-    if (c >= '0' && c <= '9') return this.#number();
     if (c === '{') return this.#map();
     if (c === '[') return this.#sequence(']');
     if (c === '(') return this.#sequence(')');
@@ -157,6 +156,7 @@ export class EdnParser {
     const items: unknown[] = [];
     this.#advance(1);
     for (;;) {
+      if (this.#depth < DEEPEST) this.#integers(items);
       this.#space();
       const c = this.#text[this.#at];
       if (c === undefined) return this.#ended(`"${close}"`);
@@ -244,14 +244,19 @@ export class EdnParser {
     );
   }
 
-  /** Most numbers are a few digits and nothing else. */
-  #number(): unknown {
-    const start = this.#at;
-    const end = digitsEnd(this.#text, start);
-    if (!isDelimiter(this.#text.charCodeAt(end))) return this.#atom();
-    this.#at = end;
-    this.#column += end - start;
-    return integerOf(this.#text, start, end);
+  /** Takes the plain small integers that stand next in a sequence: the lists that were read are most of a long history. */
+  #integers(items: unknown[]): void {
+    const text = this.#text;
+    let at = this.#at;
+    for (;;) {
+      const start = text[at] === ' ' ? at + 1 : at;
+      const end = digitsEnd(text, start);
+      if (end === start || end === text.length || !isDelimiter(text.charCodeAt(end))) break;
+      items.push(integerOf(text, start, end));
+      at = end;
+    }
+    this.#column += at - this.#at;
+    this.#at = at;
   }
 
   #atom(): unknown {

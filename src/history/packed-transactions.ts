@@ -1,14 +1,17 @@
 import { SequenceTable } from './sequence-table.ts';
 
-/** The functions of the micro-operations that are packed; a step names one by its place here. */
-export const STEP_FUNCTIONS: readonly string[] = ['r', 'w', 'append'];
+/** How the functions of packed micro-operations are spelled, also as keywords that became strings; a step names one by its place. */
+export const STEP_FUNCTIONS: readonly string[] = ['r', 'w', 'append', ':r', ':w', ':append'];
 export const READ_STEP = 0;
 export const WRITE_STEP = 1;
 export const APPEND_STEP = 2;
 /** Added to the function of a step whose value is a list. */
-export const OF_LIST = 4;
+export const OF_LIST = 8;
 /** A packed step: its function, the code of its key, and the code of its value or the number of its list. */
 export const STEP_LENGTH = 3;
+
+/** `READ_STEP`, `WRITE_STEP` or `APPEND_STEP`, for the first code of a packed step. */
+export const functionOf = (code: number): number => (code % OF_LIST) % (APPEND_STEP + 1);
 
 export type Step = readonly [f: string, key: unknown, value: unknown];
 

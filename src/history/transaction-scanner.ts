@@ -1,6 +1,6 @@
 import type { Buffer } from 'node:buffer';
 
-import { APPEND_STEP, OF_LIST, READ_STEP, WRITE_STEP } from './packed-transactions.ts';
+import { OF_LIST, READ_STEP, STEP_FUNCTIONS, WRITE_STEP } from './packed-transactions.ts';
 import { stringEnd } from './value-end.ts';
 import { NULL_VALUE, type ValueTable } from './value-table.ts';
 
@@ -18,9 +18,7 @@ export const UNKNOWN = -1;
 
 /** Functions as they are written, with their quotes. */
 const NAMES: readonly { readonly text: string; readonly f: number; readonly isLong: boolean }[] = [
-  { text: '"r"', f: READ_STEP, isLong: false },
-  { text: '"append"', f: APPEND_STEP, isLong: false },
-  { text: '"w"', f: WRITE_STEP, isLong: false },
+  ...STEP_FUNCTIONS.map((name, f) => ({ text: `"${name}"`, f, isLong: false })),
   { text: '"read"', f: READ_STEP, isLong: true },
   { text: '"write"', f: WRITE_STEP, isLong: true },
 ];

@@ -15,7 +15,7 @@ const part = fc.oneof(
 );
 const name = fc.oneof(
   { weight: 4, arbitrary: fc.constantFrom('r', 'w', 'append') },
-  fc.constantFrom('read', 'write', ':r'),
+  fc.constantFrom('read', 'write', ':r', ':append', ':read'),
 );
 const step = fc.tuple(name, part, fc.oneof(part, fc.array(part, { maxLength: 3 })));
 const transaction = fc.array(step, { maxLength: 3 });

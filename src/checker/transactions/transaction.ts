@@ -2,6 +2,7 @@ import { HistoryError } from '../../history/history-error.ts';
 import { FAIL, INFO, NEVER, OK, type History } from '../../history/history.ts';
 import {
   APPEND_STEP,
+  functionOf,
   OF_LIST,
   READ_STEP,
   STEP_LENGTH,
@@ -67,9 +68,10 @@ export function transactionsOf(history: History): TransactionReading {
     packed[index] = stepsOf(history, index);
     const steps = history.values.transactions.steps.at(packed[index]!);
     for (let at = 0; at < steps.length; at += STEP_LENGTH) {
-      if (steps[at]! % OF_LIST === APPEND_STEP) appends = index;
-      if (steps[at]! % OF_LIST === WRITE_STEP) writes = index;
-      if (steps[at] === READ_STEP + OF_LIST) readsList = true;
+      const f = functionOf(steps[at]!);
+      if (f === APPEND_STEP) appends = index;
+      else if (f === WRITE_STEP) writes = index;
+      else if (steps[at]! >= OF_LIST) readsList = true;
     }
   }
   if (appends >= 0 && writes >= 0)
@@ -106,7 +108,7 @@ function stepsOf(history: History, index: number): number {
   if (answer !== ABSENT && answer !== NULL_VALUE) return packedOf(history, index, answer);
   const asked = packedOf(history, index, columns.input[index]!);
   const isRead = (f: number, at: number): boolean =>
-    at % STEP_LENGTH === 0 && f % OF_LIST === READ_STEP;
+    at % STEP_LENGTH === 0 && functionOf(f) === READ_STEP;
   // Who only wrote needs no answer; a read without one tells nothing, and is refused.
   return ok && values.transactions.steps.at(asked).some(isRead)
     ? packedOf(history, index, answer)
@@ -149,7 +151,7 @@ function microOperations(
   const packed = transactions.steps.at(id);
   const steps: MicroOperation[] = [];
   for (let at = 0; at < packed.length; at += STEP_LENGTH) {
-    const f = packed[at]! % OF_LIST;
+    const f = functionOf(packed[at]!);
     const isList = packed[at]! >= OF_LIST;
     const key = packed[at + 1]!;
     const code = packed[at + 2]!;
