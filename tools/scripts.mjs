@@ -127,10 +127,10 @@ function visit(node, isInFunction, onNode) {
 function door({ name, exports }, { waits, foreign }) {
   const loader = posix.relative(posix.dirname(name), LOADER);
   const given = foreign.map((specifier, at) => `'${specifier}': foreign${at}`).join(', ');
-  const loaded = `${waits ? 'await ' : ''}load('${scriptOf(name)}', { ${given} })`;
+  const loaded = `${waits ? 'await ' : ''}__load('${scriptOf(name)}', { ${given} })`;
   return [
     ...foreign.map((specifier, at) => `import * as foreign${at} from '${specifier}';`),
-    `import { load } from '${loader.startsWith('.') ? loader : `./${loader}`}';`,
+    `import { load as __load } from '${loader.startsWith('.') ? loader : `./${loader}`}';`,
     '',
     exports.length === 0 ? `${loaded};` : `export const { ${exports.join(', ')} } = ${loaded};`,
     '',

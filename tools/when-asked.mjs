@@ -64,7 +64,7 @@ export function loadsWhenAsked(source) {
 }
 
 /** The first call may come in the middle of a run, which lets nobody read files. */
-const loading = (entry) => `AmbientGuard.asTool(() => __load('${scriptOf(entry)}'))`;
+const loading = (entry) => `AmbientGuard.whileLoading(() => __load('${scriptOf(entry)}'))`;
 
 function standIn(source, entry) {
   const file = join(source, `${entry}.ts`);

@@ -56,7 +56,8 @@ export class CompiledScripts {
     if (this.#isSandboxed) return (0, eval)(`${text}\n//# sourceURL=${filename}`);
     if (this.#folder === null) return vm.runInThisContext(text, { filename });
     const file = `${this.#folder}${filename.slice(filename.lastIndexOf('/'))}.v8`;
-    const ofSource = zlib.crc32(bytes);
+    // The code tells the name that it was compiled under, also when the package has moved since.
+    const ofSource = zlib.crc32(bytes, zlib.crc32(filename));
     const kept = read(file, ofSource);
     const script = new vm.Script(text, { filename, cachedData: kept?.code });
     const uses = kept === null || script.cachedDataRejected === true ? [] : kept.uses;

@@ -15,6 +15,15 @@ function printed(program: string, flags = '') {
   return stdout.trim();
 }
 
+it.each(['index', 'services', 'node-test'])('has what it exports in splitbrain/%s', (name) => {
+  const entry = JSON.stringify(new URL(`../../dist/${name}.js`, import.meta.url).href);
+  const program = `
+    import * as all from ${entry};
+    console.log(Object.keys(all).length > 1, Object.values(all).includes(undefined));
+  `;
+  expect(printed(program)).toBe('true false');
+});
+
 it('reads scenarios only with those who have one', () => {
   const program = `
     import { compileScenario, PROTOCOLS, simulate } from ${LIBRARY};

@@ -21,9 +21,9 @@ function say(word: string) {
 }
 
 /** What one process does. */
-function start(use = 'run', kept = join(folder, 'compiled')) {
+function start(use = 'run', kept = join(folder, 'compiled'), name = 'file:///part.js') {
   const scripts = new CompiledScripts(kept, use);
-  const said = (scripts.evaluate(join(folder, 'part.js'), 'file:///part.js') as () => string)();
+  const said = (scripts.evaluate(join(folder, 'part.js'), name) as () => string)();
   scripts.write();
   return said;
 }
@@ -47,6 +47,12 @@ it('runs a script as it is now, also when its length is the same', () => {
   start('fuzz');
   say('two');
   expect(start()).toBe('two');
+  expect(uses()).toEqual(['run']);
+});
+
+it('compiles anew when the package has moved: stacks tell where it is now', () => {
+  start('fuzz');
+  start('run', undefined, 'file:///moved/part.js');
   expect(uses()).toEqual(['run']);
 });
 

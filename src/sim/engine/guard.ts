@@ -100,6 +100,12 @@ export class AmbientGuard {
     }
   }
 
+  /** Loads modules of ours, also in the middle of a run. Between runs they find the host's own clocks, and may keep them. */
+  static whileLoading<T>(load: () => T): T {
+    if (AmbientGuard.#standing === null) AmbientGuard.#leave('putBack');
+    return AmbientGuard.asTool(load);
+  }
+
   /** What the program with these globals is called in advice. */
   static nameProgram(globals: object, name: string): void {
     AmbientGuard.#programNames.set(globals, name);
@@ -192,7 +198,10 @@ export class AmbientGuard {
   static #putHostBack(): void {
     if (AmbientGuard.#modules !== null) AmbientGuard.#modules.ask = AmbientGuard.#otherAsk;
     AmbientGuard.#hook?.disable();
-    const end = AmbientGuard.#staysInPlace ? 'rest' : 'putBack';
+    AmbientGuard.#leave(AmbientGuard.#staysInPlace ? 'rest' : 'putBack');
+  }
+
+  static #leave(end: 'rest' | 'putBack'): void {
     AmbientGuard.#dates?.[end]();
     for (const property of AmbientGuard.#globals ?? []) property[end]();
   }
