@@ -83,7 +83,7 @@ const allowed = {
     'sim/files',
   ],
 };
-const below = [...Object.keys(allowed)];
+const below = Object.keys(allowed).filter((room) => room !== 'start');
 allowed.campaign = below;
 allowed.report = [...below, 'campaign'];
 // The report's page runs in a browser; Node reaches it only as the file that the build makes of it.

@@ -1,0 +1,152 @@
+// `splitbrain check` beside `JSON.parse`, Porcupine and Elle, on the same histories.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { importSource } from '../bundle.mjs';
+import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
+
+const ROUNDS = 3;
+/** For one history. */
+const LIMIT_S = 60;
+
+/** What the reading of a history needs at least, without one. */
+const PARSE = `
+import { createReadStream } from 'node:fs';
+let rest = '';
+let events = 0;
+for await (const chunk of createReadStream(process.argv[2], { encoding: 'utf8', highWaterMark: 1 << 18 })) {
+  const lines = (rest + chunk).split('\\n');
+  rest = lines.pop();
+  for (const line of lines) events += JSON.parse(line).process >= 0 ? 1 : 0;
+}
+`;
+
+const MILLION = { operations: 1_000_000 };
+const PARSED = {
+  'one register': { ...MILLION, model: 'register' },
+  '1,000 registers': { ...MILLION, keys: 1000, model: 'kv' },
+};
+const LINEARIZED = {
+  '10,000 operations on one register': { operations: 10_000, model: 'register' },
+  'the same with one stale read': { operations: 10_000, staleRead: true, model: 'register' },
+  '30,000 on one register': { operations: 30_000, model: 'register' },
+  'a million on 1,000 registers': PARSED['1,000 registers'],
+  '10,000 with compare-and-set': { kind: 'cas', operations: 10_000, model: 'cas-register' },
+  '30,000 with compare-and-set': { kind: 'cas', operations: 30_000, model: 'cas-register' },
+};
+const SERIALIZED = {
+  'list-append, 10,000': { kind: 'list-append', transactions: 10_000 },
+  'list-append, 100,000': { kind: 'list-append', transactions: 100_000 },
+  'list-append, 10,000, with write skew': {
+    kind: 'list-append',
+    transactions: 10_000,
+    store: 'snapshots',
+  },
+  'rw-register, 10,000': { kind: 'rw-register', transactions: 10_000 },
+  'rw-register, 100,000': { kind: 'rw-register', transactions: 100_000 },
+};
+
+const source = (root, name) => importSource(root, join(root, 'src', name));
+
+function written(folder, name, text) {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+/** Gives the function that writes a history of registers to a file. */
+async function registers({ root, folder }) {
+  const { writeJsonl } = await source(root, 'history/write-jsonl.ts');
+  const { generateHistory } = await source(root, 'checker/bench/generate-history.ts');
+  const usual = { kind: 'register', clients: 10, keys: 1, crashedPerMille: 0, staleRead: false };
+  return (options) =>
+    written(
+      folder,
+      'history.jsonl',
+      writeJsonl(generateHistory({ ...usual, ...options, seed: 1 })),
+    );
+}
+
+/** The same of transactions, in Jepsen's EDN. */
+async function transactions({ root, folder }) {
+  const { writeJsonl } = await source(root, 'history/write-jsonl.ts');
+  const { generateTransactions } = await source(root, 'checker/bench/generate-transactions.ts');
+  const usual = { clients: 20, keys: 10, writesPerKey: 100, store: 'serial', staleRead: false };
+  return (options) => {
+    const lines = writeJsonl(generateTransactions({ ...usual, ...options, seed: 1 }));
+    const events = lines.trimEnd().split('\n').map(JSON.parse);
+    const maps = events.map(
+      ({ process, type, f, value }, index) =>
+        `{:index ${index}, :time ${index}, :process ${process}, :type :${type}, :f :${f}, :value ${edn(value)}}\n`,
+    );
+    return written(folder, 'history.edn', maps.join(''));
+  };
+}
+
+function edn(value) {
+  if (Array.isArray(value)) return `[${value.map(edn).join(' ')}]`;
+  return typeof value === 'string' ? `:${value}` : String(value ?? 'nil');
+}
+
+/** Ours and theirs in turn. Both have to end with `code`: a peer that judges otherwise ends the measurement. */
+async function pairs(ours, theirs, cwd, code = 0) {
+  const options = { cwd, codes: [code], limitS: LIMIT_S };
+  let isTooSlow = false;
+  const all = await rounds(ROUNDS, async () => {
+    const pair = [await cost(ours, options), isTooSlow ? null : await cost(theirs, options)];
+    isTooSlow ||= pair[1] === null;
+    return pair;
+  });
+  const peak = (which) => memory(median(all.map((pair) => pair[which].mebibytes)));
+  if (isTooSlow) return [`the other had not ended after ${LIMIT_S} s`, peak(0), ''];
+  return [ratio(median(all.map(([one, other]) => one.seconds / other.seconds))), peak(0), peak(1)];
+}
+
+export const parse = {
+  heads: ['history of a million operations', 'time, of that of JSON.parse', 'memory'],
+  async rows(places) {
+    const { root, folder } = places;
+    const fileOf = await registers(places);
+    const program = written(folder, 'parse.mjs', PARSE);
+    const rows = [];
+    for (const [name, options] of Object.entries(PARSED)) {
+      const file = fileOf(options);
+      const ours = commandOf(root, 'check', file, '--model', options.model);
+      const [time, peak] = await pairs(ours, [process.execPath, program, file], folder);
+      rows.push([name, time, peak]);
+    }
+    return rows;
+  },
+};
+
+export const porcupine = {
+  needs: 'porcupine',
+  heads: ['history', "time, of Porcupine's", 'memory', "Porcupine's"],
+  async rows(places) {
+    const fileOf = await registers(places);
+    const rows = [];
+    for (const [name, options] of Object.entries(LINEARIZED)) {
+      const file = fileOf(options);
+      const ours = commandOf(places.root, 'check', file, '--model', options.model);
+      const code = options.staleRead === true ? 1 : 0;
+      rows.push([name, ...(await pairs(ours, [places.porcupine, file], places.folder, code))]);
+    }
+    return rows;
+  },
+};
+
+export const elle = {
+  needs: 'elle',
+  heads: ['transactions', "time, of Elle's", 'memory', "Elle's"],
+  async rows(places) {
+    const fileOf = await transactions(places);
+    const rows = [];
+    for (const [name, options] of Object.entries(SERIALIZED)) {
+      const file = fileOf(options);
+      const ours = commandOf(places.root, 'check', file, '--consistency', 'serializable');
+      const theirs = [places.elle, file, options.kind];
+      const code = options.store === 'snapshots' ? 1 : 0;
+      rows.push([name, ...(await pairs(ours, theirs, places.folder, code))]);
+    }
+    return rows;
+  },
+};

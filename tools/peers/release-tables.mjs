@@ -1,0 +1,95 @@
+// Today's product beside the first release, on the same scenario files.
+import { readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+
+import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
+
+const SEEDS = 500;
+const CAMPAIGNS = [
+  ...['default-faults', '2pc-nemesis', '3pc-crashes', 'paxos-commit-nemesis', 'percolator-nemesis'],
+  ...['tcc-nemesis', 'saga-nemesis', 'mq-nemesis', 'notify-nemesis'],
+  ...['redlock-faults', 'zk-faults', 'etcd-faults'],
+];
+/** Today's file says `aof: always`, which the release took for granted. */
+const TODAYS_FILE = 'redlock-faults';
+
+const STATES = 20_000;
+const EXPLORATIONS = [
+  ['default-faults', '--servers', '3', '--bounds', 'timeouts=2,requests=1'],
+  ['2pc-nemesis', '--servers', '3'],
+];
+
+function fileOf(checkout, name) {
+  const folder = join(checkout, 'scenarios');
+  const files = readdirSync(folder, { recursive: true });
+  return join(
+    folder,
+    files.find((file) => basename(file) === `${name}.yaml`),
+  );
+}
+
+export const start = {
+  needs: 'release',
+  heads: ['time, of that of `node -e 0`', 'first release', 'today'],
+  async rows({ root, release, folder }) {
+    const importing = (checkout) => `import ${JSON.stringify(join(checkout, 'dist', 'index.js'))}`;
+    const programs = {
+      "`import 'splitbrain'`": (of) => [
+        process.execPath,
+        '--input-type=module',
+        '-e',
+        importing(of),
+      ],
+      '`splitbrain --help`': (of) => commandOf(of, '--help'),
+      '`splitbrain run showcase`': (of) => commandOf(of, 'run', 'showcase', '--no-files'),
+    };
+    // GNU time counts hundredths of seconds.
+    const seconds = async (command) => (await cost(command, { cwd: folder, times: 5 })).seconds;
+    const rows = [];
+    for (const [words, command] of Object.entries(programs)) {
+      const all = await rounds(5, async () => {
+        const node = await seconds([process.execPath, '-e', '0']);
+        return [(await seconds(command(release))) / node, (await seconds(command(root))) / node];
+      });
+      rows.push([words, ...[0, 1].map((which) => ratio(median(all.map((one) => one[which]))))]);
+    }
+    return rows;
+  },
+};
+
+/** Both at the same time: a machine whose speed changes then changes it for both. */
+const sideBySide = ({ root, release, folder }, args, codes) =>
+  Promise.all([release, root].map((of) => cost(commandOf(of, ...args), { cwd: folder, codes })));
+
+export const campaigns = {
+  needs: 'release',
+  heads: ['scenario', 'seeds a second, of those of the first release', 'its memory', "today's"],
+  async rows(places) {
+    const rows = [];
+    for (const name of CAMPAIGNS) {
+      const file = fileOf(name === TODAYS_FILE ? places.root : places.release, name);
+      const args = ['fuzz', file, '--seeds', String(SEEDS), '--workers', '1', '--no-state'];
+      const [then, now] = await sideBySide(places, args, [0]);
+      const faster = ratio(then.seconds / now.seconds);
+      rows.push([`\`${name}\``, faster, memory(then.mebibytes), memory(now.mebibytes)]);
+    }
+    return rows;
+  },
+};
+
+export const explore = {
+  needs: 'release',
+  heads: ['`splitbrain explore`', 'steps a second, of those of the first release'],
+  async rows(places) {
+    const rows = [];
+    for (const [name, ...options] of EXPLORATIONS) {
+      const bounded = [...options, '--states', String(STATES), '--time', '10m', '--json'];
+      const args = ['explore', fileOf(places.release, name), ...bounded];
+      const [then, now] = (await sideBySide(places, args, [0, 2])).map(
+        ({ seconds, stdout }) => JSON.parse(stdout).transitions / seconds,
+      );
+      rows.push([`\`${[name, ...options].join(' ')}\``, ratio(now / then)]);
+    }
+    return rows;
+  },
+};
