@@ -26,6 +26,15 @@ describe('a scenario file with mistakes is refused, each at its line and column 
     );
   });
 
+  it.each([
+    ['{"name":"s","seed":7,"fualts":[]}', 'unknown key "fualts"'],
+    ['{"name":"s","seed":9007199254740993}', 'write "9007199254740993" in quotes'],
+    ['{"name":"s","name":"t"}', 'written twice'],
+  ])('%s, as programs write it, is told as any other YAML', (json, said) => {
+    expect(problemsOf(json).message).toContain(said);
+    expect(problemsOf(json).message).toBe(problemsOf(`${json}\n`).message);
+  });
+
   it('the scenario that the mistakes are added to has none', () => {
     expect(problemsOf(scenarioText('')).message).toBe('');
   });
