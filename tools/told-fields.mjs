@@ -1,13 +1,27 @@
 // Lets every class of ours tell its fields, private ones included: whoever goes back to an earlier state writes them back.
-import { relative, sep } from 'node:path';
+// The code of nodes also tells what it keeps in closures and in waiting tasks.
+import { posix, relative, sep } from 'node:path';
 
 import { parseAst } from 'rolldown/parseAst';
+
+import { capturedVariableEdits } from './captured-variables.mjs';
+import { edited, nodesIn } from './syntax-tree.mjs';
+import { taskFrameEdits } from './task-frames.mjs';
 
 /** `src/campaign/explore/rewind/told-fields.ts` finds them under it, and says what they mean. */
 const TOLD_FIELDS = `Symbol.for('splitbrain: told fields')`;
 
 /** Where the classes are that a world is made of. */
 const ROOMS = /^(?:sim|load|history|protocols|scenario|campaign\/explore)\/.*\.ts$/;
+
+/** Where the code of nodes is, which keeps state in closures and tasks, too. */
+const PROGRAMS = /^(?:protocols|load|sim\/capacity)\//;
+
+/** What the added code uses. */
+const HELPERS = {
+  LocalVariables: 'sim/engine/local-variables.ts',
+  TaskFrame: 'sim/engine/task-frame.ts',
+};
 
 /** A plugin for the bundler and for the test runner. `source`: where the rooms are. */
 export function toldFields(source) {
@@ -16,21 +30,41 @@ export function toldFields(source) {
     enforce: 'pre',
     transform(code, id) {
       const file = relative(source, id).replaceAll(sep, '/');
-      if (!ROOMS.test(file) || !/\bclass\b/.test(code)) return null;
-      return { code: withToldFields(code, id), map: null };
+      if (!ROOMS.test(file)) return null;
+      const withCalls = PROGRAMS.test(file);
+      if (!withCalls && !/\bclass\b/.test(code)) return null;
+      return { code: opened(code, file, withCalls), map: null };
     },
   };
 }
 
+/** `file`: from the rooms' folder. `withCalls`: also what its functions keep while they wait, and in closures. */
+export function opened(code, file, withCalls) {
+  const parse = (text) => parseAst(text, { lang: 'ts' }, file);
+  let tree = parse(code);
+  if (!withCalls) return edited(code, tellingEdits(tree));
+  // First, so that the twins have them, too.
+  const text = edited(code, capturedVariableEdits(tree));
+  if (text !== code) tree = parse(text);
+  const told = edited(text, [...taskFrameEdits(text, tree), ...tellingEdits(tree)]);
+  const imports = Object.entries(HELPERS)
+    .filter(([name]) => told.includes(`$${name}`))
+    .map(
+      ([name, from]) =>
+        `import { ${name} as $${name} } from '${posix.relative(posix.dirname(file), from)}';\n`,
+    );
+  return told + imports.join('');
+}
+
 /** No line moves: what is added stands before the brace that ends the class. */
-function withToldFields(code, id) {
-  const additions = [];
-  visit(parseAst(code, { lang: 'ts' }, id), (body) => {
-    additions.push({ at: body.end - 1, text: telling(body.body.filter(isStored)) });
-  });
-  return additions
-    .sort((one, other) => other.at - one.at)
-    .reduce((text, { at, text: added }) => text.slice(0, at) + added + text.slice(at), code);
+function tellingEdits(tree) {
+  return nodesIn(tree)
+    .filter(({ type }) => type === 'ClassBody')
+    .map(({ body, end }) => ({
+      start: end - 1,
+      end: end - 1,
+      text: telling(body.filter(isStored)),
+    }));
 }
 
 function isStored({ type, static: isStatic, declare, computed }) {
@@ -57,10 +91,4 @@ function telling(fields) {
   ];
   // A getter: most commands load these classes, and never ask.
   return `;static get [${TOLD_FIELDS}](){return [${parts.join()}]}`;
-}
-
-function visit(node, onBody) {
-  if (node === null || typeof node !== 'object') return;
-  if (node.type === 'ClassBody') onBody(node);
-  for (const child of Object.values(node)) visit(child, onBody);
 }

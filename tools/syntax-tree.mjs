@@ -1,0 +1,65 @@
+// Ways through an ESTree.
+
+/** The nodes right below this one. */
+export function childrenOf(node) {
+  const children = [];
+  for (const name in node) {
+    const value = node[name];
+    if (typeof value !== 'object' || value === null) continue;
+    if (typeof value.type === 'string') children.push(value);
+    else if (Array.isArray(value)) for (const item of value) if (item !== null) children.push(item);
+  }
+  return children;
+}
+
+/** The node and all below it; not what is below those that `enters` refuses. */
+export function nodesIn(node, enters = () => true, found = []) {
+  found.push(node);
+  if (enters(node)) for (const child of childrenOf(node)) nodesIn(child, enters, found);
+  return found;
+}
+
+export const isFunction = ({ type }) => /^(?:Arrow)?Function(?:Expression|Declaration)$/.test(type);
+
+/** The node and all below it, but for what is inside functions. */
+export const ownNodes = (node) => nodesIn(node, (one) => !isFunction(one));
+
+/** The names that a pattern declares. */
+export function namesOf(pattern) {
+  switch (pattern?.type) {
+    case 'Identifier':
+      return [pattern.name];
+    case 'ObjectPattern':
+      return pattern.properties.flatMap((property) => namesOf(property.value ?? property));
+    case 'ArrayPattern':
+      return pattern.elements.flatMap(namesOf);
+    case 'AssignmentPattern':
+      return namesOf(pattern.left);
+    case 'RestElement':
+      return namesOf(pattern.argument);
+    default:
+      return [];
+  }
+}
+
+/** The identifiers in it that may mean variables: all but the names of properties. */
+export function variablesIn(node) {
+  const nodes = nodesIn(node, ({ type }) => !/^TSType(?:Annotation|Reference)$/.test(type));
+  const names = new Set(
+    nodes.flatMap(({ computed, shorthand, property, key }) =>
+      computed === false && shorthand !== true ? [property ?? key] : [],
+    ),
+  );
+  return nodes.filter((one) => one.type === 'Identifier' && !names.has(one));
+}
+
+/** `code` from `start` to `end`, with the text of each edit in place of its range. Edits do not overlap. */
+export function edited(code, edits, { start, end } = { start: 0, end: code.length }) {
+  let text = '';
+  let at = start;
+  for (const edit of edits.toSorted((one, other) => one.start - other.start)) {
+    text += code.slice(at, edit.start) + edit.text;
+    at = edit.end;
+  }
+  return text + code.slice(at, end);
+}
