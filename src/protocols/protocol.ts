@@ -434,6 +434,16 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown> {
   readonly core?: CoreRule<Config>;
   /** Absent: servers are told apart by what they were given, which merges fewer states. */
   readonly states?: StateDoor<Monitor>;
+  /**
+   * For protocols of ours without {@link states}: the monitor judges by nothing but its fields and what they lead to, private ones
+   * included, and not by what only a closure reaches. Then `explore` looks up what a step led to before. Absent: it executes every step.
+   */
+  readonly monitorMemory?: {
+    /** Names of fields that decide no verdict before the end of a run: figures, configuration, doors to the world. */
+    readonly ignored: readonly string[];
+    /** The one number that nodes learn from the monitor, and may keep. Absent: none. */
+    learned?(monitor: Monitor): number;
+  };
 }
 
 /** In place of a list of words: nobody has listed them, and any will do. */

@@ -1,13 +1,11 @@
-import { bagOf, keyOf, mixA, mixB, type Lanes } from './mix.ts';
+import { bagWordA, bagWordB, keyOf, mixA, mixB, type Lanes } from './mix.ts';
 
-/** Two 32-bit lanes for every renaming of the servers. */
-export interface Fingerprints {
-  readonly a: readonly number[];
-  readonly b: readonly number[];
-}
+/** Two 32-bit lanes for every renaming of the servers, one pair after the other. */
+export type Fingerprints = readonly number[];
 
 /** All that one node has been given. */
-export interface Given extends Fingerprints {
+export interface Given {
+  readonly fingerprints: Fingerprints;
   /** By receiver: messages since its last input. */
   readonly sent: readonly number[];
 }
@@ -42,66 +40,74 @@ export class Causality {
   begin(): Given[] {
     return Array.from({ length: this.#nodes }, (_, node) => {
       // Servers begin alike but for their names.
-      const names = this.#renamings.map((renaming) => renaming[node]! + 1);
-      return this.receive(this.#nobody(), { a: names, b: names });
+      const fingerprints = this.#renamings.flatMap((names) => [
+        mixA(0, names[node]! + 1),
+        mixB(0, names[node]! + 1),
+      ]);
+      return { fingerprints, sent: this.#nothingSent };
     });
-  }
-
-  #nobody(): Given {
-    const zeros = this.#renamings.map(() => 0);
-    return { a: zeros, b: zeros, sent: this.#nothingSent };
   }
 
   /** A node after something that does not come from another node. */
-  input({ a, b }: Given, word: number): Given {
-    return {
-      a: a.map((lane) => mixA(lane, word)),
-      b: b.map((lane) => mixB(lane, word)),
-      sent: this.#nothingSent,
-    };
+  input(given: Given, word: number): Given {
+    const fingerprints = given.fingerprints.slice();
+    for (let at = 0; at < fingerprints.length; at += 2) {
+      fingerprints[at] = mixA(fingerprints[at]!, word);
+      fingerprints[at + 1] = mixB(fingerprints[at + 1]!, word);
+    }
+    return { fingerprints, sent: this.#nothingSent };
   }
 
   /** A node after a message. */
-  receive({ a, b }: Given, message: Fingerprints): Given {
-    return {
-      a: a.map((lane, renaming) => mixA(lane, message.a[renaming]!)),
-      b: b.map((lane, renaming) => mixB(lane, message.b[renaming]!)),
-      sent: this.#nothingSent,
-    };
+  receive(given: Given, message: Fingerprints): Given {
+    const fingerprints = given.fingerprints.slice();
+    for (let at = 0; at < fingerprints.length; at += 2) {
+      fingerprints[at] = mixA(fingerprints[at]!, message[at]!);
+      fingerprints[at + 1] = mixB(fingerprints[at + 1]!, message[at + 1]!);
+    }
+    return { fingerprints, sent: this.#nothingSent };
   }
 
   /** What the how-many-th message of a node since its last input is told by. */
-  fingerprintsOf({ a, b }: Given, from: number, to: number, ordinal: number): Fingerprints {
-    return {
-      a: a.map((lane, renaming) => {
-        const names = this.#renamings[renaming]!;
-        return mixA(mixA(mixA(lane, names[from]! + 1), names[to]! + 1), ordinal);
-      }),
-      b: b.map((lane, renaming) => {
-        const names = this.#renamings[renaming]!;
-        return mixB(mixB(mixB(lane, names[from]! + 1), names[to]! + 1), ordinal);
-      }),
-    };
+  fingerprintsOf(sender: Given, from: number, to: number, ordinal: number): Fingerprints {
+    const fingerprints = sender.fingerprints.slice();
+    for (let at = 0; at < fingerprints.length; at += 2) {
+      const names = this.#renamings[at >> 1]!;
+      const link = ((names[from]! + 1) << 16) | (names[to]! + 1);
+      fingerprints[at] = mixA(mixA(fingerprints[at]!, link), ordinal);
+      fingerprints[at + 1] = mixB(mixB(fingerprints[at + 1]!, link), ordinal);
+    }
+    return fingerprints;
   }
 
   /** One number for the whole: the nodes, the messages on their way (as a bag), and `rest`. */
-  key(nodes: readonly Given[], onTheirWay: readonly Fingerprints[], rest: Lanes): number {
-    const keys = this.#orders.map((order, renaming) => {
+  key(
+    nodes: readonly Given[],
+    onTheirWay: readonly { readonly fingerprints: Fingerprints }[],
+    rest: Lanes,
+  ): number {
+    let least = Infinity;
+    for (let renaming = 0; renaming < this.#orders.length; renaming += 1) {
+      const at = 2 * renaming;
       let a = 0x2545f491;
       let b = 0x6c078965;
-      for (const node of order) {
-        a = mixA(a, nodes[node]!.a[renaming]!);
-        b = mixB(b, nodes[node]!.b[renaming]!);
+      for (const node of this.#orders[renaming]!) {
+        const { fingerprints } = nodes[node]!;
+        a = mixA(a, fingerprints[at]!);
+        b = mixB(b, fingerprints[at + 1]!);
       }
-      const bag = bagOf(onTheirWay.map((message) => laneOf(message, renaming)));
-      return keyOf({ a: mixA(mixA(a, bag.a), rest.a), b: mixB(mixB(b, bag.b), rest.b) });
-    });
-    return Math.min(...keys);
+      // Equal bags have equal sums.
+      let bagA = 0;
+      let bagB = 0;
+      for (const { fingerprints } of onTheirWay) {
+        bagA = (bagA + bagWordA(fingerprints[at]!)) | 0;
+        bagB = (bagB + bagWordB(fingerprints[at + 1]!)) | 0;
+      }
+      const key = keyOf({ a: mixA(mixA(a, bagA), rest.a), b: mixB(mixB(b, bagB), rest.b) });
+      least = Math.min(least, key);
+    }
+    return least;
   }
-}
-
-function laneOf(message: Fingerprints, renaming: number): Lanes {
-  return { a: message.a[renaming]!, b: message.b[renaming]! };
 }
 
 /** The nodes by their new names, ascending. */

@@ -4,7 +4,7 @@ import type { Fingerprints, Given } from './causality.ts';
 import type { StepEffect } from './explored-cluster.ts';
 import type { SentMessage } from './held-messages.ts';
 import type { Seen } from './look.ts';
-import { bagWordA, bagWordB, keyOf, mixA, mixB, mixLanes, type Lanes } from './mix.ts';
+import { bagWordA, bagWordB, keyOf, mixA, mixB, mixLanes, mixWord, type Lanes } from './mix.ts';
 import type { StateSpace } from './state-space.ts';
 
 /** What a story has used up of the bounds. */
@@ -22,18 +22,19 @@ const NOTHING_USED: Used = {
   duplicates: 0,
 };
 
+const USED_WORDS = Object.fromEntries(
+  Object.keys(NOTHING_USED).map((name, at) => [name, at + 1]),
+) as Used;
+
 /** A message on its way. */
-interface UnderWay extends Fingerprints {
+interface UnderWay {
+  readonly fingerprints: Fingerprints;
   /** The how-many-th of the story, from 0. */
   readonly sequence: number;
   readonly message: SentMessage;
 }
 
 const NOTHING: Lanes = { a: 0, b: 0 };
-
-function mixWord({ a, b }: Lanes, word: number): Lanes {
-  return { a: mixA(a, word), b: mixB(b, word) };
-}
 
 /**
  * A cluster after some story, as the explorer knows it: what was used up of the bounds, what nodes were given, what is on its way,
@@ -46,6 +47,8 @@ export class ClusterState {
   actor = -1;
   /** What that was. */
   #input: Lanes = NOTHING;
+  /** What the latest step led to; null: to nothing. */
+  #effect: StepEffect | null = null;
   /** Null: nobody has looked. */
   seen: Seen | null = null;
   readonly #space: StateSpace;
@@ -107,10 +110,27 @@ export class ClusterState {
   }
 
   /** Adds what the step led to. */
-  ends({ sent, answered }: StepEffect): this {
+  ends(effect: StepEffect): this {
+    const { sent, answered, isTimed } = effect;
+    this.#effect = effect;
+    const { actor } = this;
+    if (isTimed && actor >= 0) this.#inputs[actor] = mixWord(this.#inputs[actor]!, this.steps);
     for (const message of sent) this.#send(message);
     for (const client of answered) this.#tell(client, client * 2 + 2);
     return this;
+  }
+
+  /** Whether the latest step led to as many answers, and to messages of the same types and to the same nodes. */
+  cameOf({ sent, answered }: StepEffect): boolean {
+    const { sent: expected = [], answered: ended = [] } = this.#effect ?? {};
+    return (
+      answered.length === ended.length &&
+      sent.length === expected.length &&
+      sent.every(
+        ({ to, message }, at) =>
+          to === expected[at]!.to && message.type === expected[at]!.message.type,
+      )
+    );
   }
 
   #take(step: Action, learned: number): void {
@@ -121,16 +141,16 @@ export class ClusterState {
       case 'duplicate': {
         const index = this.#placeOf(arg);
         const message = this.#underWay[index]!;
-        if (kind === 'deliver') this.#underWay.splice(index, 1);
+        if (kind === 'deliver') this.#remove(index);
         else this.#count('duplicates');
         const { to } = message.message;
         this.#takes(to, message.message, learned);
-        this.#given[to] = this.#space.causality.receive(this.#given[to]!, message);
+        this.#given[to] = this.#space.causality.receive(this.#given[to]!, message.fingerprints);
         return;
       }
       case 'drop':
         this.#count('drops');
-        this.#underWay.splice(this.#placeOf(arg), 1);
+        this.#remove(this.#placeOf(arg));
         return;
       case 'request': {
         this.#count('requests');
@@ -167,8 +187,13 @@ export class ClusterState {
   }
 
   #count(what: keyof Used): void {
-    this.#used = { ...this.#used, [what]: this.#used[what] + 1 };
-    this.#usedLanes = Object.values(this.#used).reduce(mixWord, NOTHING);
+    const used = { ...this.#used };
+    used[what] += 1;
+    this.#used = used;
+    // As a bag: in whatever order they were used.
+    const { a, b } = this.#usedLanes;
+    const word = USED_WORDS[what];
+    this.#usedLanes = { a: (a + bagWordA(word)) | 0, b: (b + bagWordB(word)) | 0 };
   }
 
   /** The node gets something that is no message. */
@@ -192,9 +217,9 @@ export class ClusterState {
     const sender = this.#given[from]!;
     const sent = sender.sent.slice();
     sent[to]! += 1;
-    this.#given[from] = { a: sender.a, b: sender.b, sent };
-    const { a, b } = this.#space.causality.fingerprintsOf(sender, from, to, sent[to]!);
-    this.#underWay.push({ sequence: this.#sent, message, a, b });
+    this.#given[from] = { fingerprints: sender.fingerprints, sent };
+    const fingerprints = this.#space.causality.fingerprintsOf(sender, from, to, sent[to]!);
+    this.#underWay.push({ fingerprints, sequence: this.#sent, message });
     this.#sent += 1;
   }
 
@@ -206,14 +231,21 @@ export class ClusterState {
 
   /** The node under the names that all have. */
   #givenTo(node: number): Lanes {
-    const { a, b } = this.#given[node]!;
-    return { a: a[0]!, b: b[0]! };
+    const { fingerprints } = this.#given[node]!;
+    return { a: fingerprints[0]!, b: fingerprints[1]! };
+  }
+
+  /** Without the list that `splice` would make of it. */
+  #remove(place: number): void {
+    const underWay = this.#underWay;
+    for (let at = place + 1; at < underWay.length; at += 1) underWay[at - 1] = underWay[at]!;
+    underWay.pop();
   }
 
   #placeOf(sequence: number): number {
-    const place = this.#underWay.findIndex((message) => message.sequence === sequence);
-    if (place < 0) throw new RangeError(`message ${sequence} is not on its way`);
-    return place;
+    for (let place = 0; place < this.#underWay.length; place += 1)
+      if (this.#underWay[place]!.sequence === sequence) return place;
+    throw new RangeError(`message ${sequence} is not on its way`);
   }
 
   #isServer(node: number): boolean {
@@ -296,10 +328,10 @@ export class ClusterState {
 
   /** Copies of one message need one step, not one each. */
   #distinct(): UnderWay[] {
-    return this.#underWay.filter(({ a, b }, index) => {
+    return this.#underWay.filter(({ fingerprints }, index) => {
       for (let before = 0; before < index; before += 1) {
-        const other = this.#underWay[before]!;
-        if (other.a[0] === a[0] && other.b[0] === b[0]) return false;
+        const other = this.#underWay[before]!.fingerprints;
+        if (other[0] === fingerprints[0] && other[1] === fingerprints[1]) return false;
       }
       return true;
     });
@@ -307,8 +339,12 @@ export class ClusterState {
 
   #addRequests(steps: Action[]): void {
     const { servers, exploration } = this.#space;
-    for (const [client, { length }] of exploration.operations.entries())
-      if (this.seen!.nodes[servers + client]!.isIdle && this.#begun[client]! < length)
+    const { operations } = exploration;
+    for (let client = 0; client < operations.length; client += 1)
+      if (
+        this.seen!.nodes[servers + client]!.isIdle &&
+        this.#begun[client]! < operations[client]!.length
+      )
         steps.push(action('request', client));
   }
 

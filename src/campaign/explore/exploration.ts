@@ -20,7 +20,7 @@ export interface Exploration {
   readonly operations: readonly (readonly OperationRequest[])[];
   /** Compares states, for protocols that tell them. */
   readonly hasher: StateHasher;
-  /** Compares what decides the next steps of servers. */
+  /** Compares what decides the next steps of nodes. */
   readonly decisive: StateHasher;
   /** Hashes of servers, by what they were given; grows. */
   readonly servers: Map<number, ToldServer>;

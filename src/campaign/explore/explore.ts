@@ -2,7 +2,8 @@ import type { Action } from './action.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { Exploration } from './exploration.ts';
 import type { FoundViolation } from './explored-cluster.ts';
-import { Trail, type Reached } from './trail.ts';
+import { KeySet } from './key-set.ts';
+import { Diverged, Trail, type Reached } from './trail.ts';
 
 export type SearchOrder = 'breadth-first' | 'depth-first';
 
@@ -46,14 +47,14 @@ export interface Exploring {
 export type ExploreEnd = 'covered' | 'violated' | 'states';
 
 /** Steps between two reports of progress. */
-const REPORT_EVERY = 256;
+const REPORT_EVERY = 2_048;
 const REPORT_EVERY_MS = 200;
 /** The host's own: a simulation that goes on refuses it. */
 const hostNowMs = performance.now.bind(performance);
 
 /**
  * Visits every state that a small cluster can reach within the bounds, and stops at one that breaks a property. Yields how
- * far it has come every few hundred steps; the caller may leave at any of these points. Breadth first finds a shortest
+ * far it has come every few thousand steps; the caller may leave at any of these points. Breadth first finds a shortest
  * story; depth first needs less memory.
  *
  * States that follow each other are neighbours, so that one cluster goes from one to the next ({@link Trail}).
@@ -62,7 +63,16 @@ export function* explore(
   exploration: Exploration,
   options: ExploreOptions,
 ): Generator<Exploring, ExploreEnd> {
-  const search = new Search(exploration, options);
+  try {
+    return yield* progressOf(new Search(exploration, options, false));
+  } catch (error) {
+    if (!(error instanceof Diverged)) throw error;
+    // What was looked up cannot be trusted.
+    return yield* progressOf(new Search(exploration, options, true));
+  }
+}
+
+function* progressOf(search: Search): Generator<Exploring, ExploreEnd> {
   try {
     while (!search.isOver()) {
       search.expandNext();
@@ -80,7 +90,7 @@ export function* explore(
 class Search {
   readonly #exploration: Exploration;
   readonly #options: ExploreOptions;
-  readonly #seen = new Set<number>();
+  readonly #seen = new KeySet();
   readonly #violations: ExploredViolation[] = [];
   /** Every state that was entered, by its number: the state before it, and the step from there. */
   readonly #parents: number[] = [];
@@ -97,10 +107,11 @@ class Search {
   #reportAt = REPORT_EVERY;
   #reportAtMs = hostNowMs() + REPORT_EVERY_MS;
 
-  constructor(exploration: Exploration, options: ExploreOptions) {
+  /** `executes`: every step, also those whose outcome is known. */
+  constructor(exploration: Exploration, options: ExploreOptions, executes: boolean) {
     this.#exploration = exploration;
     this.#options = options;
-    this.#trail = new Trail(exploration);
+    this.#trail = new Trail(exploration, executes);
     this.#enter(this.#trail.after([]), -1, 0);
   }
 
@@ -204,10 +215,8 @@ class Search {
       this.#violations.push({ ...violation, path });
       return;
     }
-    const key = reached.key();
-    const known = this.#seen.has(key);
-    this.#seen.add(key);
-    if (known && this.#options.prune) return;
+    const isNew = this.#seen.add(reached.key());
+    if (!isNew && this.#options.prune) return;
     const enabled = this.#allowed(reached);
     if (enabled.length === 0) return;
     const state = this.#parents.push(from) - 1;

@@ -8,6 +8,7 @@ import { argOf, kindOf, timerOf, type Action } from './action.ts';
 import type { Exploration } from './exploration.ts';
 import { HeldMessages, type SentMessage } from './held-messages.ts';
 import { WorldMemory, type SavedWorld } from './rewind/world-memory.ts';
+import { learnedFrom, monitorMemoryOf } from './state-space.ts';
 
 /** Virtual time from one step to the next: far below any timeout, far above a sync. */
 export const STEP_US = 20;
@@ -27,6 +28,8 @@ export interface StepEffect {
   readonly sent: SentMessage[];
   /** The clients whose operations ended, in that order. */
   readonly answered: number[];
+  /** Somebody read a wall clock, so that all this may be different at another time; never, where a protocol tells its states. */
+  isTimed: boolean;
 }
 
 /** A state to come back to. */
@@ -63,26 +66,40 @@ export class ExploredCluster {
   constructor(exploration: Exploration, path: readonly Action[], remembers = false) {
     this.#exploration = exploration;
     const { scenario, seed, bounds } = exploration;
-    this.world = new World(scenario, {
-      seed,
-      trace: 'off',
-      invariants: true,
-      schedule: [],
-      freeze: false,
-      stopAtViolation: false,
-    });
+    const build = (): World =>
+      new World(scenario, {
+        seed,
+        trace: 'off',
+        invariants: true,
+        schedule: [],
+        freeze: false,
+        stopAtViolation: false,
+      });
+    this.#memory = remembers ? new WorldMemory(build) : null;
+    this.world = this.#memory?.world ?? build();
     const { simulation, servers } = this.world;
     this.#messages = new HeldMessages(simulation, this.#beginEffect().sent);
     this.#begun = exploration.operations.map(() => 0);
     this.#touched = simulation.hosts.map(() => true);
-    this.#memory = remembers ? new WorldMemory(this.world) : null;
     simulation.guard.staysUp = remembers;
     simulation.beforeEvents((slot) => {
       this.#beforeEvent(slot);
     });
+    if (monitorMemoryOf(scenario) !== undefined) this.#watchWallClocks();
     if (bounds.syncs === 1) for (const server of servers) this.#stall(server);
     for (const step of path) this.#plan(step);
     this.#run();
+  }
+
+  /** Time stamps order what different nodes do, however short the story. */
+  #watchWallClocks(): void {
+    for (const { clock } of this.world.simulation.hosts) {
+      const read = clock.wallUs.bind(clock);
+      clock.wallUs = (nowUs) => {
+        this.effects.at(-1)!.isTimed = true;
+        return read(nowUs);
+      };
+    }
   }
 
   /** Takes one more step. */
@@ -103,12 +120,12 @@ export class ExploredCluster {
   restore({ world, sent, begun, stalls }: SavedCluster, steps: number): boolean {
     if (this.#memory?.keeps(world) !== true) return false;
     this.#memory.restore(world);
-    this.#messages.sent.length = sent;
+    while (this.#messages.sent.length > sent) this.#messages.sent.pop();
     for (let client = 0; client < begun.length; client += 1) this.#begun[client] = begun[client]!;
     for (let server = 0; server < stalls.length; server += 1)
       this.#stalls[server] = stalls[server]!;
     this.#steps = steps;
-    this.effects.length = steps + 1;
+    while (this.effects.length > steps + 1) this.effects.pop();
     this.#touched.fill(true);
     return true;
   }
@@ -141,9 +158,11 @@ export class ExploredCluster {
     return this.#touched[node]!;
   }
 
-  /** Whether nothing happens before this time unless the explorer says so. */
-  isQuietUntil(atUs: number): boolean {
-    return this.world.simulation.queue.nextTimeUs() > atUs;
+  /** Whether nothing happens within the longest story unless the explorer says so. */
+  get isQuiet(): boolean {
+    return (
+      this.world.simulation.queue.nextTimeUs() > (this.#exploration.bounds.depth + 2) * STEP_US
+    );
   }
 
   /** A broken property, invariants before what clients saw. */
@@ -187,16 +206,21 @@ export class ExploredCluster {
   }
 
   #beginEffect(): StepEffect {
-    const { monitor } = this.world;
-    const { states } = this.#exploration.scenario.protocol;
-    const learned = monitor === null ? 0 : (states?.learned?.(monitor) ?? 0);
-    const effect = { learned, sent: [], answered: [] };
+    const learned = learnedFrom(this.world.monitor, this.#exploration.scenario);
+    const effect = { learned, sent: [], answered: [], isTimed: false };
     this.effects.push(effect);
     return effect;
   }
 
   #run(): void {
-    this.world.simulation.run({ untilUs: (this.#steps + 1) * STEP_US - 1 });
+    const { simulation } = this.world;
+    try {
+      simulation.run({ untilUs: (this.#steps + 1) * STEP_US - 1 });
+    } finally {
+      this.#memory?.rest();
+    }
+    // Events that no story comes to would be saved and written back at every step.
+    if (this.#memory !== null && this.isQuiet) simulation.queue.replaceBy([], 0, 0);
   }
 
   #take(step: Action): void {

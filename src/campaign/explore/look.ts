@@ -4,7 +4,7 @@ import type { ClusterState } from './cluster-state.ts';
 import type { ToldServer } from './exploration.ts';
 import type { ExploredCluster } from './explored-cluster.ts';
 import { keyOf, type Lanes } from './mix.ts';
-import type { StateSpace } from './state-space.ts';
+import { learnedFrom, type StateSpace } from './state-space.ts';
 
 /** What is seen of a node: what it could do next, and what its protocol tells of it. */
 export interface SeenNode {
@@ -33,29 +33,29 @@ const NOTHING: Lanes = { a: 0, b: 0 };
 
 /**
  * Looks at a cluster in this state. `before`: what was seen before its latest step, so that only those are looked at whom the
- * step touched; null: nobody looked.
+ * step touched; null: nobody looked. `looksUp`: steps from here on may be looked up.
  */
 export function lookAt(
   cluster: ExploredCluster,
   state: ClusterState,
   space: StateSpace,
   before: Seen | null,
+  looksUp: boolean,
 ): Seen {
   const { simulation, monitor } = cluster.world;
   const { states } = space.scenario.protocol;
-  // Who tells no state may have doors to other nodes.
-  const known = states === undefined ? null : before;
+  // Who tells nothing may have doors to other nodes.
+  const known = states === undefined && !space.learns ? null : before;
   const nodes = simulation.hosts.map((host) =>
     known === null || cluster.touched(host.id)
       ? seenNode(cluster, state, space, host)
       : known.nodes[host.id]!,
   );
-  if (states === undefined || monitor === null) return { nodes, monitor: NOTHING, learned: 0 };
-  return {
-    nodes,
-    monitor: space.exploration.hasher.of(states.monitor(monitor)),
-    learned: states.learned?.(monitor) ?? 0,
-  };
+  if (monitor === null) return { nodes, monitor: NOTHING, learned: 0 };
+  const { hasher, decisive } = space.exploration;
+  const learned = learnedFrom(monitor, space.scenario);
+  if (states !== undefined) return { nodes, monitor: hasher.of(states.monitor(monitor)), learned };
+  return { nodes, monitor: looksUp ? decisive.of(monitor) : NOTHING, learned };
 }
 
 function seenNode(

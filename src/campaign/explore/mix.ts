@@ -16,22 +16,15 @@ export function mixB(hash: number, word: number): number {
   return turned ^ (turned >>> 14);
 }
 
+export function mixWord({ a, b }: Lanes, word: number): Lanes {
+  return { a: mixA(a, word), b: mixB(b, word) };
+}
+
 export function mixLanes(hash: Lanes, word: Lanes): Lanes {
   return { a: mixA(hash.a, word.a), b: mixB(hash.b, word.b) };
 }
 
-/** Equal bags have equal sums, in whatever order. */
-export function bagOf(items: readonly Lanes[]): Lanes {
-  let a = 0;
-  let b = 0;
-  for (const item of items) {
-    a = (a + bagWordA(item.a)) | 0;
-    b = (b + bagWordB(item.b)) | 0;
-  }
-  return { a, b };
-}
-
-/** What an item adds to the sums of its bag. */
+/** What an item adds to the sums of its bag: equal bags have equal sums, in whatever order. */
 export function bagWordA(a: number): number {
   return mixA(0x1b873593, a);
 }

@@ -10,6 +10,7 @@ import {
 } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 import type { Bounds } from './bounds.ts';
+import { monitorMemoryOf } from './state-space.ts';
 import { StateHasher } from './state-hasher.ts';
 import type { Exploration } from './exploration.ts';
 import { SYNC_US } from './explored-cluster.ts';
@@ -73,6 +74,7 @@ export function smallWorld(
   );
   const scenario = compileDocument(small);
   const { ignored = [], constants = [] } = scenario.protocol.states ?? {};
+  const memory = monitorMemoryOf(scenario);
   return {
     subject: small,
     exploration: {
@@ -81,7 +83,10 @@ export function smallWorld(
       bounds,
       operations: operationsOf(subject, scenario.clients, bounds.requests, size.seed),
       hasher: new StateHasher(ignored, constants),
-      decisive: new StateHasher(ignored, constants, true),
+      decisive:
+        memory === undefined
+          ? new StateHasher(ignored, constants, 'decisive')
+          : new StateHasher(memory.ignored, [], 'whole'),
       servers: new Map(),
       timers: [],
     },

@@ -30,15 +30,27 @@ function innerOf(value: object): unknown {
 }
 
 /**
- * Hashes states: plain data, and objects by their fields and what they tell as {@link INNER_STATE}. Left out are functions,
- * the ignored fields, and times (fields named `...Us`): an exploration knows no durations. Maps and sets count as bags.
+ * How much a hash tells.
+ * - `state`: no times (fields named `...Us`), for an exploration knows no durations. Maps and sets count as bags.
+ * - `decisive`: also whether there is a time, and whether it is finite; within a short story no more matters.
+ * - `whole`: times as they are, the order of maps and sets, and the private fields of classes without an {@link INNER_STATE}.
+ */
+export type Detail = 'state' | 'decisive' | 'whole';
+
+/**
+ * Hashes states: plain data, and objects by their fields and what they tell as {@link INNER_STATE}. Left out are functions
+ * and the ignored fields.
  */
 export class StateHasher {
+  /** It has met an object that may keep more than it shows. */
+  hasMetUnknown = false;
   readonly #ignored: ReadonlySet<string>;
   readonly #constants: readonly string[];
   /** The hashes of objects that never change. */
   readonly #known = new WeakMap<object, Lanes>();
-  readonly #tellsTimes: boolean;
+  readonly #detail: Detail;
+  /** With `whole`: the objects of classes that were hashed for the present value, to many of which several ways lead. */
+  readonly #met = new Map<object, Lanes>();
   readonly #strings = new Map<string, Lanes>();
   readonly #names = new Map<string, FieldName | null>();
   /** By prototype; null: objects without a class, and of classes that tell nothing. */
@@ -52,18 +64,20 @@ export class StateHasher {
   #a = 0;
   #b = 0;
 
-  /**
-   * `constants`: as the protocol names them. `tellsTimes`: whether there is one, and whether it is finite; within a short story no more
-   * matters.
-   */
-  constructor(ignored: readonly string[], constants: readonly string[] = [], tellsTimes = false) {
+  /** `constants`: as the protocol names them. */
+  constructor(
+    ignored: readonly string[],
+    constants: readonly string[] = [],
+    detail: Detail = 'state',
+  ) {
     this.#ignored = new Set(ignored);
     this.#constants = constants;
-    this.#tellsTimes = tellsTimes;
+    this.#detail = detail;
   }
 
   of(value: unknown): Lanes {
     this.#hash(value);
+    if (this.#met.size > 0) this.#met.clear();
     return { a: this.#a, b: this.#b };
   }
 
@@ -139,9 +153,18 @@ export class StateHasher {
       told = this.#classOf(prototype);
       this.#classes.set(prototype, told);
     }
-    if (told !== null) this.#hashTold(value, told);
+    if (told !== null && this.#detail === 'whole') this.#hashShared(value, told);
+    else if (told !== null) this.#hashTold(value, told);
     else if (isConstant(value, this.#constants)) this.#hashOnce(value);
     else this.#hashNamed(value, INNER_STATE in value ? innerOf(value) : undefined);
+  }
+
+  #hashShared(value: object, told: HashedClass): void {
+    const met = this.#met.get(value);
+    if (met === undefined) {
+      this.#hashTold(value, told);
+      this.#met.set(value, { a: this.#a, b: this.#b });
+    } else this.#take(met);
   }
 
   #hashOnce(value: Fields): void {
@@ -155,23 +178,25 @@ export class StateHasher {
   /** Null: nobody knows the fields of such objects before looking at them. */
   #classOf(prototype: object | null): HashedClass | null {
     if (prototype === null || prototype === Object.prototype) return null;
+    const hasInnerState = INNER_STATE in prototype;
+    // Where a class tells what matters of its private fields, they are not looked at.
+    const showsPrivate = this.#detail === 'whole' && !hasInnerState;
+    const ofField = (name: string): FieldName | null =>
+      name.startsWith('#') && !showsPrivate ? null : this.#ofName(name);
     const fields = toldFieldsOf(prototype)?.flatMap(
       ({ constants, variables, readConstants, readVariables }): HashedFields[] => [
-        { names: constants.map((name) => this.#ofField(name)), read: readConstants },
-        { names: variables.map((name) => this.#ofField(name)), read: readVariables },
+        { names: constants.map(ofField), read: readConstants },
+        { names: variables.map(ofField), read: readVariables },
       ],
     );
-    if (fields === undefined) return null;
+    if (fields === undefined) {
+      this.hasMetUnknown = true;
+      return null;
+    }
     return {
-      // Private ones are not looked at: what matters of them is told.
       fields: fields.filter(({ names }) => names.some((name) => name !== null)),
-      hasInnerState: INNER_STATE in prototype,
+      hasInnerState,
     };
-  }
-
-  /** Null: the field is left out, as private ones are. */
-  #ofField(name: string): FieldName | null {
-    return name.startsWith('#') ? null : this.#ofName(name);
   }
 
   #hashField({ isTime }: FieldName, value: unknown): void {
@@ -216,6 +241,7 @@ export class StateHasher {
   }
 
   #hashMap(map: ReadonlyMap<unknown, unknown>): void {
+    const isOrdered = this.#detail === 'whole';
     let a = 0;
     let b = 0;
     for (const [key, item] of map) {
@@ -223,20 +249,21 @@ export class StateHasher {
       const keyA = this.#a;
       const keyB = this.#b;
       this.#hash(item);
-      a = (a + bagWordA(mixA(keyA, this.#a))) | 0;
-      b = (b + bagWordB(mixB(keyB, this.#b))) | 0;
+      a = ((isOrdered ? mixA(a, 1) : a) + bagWordA(mixA(keyA, this.#a))) | 0;
+      b = ((isOrdered ? mixB(b, 1) : b) + bagWordB(mixB(keyB, this.#b))) | 0;
     }
     this.#a = a;
     this.#b = b;
   }
 
   #hashSet(set: ReadonlySet<unknown>): void {
+    const isOrdered = this.#detail === 'whole';
     let a = 0;
     let b = 0;
     for (const item of set) {
       this.#hash(item);
-      a = (a + bagWordA(this.#a)) | 0;
-      b = (b + bagWordB(this.#b)) | 0;
+      a = ((isOrdered ? mixA(a, 1) : a) + bagWordA(this.#a)) | 0;
+      b = ((isOrdered ? mixB(b, 1) : b) + bagWordB(this.#b)) | 0;
     }
     this.#a = a;
     this.#b = b;
@@ -259,8 +286,8 @@ export class StateHasher {
   #ofName(name: string): FieldName | null {
     let lanes = this.#names.get(name);
     if (lanes === undefined) {
-      const isTime = name.endsWith('Us');
-      const isLeftOut = (isTime && !this.#tellsTimes) || this.#ignored.has(name);
+      const isTime = name.endsWith('Us') && this.#detail !== 'whole';
+      const isLeftOut = (isTime && this.#detail === 'state') || this.#ignored.has(name);
       lanes = isLeftOut ? null : { ...this.#ofString(name), isTime };
       this.#names.set(name, lanes);
     }

@@ -1,7 +1,7 @@
 import type { Action } from './action.ts';
 import { ClusterState } from './cluster-state.ts';
 import type { Exploration } from './exploration.ts';
-import { STEP_US, type ExploredCluster, type FoundViolation } from './explored-cluster.ts';
+import type { ExploredCluster, FoundViolation } from './explored-cluster.ts';
 import { KnownSteps } from './known-steps.ts';
 import { lookAt, type Seen } from './look.ts';
 import { StateSpace } from './state-space.ts';
@@ -12,6 +12,9 @@ export interface Reached {
   readonly state: ClusterState;
   readonly violation: FoundViolation | null;
 }
+
+/** A step that was looked up has led to something else when it was executed: a duration has decided it. */
+export class Diverged extends Error {}
 
 /**
  * Leads from story to story. Steps whose outcome is known are not executed: a cluster is there for the others only. Where a protocol
@@ -30,8 +33,7 @@ export class Trail {
   constructor(exploration: Exploration, executes = false) {
     this.#space = new StateSpace(exploration);
     this.#way = new Way(exploration);
-    const { states, asksItself } = exploration.scenario.protocol;
-    const decides = states?.learned !== undefined && asksItself !== true;
+    const decides = this.#space.learns && exploration.scenario.protocol.asksItself !== true;
     this.#known = decides && !executes ? new KnownSteps() : null;
     const cluster = this.#way.after([]);
     const state = ClusterState.first(this.#space, cluster.effects[0]!);
@@ -48,16 +50,20 @@ export class Trail {
     this.#way.rest();
   }
 
+  /** @throws Diverged */
   after(path: readonly Action[]): Reached {
     let common = 0;
     while (common < this.#path.length && this.#path[common] === path[common]) common += 1;
-    this.#path.length = common;
-    this.#reached.length = common + 1;
+    // To set their lengths takes longer.
+    while (this.#path.length > common) {
+      this.#path.pop();
+      this.#reached.pop();
+    }
     while (this.#path.length < path.length)
       if (this.#known === null) this.#executeAll(path);
       else this.#take(path[this.#path.length]!, this.#known);
     const reached = this.#reached.at(-1)!;
-    reached.state.seen ??= lookAt(this.#way.after(path), reached.state, this.#space, null);
+    reached.state.seen ??= lookAt(this.#way.after(path), reached.state, this.#space, null, false);
     return reached;
   }
 
@@ -72,7 +78,7 @@ export class Trail {
       return;
     }
     const cause = next.causeIn(seen);
-    const outcome = known.find(cause);
+    const outcome = known.find(cause, next.steps);
     if (outcome !== null) {
       const { effect, actor, monitor, learned } = outcome;
       next.ends(effect);
@@ -82,12 +88,21 @@ export class Trail {
       this.#reached.push({ state: next, violation: null });
       return;
     }
-    const cluster = this.#way.after(this.#path);
+    const cluster = this.#execute();
     const effect = cluster.effects.at(-1)!;
     const { violation } = this.#arrive(cluster, next.ends(effect), seen);
     if (violation !== null) return;
     const { nodes, monitor, learned } = next.seen!;
-    known.add(cause, { effect, actor: nodes[next.actor]!, monitor, learned });
+    known.add(cause, next.steps, { effect, actor: nodes[next.actor]!, monitor, learned });
+  }
+
+  /** The cluster after the path, which is one step longer than what was reached. @throws Diverged */
+  #execute(): ExploredCluster {
+    const path = this.#path;
+    // The steps before the last one name messages by their order: each is compared before the next is taken.
+    return this.#way.after(path, (steps, effect) => {
+      if (steps < path.length && !this.#reached[steps]!.state.cameOf(effect)) throw new Diverged();
+    });
   }
 
   /** Takes the rest of the path in one go. */
@@ -109,11 +124,16 @@ export class Trail {
   /** The cluster is in this state now. `before`: what was seen before the latest step. */
   #arrive(cluster: ExploredCluster, state: ClusterState, before: Seen | null): Reached {
     const reached = { state, violation: cluster.violation() };
-    state.seen = lookAt(cluster, state, this.#space, before);
+    state.seen = lookAt(cluster, state, this.#space, before, this.#known !== null);
     this.#reached.push(reached);
     // What happens by itself at its own time would be missed.
-    const { depth } = this.#space.exploration.bounds;
-    if (!cluster.isQuietUntil((depth + 2) * STEP_US)) this.#known = null;
+    if (!cluster.isQuiet || this.#isHidden()) this.#known = null;
     return reached;
+  }
+
+  /** Something that decides steps is in no hash. */
+  #isHidden(): boolean {
+    const { scenario, decisive } = this.#space.exploration;
+    return scenario.protocol.states === undefined && decisive.hasMetUnknown;
   }
 }

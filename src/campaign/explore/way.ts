@@ -1,7 +1,7 @@
 import { isShipped } from '../../scenario/registry.ts';
 import type { Action } from './action.ts';
 import type { Exploration } from './exploration.ts';
-import { ExploredCluster, type SavedCluster } from './explored-cluster.ts';
+import { ExploredCluster, type SavedCluster, type StepEffect } from './explored-cluster.ts';
 
 /** After so many stories it is looked whether there mostly was a way back. */
 const TRIED = 64;
@@ -28,15 +28,16 @@ export class Way {
 
   constructor(exploration: Exploration) {
     this.#exploration = exploration;
-    const { protocol, capacity } = exploration.scenario;
-    // Code of people's own may keep its state where nobody can write it back, as listed service times do. Callbacks of ours change
-    // nothing that only they hold; a test wanders through every protocol.
-    this.#goesBack = isShipped(protocol) && capacity === undefined;
+    // Code of people's own may keep its state where nobody can write it back. The build opens ours; a test wanders through every protocol.
+    this.#goesBack = isShipped(exploration.scenario.protocol);
     this.#cluster = new ExploredCluster(exploration, [], this.#goesBack);
   }
 
-  /** The cluster at the end of this story, until another is asked for. */
-  after(path: readonly Action[]): ExploredCluster {
+  /** The cluster at the end of this story, until another is asked for. `onStep` hears of steps on the way that are executed one by one. */
+  after(
+    path: readonly Action[],
+    onStep?: (steps: number, effect: StepEffect) => void,
+  ): ExploredCluster {
     this.#lookBack();
     const parting = this.#partingFrom(path);
     if (parting < this.#path.length) this.#goBack(path, parting);
@@ -45,6 +46,7 @@ export class Way {
       if (this.#goesBack) this.#save();
       this.#path.push(path[length]!);
       this.#cluster.apply(path[length]!);
+      onStep?.(length + 1, this.#cluster.effects.at(-1)!);
     }
     // The last one is what was asked for.
     this.replayed += Math.max(0, path.length - first - 1);
@@ -56,7 +58,7 @@ export class Way {
     this.#cluster.rest();
   }
 
-  /** Where callbacks and suspended tasks are everywhere, to save states would be in vain. */
+  /** Where generators that the build has left as they are wait everywhere, to save states would be in vain. */
   #lookBack(): void {
     this.#stories += 1;
     if (this.#stories % TRIED !== 0) return;

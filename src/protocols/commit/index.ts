@@ -22,6 +22,7 @@ export const monitoring = {
     if (change === 'crash') monitor.crashed(node);
   },
   figureTable: figures,
+  monitorMemory: { ignored: ['metrics', 'config', '#config'] },
 };
 
 /** Two-phase commit with presumptions over XA resource managers (Gray 1978; R*: Mohan, Lindsay & Obermarck 1986). */

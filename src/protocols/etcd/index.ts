@@ -72,6 +72,7 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = {
     // Of its six ways and two syncs a change needs three times there and back: to the server, to the leader, to the quorum.
     answersWithinUs: ({ requestTimeoutUs }: EtcdConfig) => Math.floor(requestTimeoutUs / 3),
   },
+  monitorMemory: { ignored: ['#config'] },
 };
 
 /** The server itself, for whoever puts it behind another door. */

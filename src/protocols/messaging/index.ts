@@ -57,4 +57,5 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     stallUs: ({ pullTimeoutUs, memberTimeoutUs }: MessagingConfig) =>
       pullTimeoutUs + memberTimeoutUs,
   },
+  monitorMemory: { ignored: ['#config', '#messages'] },
 };

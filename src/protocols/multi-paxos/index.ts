@@ -48,4 +48,8 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = {
     disturbed: () => true,
     commits: quorumCommits,
   },
+  monitorMemory: {
+    ignored: ['#config', '#recovery'],
+    learned: (monitor) => monitor.acknowledgedSlot(),
+  },
 };

@@ -47,4 +47,5 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
     ],
     focuses: [],
   },
+  monitorMemory: { ignored: ['#config', '#messages', '#window'] },
 };

@@ -37,4 +37,5 @@ export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor>
   marks: ['prewritten', 'committed'],
   configKeys: meaningsOf(configTable),
   configTable,
+  monitorMemory: { ignored: ['#config', '#counts', '#locked'] },
 };

@@ -66,4 +66,5 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = {
   marks: ['chain', 'primary', 'discarded', 'asynchronous', 'synchronous'],
   configKeys: meaningsOf(configTable),
   configTable,
+  monitorMemory: { ignored: ['config', '#config', '#windows'] },
 };

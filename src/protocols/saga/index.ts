@@ -34,4 +34,5 @@ export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = {
   marks: ['acting', 'compensating', 'ended', 'alert'],
   configKeys: meaningsOf(configTable),
   configTable,
+  monitorMemory: { ignored: ['#config', '#messages'] },
 };

@@ -34,4 +34,5 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = {
   marks: ['trying', 'decided', 'alert'],
   configKeys: meaningsOf(configTable),
   configTable,
+  monitorMemory: { ignored: ['#config', 'messages', '#reserved'] },
 };

@@ -84,6 +84,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
       Math.min(sessionTimeoutUs / (servers - 1) / 2, acquireTimeoutUs / 3),
     stallUs: ({ sessionTimeoutUs, tickUs }: ZookeeperConfig) => sessionTimeoutUs + tickUs,
   },
+  monitorMemory: { ignored: ['#config', 'underWay', '#underWay'] },
 };
 
 /** The server itself, for whoever puts it behind another door. */

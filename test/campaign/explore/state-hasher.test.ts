@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 
 import { StateHasher } from '../../../src/campaign/explore/state-hasher.ts';
 import { INNER_STATE } from '../../../src/sim/engine/inner-state.ts';
+import { Numbered } from '../../../src/sim/engine/numbered.ts';
 import { RaftLog } from '../../../src/protocols/raft/log.ts';
 
 const hasher = new StateHasher(['door']);
@@ -19,7 +20,7 @@ class Own {
 }
 
 it('remembers the hash of what the protocol says never changes, and tells apart what happened from what never did', () => {
-  const told = new StateHasher([], ['voters'], true);
+  const told = new StateHasher([], ['voters'], 'decisive');
   const lasting = { voters: [1, 2], heardUs: 5 };
   const first = told.of(lasting);
   expect(told.of([lasting])).toEqual(told.of([{ voters: [1, 2], heardUs: 7 }]));
@@ -73,4 +74,17 @@ it.each([
   [logOf(1, 2), logOf(1, 2)],
 ])('%o and %o are one state', (one, other) => {
   expect(same(one, other)).toBe(true);
+});
+
+it('as a whole tells times, the order of collections and private fields, and says where it cannot', () => {
+  const whole = new StateHasher(['door'], [], 'whole');
+  expect(whole.of({ atUs: 20 })).not.toEqual(whole.of({ atUs: 40 }));
+  expect(whole.of(new Set([1, 2]))).not.toEqual(whole.of(new Set([2, 1])));
+  const [one, other] = [new Numbered<string>(), new Numbered<string>()];
+  one.set(1, 'a');
+  other.set(1, 'b');
+  expect(whole.of(one)).not.toEqual(whole.of(other));
+  expect(whole.hasMetUnknown).toBe(false);
+  whole.of(new Own(1));
+  expect(whole.hasMetUnknown).toBe(true);
 });

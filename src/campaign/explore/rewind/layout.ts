@@ -1,4 +1,5 @@
 import { EventQueue } from '../../../sim/engine/event-queue.ts';
+import { LocalVariables } from '../../../sim/engine/local-variables.ts';
 import { toldFieldsOf } from './told-fields.ts';
 
 type Read = (object: object, into: unknown[], at: number) => number;
@@ -17,7 +18,10 @@ export interface Layout {
 
 const CONSTANT: Layout = { read: null, write: () => undefined };
 
-const ARRAY: Layout = {
+/** Of generators and iterators: they go on from where they are, whoever goes back. */
+export const ONE_WAY: Layout = { ...CONSTANT };
+
+export const ARRAY: Layout = {
   read: (object, into, at) => {
     const items = object as unknown[];
     const { length } = items;
@@ -27,15 +31,16 @@ const ARRAY: Layout = {
   write: (object, from, start, end) => {
     const items = object as unknown[];
     const length = end - start;
-    if (items.length !== length) items.length = length;
+    // To set the length takes longer.
+    while (items.length > length) items.pop();
     for (let index = 0; index < length; index += 1) {
       const item = from[start + index];
-      if (items[index] !== item) items[index] = item;
+      if (index === items.length || items[index] !== item) items[index] = item;
     }
   },
 };
 
-const MAP: Layout = {
+export const MAP: Layout = {
   read: (object, into, at) => {
     const map = object as Map<unknown, unknown>;
     if (map.size === 0) return at;
@@ -72,7 +77,7 @@ function isSameMap(
   return true;
 }
 
-const SET: Layout = {
+export const SET: Layout = {
   read: (object, into, at) => {
     const set = object as Set<unknown>;
     if (set.size === 0) return at;
@@ -190,6 +195,13 @@ const QUEUE: Layout = {
   },
 };
 
+const VARIABLES: Layout = {
+  read: (object, into, at) => (object as LocalVariables).copyTo(into, at),
+  write: (object, from, start) => {
+    (object as LocalVariables).replaceBy(from, start);
+  },
+};
+
 const ARRAYS_OF_NUMBERS = [
   ...[Int8Array, Uint8Array, Int16Array, Uint16Array, Int32Array, Uint32Array],
   ...[Float32Array, Float64Array],
@@ -202,6 +214,7 @@ const layouts = new Map<object | null, Layout | null>([
   [Map.prototype, MAP],
   [Set.prototype, SET],
   [EventQueue.prototype, QUEUE],
+  [LocalVariables.prototype, VARIABLES],
   ...ARRAYS_OF_NUMBERS.map(({ prototype }): [object, Layout] => [prototype, NUMBERS]),
 ]);
 
@@ -215,9 +228,8 @@ export function layoutOf(object: object): Layout | null {
   const prototype = Object.getPrototypeOf(object) as object | null;
   let layout = layouts.get(prototype);
   if (layout === undefined) {
-    // A suspended task goes on from where it is, whoever goes back.
-    const isTask = Object.prototype.toString.call(object) === '[object Generator]';
-    layout = isTask ? CONSTANT : ofClass(prototype!);
+    const isOneWay = /Generator]|Iterator]/.test(Object.prototype.toString.call(object));
+    layout = isOneWay ? ONE_WAY : ofClass(prototype!);
     layouts.set(prototype, layout);
   }
   return layout;

@@ -1,4 +1,4 @@
-import { layoutOf, type Layout } from './layout.ts';
+import { ARRAY, layoutOf, MAP, ONE_WAY, SET, type Layout } from './layout.ts';
 
 /** The objects of a region that may change, in the order in which they were found. */
 interface Members {
@@ -7,6 +7,8 @@ interface Members {
   /** Those, and whoever was met and is none of them; in their order, too. */
   readonly met: Set<unknown>;
   readonly order: object[];
+  /** Those that were met and cannot be written back. */
+  readonly oneWay: Set<unknown>;
   /** How many of them were needed when they were looked for. */
   needed: number;
 }
@@ -20,6 +22,8 @@ export interface Saved {
   readonly starts: readonly number[];
   /** How many objects had been met. */
   readonly met: number;
+  /** It held a generator or an iterator: there is no way back here once that has gone on. */
+  readonly isOneWay: boolean;
 }
 
 /** Where contents are laid out: a list that grows with them is copied again and again. */
@@ -27,6 +31,13 @@ const desk: unknown[] = new Array<unknown>(4_096).fill(undefined);
 
 /** So many times as many members as are needed may there be before they are looked for anew. */
 const MOST_LEFT = 2;
+
+/** Half of all members are empty collections: to see that here takes less time than to call their layouts. */
+function isEmpty(object: object, layout: Layout): boolean {
+  if (layout === MAP) return (object as Map<unknown, unknown>).size === 0;
+  if (layout === SET) return (object as Set<unknown>).size === 0;
+  return layout === ARRAY && (object as unknown[]).length === 0;
+}
 
 /**
  * Some objects and all that they lead to, as far as it does not stand apart. Saved states are like a stack: to go back to one
@@ -60,11 +71,16 @@ export class Region {
     let end = 0;
     for (let index = 0; index < objects.length; index += 1) {
       const start = end;
-      const { read, copies } = layouts[index]!;
-      end = read!(objects[index]!, desk, start);
+      const layout = layouts[index]!;
+      const object = objects[index]!;
+      if (isEmpty(object, layout)) {
+        starts.push(end);
+        continue;
+      }
+      end = layout.read!(object, desk, start);
       // Most of it stands where it stood, and whatever stood anywhere was met.
       let before = index < knownStarts.length ? knownStarts[index]! : 0;
-      for (let at = copies ? end : start; at < end; at += 1, before += 1) {
+      for (let at = layout.copies ? end : start; at < end; at += 1, before += 1) {
         const value = desk[at];
         if (known[before] !== value && typeof value === 'object' && value !== null)
           if (!met.has(value) && !this.#meet(members, value)) return null;
@@ -73,14 +89,23 @@ export class Region {
     }
     const contents = desk.slice(0, end);
     if (last === null) members.needed = objects.length;
-    const saved = { members, contents, starts, met: members.order.length };
+    const { oneWay } = members;
+    const isOneWay = oneWay.size > 0 && contents.some((value) => oneWay.has(value));
+    const saved = { members, contents, starts, met: members.order.length, isOneWay };
     this.#last = objects.length > MOST_LEFT * members.needed ? null : saved;
     return saved;
   }
 
   /** Null, as {@link save}. */
   #begin(): Members | null {
-    const members: Members = { objects: [], layouts: [], met: new Set(), order: [], needed: 0 };
+    const members: Members = {
+      objects: [],
+      layouts: [],
+      met: new Set(),
+      order: [],
+      oneWay: new Set(),
+      needed: 0,
+    };
     return this.#roots.every((root) => this.#meet(members, root)) ? members : null;
   }
 
@@ -92,6 +117,7 @@ export class Region {
     if (this.#isApart(object) && !this.#roots.includes(object)) return true;
     const layout = layoutOf(object);
     if (layout === null) return false;
+    if (layout === ONE_WAY) members.oneWay.add(object);
     if (layout.read !== null) {
       objects.push(object);
       layouts.push(layout);
@@ -110,8 +136,13 @@ export class Region {
     const { members, contents, starts } = saved;
     const { objects, layouts, met, order } = members;
     const count = starts.length - 1;
-    for (let index = 0; index < count; index += 1)
-      layouts[index]!.write(objects[index]!, contents, starts[index]!, starts[index + 1]!);
+    for (let index = 0; index < count; index += 1) {
+      const layout = layouts[index]!;
+      const object = objects[index]!;
+      const start = starts[index]!;
+      const end = starts[index + 1]!;
+      if (start !== end || !isEmpty(object, layout)) layout.write(object, contents, start, end);
+    }
     while (objects.length > count) {
       objects.pop();
       layouts.pop();

@@ -1,7 +1,9 @@
 import { RequirementWatch } from '../../../scenario/requirement-watch.ts';
 import type { World } from '../../../scenario/world.ts';
+import { NodeClock } from '../../../sim/engine/clock.ts';
 import { Digester } from '../../../sim/engine/digest.ts';
 import type { NodeProgram } from '../../../sim/engine/env.ts';
+import { LocalVariables } from '../../../sim/engine/local-variables.ts';
 import { RunGuard } from '../../../sim/engine/run-guard.ts';
 import { FaultEngine } from '../../../sim/faults/fault-engine.ts';
 import { TriggerHub } from '../../../sim/faults/trigger-hub.ts';
@@ -13,8 +15,16 @@ import { Region, type Saved } from './region.ts';
 
 // Caches, and what belongs to the host.
 leaveAlone(Digester, RunGuard);
-// An explored world has no faults, no links and no requirements of its own.
-leaveAlone(FaultEngine, TriggerHub, Network, RequirementWatch, HeldMessages, SentMessage);
+// An explored world has no faults, no clock that is set, no links and no requirements of its own.
+leaveAlone(
+  FaultEngine,
+  NodeClock,
+  TriggerHub,
+  Network,
+  RequirementWatch,
+  HeldMessages,
+  SentMessage,
+);
 
 /** A world as it was. */
 export interface SavedWorld {
@@ -23,7 +33,7 @@ export interface SavedWorld {
   /** What clients asked for and were told. */
   readonly history: Saved;
   readonly rest: Saved;
-  /** By node: the number of its events, if the next one changes what cannot be written back: a suspended task. */
+  /** By node: the number of its events, if the next one changes what cannot be written back: a generator. */
   readonly untilEvent: readonly (number | null)[];
 }
 
@@ -56,7 +66,7 @@ class Part {
  * nothing but what the rest of the world keeps, so that those without an event since then are left as they are.
  */
 export class WorldMemory {
-  readonly #world: World;
+  readonly world: World;
   readonly #nodes: readonly Part[];
   readonly #history: Part;
   readonly #rest: Region;
@@ -66,15 +76,25 @@ export class WorldMemory {
   #programs: readonly (NodeProgram | null)[] | null = null;
   /** By node; never goes back. */
   readonly #events: number[];
+  /** By node: the variables that closures made in its events keep. */
+  readonly #captured: readonly LocalVariables[][];
 
-  /** To be made before the first event. */
-  constructor(world: World) {
-    this.#world = world;
+  /** `build` makes the world, and lets no event happen. */
+  constructor(build: () => World) {
+    const captured: LocalVariables[] = [];
+    LocalVariables.captured = captured;
+    try {
+      this.world = build();
+    } finally {
+      this.rest();
+    }
+    const { world } = this;
     const { simulation, disks, history, drivers } = world;
     this.#events = simulation.hosts.map(() => 0);
+    this.#captured = simulation.hosts.map(() => []);
     const { constants = [] } = world.scenario.protocol.states ?? {};
     this.#rest = new Region(
-      [world],
+      [world, captured],
       (object) => this.#apart.has(object) || isConstant(object, constants),
     );
     this.#lookForPrograms();
@@ -84,19 +104,26 @@ export class WorldMemory {
       common.has(object) || isConstant(object, constants);
     this.#history = new Part(new Region([history, ...drivers], isCommon));
     this.#nodes = simulation.hosts.map(
-      (host) => new Part(new Region([host, disks.partsOf(host.id)], isCommon)),
+      (host) =>
+        new Part(new Region([host, disks.partsOf(host.id), this.#captured[host.id]!], isCommon)),
     );
   }
 
-  /** The node may have changed. */
+  /** The node is about to change. Until {@link rest}, what begins is made so that it can be set back. */
   changed(node: number): void {
+    LocalVariables.captured = this.#captured[node]!;
     this.#nodes[node]!.changed();
     this.#events[node]! += 1;
     if (this.#asks(node)) this.#history.changed();
   }
 
+  /** No code of this world runs until the next change. */
+  rest(): void {
+    LocalVariables.captured = null;
+  }
+
   #asks(node: number): boolean {
-    const { servers, protocol } = this.#world.scenario;
+    const { servers, protocol } = this.world.scenario;
     return node >= servers.length || protocol.asksItself === true;
   }
 
@@ -107,17 +134,17 @@ export class WorldMemory {
     const history = this.#history.save();
     const rest = this.#rest.save();
     if (history === null || rest === null || !nodes.every((node) => node !== null)) return null;
-    const untilEvent = this.#world.simulation.hosts.map(({ tasks }, node) =>
-      tasks.waiting ? this.#events[node]! : null,
-    );
+    const untilEvent = nodes.map(({ isOneWay }, node) => (isOneWay ? this.#events[node]! : null));
     return { nodes, history, rest, untilEvent };
   }
 
   #lookForPrograms(): void {
-    const { simulation, disks, scenario, history, drivers } = this.#world;
+    const { simulation, disks, scenario, history, drivers, servers } = this.world;
     const { hosts } = simulation;
     if (this.#programs?.every((program, node) => program === hosts[node]!.program) === true) return;
     const apart = new Set<object>([scenario, scenario.protocol, scenario.config as object]);
+    // These never change.
+    for (const fixed of [hosts, drivers, servers, simulation.observer!]) apart.add(fixed);
     apart.add(history);
     for (const driver of drivers) apart.add(driver);
     for (const { id, program } of simulation.hosts) {
