@@ -50,7 +50,9 @@ export class StateHasher {
   readonly #known = new WeakMap<object, Lanes>();
   readonly #detail: Detail;
   /** With `whole`: the objects of classes that were hashed for the present value, to many of which several ways lead. */
-  readonly #met = new Map<object, Lanes>();
+  #met: object[] = [];
+  /** Their hashes, two lanes each. */
+  readonly #ofMet: number[] = [];
   readonly #strings = new Map<string, Lanes>();
   readonly #names = new Map<string, FieldName | null>();
   /** By prototype; null: objects without a class, and of classes that tell nothing. */
@@ -77,7 +79,7 @@ export class StateHasher {
 
   of(value: unknown): Lanes {
     this.#hash(value);
-    if (this.#met.size > 0) this.#met.clear();
+    if (this.#met.length > 0) this.#met = [];
     return { a: this.#a, b: this.#b };
   }
 
@@ -129,6 +131,10 @@ export class StateHasher {
       this.#take(EMPTY_SEQUENCE);
       return;
     }
+    if (value instanceof Map ? value.size === 0 : value instanceof Set && value.size === 0) {
+      this.#take(EMPTY_BAG);
+      return;
+    }
     // Two objects that know each other are a circle: the second meeting adds nothing.
     const open = this.#open;
     for (let at = open.length - 1; at >= 0; at -= 1)
@@ -160,11 +166,17 @@ export class StateHasher {
   }
 
   #hashShared(value: object, told: HashedClass): void {
-    const met = this.#met.get(value);
-    if (met === undefined) {
-      this.#hashTold(value, told);
-      this.#met.set(value, { a: this.#a, b: this.#b });
-    } else this.#take(met);
+    // They are few: a map would take longer to grow than a list to search.
+    const met = this.#met.indexOf(value);
+    if (met >= 0) {
+      this.#a = this.#ofMet[2 * met]!;
+      this.#b = this.#ofMet[2 * met + 1]!;
+      return;
+    }
+    this.#hashTold(value, told);
+    const place = this.#met.push(value) - 1;
+    this.#ofMet[2 * place] = this.#a;
+    this.#ofMet[2 * place + 1] = this.#b;
   }
 
   #hashOnce(value: Fields): void {
@@ -311,6 +323,7 @@ export class StateHasher {
 }
 
 const EMPTY_SEQUENCE: Lanes = { a: 0x5b, b: 0x5d };
+const EMPTY_BAG: Lanes = { a: 0, b: 0 };
 const NULL: Lanes = { a: 0x4e554c4c, b: 0x6e756c6c };
 const TRUE: Lanes = { a: 0x74727565, b: 0x65757274 };
 const FALSE: Lanes = { a: 0x66616c73, b: 0x736c6166 };
