@@ -58,9 +58,18 @@ it('executes few of the steps where the monitor is told', () => {
 });
 
 it('is the same where wall clocks order the writes, for it notices the steps that read one', () => {
-  const store = subjectOf('defaults/replication-defaults');
-  const config = { writes: 'quorum', clock: 'wall' };
-  const subject = { ...store, document: { ...store.document, config } };
+  const lines = [
+    'name: stamps',
+    'title: stamps',
+    'duration: 1s',
+    'protocol: replication',
+    'topology: { servers: 3, clients: 2 }',
+    'config: { writes: quorum, clock: wall }',
+    'script:',
+    '  - { at: 1ms, client: c1, do: write, key: x, value: 1 }',
+    '  - { at: 1ms, client: c2, do: write, key: x, value: 2 }',
+  ];
+  const subject = readSubject(lines.join('\n'), 'stamps.yaml');
   const expected = explored(asOwn(subject), 'breadth-first', 600);
   const ends = vi.spyOn(ClusterState.prototype, 'ends');
   expect(explored(subject, 'breadth-first', 600)).toEqual(expected);
