@@ -13,14 +13,21 @@ const CAMPAIGNS = [
 /** Today's file says `aof: always`, which the release took for granted. */
 const TODAYS_FILE = 'redlock-faults';
 
-const STATES = 20_000;
+const STATES = 30_000;
+const FEW = ['--bounds', 'timeouts=2,requests=1'];
 const EXPLORATIONS = [
-  ['default-faults', '--servers', '3', '--bounds', 'timeouts=2,requests=1'],
-  ['2pc-nemesis', '--servers', '3'],
+  ['default-faults', '--servers', '3', ...FEW],
+  ['2pc-nemesis', '--servers', '3', ...FEW],
+  ...['3pc-crashes', 'paxos-commit-nemesis', 'percolator-nemesis'].map((name) => [name, ...FEW]),
+  ...['tcc-nemesis', 'saga-nemesis', 'mq-nemesis'].map((name) => [name, ...FEW]),
+  ['notify-nemesis', '--bounds', 'timeouts=4,requests=2,crashes=1'],
+  ...['redlock-faults', 'zk-faults', 'etcd-faults'].map((name) => [name, '--servers', '4', ...FEW]),
 ];
+/** One that is followed to its end. */
+const WHOLE = ['2pc-nemesis', '--servers', '2', '--bounds', 'timeouts=1,requests=1,crashes=1'];
 
-function fileOf(checkout, name) {
-  const folder = join(checkout, 'scenarios');
+function fileOf({ root, release }, name) {
+  const folder = join(name === TODAYS_FILE ? root : release, 'scenarios');
   const files = readdirSync(folder, { recursive: true });
   return join(
     folder,
@@ -67,7 +74,7 @@ export const campaigns = {
   async rows(places) {
     const rows = [];
     for (const name of CAMPAIGNS) {
-      const file = fileOf(name === TODAYS_FILE ? places.root : places.release, name);
+      const file = fileOf(places, name);
       const args = ['fuzz', file, '--seeds', String(SEEDS), '--workers', '1', '--no-state'];
       const [then, now] = await sideBySide(places, args, [0]);
       const faster = ratio(then.seconds / now.seconds);
@@ -79,16 +86,36 @@ export const campaigns = {
 
 export const explore = {
   needs: 'release',
-  heads: ['`splitbrain explore`', 'steps a second, of those of the first release'],
+  heads: [
+    '`splitbrain explore`',
+    'states',
+    'a second',
+    'steps a second, of those of the first release',
+  ],
   async rows(places) {
     const rows = [];
-    for (const [name, ...options] of EXPLORATIONS) {
-      const bounded = [...options, '--states', String(STATES), '--time', '10m', '--json'];
-      const args = ['explore', fileOf(places.release, name), ...bounded];
-      const [then, now] = (await sideBySide(places, args, [0, 2])).map(
-        ({ seconds, stdout }) => JSON.parse(stdout).transitions / seconds,
-      );
-      rows.push([`\`${[name, ...options].join(' ')}\``, ratio(now / then)]);
+    for (const words of [...EXPLORATIONS, WHOLE]) {
+      const [name, ...options] = words;
+      const most = words === WHOLE ? [] : ['--states', String(STATES)];
+      const args = [
+        'explore',
+        fileOf(places, name),
+        ...options,
+        ...most,
+        '--time',
+        '10m',
+        '--json',
+      ];
+      const [then, now] = (await sideBySide(places, args, [0, 2])).map(({ seconds, stdout }) => {
+        const { states, transitions } = JSON.parse(stdout);
+        return { states, seconds, stepsPerSecond: transitions / seconds };
+      });
+      const counts = [now.states, Math.round(now.states / now.seconds / 100) * 100];
+      rows.push([
+        `\`${words.join(' ')}\``,
+        ...counts.map((count) => count.toLocaleString('en')),
+        ratio(now.stepsPerSecond / then.stepsPerSecond),
+      ]);
     }
     return rows;
   },
