@@ -17,7 +17,7 @@ beforeAll(() => {
     readonly dependencies: Readonly<Record<string, string>>;
     readonly files: readonly string[];
   };
-  for (const part of [...files, 'package.json'])
+  for (const part of [...files.filter((name) => !name.startsWith('!')), 'package.json'])
     cpSync(join(ROOT, part), join(installed, part), { recursive: true });
   for (const name of Object.keys(dependencies))
     symlinkSync(join(ROOT, 'node_modules', name), join(project, 'node_modules', name));

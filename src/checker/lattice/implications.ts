@@ -13,9 +13,6 @@ export class LatticeContradiction extends Error {
   }
 }
 
-/** Also over several steps: the consistencies between need not have been asked for. Made when first needed. */
-let allImplications: readonly (readonly [strong: Consistency, weak: Consistency])[] | undefined;
-
 /** All that hold where this one does. */
 export function impliedBy(strong: Consistency): readonly Consistency[] {
   const found = new Set([strong]);
@@ -35,10 +32,11 @@ export function applyImplications(
   words: VerdictWords,
 ): Map<Consistency, ModelVerdict> {
   const result = new Map(verdicts);
-  allImplications ??= CONSISTENCIES.flatMap((strong) =>
+  // Also over several steps: the consistencies between need not have been asked for.
+  const implications = CONSISTENCIES.filter((strong) => result.has(strong)).flatMap((strong) =>
     impliedBy(strong).map((weak) => [strong, weak] as const),
   );
-  for (const [strong, weak] of allImplications) {
+  for (const [strong, weak] of implications) {
     const stronger = result.get(strong);
     const weaker = result.get(weak);
     if (stronger === undefined || weaker === undefined) continue;
