@@ -28,7 +28,11 @@ const GROWING = [
  * Classes whose objects only the library makes, and which may get new methods: where a program hands one over, it is today's. That
  * they still have what they had is asked of their objects.
  */
-const MADE_BY_US = ['sim/engine/node-host.d.ts', 'sim/engine/simulation.d.ts'];
+const MADE_BY_US = [
+  'history/value-table.d.ts',
+  'sim/engine/node-host.d.ts',
+  'sim/engine/simulation.d.ts',
+];
 
 function today(file: string): string {
   const up = '../'.repeat(file.split('/').length);
