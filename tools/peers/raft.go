@@ -149,7 +149,9 @@ func main() {
 		c := newCluster()
 		begin := processorSeconds()
 		c.run()
-		best = max(best, float64(c.delivered)/(processorSeconds()-begin))
+		if rate := float64(c.delivered)/(processorSeconds()-begin); rate > best {
+			best = rate
+		}
 		written += c.written
 	}
 	fmt.Printf("{\"messagesPerSecond\": %.0f, \"writes\": %d}\n", best, written/runs)
