@@ -3,6 +3,8 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { rolldown } from 'rolldown';
+
 import { chunkGroups } from './chunks.mjs';
 import { asScripts, scriptOf } from './scripts.mjs';
 import { toldFields } from './told-fields.mjs';
@@ -19,8 +21,6 @@ const TOLD_SOURCES = /\/src\/protocols\/[^/"]+\//;
  * `format`: `esm`, `cjs`, or `scripts`: modules that load scripts, some of them only when they are asked for.
  */
 export async function bundle(root, entries, folder, origin = folder, format = 'esm') {
-  // Only a checkout has it: an installed package ships what this file made.
-  const { rolldown } = await import('rolldown');
   const source = join(root, 'src');
   const isScripts = format === 'scripts';
   const late = isScripts ? lateEntries(source) : [];
@@ -41,22 +41,31 @@ export async function bundle(root, entries, folder, origin = folder, format = 'e
   });
   const { output } = await joined.write({
     dir: folder,
-    format: isScripts ? 'esm' : format,
-    entryFileNames: isScripts ? ({ name }) => `chunks/${scriptOf(name)}` : '[name].js',
+    format,
+    entryFileNames: '[name].js',
     chunkFileNames: 'chunks/[name]-[hash].js',
-    ...(isScripts ? { codeSplitting: chunkGroups(source) } : {}),
     sourcemap: format !== 'cjs' && 'hidden',
     // The second copy is only run: names stay, for errors and reports tell them.
     minify: format === 'cjs' && { mangle: false, compress: true, codegen: true },
-    // A quarter of what every start would read.
-    ...(isScripts ? { comments: { jsdoc: false } } : {}),
     sourcemapExcludeSources: true,
+    ...(isScripts ? scriptOutput(source) : {}),
   });
   await joined.close();
   for (const { type, fileName, source: map } of output)
     if (type === 'asset' && fileName.endsWith('.map') && !TOLD_SOURCES.test(map))
       rmSync(join(folder, fileName));
   return output.flatMap((chunk) => (chunk.type === 'chunk' ? chunk.moduleIds : []));
+}
+
+/** How the modules are written that become scripts. */
+function scriptOutput(source) {
+  return {
+    format: 'esm',
+    entryFileNames: ({ name }) => `chunks/${scriptOf(name)}`,
+    codeSplitting: chunkGroups(source),
+    // A quarter of what every start would read.
+    comments: { jsdoc: false },
+  };
 }
 
 /** A module that reads a file beside itself finds it from whichever chunk it went to. */

@@ -4,6 +4,8 @@ import { posix } from 'node:path';
 
 import { parseAst } from 'rolldown/parseAst';
 
+import { edited, namesOf, nodesIn, ownNodes } from './syntax-tree.mjs';
+
 const LOADER = 'start/load.js';
 const PARAMETERS = '__load, __import, __url, __foreign';
 
@@ -63,32 +65,24 @@ function scriptFrom({ code, fileName }) {
       exported.push(...node.specifiers.map(({ local, exported }) => [exported.name, local.name]));
       replace(node, '');
     }
-  let waits = false;
-  const variables = variablesOf(program);
-  const changeable = new Set(
-    exported.map(([, local]) => local).filter((one) => variables.has(one)),
-  );
-  visit(program, false, (node, isInFunction) => {
+  const nodes = nodesIn(program);
+  for (const node of nodes)
     if (node.type === 'MetaProperty' && node.meta.name === 'import') replace(node, '({url:__url})');
     else if (node.type === 'ImportExpression') {
       const { value } = node.source;
       if (isOwn(value)) replace(node, `(async () => __load(${nameOf(value)}))()`);
       else replace({ start: node.start, end: node.start + 'import'.length }, '__import');
-    } else if (node.type === 'AwaitExpression' || node.await === true) waits ||= !isInFunction;
-    else if (isInFunction && changeable.has(assignedBy(node)))
-      throw new Error(
-        `${fileName}: ${assignedBy(node)} is exported, and importers miss its changes`,
-      );
-  });
-  let at = 0;
-  let body = '';
-  for (const { start, end, text } of edits.sort((one, other) => one.start - other.start)) {
-    body += code.slice(at, start) + text;
-    at = end;
-  }
+    }
+  const atTop = new Set(ownNodes(program));
+  const variables = variablesOf(program);
+  const changed = new Set(nodes.filter((node) => !atTop.has(node)).map(assignedBy));
+  for (const [, local] of exported)
+    if (variables.has(local) && changed.has(local))
+      throw new Error(`${fileName}: ${local} is exported, and importers miss its changes`);
+  const waits = [...atTop].some((node) => node.type === 'AwaitExpression' || node.await === true);
   const head = `(${waits ? 'async ' : ''}function (${PARAMETERS}) { 'use strict';`;
   const tail = `return { ${exported.map(([name, local]) => `${name}: ${local}`).join(', ')} }; })`;
-  return { code: `${head}${body}${code.slice(at)}\n${tail};\n`, waits, foreign };
+  return { code: `${head}${edited(code, edits)}\n${tail};\n`, waits, foreign };
 }
 
 const isOwn = (specifier) => typeof specifier === 'string' && specifier.startsWith('./');
@@ -109,19 +103,14 @@ function variablesOf({ body }) {
   const declared = body.filter(
     ({ type, kind }) => type === 'VariableDeclaration' && kind !== 'const',
   );
-  return new Set(declared.flatMap(({ declarations }) => declarations.map(({ id }) => id.name)));
+  return new Set(
+    declared.flatMap(({ declarations }) => declarations.flatMap(({ id }) => namesOf(id))),
+  );
 }
 
 function assignedBy({ type, left, argument }) {
   if (type === 'AssignmentExpression') return left.name;
   return type === 'UpdateExpression' ? argument.name : undefined;
-}
-
-function visit(node, isInFunction, onNode) {
-  if (node === null || typeof node !== 'object') return;
-  if (typeof node.type === 'string') onNode(node, isInFunction);
-  const isInner = isInFunction || /Function/.test(node.type ?? '');
-  for (const child of Object.values(node)) visit(child, isInner, onNode);
 }
 
 function door({ name, exports }, { waits, foreign }) {

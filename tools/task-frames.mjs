@@ -3,11 +3,8 @@
 import { stateMachine, Untranslatable } from './state-machine.mjs';
 import { edited, nodesIn } from './syntax-tree.mjs';
 
-/**
- * Edits that add the twins to a file; no line moves. `onLeft` hears of each function that
- * stays without a twin, and why.
- */
-export function taskFrameEdits(code, tree, onLeft = () => undefined) {
+/** Edits that add the twins to a file; no line moves. A function that cannot be translated stays without one. */
+export function taskFrameEdits(code, tree) {
   const nodes = nodesIn(tree);
   if (!nodes.some(({ generator }) => generator)) return [];
   const line = onOneLine(code, nodes);
@@ -19,7 +16,6 @@ export function taskFrameEdits(code, tree, onLeft = () => undefined) {
       return withTwin(line, generator, isMethod ? node.key : node.id, isMethod, node.start);
     } catch (error) {
       if (!(error instanceof Untranslatable)) throw error;
-      onLeft(node, error.message);
       return [];
     }
   });

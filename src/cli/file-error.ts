@@ -27,7 +27,8 @@ export function fileProblem(path: string, error: unknown): string {
   return WORDS[error.code ?? ''] ?? error.message;
 }
 
-function isFolder(path: string): boolean {
+/** False also where a link leads nowhere, or round in a circle. */
+export function isFolder(path: string): boolean {
   try {
     return statSync(path).isDirectory();
   } catch {

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { hasServices } from '../scenario/has-services.ts';
+import { isFolder } from './file-error.ts';
 
 /** Where people's own scenario files lie. */
 export const OWN_SCENARIOS = 'scenarios';
@@ -22,11 +23,6 @@ function yamlFilesBelow(folder: string): string[] {
       return entry.name === 'node_modules' ? [] : yamlFilesBelow(path);
     return /\.ya?ml$/.test(entry.name) ? [path] : [];
   });
-}
-
-/** False also where a link leads nowhere, or round in a circle. */
-function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory();
 }
 
 /** The scenario files with services that a word may mean: it is one, or a folder of such; these bring code, as a module does. */

@@ -101,20 +101,24 @@ async function pairs(ours, theirs, cwd, code = 0) {
   return [ratio(median(all.map(([one, other]) => one.seconds / other.seconds))), peak(0), peak(1)];
 }
 
+/** A row for each history: its name, and what `measure` says of its file. */
+async function rowsOf(histories, fileOf, measure) {
+  const rows = [];
+  for (const [name, options] of Object.entries(histories))
+    rows.push([name, ...(await measure(fileOf(options), options))]);
+  return rows;
+}
+
 export const parse = {
   heads: ['history of a million operations', 'time, of that of JSON.parse', 'memory'],
   async rows(places) {
     const { root, folder } = places;
-    const fileOf = await registers(places);
     const program = written(folder, 'parse.mjs', PARSE);
-    const rows = [];
-    for (const [name, options] of Object.entries(PARSED)) {
-      const file = fileOf(options);
-      const ours = commandOf(root, 'check', file, '--model', options.model);
+    return rowsOf(PARSED, await registers(places), async (file, { model }) => {
+      const ours = commandOf(root, 'check', file, '--model', model);
       const [time, peak] = await pairs(ours, [process.execPath, program, file], folder);
-      rows.push([name, time, peak]);
-    }
-    return rows;
+      return [time, peak];
+    });
   },
 };
 
@@ -122,15 +126,10 @@ export const porcupine = {
   needs: 'porcupine',
   heads: ['history', "time, of Porcupine's", 'memory', "Porcupine's"],
   async rows(places) {
-    const fileOf = await registers(places);
-    const rows = [];
-    for (const [name, options] of Object.entries(LINEARIZED)) {
-      const file = fileOf(options);
-      const ours = commandOf(places.root, 'check', file, '--model', options.model);
-      const code = options.staleRead === true ? 1 : 0;
-      rows.push([name, ...(await pairs(ours, [places.porcupine, file], places.folder, code))]);
-    }
-    return rows;
+    return rowsOf(LINEARIZED, await registers(places), (file, { model, staleRead }) => {
+      const ours = commandOf(places.root, 'check', file, '--model', model);
+      return pairs(ours, [places.porcupine, file], places.folder, staleRead === true ? 1 : 0);
+    });
   },
 };
 
@@ -138,15 +137,9 @@ export const elle = {
   needs: 'elle',
   heads: ['transactions', "time, of Elle's", 'memory', "Elle's"],
   async rows(places) {
-    const fileOf = await transactions(places);
-    const rows = [];
-    for (const [name, options] of Object.entries(SERIALIZED)) {
-      const file = fileOf(options);
+    return rowsOf(SERIALIZED, await transactions(places), (file, { kind, store }) => {
       const ours = commandOf(places.root, 'check', file, '--consistency', 'serializable');
-      const theirs = [places.elle, file, options.kind];
-      const code = options.store === 'snapshots' ? 1 : 0;
-      rows.push([name, ...(await pairs(ours, theirs, places.folder, code))]);
-    }
-    return rows;
+      return pairs(ours, [places.elle, file, kind], places.folder, store === 'snapshots' ? 1 : 0);
+    });
   },
 };
