@@ -38,11 +38,18 @@ const SHORT = 32;
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 
-/** Most objects have theirs in order: to see that takes a tenth of the time of sorting them. */
+const FEW_KEYS = 12;
+
+/** Most objects have few: to insert each at its place takes a tenth of the time of the host's sorting. */
 function sortedKeys(value: object): string[] {
   const keys = Object.keys(value);
-  for (let index = 1; index < keys.length; index += 1)
-    if (keys[index - 1]! > keys[index]!) return keys.sort(byText);
+  if (keys.length > FEW_KEYS) return keys.sort(byText);
+  for (let index = 1; index < keys.length; index += 1) {
+    const key = keys[index]!;
+    let place = index;
+    for (; place > 0 && keys[place - 1]! > key; place -= 1) keys[place] = keys[place - 1]!;
+    keys[place] = key;
+  }
   return keys;
 }
 

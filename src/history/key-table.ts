@@ -1,4 +1,6 @@
 const FIRST_CODES = 1024;
+/** So many fit into an array that is quickly made. */
+const FEW_CODES = 16;
 /** Codes that spread over at most so many times the number of keys are looked up in an array. */
 const SPREAD = 32;
 
@@ -18,7 +20,7 @@ export class KeyTable {
     const index = this.codes.push(code) - 1;
     if (code >= 0 && code < FIRST_CODES + SPREAD * index) {
       if (code >= this.#indexOf.length) {
-        const longer = new Int32Array(Math.max(FIRST_CODES, 2 * code));
+        const longer = new Int32Array(Math.max(FEW_CODES, 2 * code));
         longer.set(this.#indexOf);
         this.#indexOf = longer;
       }

@@ -93,11 +93,12 @@ function bugsOf({ scenario }: RunResult): string[] {
   return scenario.bug === null ? [] : scenario.bug.split('+');
 }
 
-/** A bug that broke something has acted; a run that was cut short may not have come to where it acts. */
+/** A bug that broke something has acted; a run that was cut short may not have come to where it acts; half a hash may not show it. */
 function isAsked({ scenario, properties }: RunResult, options: RunOptions): boolean {
   return (
     scenario.bug !== null &&
     options.judgeBug !== false &&
+    options.hashContents !== false &&
     options.untilEvent === undefined &&
     properties.every(({ verdict }) => verdict !== 'violated' && verdict !== 'inconclusive')
   );

@@ -72,13 +72,15 @@ export function judgeRun(
     [COVERAGE, judgeCoverage(world, history, shown)],
     [AS_TOLD, judgeAsTold(world, history)],
   ];
-  return judgements.flatMap(([name, judgement]) => {
-    // A property that this run does not have is left out, unless the scenario makes a statement about it.
-    if (judgement === null && scenario.declared[name] === undefined) return [];
+  const properties: PropertyResult[] = [];
+  for (const { 0: name, 1: judgement } of judgements) {
     const declared = scenario.declared[name];
+    // A property that this run does not have is left out, unless the scenario makes a statement about it.
+    if (judgement === null && declared === undefined) continue;
     const judged = declaredOf(judgement ?? NOT_ASKED, declared !== undefined);
-    return [propertyOf(name, judged, declared)];
-  });
+    properties.push(propertyOf(name, judged, declared));
+  }
+  return properties;
 }
 
 /** What the scenario itself makes a statement about has to be judged, or the run does not show it. */
@@ -251,6 +253,7 @@ function describeServer(world: World, node: number): Fact {
 
 /** Null when the scenario names no fault. A run that a violation ended early is not asked. */
 function judgeFaults(world: World): Judgement | null {
+  if (world.scenario.faults.length === 0) return null;
   const named = new Set(world.scenario.faults.map((fault) => fault.id));
   const asked = world.faults
     .reports()

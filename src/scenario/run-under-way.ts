@@ -28,6 +28,7 @@ export class RunUnderWay {
       schedule: options.schedule ?? null,
       freeze: options.freeze ?? false,
       stopAtViolation: options.stopAtViolation ?? false,
+      hashContents: options.hashContents ?? true,
     });
     this.#world = world;
     world.simulation.watchdog = scenario.protocol.watchdog?.() ?? null;

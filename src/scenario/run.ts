@@ -30,6 +30,11 @@ export interface RunOptions {
    * second run. Default true.
    */
   readonly judgeBug?: boolean;
+  /**
+   * Default true. False: the same run in up to a tenth less time, whose hash leaves out what messages, marks and operations hold. It is not
+   * the hash that commands print.
+   */
+  readonly hashContents?: boolean;
   /** Called with the world before its first event, to watch it; what it changes is on the caller. */
   readonly prepare?: (world: World) => void;
 }

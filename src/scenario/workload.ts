@@ -11,6 +11,31 @@ export interface WorkloadState {
   readonly lastSeen: Map<string, unknown> | null;
 }
 
+/** What a plan lets its clients draw from. */
+interface Choices {
+  readonly keys: readonly string[];
+  readonly popularity: Popularity | null;
+  /** Each operation as often as it weighs. */
+  readonly bag: readonly string[];
+}
+
+/** The same for all clients of all runs of a scenario. */
+const choicesByPlan = new WeakMap<WorkloadPlan, Choices>();
+
+function choicesOf(plan: WorkloadPlan): Choices {
+  let choices = choicesByPlan.get(plan);
+  if (choices === undefined) {
+    const { keys, skew = 0, mix } = plan;
+    choices = {
+      keys: Array.from({ length: keys }, (_, index) => keyName(index)),
+      popularity: skew === 0 ? null : new Popularity(keys, skew),
+      bag: mix.flatMap(({ f, weight }) => new Array<string>(weight).fill(f)),
+    };
+    choicesByPlan.set(plan, choices);
+  }
+  return choices;
+}
+
 /** Draws one client's operations from its own stream. */
 export class OperationSource {
   readonly #plan: WorkloadPlan;
@@ -32,12 +57,12 @@ export class OperationSource {
   ) {
     this.#plan = plan;
     this.#valueOf = valueOf;
-    this.#keys = Array.from({ length: plan.keys }, (_, index) => keyName(index));
-    this.#popularity =
-      plan.skew === undefined || plan.skew === 0 ? null : new Popularity(plan.keys, plan.skew);
     this.#state = state;
     this.#stream = stream;
-    this.#bag = plan.mix.flatMap(({ f, weight }) => new Array<string>(weight).fill(f));
+    const { keys, popularity, bag } = choicesOf(plan);
+    this.#keys = keys;
+    this.#popularity = popularity;
+    this.#bag = bag;
   }
 
   /** The next operation, or null when this client has done its share. */

@@ -39,7 +39,7 @@ import { RequestPartners } from './request-partners.ts';
 import { RequirementWatch } from './requirement-watch.ts';
 import { isStore } from './run-figures.ts';
 import type { Scenario } from './scenario.ts';
-import { toldValue } from './told-value.ts';
+import { toldValues } from './told-value.ts';
 import { OperationSource, type WorkloadState } from './workload.ts';
 
 export interface WorldOptions {
@@ -53,6 +53,8 @@ export interface WorldOptions {
   readonly freeze: boolean;
   /** Follow the history with a checker and stop the run at the first answer that no order explains. */
   readonly stopAtViolation: boolean;
+  /** As `SimulationOptions.hashContents`. */
+  readonly hashContents?: boolean;
 }
 
 /** A violation with its place in the run. */
@@ -106,7 +108,6 @@ export class World {
   /** Those who ask, by their nodes: {@link drivers}, and servers that may ask. */
   readonly #asking = new Map<NodeId, ClientDriver>();
   /** Of people's own nodes; null: the protocol knows who leads. */
-  /** Null: the protocol knows who leads. */
   readonly roles: OwnRoles | null;
 
   constructor(scenario: Scenario, options: WorldOptions) {
@@ -119,6 +120,7 @@ export class World {
     const simulation = new Simulation({
       seed: options.seed,
       ties: scenario.ties,
+      hashContents: options.hashContents ?? true,
       trace: options.trace === 'off' && causes ? 'events' : options.trace,
     });
     this.simulation = simulation;
@@ -317,7 +319,7 @@ export class World {
         const known = id ?? ownName(operation);
         if (known !== null) this.#hub.onOperation(known, 'invoke');
       },
-      toldValue: (operation) => toldValue(scenario.protocol, operation),
+      toldValue: toldValues(scenario.protocol),
       onComplete: (client, id, operation, outcome, process) => {
         this.partners?.ends(client.id);
         this.#count(operation, outcome);

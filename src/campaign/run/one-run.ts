@@ -1,8 +1,15 @@
 import type { Figure } from '../../protocols/protocol.ts';
-import { outcomeOf, type RunOutcome, type RunResult } from '../../scenario/run-result.ts';
-import type { RunOptions } from '../../scenario/run.ts';
+import { isShipped } from '../../scenario/registry.ts';
+import {
+  isFailure,
+  outcomeOf,
+  type RunOutcome,
+  type RunResult,
+} from '../../scenario/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { ANSWERED } from '../../scenario/service-watch.ts';
+import type { World } from '../../scenario/world.ts';
+import type { SimulationObserver } from '../../sim/engine/ports.ts';
 import { AbstractStates } from '../search/abstract-states.ts';
 import { Lineages } from '../search/lineage.ts';
 import { priorityDocument } from '../search/priorities.ts';
@@ -44,6 +51,7 @@ export const DEFAULT_PLAN: RunPlan = {
 /** What a campaign keeps of one run. */
 export interface RunReport {
   readonly seed: string;
+  /** Of a run that is not `verified`, it may leave out contents. */
   readonly hash: string;
   readonly outcome: RunOutcome;
   readonly failures: readonly Failure[];
@@ -65,6 +73,9 @@ export function planDocument(subject: Subject, seed: string, plan: RunPlan): Sce
   return plan.strategy === 'pct' ? priorityDocument(drawn, seed) : drawn;
 }
 
+/** Where one run in so many fails, to hash all costs less than to make those again. */
+const HASHED_AFTER_FAILURE = 16;
+
 /** Runs one seed of a scenario and, when the plan says so, runs it again and compares. */
 export class SeedRunner {
   readonly #subject: Subject;
@@ -72,6 +83,8 @@ export class SeedRunner {
   readonly #lineages: Lineages | null;
   readonly #runs = new SearchRuns();
   #scenario: Scenario | null = null;
+  /** The first run is, too: V8 throws its optimized code away when it meets a way that nobody took before. */
+  #hashedRunsLeft = 1;
 
   constructor(subject: Subject, plan: RunPlan) {
     this.#subject = subject;
@@ -93,25 +106,26 @@ export class SeedRunner {
     const scenario = this.scenarioOf(seed);
     const marks = new Set<string>();
     const look: { states?: AbstractStates } = {};
-    const options: RunOptions = {
-      seed,
-      invariants: this.#plan.invariants,
-      prepare: (world) => {
-        if (this.#lineages !== null) look.states = new AbstractStates(world);
-        marks.clear();
-        const { observer } = world.simulation;
-        world.simulation.observer = {
-          ...observer,
-          onMark: (node, name, detail) => {
-            marks.add(name);
-            observer?.onMark?.(node, name, detail);
-          },
-        };
-      },
+    const prepare = (world: World): void => {
+      if (this.#lineages !== null) look.states = new AbstractStates(world);
+      collectMarks(world, marks);
     };
-    const isVerified = (run: RunResult): boolean =>
-      failuresOf(run).some(({ violated }) => violated) || isChosen(seed, this.#plan.verifyPercent);
-    const result = yield* this.#runs.run(scenario, options, isVerified);
+    const isDrawn = isChosen(seed, this.#plan.verifyPercent);
+    const isVerified = (run: RunResult): boolean => isDrawn || hasViolation(run);
+    const run = (hashContents: boolean): Generator<unknown, RunResult> =>
+      this.#runs.run(
+        scenario,
+        { seed, invariants: this.#plan.invariants, hashContents, prepare },
+        isVerified,
+      );
+    const isHashed = isDrawn || this.#hashesNext(scenario);
+    let result = yield* run(isHashed);
+    if (hasViolation(result)) {
+      this.#hashedRunsLeft = HASHED_AFTER_FAILURE;
+      const hashed = isHashed ? result : yield* run(true);
+      // A failure that does not come again must not get lost: it is told as two runs that differ.
+      if (hashed.events === result.events && hasViolation(hashed)) result = hashed;
+    }
     if (look.states !== undefined) this.#lineages?.learn(seed, result, look.states);
     if (scenario.protocol.asksItself === true && isUnanswered(result)) marks.add(UNANSWERED);
     const outcome = outcomeOf(result.properties);
@@ -130,6 +144,17 @@ export class SeedRunner {
     };
   }
 
+  /**
+   * Nobody reads the hash of a run that passes and is not run twice, and one that fails can be made again. But a planted bug is judged by
+   * hashes, and people's own code may not repeat.
+   */
+  #hashesNext({ protocol, bug }: Scenario): boolean {
+    if (bug !== null || !isShipped(protocol)) return true;
+    if (this.#hashedRunsLeft === 0) return false;
+    this.#hashedRunsLeft -= 1;
+    return true;
+  }
+
   /** The scenario that a seed stands for; without a swarm or priorities the same for all. */
   scenarioOf(seed: string): Scenario {
     const { swarm, strategy } = this.#plan;
@@ -138,6 +163,23 @@ export class SeedRunner {
       this.#lineages?.documentOf(seed) ?? planDocument(this.#subject, seed, this.#plan);
     return compileDocument(withDocument(this.#subject, document));
   }
+}
+
+/** In place: V8 gives copies of an observer shapes of their own, and every event asks it. */
+function collectMarks({ simulation }: World, marks: Set<string>): void {
+  marks.clear();
+  const observer = (simulation.observer ??= {});
+  const onMark = observer.onMark?.bind(observer);
+  // Not assigned as it is written: V8 would put it among the old objects, and it would keep the world until a full collection.
+  const collect: SimulationObserver['onMark'] = (node, name, detail) => {
+    marks.add(name);
+    onMark?.(node, name, detail);
+  };
+  observer.onMark = collect;
+}
+
+function hasViolation({ properties }: RunResult): boolean {
+  return properties.some((property) => property.verdict === 'violated' && isFailure(property));
 }
 
 /** A mark of runs in which no service answered anybody: each of them passes. */

@@ -99,6 +99,23 @@ const EMPTY_STRING_HASH = 0x811c9dc5 | 0;
 /** Strings in a generation. */
 const GENERATION = 4096;
 
+class NoDigests extends Digester {
+  override of(): number {
+    return 0;
+  }
+
+  override ofPair(): number {
+    return 0;
+  }
+
+  override ofString(): number {
+    return 0;
+  }
+}
+
+/** For runs whose hash nobody reads: to digest every message takes up to a tenth of a run. */
+export const NO_DIGESTS: Digester = new NoDigests();
+
 function placeOf(text: string): number {
   const { length } = text;
   return (

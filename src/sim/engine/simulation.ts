@@ -1,4 +1,4 @@
-import { Digester } from './digest.ts';
+import { Digester, NO_DIGESTS } from './digest.ts';
 import type { Message, NodeFactory, NodeId } from './env.ts';
 import type { Step } from './computing.ts';
 import { BUSY, CONTROL, DELIVER, HANDOVER, START, TIMER, WAKE } from './event-kind.ts';
@@ -31,6 +31,8 @@ export interface SimulationOptions {
   readonly trace?: TraceLevel;
   /** Refuse ambient time, chance and timers while running. Default true. */
   readonly guard?: boolean;
+  /** Default true. False: the hash leaves out what messages, marks and operations hold; the run is the same. */
+  readonly hashContents?: boolean;
 }
 
 export interface RunLimits {
@@ -54,7 +56,7 @@ export class Simulation {
   readonly streams: RandomStreams;
   readonly trace: Trace;
   readonly queue: EventQueue = new EventQueue();
-  readonly digester: Digester = new Digester();
+  readonly digester: Digester;
   readonly hosts: NodeHost[] = [];
   /** True virtual time; no node sees it but through its own clock. */
   nowUs = 0;
@@ -89,6 +91,7 @@ export class Simulation {
       throw new TypeError(
         `seed: expected a string, got ${typeof options.seed} (numbers lose digits beyond 2^53)`,
       );
+    this.digester = options.hashContents === false ? NO_DIGESTS : new Digester();
     this.streams = new RandomStreams(options.seed);
     this.trace = new Trace(options.trace ?? 'off', this.streams.tally);
     this.#keepsRows = this.trace.level !== 'off';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../engine/env.ts';
-import type { Cuts } from '../network/partition.ts';
+import { oneWay, type Cuts } from '../network/partition.ts';
 import type { TargetSelector } from './fault.ts';
 import type { Ending } from './fault-definition.ts';
 import { resolveEnd, type resolveTarget, type FaultWorld } from './fault-world.ts';
@@ -8,19 +8,23 @@ import type { RandomStream } from '../engine/random.ts';
 /** Ends what lies on these links, all at once or only among some nodes. */
 export function endingOf(links: Cuts, lift: (from: NodeId, to: NodeId) => void): Ending {
   let held = links;
-  const endWhere = (ends: (link: Cuts[number]) => boolean): void => {
-    const [ending, staying] = [held.filter(ends), held.filter((link) => !ends(link))];
-    held = staying;
-    for (const [from, to] of ending) lift(from, to);
-  };
   return {
     end: () => {
-      endWhere(() => true);
+      const ending = held;
+      held = [];
+      forEachLink(ending, lift);
     },
     endAmong: (nodes) => {
-      endWhere(isAmong(nodes));
+      const ends = isAmong(nodes);
+      const ending = held.filter(ends);
+      held = held.filter((link) => !ends(link));
+      forEachLink(ending, lift);
     },
   };
+}
+
+export function forEachLink(links: Cuts, act: (from: NodeId, to: NodeId) => void): void {
+  for (let index = 0; index < links.length; index += 1) act(links[index]![0], links[index]![1]);
 }
 
 export function isAmong(nodes: ReadonlySet<NodeId>): (link: Cuts[number]) => boolean {
@@ -37,9 +41,9 @@ export function linksBetween(
 ): Cuts {
   const from = resolve(world, fromSelector, stream);
   const to = resolve(world, toSelector, stream);
-  return from.flatMap((a) => to.filter((b) => b !== a).map((b) => [a, b] as const));
+  return oneWay(from, to).filter((link) => link[0] !== link[1]);
 }
 
 export function sendersOf(links: Cuts): readonly NodeId[] {
-  return [...new Set(links.map(([from]) => from))];
+  return [...new Set(links.map((link) => link[0]))];
 }

@@ -89,6 +89,7 @@ export class TriggerHub implements SimulationObserver {
   }
 
   onFault(id: string, edge: 'start' | 'end'): void {
+    if (this.#faults.length === 0) return;
     this.#notify(
       this.#faults,
       (trigger) => trigger.kind === 'fault' && trigger.id === id && trigger.edge === edge,

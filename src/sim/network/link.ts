@@ -71,8 +71,9 @@ export interface Journey {
 export class Link {
   readonly profile: LinkProfile;
   readonly latency: LatencySampler;
-  readonly latencyStream: RandomStream;
   readonly lossPpm: number;
+  readonly duplicatePpm: number;
+  readonly reorderPpm: number;
   /** Effects of the partitions that cut this link now; the first one is credited. */
   readonly cuts: EffectCounter[] = [];
   /** Effects of the clogs that hold this link's messages back now. */
@@ -91,7 +92,8 @@ export class Link {
   busyUntilUs = 0;
   readonly #plainProfile: boolean;
   readonly #stream: (purpose: string) => RandomStream;
-  /** Made when they are needed: most links lose nothing, and there are many. */
+  /** Made when they are needed: there are many links, most lose nothing, and some are only ever cut. */
+  #latencyStream: RandomStream | null = null;
   #lossStream: RandomStream | null = null;
   #chaosStream: RandomStream | null = null;
 
@@ -103,15 +105,20 @@ export class Link {
     this.profile = profile;
     this.latency = sampler;
     this.#stream = stream;
-    this.latencyStream = stream('latency');
     this.lossPpm = profile.lossPpm ?? 0;
+    this.duplicatePpm = profile.duplicatePpm ?? 0;
+    this.reorderPpm = profile.reorderPpm ?? 0;
     this.#plainProfile =
       profile.burst === undefined &&
-      (profile.duplicatePpm ?? 0) === 0 &&
-      (profile.reorderPpm ?? 0) === 0 &&
+      this.duplicatePpm === 0 &&
+      this.reorderPpm === 0 &&
       profile.fifo !== true &&
       profile.bytesPerSecond === undefined;
     this.refresh();
+  }
+
+  get latencyStream(): RandomStream {
+    return (this.#latencyStream ??= this.#stream('latency'));
   }
 
   get lossStream(): RandomStream {

@@ -51,7 +51,7 @@ export class Network implements Transport {
   readonly cuts?: CutChange[] = [];
   readonly #simulation: Simulation;
   readonly #options: NetworkOptions;
-  readonly #links: (Link | undefined)[] = [];
+  #links: (Link | undefined)[] = [];
   readonly #samplers = new Map<LinkProfile, LatencySampler>();
   #lastMessage: Message | null = null;
   #lastDigest = 0;
@@ -76,22 +76,27 @@ export class Network implements Transport {
 
   #createLink(from: NodeId, to: NodeId, index: number): Link {
     const { streams, hosts } = this.#simulation;
-    const own = this.#options.links?.find((link) => link.from === from && link.to === to);
-    const profile = from === to ? LOOPBACK : (own?.profile ?? this.#options.profile);
+    const profile = this.#profileOf(from, to);
     let sampler = this.#samplers.get(profile);
     if (sampler === undefined) {
       sampler = latencySampler(profile.latency);
       this.#samplers.set(profile, sampler);
     }
-    const entity = `${hosts[from]!.name}>${hosts[to]!.name}`;
     const link = new Link(
       profile,
-      (purpose) => streams.get(`network/${entity}/${purpose}`),
+      (purpose) => streams.get(`network/${hosts[from]!.name}>${hosts[to]!.name}/${purpose}`),
       sampler,
     );
-    while (this.#links.length <= index) this.#links.push(undefined);
+    if (this.#links.length === 0)
+      this.#links = new Array<Link | undefined>(hosts.length * hosts.length).fill(undefined);
     this.#links[index] = link;
     return link;
+  }
+
+  #profileOf(from: NodeId, to: NodeId): LinkProfile {
+    if (from === to) return LOOPBACK;
+    const own = this.#options.links?.find((link) => link.from === from && link.to === to);
+    return own?.profile ?? this.#options.profile;
   }
 
   send(from: NodeId, to: NodeId, message: Message, call: number): void {
@@ -108,7 +113,9 @@ export class Network implements Transport {
     simulation.observer?.onSend?.(from, to, message);
     const link = this.#links[from * count + to] ?? this.link(from, to);
     if (!link.simple) {
-      this.#sendThroughTrouble(link, { from, to, call, digest, message });
+      const held = { from, to, call, digest, message };
+      if (link.isTroubled()) this.#sendThroughTrouble(link, held);
+      else this.#sendByProfile(link, held, 1, 0);
       return;
     }
     if (link.lossPpm > 0 && link.lossStream.chance(link.lossPpm)) {
@@ -130,7 +137,6 @@ export class Network implements Transport {
 
   #sendThroughTrouble(link: Link, held: HeldMessage): void {
     const { from, to, digest, message } = held;
-    const { profile } = link;
     let delayUs = 0;
     let copies = 1;
     const journey = link.journeys.length > 0 ? link.takeJourney(message.type) : null;
@@ -165,6 +171,15 @@ export class Network implements Transport {
         delayUs += rule.delay(link.chaosStream);
       }
     }
+    this.#sendByProfile(link, held, copies, delayUs);
+  }
+
+  /** What the link does by itself, to a message of which faults have made so many copies, so much later. */
+  #sendByProfile(link: Link, held: HeldMessage, faultCopies: number, faultDelayUs: number): void {
+    const { from, to, digest, message } = held;
+    const { profile, duplicatePpm, reorderPpm } = link;
+    let copies = faultCopies;
+    let delayUs = faultDelayUs;
     if (link.lossPpm > 0 && link.lossStream.chance(link.lossPpm)) {
       this.#drop(from, to, 'loss', digest, message);
       return;
@@ -173,9 +188,8 @@ export class Network implements Transport {
       this.#drop(from, to, 'burst loss', digest, message);
       return;
     }
-    if ((profile.duplicatePpm ?? 0) > 0 && link.chaosStream.chance(profile.duplicatePpm!))
-      copies += 1;
-    if ((profile.reorderPpm ?? 0) > 0 && link.chaosStream.chance(profile.reorderPpm!))
+    if (duplicatePpm > 0 && link.chaosStream.chance(duplicatePpm)) copies += 1;
+    if (reorderPpm > 0 && link.chaosStream.chance(reorderPpm))
       delayUs += link.chaosStream.below(profile.reorderByUs ?? REORDER_BY_US);
     if (profile.bytesPerSecond !== undefined) {
       const waitUs = this.#transmitUs(link, profile.bytesPerSecond, message);
@@ -248,7 +262,7 @@ export class Network implements Transport {
   #arriveThroughTrouble(link: Link, held: HeldMessage): void {
     if (this.#isStopped(link, held)) return;
     const { from, to, call, digest, message } = held;
-    const [clog] = link.clogs;
+    const clog = link.clogs.at(0);
     // What piled up before it has yet to arrive, even when nothing holds it any more.
     if (clog === undefined && link.pile.length === 0) {
       this.#deliver(from, to, call, digest, message);

@@ -1,7 +1,9 @@
 import type { NodeId } from '../engine/env.ts';
 
+type Cut = readonly [from: NodeId, to: NodeId];
+
 /** The directed links a partition cuts. */
-export type Cuts = readonly (readonly [from: NodeId, to: NodeId])[];
+export type Cuts = readonly Cut[];
 
 /** A fault begins or ceases to cut one direction between two nodes; several may cut the same. */
 export interface CutChange {
@@ -13,14 +15,16 @@ export interface CutChange {
 
 /** Nobody in one group hears anybody in another; nodes in no group hear everyone. */
 export function splitGroups(groups: readonly (readonly NodeId[])[]): Cuts {
-  return groups.flatMap((group, index) =>
-    groups.flatMap((other, otherIndex) => (index === otherIndex ? [] : product(group, other))),
-  );
+  const cuts: Cut[] = [];
+  for (let index = 0; index < groups.length; index += 1)
+    for (let other = 0; other < groups.length; other += 1)
+      if (index !== other) addProduct(cuts, groups[index]!, groups[other]!);
+  return cuts;
 }
 
 /** Messages from `from` to `to` are lost, those the other way arrive. */
 export function oneWay(from: readonly NodeId[], to: readonly NodeId[]): Cuts {
-  return product(from, to);
+  return addProduct([], from, to);
 }
 
 /** Two halves that hear each other only through the bridge, the middle node of `nodes`. */
@@ -34,13 +38,13 @@ export function majorityRing(nodes: readonly NodeId[]): Cuts {
   const count = nodes.length;
   // A majority is floor(count / 2) others and oneself; half of them on each side, rounded up.
   const limit = Math.ceil(Math.floor(count / 2) / 2);
-  return nodes.flatMap((from, index) =>
-    nodes.flatMap((to, otherIndex) => {
-      const gap = Math.abs(index - otherIndex);
-      const distance = Math.min(gap, count - gap);
-      return distance > limit ? [[from, to] as const] : [];
-    }),
-  );
+  const cuts: Cut[] = [];
+  for (let index = 0; index < count; index += 1)
+    for (let other = 0; other < count; other += 1) {
+      const gap = Math.abs(index - other);
+      if (Math.min(gap, count - gap) > limit) cuts.push([nodes[index]!, nodes[other]!]);
+    }
+  return cuts;
 }
 
 /** Only the given undirected links work; all others between `nodes` are cut. */
@@ -50,9 +54,13 @@ export function onlyLinks(
 ): Cuts {
   const works = (from: NodeId, to: NodeId): boolean =>
     kept.some(([a, b]) => (a === from && b === to) || (a === to && b === from));
-  return product(nodes, nodes).filter(([from, to]) => from !== to && !works(from, to));
+  return oneWay(nodes, nodes).filter(([from, to]) => from !== to && !works(from, to));
 }
 
-function product(from: readonly NodeId[], to: readonly NodeId[]): (readonly [NodeId, NodeId])[] {
-  return from.flatMap((a) => to.map((b) => [a, b] as const));
+/** Loops: `flatMap` takes twenty times as long, and every run has several partitions. */
+function addProduct(cuts: Cut[], from: readonly NodeId[], to: readonly NodeId[]): Cut[] {
+  for (let sender = 0; sender < from.length; sender += 1)
+    for (let receiver = 0; receiver < to.length; receiver += 1)
+      cuts.push([from[sender]!, to[receiver]!]);
+  return cuts;
 }

@@ -256,12 +256,13 @@ export class DiskArray implements DiskProvider {
   }
 
   #unit(node: NodeId): DiskUnit {
-    let unit = this.#units[node];
-    if (unit === undefined) {
-      const name = this.#simulation.nameOf(node);
-      unit = new DiskUnit((purpose) => this.#simulation.streams.get(`disk/${name}/${purpose}`));
-      this.#units[node] = unit;
-    }
+    return this.#units[node] ?? this.#createUnit(node);
+  }
+
+  #createUnit(node: NodeId): DiskUnit {
+    const name = this.#simulation.nameOf(node);
+    const unit = new DiskUnit((purpose) => this.#simulation.streams.get(`disk/${name}/${purpose}`));
+    this.#units[node] = unit;
     return unit;
   }
 
@@ -284,6 +285,7 @@ export class DiskArray implements DiskProvider {
   }
 
   #drawFailure({ troubles, faultStream }: DiskUnit): boolean {
+    if (troubles.length === 0) return false;
     let fails = false;
     for (const { failSyncPpm, effect } of troubles)
       if (failSyncPpm > 0 && faultStream.chance(failSyncPpm)) {
@@ -294,6 +296,7 @@ export class DiskArray implements DiskProvider {
   }
 
   #drawLatencyUs({ troubles, latencyStream }: DiskUnit): number {
+    if (troubles.length === 0) return this.#sampler(latencyStream);
     let slowest = 1;
     for (const { slowdown, effect } of troubles)
       if (slowdown > 1) {

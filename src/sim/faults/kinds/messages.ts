@@ -11,7 +11,7 @@ import {
 } from '../fault-definition.ts';
 import { needed, optional, type FieldsOf } from '../fault-keys.ts';
 import { nodeNamed, resolveEnd, resolveTarget } from '../fault-world.ts';
-import { endingOf, isAmong, linksBetween, sendersOf } from '../link-endings.ts';
+import { endingOf, forEachLink, isAmong, linksBetween, sendersOf } from '../link-endings.ts';
 
 const MESSAGES_KEYS = {
   from: optional('target', 'from', 'who sends; without it, any server', SERVERS),
@@ -46,7 +46,9 @@ export const MESSAGES = {
         delay: action.delay === null ? null : latencySampler(action.delay),
         effect,
       };
-      for (const [from, to] of links) world.network.addRule(from, to, rule);
+      forEachLink(links, (from, to) => {
+        world.network.addRule(from, to, rule);
+      });
       return {
         targets: sendersOf(links),
         links,
@@ -94,7 +96,9 @@ export const MESSAGES = {
     },
     begin: (action, { world, effect, stream }) => {
       const links = linksBetween(world, action.from, action.to, stream);
-      for (const [from, to] of links) world.network.clog(from, to, effect);
+      forEachLink(links, (from, to) => {
+        world.network.clog(from, to, effect);
+      });
       return {
         targets: sendersOf(links),
         links,

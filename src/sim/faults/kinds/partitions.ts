@@ -22,7 +22,7 @@ import {
 } from '../fault-definition.ts';
 import { needed } from '../fault-keys.ts';
 import { linkedIn, nodeNamed, resolveEnd, resolveTarget, type FaultWorld } from '../fault-world.ts';
-import { endingOf, isAmong } from '../link-endings.ts';
+import { endingOf, forEachLink, isAmong } from '../link-endings.ts';
 
 const TARGET = needed('target', 'target', 'whom it cuts off from the other servers');
 
@@ -166,11 +166,14 @@ export const PARTITIONS = {
 
 /** Cuts all links for as long as the fault lasts. */
 function cut(site: FaultSite, links: Cuts, targets: readonly NodeId[]): BegunFault {
-  return { targets, links, ...cutAll(site, links) };
+  const { end, endAmong } = cutAll(site, links);
+  return { targets, links, end, endAmong };
 }
 
 function cutAll({ world, effect }: FaultSite, links: Cuts): Ending {
-  for (const [from, to] of links) world.network.cut(from, to, effect);
+  forEachLink(links, (from, to) => {
+    world.network.cut(from, to, effect);
+  });
   return endingOf(links, (from, to) => {
     world.network.uncut(from, to, effect);
   });
