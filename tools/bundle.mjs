@@ -8,7 +8,7 @@ import { rolldown } from 'rolldown';
 import { chunkGroups } from './chunks.mjs';
 import { asScripts, scriptOf } from './scripts.mjs';
 import { toldFields } from './told-fields.mjs';
-import { lateEntries, loadsWhenAsked } from './when-asked.mjs';
+import { lateEntries, loadsWhenAsked, protocolEntries } from './when-asked.mjs';
 
 /** Node's own, and the runners whose tests import us: there must be one of each. */
 const NOT_JOINED = [/^node:/, 'vitest', '@jest/globals', 'bun:test'];
@@ -62,7 +62,7 @@ function scriptOutput(source) {
   return {
     format: 'esm',
     entryFileNames: ({ name }) => `chunks/${scriptOf(name)}`,
-    codeSplitting: chunkGroups(source),
+    codeSplitting: chunkGroups(source, protocolEntries(source)),
     // A quarter of what every start would read.
     comments: { jsdoc: false },
   };

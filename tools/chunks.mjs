@@ -16,21 +16,37 @@ const BEGINNINGS = [
   'checker/lattice/check-all',
 ];
 
-/** For the bundler: which modules stand together in one file. */
-export function chunkGroups(source) {
+/** Of what only the library begins with, protocols and campaigns get their share apart: else one function would bring all of it. */
+const LIBRARY_ALONE = 1 << BEGINNINGS.indexOf('index');
+const CAMPAIGNS = [
+  'cli/load-own-code',
+  'cli/commands/fuzz',
+  'campaign/run/campaign',
+  'campaign/pool/worker',
+];
+
+/** For the bundler: which modules stand together in one file. `protocols`: their entries. */
+export function chunkGroups(source, protocols) {
   let needs = null;
   const name = (id, bundler) => {
-    needs ??= BEGINNINGS.map((entry) => neededBy(join(source, `${entry}.ts`), bundler));
+    needs ??= [...BEGINNINGS.map((entry) => [entry]), protocols, CAMPAIGNS].map((entries) =>
+      neededBy(
+        entries.map((entry) => join(source, `${entry}.ts`)),
+        bundler,
+      ),
+    );
     const who = needs.reduce((bits, needed, at) => (needed.has(id) ? bits | (1 << at) : bits), 0);
     const isImported = bundler.getModuleInfo(id).importers.length > 0;
-    return who === 0 || !isImported ? null : `part${who}`;
+    const beginners = who % (1 << BEGINNINGS.length);
+    if (beginners === 0 || !isImported) return null;
+    return `part${beginners === LIBRARY_ALONE ? who : beginners}`;
   };
   return { groups: [{ name, debugName: 'parts' }], includeDependenciesRecursively: false };
 }
 
-/** The file, and what it imports, directly or not. */
-function neededBy(file, bundler) {
-  const needed = new Set([file]);
+/** The files, and what they import, directly or not. */
+function neededBy(files, bundler) {
+  const needed = new Set(files);
   // A set also visits what is added meanwhile.
   for (const each of needed)
     for (const imported of bundler.getModuleInfo(each)?.importedIds ?? []) needed.add(imported);

@@ -38,8 +38,12 @@ const STAND_IN = '\0late:';
 
 /** Entries of their own, so that each can be loaded by itself. */
 export function lateEntries(source) {
+  return [...LATE, ...protocolEntries(source)];
+}
+
+export function protocolEntries(source) {
   const registry = readFileSync(join(source, REGISTRY), 'utf8');
-  return [...LATE, ...Array.from(registry.matchAll(IMPORTS), ([, , entry]) => entry)];
+  return Array.from(registry.matchAll(IMPORTS), ([, , entry]) => entry);
 }
 
 /** A plugin for the bundler. */

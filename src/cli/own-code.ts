@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 
-import { ownFiles, ownModule, type OwnModule } from '../campaign/modules/own-modules.ts';
+import { ownFiles, ownModule, type OwnModule } from '../campaign/modules/loaded-modules.ts';
 import { fileOfProtocol } from '../scenario/registry.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { CODE_WORD } from './code-word.ts';

@@ -35,6 +35,7 @@ import { OpenWorkload } from './open-workload.ts';
 import { OwnRoles } from './own-roles.ts';
 import { LINEARIZABLE } from './property-names.ts';
 import { QuorumWatch } from './quorum-watch.ts';
+import { isShipped } from './registry.ts';
 import { RequestPartners } from './request-partners.ts';
 import { RequirementWatch } from './requirement-watch.ts';
 import { isStore } from './run-figures.ts';
@@ -120,6 +121,7 @@ export class World {
     const simulation = new Simulation({
       seed: options.seed,
       ties: scenario.ties,
+      guard: isShipped(scenario.protocol) ? 'globals' : true,
       hashContents: options.hashContents ?? true,
       trace: options.trace === 'off' && causes ? 'events' : options.trace,
     });

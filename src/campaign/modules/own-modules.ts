@@ -12,30 +12,7 @@ import { collectTests, type DeclaredTest } from '../testing/declared-test.ts';
 import { testSimulation } from '../testing/test-document.ts';
 import { standInForRunners } from './runner-globals.ts';
 import { has, importFile, ModuleError, valuesOf, type Exported } from './import-file.ts';
-
-/** A module of people's own: the protocols that it adds, and scenarios for them. */
-export interface OwnModule {
-  /** Its whole path. */
-  readonly file: string;
-  readonly protocols: readonly string[];
-  /** Texts of scenario files, by the scenarios' names. */
-  readonly scenarios: ReadonlyMap<string, string>;
-  /** The same simulations with a bug planted, by the bugs' ids: run only when asked for. */
-  readonly planted: ReadonlyMap<string, string>;
-}
-
-// Imported modules belong to the thread, and so do the protocols that they added.
-const loaded = new Map<string, OwnModule>();
-
-/** What this thread has loaded, for the threads that it starts. */
-export function ownFiles(): string[] {
-  return [...loaded.keys()];
-}
-
-/** The module that a file is; undefined: it was not loaded. */
-export function ownModule(file: string): OwnModule | undefined {
-  return loaded.get(resolve(file));
-}
+import { addOwnModule, ownModule, type OwnModule } from './loaded-modules.ts';
 
 /**
  * Imports a TypeScript or JavaScript file, without a build, and adds the protocols that it exports to those that scenarios
@@ -44,7 +21,7 @@ export function ownModule(file: string): OwnModule | undefined {
  */
 export async function loadOwnModule(path: string): Promise<OwnModule> {
   const file = resolve(path);
-  const known = loaded.get(file);
+  const known = ownModule(file);
   if (known !== undefined) return known;
   const { exported, tests } = /\.ya?ml$/.test(file)
     ? { exported: { default: simulationOfFile(readTextFile(file), path) }, tests: [] }
@@ -78,7 +55,7 @@ export async function loadOwnModule(path: string): Promise<OwnModule> {
       'it has no simTest, and exports neither a simulation nor a protocol. Expected `export default simulation({ name, nodes, ... })`, ' +
         'or `export default defineProtocol({ name, operations, createServer, createClient })`',
     );
-  loaded.set(file, own);
+  addOwnModule(own);
   await servicesReady();
   return own;
 }

@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { holdOn, type Hold } from '../../scenario/run.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
-import { ownFiles } from '../modules/own-modules.ts';
+import { ownFiles } from '../modules/loaded-modules.ts';
 import { HOLDS, TaskPerformer, type Task, type TaskContext } from './tasks.ts';
 
 export type OnPart = (part: unknown) => void;

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 
-import { ownFiles } from '../../campaign/modules/own-modules.ts';
+import { ownFiles } from '../../campaign/modules/loaded-modules.ts';
 import { CommandError } from '../exit-codes.ts';
 import type { JobInput, JobName, JobResult } from './jobs.ts';
 

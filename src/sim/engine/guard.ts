@@ -56,6 +56,7 @@ function replacementFor(api: string): string {
 export class AmbientGuard {
   /** The first access since the installation. */
   violation: AmbientAccessError | null = null;
+  readonly #needsModules: boolean;
   #outer: AmbientGuard | null = null;
   #isInstalled = false;
   /** The guard of the innermost run under way. */
@@ -74,9 +75,19 @@ export class AmbientGuard {
   /** Undefined: not asked for yet. */
   static #hook: ReturnType<typeof hostWorkHook> | undefined;
 
+  /**
+   * `needsModules` false: the code of the run imports none of Node's modules. To load them all, so as to guard them, takes as long as Node's
+   * own start; those that are guarded already stay so.
+   */
+  constructor(needsModules = true) {
+    this.#needsModules = needsModules;
+  }
+
   /** To be called before people's code is loaded: what it takes out of a module with `require` is guarded only from now on. */
   static prepare(): void {
-    AmbientGuard.#modules ??= guardedModules();
+    if (AmbientGuard.#modules !== null) return;
+    AmbientGuard.#modules = guardedModules();
+    if (AmbientGuard.#standing !== null) AmbientGuard.#askInModules();
   }
 
   /**
@@ -157,6 +168,7 @@ export class AmbientGuard {
     if (this.#isInstalled) throw new Error('the ambient guard is already installed');
     this.#isInstalled = true;
     this.#outer = AmbientGuard.#standing;
+    if (this.#needsModules) AmbientGuard.prepare();
     if (this.#outer === null) AmbientGuard.#guardHost();
     AmbientGuard.#standing = this;
   }
@@ -173,10 +185,15 @@ export class AmbientGuard {
     if (this.violation !== null) throw this.violation;
   }
 
-  static #guardHost(): void {
-    const modules = (AmbientGuard.#modules ??= guardedModules());
+  static #askInModules(): void {
+    const modules = AmbientGuard.#modules;
+    if (modules === null) return;
     AmbientGuard.#otherAsk = modules.ask;
     modules.ask = AmbientGuard.#ask;
+  }
+
+  static #guardHost(): void {
+    AmbientGuard.#askInModules();
     const violate: Violate = (label, callee) => AmbientGuard.#standing!.#violate(label, callee);
     const ownOf: OwnOf = (path) => AmbientGuard.#ownOf(path);
     AmbientGuard.#globals ??= hostGlobals(violate, ownOf);

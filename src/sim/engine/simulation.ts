@@ -29,8 +29,8 @@ export interface SimulationOptions {
   /** The order among events of one microsecond: as scheduled, or drawn from its own stream. Default `fifo`. */
   readonly ties?: 'fifo' | 'shuffled';
   readonly trace?: TraceLevel;
-  /** Refuse ambient time, chance and timers while running. Default true. */
-  readonly guard?: boolean;
+  /** Refuse ambient time, chance and timers while running. Default true. `globals`: for code that imports none of Node's modules. */
+  readonly guard?: boolean | 'globals';
   /** Default true. False: the hash leaves out what messages, marks and operations hold; the run is the same. */
   readonly hashContents?: boolean;
 }
@@ -97,7 +97,7 @@ export class Simulation {
     this.#keepsRows = this.trace.level !== 'off';
     this.#ties = options.ties === 'shuffled' ? this.streams.get('engine/ties/order') : null;
     this.guard = new RunGuard(
-      options.guard === false ? null : new AmbientGuard(),
+      options.guard === false ? null : new AmbientGuard(options.guard !== 'globals'),
       (reason, promise) => {
         this.hosts[this.#acting]?.fail(reason, 'unhandledRejection', promise);
       },
