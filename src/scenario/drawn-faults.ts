@@ -14,6 +14,7 @@ export function withDrawnFaults(
   const stream = new RandomStream(seed, 'faults/nemesis/schedule');
   const { profile, fromUs, untilUs = Infinity } = nemesis;
   const drawn = drawSchedule(profile, fromUs, Math.min(untilUs, durationUs), stream);
+  if (given.length === 0) return drawn;
   const taken = new Set(given.map((fault) => fault.id));
   return [
     ...given,

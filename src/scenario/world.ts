@@ -14,6 +14,7 @@ import type {
 } from '../protocols/protocol.ts';
 import { buildStations, type Station } from '../sim/capacity/station.ts';
 import type { NodeId } from '../sim/engine/env.ts';
+import { mapped } from '../sim/engine/mapped.ts';
 import type { NodeHost } from '../sim/engine/node-host.ts';
 import { Simulation } from '../sim/engine/simulation.ts';
 import type { TraceLevel } from '../sim/engine/trace.ts';
@@ -126,7 +127,7 @@ export class World {
       trace: options.trace === 'off' && causes ? 'events' : options.trace,
     });
     this.simulation = simulation;
-    this.servers = scenario.servers.map((_, index) => index);
+    this.servers = [...scenario.servers.keys()];
     const monitor = options.invariants ? this.#createMonitor() : null;
     this.monitor = monitor;
     // Of several requests of one client nobody knows which answer was whose.
@@ -140,11 +141,11 @@ export class World {
     const levels = askedLevels(scenario);
     const follows = options.stopAtViolation && levels.length === 1 && levels[0] === LINEARIZABLE;
     this.follower = follows && model !== null ? new HistoryFollower(model) : null;
-    this.drivers = scenario.clients.map((name) => this.#addClient(name, shared));
+    this.drivers = mapped(scenario.clients, (name) => this.#addClient(name, shared));
     this.roles = scenario.protocol.asksItself === true ? new OwnRoles(simulation.hosts) : null;
     this.network = new Network(simulation, {
       profile: scenario.network,
-      links: scenario.links.map(({ from, to, profile }) => ({
+      links: mapped(scenario.links, ({ from, to, profile }) => ({
         from: this.#idOf(from),
         to: this.#idOf(to),
         profile,
@@ -451,7 +452,7 @@ export class World {
       network,
       disks,
       servers,
-      clients: this.drivers.map((driver) => driver.host.id),
+      clients: mapped(this.drivers, (driver) => driver.host.id),
       ...(scenario.protocol.asksItself === true
         ? { linked: simulation.hosts.map(({ id }) => id) }
         : {}),

@@ -196,14 +196,10 @@ export function mergeTally(total: Tally, part: Tally): void {
     'divergenceCount',
   ] as const)
     total[key] += part[key];
-  for (const [f, counts] of Object.entries(part.operations))
-    addOperation(total.operations, f, counts);
-  for (const [kind, counts] of Object.entries(part.faults)) addFault(total.faults, kind, counts);
-  for (const [mark, runs] of Object.entries(part.marks))
-    total.marks[mark] = (total.marks[mark] ?? 0) + runs;
-  for (const [name, verdicts] of Object.entries(part.verdicts))
-    for (const [verdict, count] of Object.entries(verdicts))
-      addVerdict(total.verdicts, name, verdict as keyof VerdictCounts, count);
+  mergeCounts(total.operations, part.operations);
+  mergeCounts(total.faults, part.faults);
+  addCounts(total.marks, part.marks);
+  mergeCounts(total.verdicts, part.verdicts);
   for (const bucket of Object.values(part.buckets)) addBucket(total.buckets, bucket);
   for (const bucket of Object.values(part.known ?? {})) addBucket((total.known ??= {}), bucket);
   keep(total.errors, part.errors, runName);
@@ -211,6 +207,19 @@ export function mergeTally(total: Tally, part: Tally): void {
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeFigures((total.figures ??= {}), part.figures);
   keep(total.divergences, part.divergences, (text) => text);
+}
+
+type Counts<Name extends string> = Partial<Record<Name, number>>;
+
+function mergeCounts<Name extends string>(
+  total: Record<string, Counts<Name>>,
+  part: Readonly<Record<string, Counts<Name>>>,
+): void {
+  for (const name of Object.keys(part)) addCounts((total[name] ??= {}), part[name]!);
+}
+
+function addCounts<Name extends string>(sum: Counts<Name>, counts: Counts<Name>): void {
+  for (const name of Object.keys(counts) as Name[]) sum[name] = (sum[name] ?? 0) + counts[name]!;
 }
 
 /** The buckets, most frequent first. */

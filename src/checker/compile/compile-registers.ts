@@ -32,13 +32,15 @@ export function compileRegisters(
   const n = history.length;
   const kind = new Uint8Array(n);
   const object = new Int32Array(n);
-  const functions = c.functions.map((f) => model.registerFunction(f));
+  const functions = Array.from(c.functions, (f) => model.registerFunction(f));
   // Of plain reads and writes the history's own columns say it: they are copied only to be changed.
   const compares = functions.includes('cas');
   const from = compares ? c.output.slice() : c.output;
   let to = compares ? c.input.slice() : c.input;
   const falseCode = history.values.intern(false);
-  const refusals = c.errors.map((error, at) => casWasRefused(at === 0 ? null : error, dialect));
+  const refusals = Array.from(c.errors, (error, at) =>
+    casWasRefused(at === 0 ? null : error, dialect),
+  );
   const pairs = new Map<number, readonly [number, number]>();
   const pairOf = (index: number): readonly [number, number] => {
     const code = c.input[index]!;

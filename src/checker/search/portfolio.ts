@@ -20,19 +20,20 @@ export function portfolioSearch(
   budget: Budget,
   witness = false,
 ): PortfolioResult {
+  const { bytes } = budget;
   const tryFirst = Math.min(
     budget.configurations,
     Math.max(FIRST_TRY_LEAST, FIRST_TRY * task.op.length),
   );
-  const first = depthFirstSearch(task, { ...budget, configurations: tryFirst }, witness);
+  const first = depthFirstSearch(task, { configurations: tryFirst, bytes }, witness);
   if (first.outcome !== 'exhausted') return { ...first, by: 'depth-first' };
   let work = first.work;
   const half = Math.max(0, Math.floor((budget.configurations - work) / 2));
-  const second = frontierSearch(task, { ...budget, configurations: half }, witness);
+  const second = frontierSearch(task, { configurations: half, bytes }, witness);
   work += second.work;
   if (second.outcome !== 'exhausted') return { ...second, work, by: 'frontier' };
   const rest = Math.max(0, budget.configurations - work);
-  const third = depthFirstSearch(task, { ...budget, configurations: rest }, witness);
+  const third = depthFirstSearch(task, { configurations: rest, bytes }, witness);
   work += third.work;
   if (third.outcome !== 'exhausted') return { ...third, work, by: 'depth-first' };
   // Nobody answered: report whoever proved the longest prefix.

@@ -19,15 +19,26 @@ export class Digester {
   readonly #names: string[] = new Array<string>(RECENT).fill('');
   readonly #nameHash: Int32Array = new Int32Array(RECENT).fill(EMPTY_STRING_HASH);
 
+  readonly #isOn: boolean;
+
+  /** `isOn` false: every digest is the same. */
+  constructor(isOn = true) {
+    this.#isOn = isOn;
+  }
+
   /** Digest of any plain value; object fields count in their insertion order. */
   of(value: unknown): number {
+    return this.#isOn ? this.#of(value) : 0;
+  }
+
+  #of(value: unknown): number {
     if (typeof value === 'number') return digestNumber(value);
-    if (typeof value === 'string') return this.ofString(value);
+    if (typeof value === 'string') return this.#ofString(value);
     if (typeof value !== 'object') return digestScalar(value, this);
     if (value === null) return 0x4e554c4c;
     if (Array.isArray(value)) {
       let hash = 0x5b ^ value.length;
-      for (let index = 0; index < value.length; index += 1) hash = mix(hash, this.of(value[index]));
+      for (let index = 0; index < value.length; index += 1) hash = mix(hash, this.#of(value[index]));
       return hash;
     }
     let hash = 0x7b;
@@ -40,8 +51,8 @@ export class Digester {
         typeof field === 'number'
           ? digestNumber(field)
           : typeof field === 'string'
-            ? this.ofString(field)
-            : this.of(field);
+            ? this.#ofString(field)
+            : this.#of(field);
       let place = this.#next[before]!;
       if (this.#names[place] !== key) place = this.#learn(key, before);
       before = place;
@@ -49,7 +60,7 @@ export class Digester {
     }
     // What has no fields may have elements.
     return hash === 0x7b && (value instanceof Map || value instanceof Set)
-      ? this.of([...(value as Set<unknown>)])
+      ? this.#of([...(value as Set<unknown>)])
       : hash;
   }
 
@@ -70,6 +81,10 @@ export class Digester {
   }
 
   ofString(text: string): number {
+    return this.#isOn ? this.#ofString(text) : 0;
+  }
+
+  #ofString(text: string): number {
     if (text.length === 0) return EMPTY_STRING_HASH;
     const place = placeOf(text);
     if (this.#recent[place] === text) return this.#recentHash[place]!;
@@ -99,22 +114,8 @@ const EMPTY_STRING_HASH = 0x811c9dc5 | 0;
 /** Strings in a generation. */
 const GENERATION = 4096;
 
-class NoDigests extends Digester {
-  override of(): number {
-    return 0;
-  }
-
-  override ofPair(): number {
-    return 0;
-  }
-
-  override ofString(): number {
-    return 0;
-  }
-}
-
 /** For runs whose hash nobody reads: to digest every message takes up to a tenth of a run. */
-export const NO_DIGESTS: Digester = new NoDigests();
+export const NO_DIGESTS: Digester = new Digester(false);
 
 function placeOf(text: string): number {
   const { length } = text;

@@ -1,5 +1,6 @@
 import type { NodeId } from '../engine/env.ts';
 import { FAULT_END, FAULT_START } from '../engine/event-kind.ts';
+import { mapped } from '../engine/mapped.ts';
 import { FaultBegun, type Fault, type FaultReport, type Moment } from './fault.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { BegunFault } from './fault-definition.ts';
@@ -36,7 +37,7 @@ export class FaultEngine {
   constructor(world: FaultWorld, hub: TriggerHub, schedule: readonly Fault[]) {
     this.#world = world;
     this.#hub = hub;
-    this.#faults = schedule.map(waiting);
+    this.#faults = mapped(schedule, waiting);
     for (const { action } of schedule) {
       const before = definitionOf(action.kind).before?.(action);
       if (before !== undefined)
