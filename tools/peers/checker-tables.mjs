@@ -33,6 +33,24 @@ const LINEARIZED = {
   'a million on 1,000 registers': PARSED['1,000 registers'],
   '10,000 with compare-and-set': { kind: 'cas', operations: 10_000, model: 'cas-register' },
   '30,000 with compare-and-set': { kind: 'cas', operations: 30_000, model: 'cas-register' },
+  // What is hardest for a search: many at a time, answers that never came, and values that repeat.
+  '10,000 of 50 clients, one stale read': {
+    operations: 10_000,
+    clients: 50,
+    staleRead: true,
+    model: 'register',
+  },
+  '10,000, 5 % of the writes unanswered': {
+    operations: 10_000,
+    crashedPerMille: 50,
+    model: 'register',
+  },
+  '10,000 with compare-and-set, 20 clients': {
+    kind: 'cas',
+    operations: 10_000,
+    clients: 20,
+    model: 'cas-register',
+  },
 };
 const SERIALIZED = {
   'list-append, 10,000': { kind: 'list-append', transactions: 10_000 },
