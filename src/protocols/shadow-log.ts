@@ -5,20 +5,20 @@ export type RecordName = readonly [kind: string | number, subject: string | numb
 
 /** A monitor's copy of one node's log: what is durable, told by the log itself and not by who uses it. */
 export class ShadowLog<R> implements LogObserver<R> {
-  readonly #nameOf: (record: R) => RecordName;
+  readonly #nameOf: (record: R) => RecordName | null;
   readonly #onDurable: (record: R) => void;
   readonly #onAppended: (record: R) => void;
   readonly #onRecovered: (records: readonly R[]) => void;
   readonly #durable = new Map<RecordName[0], Set<RecordName[1]>>();
-  /** Records of this incarnation by position, of which the first `#settled` are durable. */
-  #appended: { readonly record: R; readonly position: number }[] = [];
-  #settled = 0;
+  /** Records of this incarnation that are not durable yet, the oldest first. */
+  #unsettled: { readonly record: R; readonly position: number }[] = [];
   /** Records written and forces asked for, recoveries not counted. */
   records = 0;
   forces = 0;
 
+  /** `nameOf`: null for a record that nobody asks about. */
   constructor(
-    nameOf: (record: R) => RecordName,
+    nameOf: (record: R) => RecordName | null,
     hooks: {
       readonly onAppended?: (record: R) => void;
       readonly onDurable?: (record: R) => void;
@@ -31,20 +31,23 @@ export class ShadowLog<R> implements LogObserver<R> {
     this.#onRecovered = hooks.onRecovered ?? ignore;
   }
 
-  isDurable(...[kind, subject]: RecordName): boolean {
+  isDurable(kind: RecordName[0], subject: RecordName[1]): boolean {
     return this.#durable.get(kind)?.has(subject) === true;
   }
 
   #add(record: R): void {
-    const [kind, subject] = this.#nameOf(record);
-    const known = this.#durable.get(kind);
-    if (known === undefined) this.#durable.set(kind, new Set([subject]));
-    else known.add(subject);
+    const name = this.#nameOf(record);
+    if (name !== null) (this.#durable.get(name[0]) ?? this.#firstOf(name[0])).add(name[1]);
+  }
+
+  #firstOf(kind: RecordName[0]): Set<RecordName[1]> {
+    const subjects = new Set<RecordName[1]>();
+    this.#durable.set(kind, subjects);
+    return subjects;
   }
 
   logRecovered(records: readonly R[]): void {
-    this.#appended = [];
-    this.#settled = 0;
+    this.#unsettled = [];
     this.#durable.clear();
     for (const record of records) this.#add(record);
     this.#onRecovered(records);
@@ -53,7 +56,7 @@ export class ShadowLog<R> implements LogObserver<R> {
 
   logAppended(record: R, position: number): void {
     this.records += 1;
-    this.#appended.push({ record, position });
+    this.#unsettled.push({ record, position });
     this.#onAppended(record);
   }
 
@@ -62,12 +65,11 @@ export class ShadowLog<R> implements LogObserver<R> {
   }
 
   logDurable(position: number): void {
-    // Mostly another force has covered it all.
-    for (; this.#settled < this.#appended.length; this.#settled += 1) {
-      const entry = this.#appended[this.#settled]!;
-      if (entry.position > position) return;
-      this.#add(entry.record);
-      this.#onDurable(entry.record);
+    const unsettled = this.#unsettled;
+    while (unsettled.length > 0 && unsettled[0]!.position <= position) {
+      const { record } = unsettled.shift()!;
+      this.#add(record);
+      this.#onDurable(record);
     }
   }
 }

@@ -1,4 +1,5 @@
 import { TORN_RECORD, type Disk, type DiskError } from '../sim/engine/env.ts';
+import { removeAt } from './short-list.ts';
 
 /** What a monitor is told of a node's log. Positions count records from 1 within one incarnation. */
 export interface LogObserver<R> {
@@ -25,9 +26,8 @@ export class StableLog<R> {
   readonly #observer: LogObserver<R> | null;
   #appended = 0;
   #token = 0;
-  /** Forces of an earlier life of this log are not ours. */
-  #firstToken = 1;
-  readonly #waiting = new Map<number, { readonly position: number; readonly then: () => void }>();
+  /** The oldest first; forces of an earlier life of this log are not among them. */
+  #waiting: Force[] = [];
 
   constructor(disk: Disk, file: string, observer: LogObserver<R> | null) {
     this.#disk = disk;
@@ -52,8 +52,7 @@ export class StableLog<R> {
   /** Replaces the whole log and calls `then` once that is durable; forces under way are forgotten. */
   rewrite(records: readonly R[], then: () => void): void {
     const kept = [...records];
-    this.#waiting.clear();
-    this.#firstToken = this.#token + 1;
+    this.#waiting = [];
     this.#disk.put(this.#file, { checkpoint: kept } satisfies Checkpoint<R>);
     this.#appended = 0;
     this.#sync(0, () => {
@@ -76,20 +75,36 @@ export class StableLog<R> {
 
   /** True when the log failed and its owner must recover; to be called from `onSynced`. */
   synced(token: number, error: DiskError | null): boolean {
-    const forced = this.#waiting.get(token);
-    if (token < this.#firstToken || forced === undefined) return false;
-    this.#waiting.delete(token);
+    const forced = this.#take(token);
+    if (forced === null) return false;
     if (error !== null) return true;
     if (forced.position > 0) this.#observer?.logDurable(forced.position);
     forced.then();
     return false;
   }
 
+  #take(token: number): Force | null {
+    const waiting = this.#waiting;
+    for (let at = 0; at < waiting.length; at += 1) {
+      const force = waiting[at]!;
+      if (force.token !== token) continue;
+      removeAt(waiting, at);
+      return force;
+    }
+    return null;
+  }
+
   #sync(position: number, then: () => void): void {
     this.#token += 1;
-    this.#waiting.set(this.#token, { position, then });
+    this.#waiting.push({ token: this.#token, position, then });
     this.#disk.sync(this.#token);
   }
+}
+
+interface Force {
+  readonly token: number;
+  readonly position: number;
+  readonly then: () => void;
 }
 
 interface Checkpoint<R> {
