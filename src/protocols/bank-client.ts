@@ -1,8 +1,11 @@
-import type { Task } from '../sim/engine/env.ts';
+import type { CallResult, NodeId, Task } from '../sim/engine/env.ts';
 import { askAgain, type Patience } from './ask-again.ts';
 import { changesOf, ownerOf } from './bank.ts';
 import type { Begin, BeginReply, Read, ReadReply } from './bank-messages.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from './protocol.ts';
+import { mapped } from './short-list.ts';
+
+const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
 
 /** Told what an audit has read. */
 interface Auditor {
@@ -16,56 +19,64 @@ interface Auditor {
 export class BankClient implements ClientProgram {
   readonly #context: ClientContext<Patience, Auditor>;
   readonly #success: string;
+  readonly #services: readonly NodeId[];
 
   /** `success`: the outcome that means that all of the operation was done. */
   constructor(context: ClientContext<Patience, Auditor>, success: string) {
     this.#context = context;
     this.#success = success;
+    this.#services = context.servers.slice(1);
   }
 
-  perform(operation: OperationRequest, token: number): void {
-    this.#context.env.spawn(this.#perform(operation, token));
-  }
-
-  *#perform({ f, key, value }: OperationRequest, token: number): Task {
+  perform({ f, key, value }: OperationRequest, token: number): void {
+    const { env } = this.#context;
     const account = key ?? 'x';
-    let outcome: Outcome;
-    if (f === 'read') outcome = yield* this.#read(account);
-    else if (f === 'audit') outcome = yield* this.#audit(value, account);
-    else outcome = yield* this.#transact(f, account, value, token);
+    if (f === 'read') env.spawn(this.#read(account, token));
+    else if (f === 'audit')
+      env.spawn(this.#audit(Array.isArray(value) ? mapped(value, String) : [account], token));
+    else env.spawn(this.#transact(f, account, value, token));
+  }
+
+  #askOwner(account: string): Task<CallResult<ReadReply>> {
+    const { env, config } = this.#context;
+    const request: Read = { type: 'Read', account };
+    return askAgain<ReadReply>(env, ownerOf(account, this.#services), request, config);
+  }
+
+  *#read(account: string, token: number): Task {
+    const result = yield* this.#askOwner(account);
+    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_ANSWER;
     this.#context.complete(token, outcome);
   }
 
-  *#read(account: string): Task<Outcome> {
-    const { env, config, servers } = this.#context;
-    const request: Read = { type: 'Read', account };
-    const owner = ownerOf(account, servers.slice(1));
-    const result = yield* askAgain<ReadReply>(env, owner, request, config);
-    return result.ok
-      ? { type: 'ok', value: result.message.amount }
-      : { type: 'info', error: 'no answer' };
-  }
-
-  *#audit(value: unknown, account: string): Task<Outcome> {
+  *#audit(accounts: readonly string[], token: number): Task {
     const amounts: Record<string, number> = {};
-    for (const name of Array.isArray(value) ? value.map(String) : [account]) {
-      const outcome = yield* this.#read(name);
-      if (outcome.type !== 'ok') return outcome;
-      amounts[name] = outcome.value as number;
+    for (const account of accounts) {
+      const result = yield* this.#askOwner(account);
+      if (!result.ok) {
+        this.#context.complete(token, NO_ANSWER);
+        return;
+      }
+      amounts[account] = result.message.amount;
     }
     this.#context.monitor?.audited(amounts);
-    return { type: 'ok', value: amounts };
+    this.#context.complete(token, { type: 'ok', value: amounts });
   }
 
-  *#transact(f: string, key: string, value: unknown, token: number): Task<Outcome> {
+  *#transact(f: string, key: string, value: unknown, token: number): Task {
     const { env, config, servers } = this.#context;
     const changes = changesOf(f, key, value);
-    if (changes === null)
-      return { type: 'fail', error: `${f} of ${JSON.stringify(value)} is no such thing` };
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.#context.complete(token, { type: 'fail', error });
+      return;
+    }
     const begin: Begin = { type: 'Begin', request: `${env.name}/${token}`, changes };
     const result = yield* askAgain<BeginReply>(env, servers[0]!, begin, config);
-    if (!result.ok) return { type: 'info', error: 'no answer' };
-    const { outcome, reason } = result.message;
+    this.#context.complete(token, result.ok ? this.#outcomeOf(result.message, value) : NO_ANSWER);
+  }
+
+  #outcomeOf({ outcome, reason }: BeginReply, value: unknown): Outcome {
     return outcome === this.#success ? { type: 'ok', value } : { type: 'fail', error: reason };
   }
 }

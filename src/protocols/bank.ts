@@ -1,5 +1,6 @@
 import type { NodeId } from '../sim/engine/env.ts';
 import type { RandomStream } from '../sim/engine/random.ts';
+import { ofNode } from './short-list.ts';
 
 /** One row changed: the account (money) or store (goods) and by how much. Units: coins or pieces, whole numbers. */
 export interface Change {
@@ -18,6 +19,21 @@ export function kindOf(account: string): Kind {
   return account === STOCK || account === SOLD ? 'goods' : 'money';
 }
 
+/** An amount of each kind. */
+export type Sums = Record<Kind, number>;
+
+export function addTo(sums: Sums, account: string, amount: number): void {
+  if (kindOf(account) === 'money') sums.money += amount;
+  else sums.goods += amount;
+}
+
+/** What these changes move of each kind. */
+export function sumsOf(changes: readonly Change[]): Sums {
+  const sums: Sums = { money: 0, goods: 0 };
+  for (const { account, delta } of changes) addTo(sums, account, delta);
+  return sums;
+}
+
 /** Rows exist from the start: every account with `balance`, the store with `stock`, nothing sold. */
 export function initialAmount(account: string, balance: number, stock: number): number {
   if (account === STOCK) return stock;
@@ -31,17 +47,20 @@ export function ownerOf(account: string, owners: readonly NodeId[]): NodeId {
   return owners[sum % owners.length]!;
 }
 
+/** The changes to the rows of one owner. */
+export interface Share {
+  readonly node: NodeId;
+  readonly changes: readonly Change[];
+}
+
 /** The changes by whose rows they touch, in the order in which the owners come up. */
-export function sharesOf(
-  changes: readonly Change[],
-  owners: readonly NodeId[],
-): Map<NodeId, Change[]> {
-  const shares = new Map<NodeId, Change[]>();
+export function sharesOf(changes: readonly Change[], owners: readonly NodeId[]): readonly Share[] {
+  const shares: { readonly node: NodeId; readonly changes: Change[] }[] = [];
   for (const change of changes) {
-    const owner = ownerOf(change.account, owners);
-    const share = shares.get(owner) ?? [];
-    share.push(change);
-    shares.set(owner, share);
+    const node = ownerOf(change.account, owners);
+    const share = ofNode(shares, node);
+    if (share === undefined) shares.push({ node, changes: [change] });
+    else share.changes.push(change);
   }
   return shares;
 }
@@ -85,12 +104,13 @@ export function bankValueFor(
   keys: readonly string[],
   stream: RandomStream,
 ): unknown {
-  const others = keys.filter((other) => other !== key);
-  if (f === 'transfer')
+  if (f === 'transfer') {
+    const others = keys.filter((other) => other !== key);
     return {
       to: others.length === 0 ? MERCHANT : stream.pick(others),
       amount: 1 + stream.below(20),
     };
+  }
   if (f === 'order') return { price: 1 + stream.below(10) };
   return f === 'audit' ? [...keys, MERCHANT] : null;
 }

@@ -20,6 +20,7 @@ export interface Saga {
   settled: boolean;
   attempts: number;
   retryUs: number;
+  readonly retryTimer: string;
 }
 
 /**
@@ -80,6 +81,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
       settled: false,
       attempts: 0,
       retryUs: this.config.retryUs,
+      retryTimer: `retry:${gid}`,
     };
   }
 
@@ -133,15 +135,15 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
    * out (compensatable steps before retriable ones).
    */
   protected order(changes: readonly Change[]): readonly Step[] {
-    return [
-      ...this.stepsOf(changes.filter(({ delta }) => delta < 0)),
-      ...this.stepsOf(changes.filter(({ delta }) => delta >= 0)),
-    ];
+    const debits: Change[] = [];
+    const credits: Change[] = [];
+    for (const change of changes) (change.delta < 0 ? debits : credits).push(change);
+    return [...this.stepsOf(debits), ...this.stepsOf(credits)];
   }
 
   /** One step for each service. */
   protected stepsOf(changes: readonly Change[]): readonly Step[] {
-    return [...sharesOf(changes, this.services)].map(([node, share]) => ({ node, changes: share }));
+    return sharesOf(changes, this.services);
   }
 
   /** Sends the step at hand, or ends. */
@@ -160,7 +162,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     const { node, changes } = steps[step]!;
     if (failed === null) this.transmit(node, { type: 'Action', gid, step, changes });
     else this.transmit(node, { type: 'Compensate', gid, step });
-    this.env.setTimer(`retry:${gid}`, saga.retryUs);
+    this.env.setTimer(saga.retryTimer, saga.retryUs);
   }
 
   /** The step at hand: forwards in order, backwards in reverse order. */
@@ -211,7 +213,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     saga.failed = at;
     saga.at = at - 1;
     saga.settled = false;
-    this.env.cancelTimer(`retry:${gid}`);
+    this.env.cancelTimer(saga.retryTimer);
     this.env.mark('compensating', { gid, failed: at });
     this.log.append({ kind: 'failed', gid, failed: at });
     this.log.force(() => {
@@ -230,7 +232,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   #end(saga: Saga, outcome: SagaOutcome, reason: string): void {
     const { gid, request } = saga;
     saga.settled = false;
-    this.env.cancelTimer(`retry:${gid}`);
+    this.env.cancelTimer(saga.retryTimer);
     this.log.append({ kind: outcome, gid });
     this.log.force(() => {
       this.sagas.delete(gid);

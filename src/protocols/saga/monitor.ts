@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { fact } from '../../verdict/fact.ts';
 import { AuditWatch } from '../audit-watch.ts';
-import { type Change, type Kind, kindOf } from '../bank.ts';
+import { addTo, type Kind, type Sums, sumsOf } from '../bank.ts';
 import {
   AUDITS,
   FORCED_WRITES,
@@ -13,6 +13,7 @@ import {
 import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { ShadowLog } from '../shadow-log.ts';
+import { ofNode } from '../short-list.ts';
 import type { SagaConfig } from './config.ts';
 import type { ActionReply, CompensateReply, SagaMessage } from './messages.ts';
 import type { SagaObserver } from './observer.ts';
@@ -41,9 +42,15 @@ interface Ghost {
   reads: number;
 }
 
-type Sums = Record<Kind, number>;
+interface Books {
+  readonly node: NodeId;
+  book: StepBook;
+  /** How far all accounts together are from what they began with. */
+  readonly drift: Sums;
+}
 
-const KINDS: readonly Kind[] = ['money', 'goods'];
+/** The steps of which a service has written a record, for the kinds that may be written once. */
+type Written = Record<Exclude<StepState, 'refused'>, Set<string>>;
 
 const FIGURES = {
   messages: MESSAGES,
@@ -70,13 +77,11 @@ export class SagaMonitor implements SagaObserver {
   readonly #open = new Map<string, Ghost>();
   /** Of all sagas, by {@link stepKey}. */
   readonly #steps = new Map<string, StepGhost>();
-  /** `drift`: how far all accounts together are from what they began with. */
-  readonly #books = new Map<NodeId, { readonly book: StepBook; readonly drift: Sums }>();
+  readonly #books: Books[] = [];
   /** What the steps that stand as done have moved. */
   readonly #moved: Sums = { money: 0, goods: 0 };
   readonly #logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
-  /** By service: the names of the records that it has written. */
-  readonly #records = new Map<NodeId, Set<string>>();
+  readonly #records = new Map<NodeId, Written>();
   #messages = 0;
   #openReads = 0;
   #compensatedReads = 0;
@@ -108,24 +113,25 @@ export class SagaMonitor implements SagaObserver {
   serviceLog(node: NodeId): ShadowLog<ServiceRecord> {
     const known = this.#logs.get(node) as ShadowLog<ServiceRecord> | undefined;
     if (known !== undefined) return known;
-    const written = new Set<string>();
+    const written: Written = { acted: new Set(), compensated: new Set() };
     this.#records.set(node, written);
     const log = new ShadowLog<ServiceRecord>(({ kind, key }) => [kind, key], {
       onAppended: (record) => {
         const { kind, key } = record;
-        if (kind === 'acted') this.#written(node, record);
-        const name = `${kind}:${key}`;
-        if (kind !== 'refused' && written.has(name))
+        if (kind === 'refused') return;
+        if (kind === 'acted' && record.images.length > 0) this.#written(node, record);
+        if (written[kind].has(key))
           this.#judge.violated(
             'idempotence',
             [node],
             fact`step ${key} was ${kind} a second time at ${this.#judge.name(node)}.`,
           );
-        written.add(name);
+        written[kind].add(key);
       },
       onRecovered: (records) => {
-        written.clear();
-        for (const { kind, key } of records) written.add(`${kind}:${key}`);
+        written.acted.clear();
+        written.compensated.clear();
+        for (const { kind, key } of records) if (kind !== 'refused') written[kind].add(key);
       },
     });
     this.#logs.set(node, log);
@@ -157,17 +163,16 @@ export class SagaMonitor implements SagaObserver {
   }
 
   began(gid: string, _request: string, steps: readonly Step[]): void {
-    const ghosts = steps.map(({ node, changes }): StepGhost => ({
-      node,
-      changes,
-      moves: movesOf(changes),
-      state: null,
-    }));
+    const ghosts: StepGhost[] = [];
+    for (const { node, changes } of steps) {
+      const step: StepGhost = { node, changes, moves: sumsOf(changes), state: null };
+      this.#steps.set(stepKey(gid, ghosts.length), step);
+      ghosts.push(step);
+      this.#audits.touches(changes);
+    }
     const ghost: Ghost = { gid, steps: ghosts, outcome: null, reads: 0 };
     this.#ghosts.set(gid, ghost);
     this.#open.set(gid, ghost);
-    for (const [index, step] of ghosts.entries()) this.#steps.set(stepKey(gid, index), step);
-    for (const { changes } of steps) this.#audits.touches(changes);
   }
 
   #ended(gid: string, outcome: SagaOutcome): void {
@@ -196,12 +201,12 @@ export class SagaMonitor implements SagaObserver {
 
   sending(from: NodeId, _to: NodeId, message: SagaMessage): void {
     this.#messages += 1;
-    if (message.type === 'Action')
-      this.#needs(from, message, ['began'], message.gid, 'began-first');
-    else if (message.type === 'Compensate') {
+    const { type } = message;
+    if (type === 'Action') this.#needs(from, message, ['began'], message.gid, 'began-first');
+    else if (type === 'Compensate') {
       this.#needs(from, message, ['failed'], message.gid, 'durable-before-talk');
       this.#inOrder(message.gid, message.step);
-    } else if (message.type === 'ActionReply' || message.type === 'CompensateReply') {
+    } else if (type === 'ActionReply' || type === 'CompensateReply') {
       const key = stepKey(message.gid, message.step);
       this.#needs(from, message, recordsBehind(message), key, 'durable-before-talk');
     }
@@ -241,12 +246,14 @@ export class SagaMonitor implements SagaObserver {
 
   stepped(node: NodeId, key: string): void {
     const step = this.#steps.get(key);
-    if (step?.node === node) this.#follow(step, this.#books.get(node)!.book.fence.get(key));
+    if (step?.node === node) this.#follow(step, ofNode(this.#books, node)!.book.fence.get(key));
     this.#weigh(node);
   }
 
   recovered(node: NodeId, book: StepBook): void {
-    this.#books.set(node, { book, drift: { money: 0, goods: 0 } });
+    const known = ofNode(this.#books, node);
+    if (known === undefined) this.#books.push({ node, book, drift: { money: 0, goods: 0 } });
+    else known.book = book;
     for (const [key, step] of this.#steps)
       if (step.node === node) this.#follow(step, book.fence.get(key));
     this.#weigh(node);
@@ -256,35 +263,42 @@ export class SagaMonitor implements SagaObserver {
   #follow(step: StepGhost, row: ServiceRecord | undefined): void {
     const state = row?.kind ?? null;
     if (state === step.state) return;
-    const times = Number(state === 'acted') - Number(step.state === 'acted');
-    for (const kind of KINDS) this.#moved[kind] += times * step.moves[kind];
+    if (state === 'acted') {
+      this.#moved.money += step.moves.money;
+      this.#moved.goods += step.moves.goods;
+    } else if (step.state === 'acted') {
+      this.#moved.money -= step.moves.money;
+      this.#moved.goods -= step.moves.goods;
+    }
     step.state = state;
   }
 
   /** Money and goods are constant, with what open sagas have done so far; only at `node` has anything changed. */
   #weigh(node: NodeId): void {
-    const { book, drift } = this.#books.get(node)!;
+    const { book, drift } = ofNode(this.#books, node)!;
     drift.money = 0;
     drift.goods = 0;
-    for (const account of book.amounts.keys()) {
-      drift[kindOf(account)] += book.drift(account);
-      if (book.amount(account) < 0)
-        this.#judge.violated(
-          'conservation',
-          [node],
-          fact`${account} is overdrawn: ${book.amount(account)}.`,
-        );
+    book.amounts.forEach((amount, account) => {
+      addTo(drift, account, amount - book.initial(account));
+      if (amount < 0)
+        this.#judge.violated('conservation', [node], fact`${account} is overdrawn: ${amount}.`);
+    });
+    let money = 0;
+    let goods = 0;
+    for (const books of this.#books) {
+      money += books.drift.money;
+      goods += books.drift.goods;
     }
-    for (const kind of KINDS) {
-      let surplus = -this.#moved[kind];
-      for (const one of this.#books.values()) surplus += one.drift[kind];
-      if (surplus !== 0)
-        this.#judge.violated(
-          'conservation',
-          [...this.#books.keys()],
-          fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}, seen at ${this.#judge.name(node)}.`,
-        );
-    }
+    if (money !== this.#moved.money) this.#unbalanced('money', money - this.#moved.money, node);
+    if (goods !== this.#moved.goods) this.#unbalanced('goods', goods - this.#moved.goods, node);
+  }
+
+  #unbalanced(kind: Kind, surplus: number, seenAt: NodeId): void {
+    this.#judge.violated(
+      'conservation',
+      this.#books.map(({ node }) => node),
+      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}, seen at ${this.#judge.name(seenAt)}.`,
+    );
   }
 
   read(node: NodeId, account: string): void {
@@ -301,16 +315,16 @@ export class SagaMonitor implements SagaObserver {
 
   /** Sagas that have begun and not ended. */
   unfinished(): readonly InvariantViolation[] {
-    return [...this.#open.values()]
-      .filter(({ steps }) => steps.some(({ state }) => state === 'acted'))
-      .slice(0, 1)
-      .map(({ gid }) =>
-        broken(
-          'every-saga-ends',
-          [this.#coordinator],
-          fact`${gid} is half done: neither committed nor taken back.`,
-        ),
-      );
+    for (const { gid, steps } of this.#open.values())
+      if (steps.some(({ state }) => state === 'acted'))
+        return [
+          broken(
+            'every-saga-ends',
+            [this.#coordinator],
+            fact`${gid} is half done: neither committed nor taken back.`,
+          ),
+        ];
+    return [];
   }
 
   figures(): readonly Figure[] {
@@ -329,13 +343,6 @@ export class SagaMonitor implements SagaObserver {
 function recordsBehind(message: ActionReply | CompensateReply): readonly StepState[] {
   if (message.type === 'CompensateReply') return ['compensated', 'refused'];
   return message.ok ? ['acted'] : ['refused', 'compensated'];
-}
-
-/** What a step moves of each kind when it is done. */
-function movesOf(changes: readonly Change[]): Sums {
-  const moves: Sums = { money: 0, goods: 0 };
-  for (const { account, delta } of changes) moves[kindOf(account)] += delta;
-  return moves;
 }
 
 /** Whether the step stands as done, and has written this account of the service. */

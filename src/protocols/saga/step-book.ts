@@ -18,12 +18,12 @@ export class StepBook {
   }
 
   amount(account: string): number {
-    return this.amounts.get(account) ?? initialAmount(account, this.#balance, this.#stock);
+    return this.amounts.get(account) ?? this.initial(account);
   }
 
-  /** How far an account is from what it began with. */
-  drift(account: string): number {
-    return this.amount(account) - initialAmount(account, this.#balance, this.#stock);
+  /** What an account began with. */
+  initial(account: string): number {
+    return initialAmount(account, this.#balance, this.#stock);
   }
 
   /** What an action does: the row to write, or null when it is known already. */

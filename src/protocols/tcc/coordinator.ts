@@ -1,7 +1,8 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
-import { type Change, sharesOf } from '../bank.ts';
+import { type Share, sharesOf } from '../bank.ts';
 import { LoggedNode } from '../logged-node.ts';
 import { RequestDesk } from '../request-desk.ts';
+import { mapped, ofNode, remove } from '../short-list.ts';
 import type { TccConfig } from './config.ts';
 import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
 import type { TccObserver } from './observer.ts';
@@ -11,15 +12,17 @@ import type { CoordinatorRecord, TccOutcome } from './records.ts';
 export interface Global {
   readonly gid: string;
   readonly request: string;
-  readonly work: ReadonlyMap<NodeId, readonly Change[]>;
+  readonly work: readonly Share[];
   /** Leaves `trying` once, by {@link TccCoordinator.decide}. */
   status: 'registering' | 'trying' | TccOutcome;
   /** The decision is on disk. */
   settled: boolean;
-  readonly tried: Set<NodeId>;
-  pending: Set<NodeId>;
+  readonly tried: NodeId[];
+  pending: NodeId[];
   attempts: number;
   retryUs: number;
+  readonly tryTimer: string;
+  readonly secondTimer: string;
 }
 
 /**
@@ -53,7 +56,8 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
       const { kind, gid } = record;
       const global = this.globals.get(gid);
       if (kind === 'registered') {
-        this.globals.set(gid, this.#global(gid, record.request, new Map(record.work), 'trying'));
+        const work = mapped(record.work, ([node, changes]): Share => ({ node, changes }));
+        this.globals.set(gid, this.#global(gid, record.request, work, 'trying'));
         this.#desk.reopen(record.request);
       } else if (kind === 'done') this.globals.delete(gid);
       else if (global !== undefined) {
@@ -64,22 +68,19 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     }
   }
 
-  #global(
-    gid: string,
-    request: string,
-    work: ReadonlyMap<NodeId, readonly Change[]>,
-    status: Global['status'],
-  ): Global {
+  #global(gid: string, request: string, work: readonly Share[], status: Global['status']): Global {
     return {
       gid,
       request,
       work,
       status,
       settled: false,
-      tried: new Set(),
-      pending: new Set(work.keys()),
+      tried: [],
+      pending: servicesOf(work),
       attempts: 0,
       retryUs: this.config.retryUs,
+      tryTimer: `try:${gid}`,
+      secondTimer: `second:${gid}`,
     };
   }
 
@@ -124,14 +125,19 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     const global = this.#global(gid, request, work, 'registering');
     this.globals.set(gid, global);
     this.observer?.began(gid, request, work);
-    this.log.append({ kind: 'registered', gid, request, work: [...work] });
+    const branches = mapped(work, (share) => [share.node, share.changes] as const);
+    this.log.append({ kind: 'registered', gid, request, work: branches });
     this.afterRegistration(() => {
-      global.status = 'trying';
-      this.env.mark('trying', { gid });
-      for (const [service, share] of work)
-        this.transmit(service, { type: 'Try', gid, changes: share });
-      this.env.setTimer(`try:${gid}`, this.config.tryTimeoutUs);
+      this.#first(global);
     });
+  }
+
+  #first(global: Global): void {
+    const { gid, work } = global;
+    global.status = 'trying';
+    this.env.mark('trying', { gid });
+    for (const { node, changes } of work) this.transmit(node, { type: 'Try', gid, changes });
+    this.env.setTimer(global.tryTimer, this.config.tryTimeoutUs);
   }
 
   /** A branch that a crash makes us forget could never be cancelled. */
@@ -142,13 +148,13 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   #tried(from: NodeId, { gid, ok }: TryReply): void {
     const global = this.globals.get(gid);
     // Who was never registered has no say.
-    if (global?.status !== 'trying' || !global.work.has(from)) return;
+    if (global?.status !== 'trying' || ofNode(global.work, from) === undefined) return;
     if (!ok) {
       this.decide(global, 'cancel', `${this.env.nameOf(from)} could not reserve`);
       return;
     }
-    global.tried.add(from);
-    if (global.tried.size === global.work.size) this.decide(global, 'confirm', '');
+    if (!global.tried.includes(from)) global.tried.push(from);
+    if (global.tried.length === global.work.length) this.decide(global, 'confirm', '');
   }
 
   /** Silence may mean anything; a cancel is right in every case. */
@@ -165,8 +171,8 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   protected settle(global: Global, outcome: TccOutcome, reason: string): void {
     const { gid } = global;
     global.status = outcome;
-    global.pending = new Set(outcome === 'cancel' ? this.toCancel(global) : global.work.keys());
-    this.env.cancelTimer(`try:${gid}`);
+    global.pending = outcome === 'cancel' ? this.toCancel(global) : servicesOf(global.work);
+    this.env.cancelTimer(global.tryTimer);
     this.log.append({ kind: outcome, gid });
     this.log.force(() => {
       global.settled = true;
@@ -178,23 +184,23 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   }
 
   /** Every registered branch, in reverse order: one whose answer was lost may have reserved. */
-  protected toCancel(global: Global): readonly NodeId[] {
-    return [...global.work.keys()].reverse();
+  protected toCancel(global: Global): NodeId[] {
+    return servicesOf(global.work).reverse();
   }
 
   protected second(global: Global): void {
     const { gid, work, pending } = global;
     const type = global.status === 'confirm' ? 'Confirm' : 'Cancel';
     for (const service of pending)
-      this.transmit(service, { type, gid, changes: work.get(service)! });
-    if (pending.size === 0) {
+      this.transmit(service, { type, gid, changes: ofNode(work, service)!.changes });
+    if (pending.length === 0) {
       this.#finish(global);
       return;
     }
     global.attempts += 1;
     if (global.attempts === this.config.alertAfter + 1)
       this.env.mark('alert', { gid, reason: `${type} is not answered` });
-    if (this.goesOn(global)) this.env.setTimer(`second:${gid}`, global.retryUs);
+    if (this.goesOn(global)) this.env.setTimer(global.secondTimer, global.retryUs);
     global.retryUs = Math.min(2 * global.retryUs, this.config.retryMaxUs);
   }
 
@@ -207,13 +213,13 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     const global = this.globals.get(gid);
     if (global?.settled !== true || (type === 'ConfirmReply') !== (global.status === 'confirm'))
       return;
-    global.pending.delete(from);
-    if (global.pending.size === 0) this.#finish(global);
+    remove(global.pending, from);
+    if (global.pending.length === 0) this.#finish(global);
   }
 
-  #finish({ gid }: Global): void {
+  #finish({ gid, secondTimer }: Global): void {
     this.globals.delete(gid);
-    this.env.cancelTimer(`second:${gid}`);
+    this.env.cancelTimer(secondTimer);
     this.log.append({ kind: 'done', gid });
   }
 
@@ -221,4 +227,10 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     this.observer?.sending(this.env.id, to, message);
     this.env.send(to, message);
   }
+}
+
+function servicesOf(work: readonly Share[]): NodeId[] {
+  const services: NodeId[] = [];
+  for (const { node } of work) services.push(node);
+  return services;
 }

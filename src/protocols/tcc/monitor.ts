@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { fact } from '../../verdict/fact.ts';
 import { AuditWatch } from '../audit-watch.ts';
-import { type Change, type Kind, kindOf } from '../bank.ts';
+import { type Kind, type Share, type Sums, sumsOf } from '../bank.ts';
 import {
   AUDITS,
   FORCED_WRITES,
@@ -13,27 +13,44 @@ import {
 import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { Spans } from '../spans.ts';
-import { ShadowLog } from '../shadow-log.ts';
+import { type RecordName, ShadowLog } from '../shadow-log.ts';
+import { ofNode, remove } from '../short-list.ts';
 import type { TccConfig } from './config.ts';
-import type { TccMessage } from './messages.ts';
+import type { TccMessage, Try } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, FenceState, ServiceRecord, TccOutcome } from './records.ts';
 import type { Effect, ReservationBook } from './reservation-book.ts';
 
-interface BranchGhost {
-  readonly effects: Record<Effect, number>;
+/** How often each effect has happened at one service. */
+interface BranchGhost extends Record<Effect, number> {
+  readonly node: NodeId;
   /** A cancel has been carried out, with or without effect. */
   cancelled: boolean;
+  /** The name of its reservation's span. */
+  readonly span: string;
+}
+
+/** What a service was asked to do. */
+interface Work {
+  readonly node: NodeId;
+  /** What its Confirm moves. */
+  readonly moves: Readonly<Sums>;
 }
 
 interface Ghost {
   readonly gid: string;
-  readonly request: string;
-  readonly work: ReadonlyMap<NodeId, readonly Change[]>;
+  readonly work: readonly Work[];
   decision: TccOutcome | null;
-  done: boolean;
-  readonly tried: Set<NodeId>;
-  readonly branches: Map<NodeId, BranchGhost>;
+  /** Who has said that it has reserved. */
+  readonly tried: NodeId[];
+  readonly branches: BranchGhost[];
+}
+
+interface Books {
+  readonly node: NodeId;
+  book: ReservationBook;
+  /** What it held more than at the beginning, when it was last looked at; null: it has changed since. */
+  drift: Readonly<Sums> | null;
 }
 
 const EFFECT_OF: Readonly<Record<FenceState, Effect | null>> = {
@@ -65,11 +82,11 @@ export class TccMonitor implements TccObserver {
   /** From a branch's reservation until it is spent or given back. */
   readonly #reserved = new Spans();
   readonly #ghosts = new Map<string, Ghost>();
-  /** Those that are confirmed and not done. */
-  readonly #confirming = new Set<Ghost>();
-  readonly #books = new Map<NodeId, ReservationBook>();
-  /** What each book held more than at the beginning, when it was last looked at; no entry: it has changed since. */
-  readonly #drifts = new Map<NodeId, Readonly<Record<Kind, number>>>();
+  /** Those that are not done. */
+  readonly #open = new Set<Ghost>();
+  /** Of these, the confirmed ones. */
+  readonly #confirming: Ghost[] = [];
+  readonly #books: Books[] = [];
 
   constructor(
     servers: readonly NodeId[],
@@ -87,7 +104,7 @@ export class TccMonitor implements TccObserver {
   coordinatorLog(node: NodeId): ShadowLog<CoordinatorRecord> {
     const known = this.logs.get(node) as ShadowLog<CoordinatorRecord> | undefined;
     if (known !== undefined) return known;
-    const log = new ShadowLog<CoordinatorRecord>(({ kind, gid }) => [kind, gid], {
+    const log = new ShadowLog<CoordinatorRecord>(nameOfRecord, {
       onDurable: ({ kind, gid }) => {
         if (kind === 'confirm' || kind === 'cancel') this.#decided(gid, kind);
         else if (kind === 'done') this.#done(gid);
@@ -103,9 +120,10 @@ export class TccMonitor implements TccObserver {
   serviceLog(node: NodeId): ShadowLog<ServiceRecord> {
     const known = this.logs.get(node) as ShadowLog<ServiceRecord> | undefined;
     if (known !== undefined) return known;
-    const log = new ShadowLog<ServiceRecord>(({ kind, gid }) => [kind, gid], {
+    const log = new ShadowLog<ServiceRecord>(nameOfRecord, {
       onAppended: ({ kind, gid }) => {
-        if (kind === 'cancelled' || kind === 'suspended') this.#branch(node, gid).cancelled = true;
+        if (kind === 'cancelled' || kind === 'suspended')
+          branchOf(this.#ghosts.get(gid), node, gid).cancelled = true;
       },
       onRecovered: (records) => {
         this.#recount(node, records);
@@ -117,36 +135,24 @@ export class TccMonitor implements TccObserver {
 
   /** What a crash has undone has not happened. */
   #recount(node: NodeId, records: readonly ServiceRecord[]): void {
-    for (const ghost of this.#ghosts.values()) ghost.branches.delete(node);
+    for (const { branches } of this.#ghosts.values()) remove(branches, ofNode(branches, node));
     for (const { kind, gid } of records) {
-      const branch = this.#branch(node, gid);
+      const branch = branchOf(this.#ghosts.get(gid), node, gid);
       const effect = EFFECT_OF[kind];
-      if (effect !== null) branch.effects[effect] += 1;
+      if (effect !== null) branch[effect] += 1;
       branch.cancelled ||= kind === 'cancelled' || kind === 'suspended';
     }
   }
 
-  #branch(node: NodeId, gid: string): BranchGhost {
-    const ghost = this.#ghosts.get(gid);
-    const known = ghost?.branches.get(node);
-    if (known !== undefined) return known;
-    const branch = { effects: { reserve: 0, confirm: 0, release: 0 }, cancelled: false };
-    ghost?.branches.set(node, branch);
-    return branch;
-  }
-
-  began(gid: string, request: string, work: ReadonlyMap<NodeId, readonly Change[]>): void {
-    const ghost: Ghost = {
-      gid,
-      request,
-      work,
-      decision: null,
-      done: false,
-      tried: new Set(),
-      branches: new Map(),
-    };
+  began(gid: string, _request: string, shares: readonly Share[]): void {
+    const work: Work[] = [];
+    for (const { node, changes } of shares) {
+      work.push({ node, moves: sumsOf(changes) });
+      this.#audits.touches(changes);
+    }
+    const ghost: Ghost = { gid, work, decision: null, tried: [], branches: [] };
     this.#ghosts.set(gid, ghost);
-    for (const changes of work.values()) this.#audits.touches(changes);
+    this.#open.add(ghost);
   }
 
   audited(amounts: Readonly<Record<string, number>>): void {
@@ -155,9 +161,7 @@ export class TccMonitor implements TccObserver {
 
   #done(gid: string): void {
     const ghost = this.#ghosts.get(gid);
-    if (ghost === undefined) return;
-    ghost.done = true;
-    this.#confirming.delete(ghost);
+    if (ghost !== undefined && this.#open.delete(ghost)) remove(this.#confirming, ghost);
   }
 
   #decided(gid: string, outcome: TccOutcome): void {
@@ -169,134 +173,144 @@ export class TccMonitor implements TccObserver {
         [this.#coordinator],
         fact`${gid} was decided ${ghost.decision} and is now decided ${outcome}.`,
       );
-    const missing =
-      outcome === 'confirm' ? [...ghost.work.keys()].filter((node) => !ghost.tried.has(node)) : [];
-    if (missing.length > 0)
-      this.#judge.violated(
-        'decision-once',
-        [this.#coordinator, ...missing],
-        fact`${gid} is confirmed, and ${missing.map((node) => this.#judge.name(node)).join(', ')} never said that it had reserved.`,
-      );
+    if (outcome === 'confirm' && !ghost.work.every(({ node }) => ghost.tried.includes(node)))
+      this.#confirmedEarly(ghost);
     ghost.decision = outcome;
-    if (outcome === 'confirm' && !ghost.done) this.#confirming.add(ghost);
-    else this.#confirming.delete(ghost);
+    if (outcome === 'confirm' && this.#open.has(ghost)) this.#confirming.push(ghost);
+    else remove(this.#confirming, ghost);
+  }
+
+  #confirmedEarly({ gid, work, tried }: Ghost): void {
+    const missing = work.map(({ node }) => node).filter((node) => !tried.includes(node));
+    this.#judge.violated(
+      'decision-once',
+      [this.#coordinator, ...missing],
+      fact`${gid} is confirmed, and ${missing.map((node) => this.#judge.name(node)).join(', ')} never said that it had reserved.`,
+    );
   }
 
   sending(from: NodeId, _to: NodeId, message: TccMessage): void {
-    this.messages.set(message.type, (this.messages.get(message.type) ?? 0) + 1);
-    if (message.type === 'Try') this.#needs(from, message, ['registered'], 'the registration');
-    else if (message.type === 'Confirm') this.#needs(from, message, ['confirm'], 'the decision');
-    else if (message.type === 'Cancel') this.#needs(from, message, ['cancel'], 'the decision');
-    else if (message.type === 'TryReply' && message.ok) {
-      this.#needs(from, message, ['tried'], 'the reservation');
-      this.#ghosts.get(message.gid)?.tried.add(from);
-    } else if (message.type === 'ConfirmReply' && message.ok)
-      this.#needs(from, message, ['confirmed'], 'the effect');
-    else if (message.type === 'CancelReply' && message.ok)
-      this.#needs(from, message, ['cancelled', 'suspended'], 'the cancellation');
-  }
-
-  /** One of these records is on the sender's disk. */
-  #needs(
-    from: NodeId,
-    { type, gid }: TccMessage & { readonly gid: string },
-    kinds: readonly string[],
-    what: string,
-  ): void {
-    const log = this.logs.get(from)!;
-    if (!kinds.some((kind) => log.isDurable(kind, gid)))
+    const { type } = message;
+    this.messages.set(type, (this.messages.get(type) ?? 0) + 1);
+    const missing = missingFor(message, this.logs.get(from)!);
+    if (missing !== null)
       this.#judge.violated(
         type === 'Try' ? 'registered-first' : 'durable-before-talk',
         [from],
-        fact`${this.#judge.name(from)} sends ${type} of ${gid}, and ${what} is not on its disk.`,
+        fact`${this.#judge.name(from)} sends ${type} of ${(message as Try).gid}, and ${missing} is not on its disk.`,
       );
+    if (type === 'TryReply' && message.ok) this.#tried(from, message.gid);
+  }
+
+  #tried(node: NodeId, gid: string): void {
+    const tried = this.#ghosts.get(gid)?.tried;
+    if (tried?.includes(node) === false) tried.push(node);
   }
 
   effect(node: NodeId, gid: string, effect: Effect): void {
-    this.#drifts.delete(node);
-    const { effects, cancelled } = this.#branch(node, gid);
-    effects[effect] += 1;
-    if (effect === 'reserve') this.#reserved.begin(`${node} ${gid}`, this.#nowUs());
-    else this.#reserved.end(`${node} ${gid}`, this.#nowUs());
-    const where = (): string => `${gid} at ${this.#judge.name(node)}`;
-    if (effects[effect] > 1)
+    ofNode(this.#books, node)!.drift = null;
+    const ghost = this.#ghosts.get(gid);
+    const branch = branchOf(ghost, node, gid);
+    const times = (branch[effect] += 1);
+    if (times > 1)
       this.#judge.violated(
         'idempotence',
         [node],
-        fact`${where()}: ${effect} took effect ${effects[effect]} times.`,
+        fact`${this.#where(node, gid)}: ${effect} took effect ${times} times.`,
       );
-    if (effect === 'reserve' && cancelled)
-      this.#judge.violated(
-        'no-suspension',
-        [node],
-        fact`${where()}: a late Try reserved after the Cancel; nobody will release it.`,
-      );
-    if (effect !== 'reserve' && effects.reserve === 0)
+    if (effect === 'reserve') {
+      this.#reserved.begin(branch.span, this.#nowUs());
+      if (branch.cancelled)
+        this.#judge.violated(
+          'no-suspension',
+          [node],
+          fact`${this.#where(node, gid)}: a late Try reserved after the Cancel; nobody will release it.`,
+        );
+      return;
+    }
+    this.#reserved.end(branch.span, this.#nowUs());
+    if (branch.reserve === 0)
       this.#judge.violated(
         'no-empty-effect',
         [node],
-        fact`${where()}: ${effect} without a reservation.`,
+        fact`${this.#where(node, gid)}: ${effect} without a reservation.`,
       );
-    if (effect === 'reserve') return;
+    if (ghost !== undefined) this.#oneOutcome(ghost, node, effect);
+  }
+
+  #where(node: NodeId, gid: string): string {
+    return `${gid} at ${this.#judge.name(node)}`;
+  }
+
+  #oneOutcome({ gid, branches }: Ghost, node: NodeId, effect: 'confirm' | 'release'): void {
     const other = effect === 'confirm' ? 'release' : 'confirm';
-    for (const [elsewhere, branch] of this.#ghosts.get(gid)?.branches ?? [])
-      if (branch.effects[other] > 0)
-        this.#judge.violated(
-          'one-outcome',
-          [node, elsewhere],
-          fact`${gid}: ${effect} at ${this.#judge.name(node)}, and ${other} at ${this.#judge.name(elsewhere)}.`,
-        );
+    const branch = branches.find((one) => one[other] > 0);
+    if (branch !== undefined)
+      this.#judge.violated(
+        'one-outcome',
+        [node, branch.node],
+        fact`${gid}: ${effect} at ${this.#judge.name(node)}, and ${other} at ${this.#judge.name(branch.node)}.`,
+      );
   }
 
   stepped(node: NodeId): void {
-    this.#weigh(this.#judge.name(node));
+    this.#weigh(node);
   }
 
   recovered(node: NodeId, book: ReservationBook): void {
-    this.#books.set(node, book);
-    this.#drifts.delete(node);
-    this.#weigh(this.#judge.name(node));
+    const known = ofNode(this.#books, node);
+    if (known === undefined) this.#books.push({ node, book, drift: null });
+    else {
+      known.book = book;
+      known.drift = null;
+    }
+    this.#weigh(node);
   }
 
   /** Available and reserved, with what confirmed transactions have still to move, are constant. */
-  #weigh(where: string): void {
-    const sums = { money: 0, goods: 0 };
-    for (const [node, book] of this.#books) {
-      const drift = this.#drifts.get(node) ?? this.#driftOf(node, book);
-      sums.money += drift.money;
-      sums.goods += drift.goods;
+  #weigh(seenAt: NodeId): void {
+    let money = 0;
+    let goods = 0;
+    for (const books of this.#books) {
+      books.drift ??= this.#driftOf(books.book);
+      money += books.drift.money;
+      goods += books.drift.goods;
     }
-    for (const ghost of this.#confirming) this.#addOwed(sums, ghost);
-    for (const kind of ['money', 'goods'] as const)
-      if (sums[kind] !== 0)
-        this.#judge.violated(
-          'conservation',
-          [],
-          fact`${Math.abs(sums[kind])} of ${kind} ${sums[kind] > 0 ? 'came from nowhere' : 'are gone'}, seen at ${where}.`,
-        );
+    for (const { gid, work } of this.#confirming)
+      for (const { node, moves } of work)
+        if (this.#isReserved(node, gid)) {
+          money += moves.money;
+          goods += moves.goods;
+        }
+    if (money !== 0) this.#unbalanced('money', money, seenAt);
+    if (goods !== 0) this.#unbalanced('goods', goods, seenAt);
   }
 
-  #driftOf(node: NodeId, book: ReservationBook): Readonly<Record<Kind, number>> {
-    for (const [account, amount] of book.available)
+  #unbalanced(kind: Kind, surplus: number, seenAt: NodeId): void {
+    this.#judge.violated(
+      'conservation',
+      [],
+      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}, seen at ${this.#judge.name(seenAt)}.`,
+    );
+  }
+
+  #driftOf(book: ReservationBook): Sums {
+    book.available.forEach((amount, account) => {
       if (amount < 0)
         this.#judge.violated('conservation', [], fact`${account} is overdrawn: ${amount}.`);
-    const drift = { money: 0, goods: 0 };
-    book.addDrift(drift);
-    this.#drifts.set(node, drift);
-    return drift;
+    });
+    return book.drift();
   }
 
-  #addOwed(sums: { money: number; goods: number }, { gid, work }: Ghost): void {
-    for (const [node, changes] of work)
-      if (this.#books.get(node)?.frozen.has(gid) === true)
-        for (const { account, delta } of changes) sums[kindOf(account)] += delta;
+  #isReserved(node: NodeId, gid: string): boolean {
+    return ofNode(this.#books, node)?.book.frozen.has(gid) === true;
   }
 
   figures(): readonly Figure[] {
     const messages = [...this.messages.values()].reduce((sum, sent) => sum + sent, 0);
     const reserved = this.#reserved.measure(this.#nowUs(), (key) => {
       const [node, gid] = key.split(' ') as [string, string];
-      return this.#books.get(Number(node))?.frozen.has(gid) === true;
+      return this.#isReserved(Number(node), gid);
     });
     return figuresOf(FIGURES, {
       messages,
@@ -310,27 +324,75 @@ export class TccMonitor implements TccObserver {
 
   /** Transactions that have not ended, and amounts still reserved. */
   unfinished(): readonly InvariantViolation[] {
-    const open = [...this.#ghosts.values()].filter(
-      ({ done, tried, decision }) => !done && (decision !== null || tried.size > 0),
+    const found: InvariantViolation[] = [];
+    for (const ghost of this.#open)
+      if (ghost.decision !== null || ghost.tried.length > 0) {
+        found.push(this.#notEnded(ghost));
+        break;
+      }
+    for (const books of this.#books)
+      if (books.book.frozen.size > 0) found.push(this.#stillKept(books));
+    return found;
+  }
+
+  #notEnded({ gid, decision }: Ghost): InvariantViolation {
+    return broken(
+      'every-transaction-ends',
+      [this.#coordinator],
+      fact`${gid} has not ended: ${decision === null ? 'never decided' : `decided ${decision}, not carried out everywhere`}.`,
     );
-    const frozen = [...this.#books].filter(([, book]) => book.frozen.size > 0);
-    return [
-      ...open
-        .slice(0, 1)
-        .map(({ gid, decision }) =>
-          broken(
-            'every-transaction-ends',
-            [this.#coordinator],
-            fact`${gid} has not ended: ${decision === null ? 'never decided' : `decided ${decision}, not carried out everywhere`}.`,
-          ),
-        ),
-      ...frozen.map(([node, book]) =>
-        broken(
-          'no-lost-reservation',
-          [node],
-          fact`${this.#judge.name(node)} still keeps what ${[...book.frozen.keys()].join(', ')} reserved.`,
-        ),
-      ),
-    ];
+  }
+
+  #stillKept({ node, book }: Books): InvariantViolation {
+    return broken(
+      'no-lost-reservation',
+      [node],
+      fact`${this.#judge.name(node)} still keeps what ${[...book.frozen.keys()].join(', ')} reserved.`,
+    );
+  }
+}
+
+/** Nobody asks whether a transaction is done on disk. */
+function nameOfRecord({ kind, gid }: CoordinatorRecord | ServiceRecord): RecordName | null {
+  return kind === 'done' ? null : [kind, gid];
+}
+
+/** Of a transaction that never began, nothing is kept. */
+function branchOf(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGhost {
+  const known = ghost && ofNode(ghost.branches, node);
+  if (known !== undefined) return known;
+  const span = `${node} ${gid}`;
+  const branch = { node, reserve: 0, confirm: 0, release: 0, cancelled: false, span };
+  ghost?.branches.push(branch);
+  return branch;
+}
+
+/** What must be on the sender's disk before this message leaves, and is not; null: nothing. */
+function missingFor(
+  message: TccMessage,
+  log: Pick<ShadowLog<unknown>, 'isDurable'>,
+): string | null {
+  switch (message.type) {
+    case 'Try':
+      return log.isDurable('registered', message.gid) ? null : 'the registration';
+    case 'Confirm':
+      return log.isDurable('confirm', message.gid) ? null : 'the decision';
+    case 'Cancel':
+      return log.isDurable('cancel', message.gid) ? null : 'the decision';
+    case 'TryReply':
+      return !message.ok || log.isDurable('tried', message.gid) ? null : 'the reservation';
+    case 'ConfirmReply':
+      return !message.ok || log.isDurable('confirmed', message.gid) ? null : 'the effect';
+    case 'CancelReply':
+      return !message.ok ||
+        log.isDurable('cancelled', message.gid) ||
+        log.isDurable('suspended', message.gid)
+        ? null
+        : 'the cancellation';
+    case 'Begin':
+    case 'BeginReply':
+    case 'Read':
+    case 'ReadReply':
+      return null;
   }
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/engine/env.ts';
-import type { Change } from '../bank.ts';
+import type { Share } from '../bank.ts';
 import type { LogObserver } from '../stable-log.ts';
 import type { TccMessage } from './messages.ts';
 import type { CoordinatorRecord, ServiceRecord } from './records.ts';
@@ -10,7 +10,7 @@ export interface TccObserver {
   coordinatorLog(node: NodeId): LogObserver<CoordinatorRecord>;
   serviceLog(node: NodeId): LogObserver<ServiceRecord>;
   sending(from: NodeId, to: NodeId, message: TccMessage): void;
-  began(gid: string, request: string, work: ReadonlyMap<NodeId, readonly Change[]>): void;
+  began(gid: string, request: string, work: readonly Share[]): void;
   /** Amounts of a branch changed. */
   effect(node: NodeId, gid: string, effect: Effect): void;
   /** A local transaction is complete: fence and amounts are in step. */

@@ -1,4 +1,4 @@
-import { type Change, initialAmount, type Kind, kindOf } from '../bank.ts';
+import { addTo, type Change, initialAmount, type Sums } from '../bank.ts';
 import type { FenceState } from './records.ts';
 
 /** What a call did: a new local transaction to be written, or an answer without effect. */
@@ -44,12 +44,16 @@ export class ReservationBook {
     return this.available.get(account) ?? initialAmount(account, this.#balance, this.#stock);
   }
 
-  /** Adds to `sums` what is available and reserved, minus what there was at the beginning, of all accounts together. */
-  addDrift(sums: Record<Kind, number>): void {
-    for (const [account, amount] of this.available)
-      sums[kindOf(account)] += amount - initialAmount(account, this.#balance, this.#stock);
-    for (const changes of this.frozen.values())
-      for (const { account, delta } of changes) if (delta < 0) sums[kindOf(account)] -= delta;
+  /** What is available and reserved, minus what there was at the beginning, of all accounts together. */
+  drift(): Sums {
+    const sums: Sums = { money: 0, goods: 0 };
+    this.available.forEach((amount, account) => {
+      addTo(sums, account, amount - initialAmount(account, this.#balance, this.#stock));
+    });
+    this.frozen.forEach((changes) => {
+      for (const { account, delta } of changes) if (delta < 0) addTo(sums, account, -delta);
+    });
+    return sums;
   }
 
   tryIt(gid: string, changes: readonly Change[]): Step {

@@ -1,8 +1,16 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
-import type { Change } from '../bank.ts';
 import { LoggedNode } from '../logged-node.ts';
+import { RowAges } from '../row-ages.ts';
 import type { TccConfig } from './config.ts';
-import type { Read, Second, TccMessage, ToService, Try } from './messages.ts';
+import type {
+  Read,
+  Second,
+  SecondReply,
+  TccMessage,
+  ToService,
+  Try,
+  TryReply,
+} from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { ServiceRecord } from './records.ts';
 import { type Effect, ReservationBook, type Step } from './reservation-book.ts';
@@ -15,7 +23,7 @@ export class Service extends LoggedNode<ServiceRecord> {
   protected readonly observer: TccObserver | null;
   book: ReservationBook;
   /** When branches ended, to clean the fence; rows found on disk count from the restart. */
-  readonly #endedUs = new Map<string, number>();
+  readonly #ended = new RowAges();
 
   constructor(env: NodeEnv, config: TccConfig, observer: TccObserver | null) {
     super(env, observer?.serviceLog(env.id) ?? null);
@@ -41,9 +49,9 @@ export class Service extends LoggedNode<ServiceRecord> {
   protected override replay(records: readonly ServiceRecord[]): void {
     this.book = this.#newBook();
     for (const { kind, gid, changes } of records) this.book.redo(kind, gid, changes);
-    this.#endedUs.clear();
+    this.#ended.clear();
     for (const [gid, state] of this.book.fence)
-      if (state !== 'tried') this.#endedUs.set(gid, this.env.monotonicUs());
+      if (state !== 'tried') this.#ended.written(gid, this.env.monotonicUs());
     this.observer?.recovered(this.env.id, this.book);
   }
 
@@ -76,23 +84,15 @@ export class Service extends LoggedNode<ServiceRecord> {
       return;
     }
     const { type, gid, changes } = message;
-    if (type === 'Try')
-      this.run(gid, changes, this.book.tryIt(gid, changes), (ok) => {
-        this.transmit(from, { type: 'TryReply', gid, ok });
-      });
+    if (type === 'Try') this.run(from, 'TryReply', message, this.book.tryIt(gid, changes));
     else if (type === 'Confirm')
-      this.run(gid, changes, this.book.confirm(gid, changes), (ok) => {
-        this.transmit(from, { type: 'ConfirmReply', gid, ok });
-      });
-    else
-      this.run(gid, changes, this.book.cancel(gid), (ok) => {
-        this.transmit(from, { type: 'CancelReply', gid, ok });
-      });
+      this.run(from, 'ConfirmReply', message, this.book.confirm(gid, changes));
+    else this.run(from, 'CancelReply', message, this.book.cancel(gid));
   }
 
   protected override timeout(purpose: string, gid: string): void {
     if (purpose === 'clean') {
-      this.#clean();
+      this.#ended.clean(this.book.fence, this.env.monotonicUs() - this.retentionUs());
       this.env.setTimer('clean', CLEAN_EVERY_US);
     } else if (purpose === 'expire') this.expire(gid);
   }
@@ -117,41 +117,31 @@ export class Service extends LoggedNode<ServiceRecord> {
     );
   }
 
+  /** Writes what the call did, and answers with a message of this `type`. */
   protected run(
-    gid: string,
-    changes: readonly Change[],
-    step: Step,
-    answer: (ok: boolean) => void,
+    from: NodeId,
+    type: (TryReply | SecondReply)['type'],
+    { gid, changes }: Try | Second,
+    { ok, write }: Step,
   ): void {
-    if (step.write !== null) this.write({ kind: step.write, gid, changes });
-    if (!step.ok) {
-      answer(false);
-      return;
-    }
+    if (write !== null) this.write({ kind: write, gid, changes });
+    const answer = (): void => {
+      this.transmit(from, { type, gid, ok });
+    };
     // Also a repeated answer waits for the disk: what it repeats may not be there yet.
-    this.beforeAnswer(() => {
-      answer(true);
-    });
+    if (ok) this.beforeAnswer(answer);
+    else answer();
   }
 
   /** One local transaction. */
   protected write(record: ServiceRecord): void {
     this.log.append(record);
-    if (record.kind !== 'tried') this.#endedUs.set(record.gid, this.env.monotonicUs());
+    if (record.kind !== 'tried') this.#ended.written(record.gid, this.env.monotonicUs());
     this.observer?.stepped(this.env.id);
   }
 
   protected beforeAnswer(then: () => void): void {
     this.log.force(then);
-  }
-
-  #clean(): void {
-    const oldUs = this.env.monotonicUs() - this.retentionUs();
-    for (const [gid, endedUs] of this.#endedUs)
-      if (endedUs < oldUs) {
-        this.#endedUs.delete(gid);
-        this.book.fence.delete(gid);
-      }
   }
 
   /** Longer than any message may be under way. */

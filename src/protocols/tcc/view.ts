@@ -17,7 +17,7 @@ export const { view, lane } = tellPrograms([
         fields: Object.fromEntries(
           open.map(({ gid, status, settled, tried, pending }) => [
             gid,
-            { status, settled, tried: [...tried].map(nameOf), pending: [...pending].map(nameOf) },
+            { status, settled, tried: tried.map(nameOf), pending: pending.map(nameOf) },
           ]),
         ),
       };

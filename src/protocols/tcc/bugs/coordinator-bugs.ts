@@ -14,7 +14,7 @@ class NoCompareAndSet extends TccCoordinator {
   protected override settle(global: Global, outcome: TccOutcome, reason: string): void {
     super.settle(global, outcome, reason);
     // The timer of the tries is another thread: it has read the old status.
-    this.env.setTimer(`try:${global.gid}`, 1_000);
+    this.env.setTimer(global.tryTimer, 1_000);
   }
 }
 
@@ -31,7 +31,7 @@ class OverdueTryIsOk extends TccCoordinator {
 }
 
 class CancelsOnlySucceeded extends TccCoordinator {
-  protected override toCancel(global: Global): readonly NodeId[] {
+  protected override toCancel(global: Global): NodeId[] {
     return [...global.tried];
   }
 }

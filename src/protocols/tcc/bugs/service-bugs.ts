@@ -48,9 +48,7 @@ class BarrierErrorIgnored extends withBook(BlindBook) {
     const { type, gid, changes } = call;
     if (type !== 'Cancel' || !(this.book instanceof BlindBook)) return;
     // The insert of the Try's row came to nothing: so the row is there, and so there is something to give back.
-    this.run(gid, changes, this.book.cancelBlindly(gid, changes), (ok) => {
-      this.transmit(from, { type: 'CancelReply', gid, ok });
-    });
+    this.run(from, 'CancelReply', call, this.book.cancelBlindly(gid, changes));
   }
 }
 
