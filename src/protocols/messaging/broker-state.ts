@@ -1,3 +1,4 @@
+import { listOf } from '../short-list.ts';
 import type { BrokerRecord, Content, HalfEnd } from './records.ts';
 
 export interface Half {
@@ -38,9 +39,9 @@ export class BrokerState {
   readonly known = new Set<string>();
 
   constructor(queueCount: number, groupCount: number) {
-    this.queues = Array.from({ length: queueCount }, () => []);
-    this.groups = Array.from({ length: groupCount }, () => ({
-      offsets: Array.from({ length: queueCount + 1 }, () => 0),
+    this.queues = listOf(queueCount, () => []);
+    this.groups = listOf(groupCount, () => ({
+      offsets: listOf(queueCount + 1, () => 0),
       retryQueue: [],
       waiting: new Map(),
       dead: new Set(),
@@ -54,7 +55,7 @@ export class BrokerState {
 
   /** The queue with this number as `group` sees it. */
   queue(group: number, queue: number): readonly Queued[] {
-    return this.queues[queue] ?? this.groups[group]!.retryQueue;
+    return queue < this.queues.length ? this.queues[queue]! : this.groups[group]!.retryQueue;
   }
 
   /** The queue of a sharding key: always the same. */
@@ -80,13 +81,7 @@ export class BrokerState {
         break;
       }
       case 'ops':
-        for (const { half, end } of record.ends) {
-          const open = this.halves.get(half);
-          if (end === 'committed') this.withheld.delete(half);
-          else if (open !== undefined) this.withheld.set(half, open);
-          this.halves.delete(half);
-          this.ended.set(half, end);
-        }
+        for (const { half, end } of record.ends) this.#end(half, end);
         break;
       case 'message':
         this.queues[this.queueOf(record.content.shardKey)]!.push({
@@ -99,6 +94,8 @@ export class BrokerState {
         this.toReverse.delete(record.key);
         break;
       case 'offset':
+        this.groups[record.group]!.offsets[record.queue] = record.offset;
+        break;
       case 'waiting':
       case 'again':
       case 'dead':
@@ -107,11 +104,17 @@ export class BrokerState {
     }
   }
 
-  #applyToGroup(record: Extract<BrokerRecord, { group: number }>, group: Group): void {
-    if (record.kind === 'offset') {
-      group.offsets[record.queue] = record.offset;
-      return;
-    }
+  #end(half: string, end: HalfEnd): void {
+    if (end === 'committed') this.withheld.delete(half);
+    else if (this.halves.has(half)) this.withheld.set(half, this.halves.get(half)!);
+    this.halves.delete(half);
+    this.ended.set(half, end);
+  }
+
+  #applyToGroup(
+    record: Extract<BrokerRecord, { group: number; content: Content }>,
+    group: Group,
+  ): void {
     const { content } = record;
     if (record.kind === 'waiting')
       group.waiting.set(waitingKey(content.key, record.attempt), {

@@ -1,15 +1,25 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { listOf, ofNode, remove } from '../short-list.ts';
 import { waitingKey } from './broker-state.ts';
 import { deliveriesFor } from './deliveries.ts';
 import { HalfStore } from './half-store.ts';
 import { Membership } from './membership.ts';
-import type { AckOffset, Delivery, Place, Pull, SendBack, ToBroker } from './messages.ts';
+import type { AckOffset, Delivery, Pull, PullReply, SendBack, ToBroker } from './messages.ts';
 import type { Content } from './records.ts';
 import { groupOf, type Roles } from './roles.ts';
 import type { MessagingConfig } from './config.ts';
 import type { MessagingObserver } from './observer.ts';
 
 const REVERSE_AGAIN_US = 200_000;
+
+/** A process that pulls. */
+interface Reader {
+  readonly node: NodeId;
+  readonly group: number;
+  readonly holdTimer: string;
+  /** Its latest. */
+  pull: Pull;
+}
 
 /** The broker: half messages, queues that consumer groups pull from, a retry table and dead letters for each group. */
 export class Broker extends HalfStore {
@@ -18,8 +28,9 @@ export class Broker extends HalfStore {
   #asked = 0;
   /** Of each queue, how much is safe and may be read. */
   #readable: number[] = [];
-  /** Pulls that wait for messages. */
-  readonly #held = new Map<NodeId, Pull>();
+  readonly #readers: Reader[] = [];
+  /** Those whose pulls wait for messages. */
+  #held: Reader[] = [];
   /** Places that were sent back in this life, by group: a repeated `SendBack` changes nothing. */
   readonly #sentBack = new Set<string>();
 
@@ -36,12 +47,9 @@ export class Broker extends HalfStore {
   protected override serve(): void {
     super.serve();
     const { queues, groups, memberTimeoutUs } = this.config;
-    this.#members = Array.from(
-      { length: groups },
-      () => new Membership(queues + 1, memberTimeoutUs),
-    );
+    this.#members = listOf(groups, () => new Membership(queues + 1, memberTimeoutUs));
     this.#readable = this.state.queues.map(({ length }) => length);
-    this.#held.clear();
+    this.#held = [];
     this.#sentBack.clear();
     for (const [group, { waiting }] of this.state.groups.entries())
       for (const { content, attempt } of waiting.values()) this.#pause(group, content.key, attempt);
@@ -113,25 +121,50 @@ export class Broker extends HalfStore {
 
   /** Long polling: an answer at once when there is something to say, else when there is, or when the hold is over. */
   #pull(from: NodeId, pull: Pull): void {
-    const group = groupOf(this.roles, from);
+    const reader = ofNode(this.#readers, from) ?? this.#newReader(from, pull);
+    reader.pull = pull;
+    const { group } = reader;
+    const isOfThisLife = pull.epoch === this.epoch;
+    const holds: number[] = [];
+    if (isOfThisLife)
+      for (const { queue, done } of pull.positions) {
+        holds.push(queue);
+        this.#finished(group, queue, done);
+      }
     const members = this.#members[group]!;
-    const holds = pull.positions.map(({ queue }) => queue);
-    members.heard(from, pull.epoch === this.epoch ? holds : [], this.env.monotonicUs());
-    if (pull.epoch === this.epoch)
-      for (const { queue, done } of pull.positions) this.#finished(group, queue, done);
+    members.heard(from, holds, this.env.monotonicUs());
     const share = members.queuesOf(from, this.config.ordered);
-    if (pull.epoch !== this.epoch || share.join() !== holds.join())
-      this.#assign(from, pull.number, group, share);
-    else if (!this.#deliver(from, pull)) {
-      this.#held.set(from, pull);
-      this.env.setTimer(`hold:${from}`, this.config.pullHoldUs);
+    if (!isOfThisLife || !areEqual(share, holds)) this.#assign(reader, share);
+    else if (!this.#deliver(reader)) {
+      if (!this.#held.includes(reader)) this.#held.push(reader);
+      this.env.setTimer(reader.holdTimer, this.config.pullHoldUs);
     }
   }
 
-  #assign(to: NodeId, number: number, group: number, queues: readonly number[]): void {
-    this.#held.delete(to);
-    const assigned = queues.map((queue) => ({ queue, offset: this.startOffset(group, queue) }));
-    this.transmit(to, { type: 'PullReply', number, epoch: this.epoch, assigned, deliveries: [] });
+  #newReader(node: NodeId, pull: Pull): Reader {
+    const reader = { node, group: groupOf(this.roles, node), holdTimer: `hold:${node}`, pull };
+    this.#readers.push(reader);
+    return reader;
+  }
+
+  #answer(reader: Reader, assigned: PullReply['assigned'], deliveries: readonly Delivery[]): void {
+    remove(this.#held, reader);
+    const { number } = reader.pull;
+    this.transmit(reader.node, {
+      type: 'PullReply',
+      number,
+      epoch: this.epoch,
+      assigned,
+      deliveries,
+    });
+  }
+
+  #assign(reader: Reader, queues: readonly number[]): void {
+    const assigned = queues.map((queue) => ({
+      queue,
+      offset: this.startOffset(reader.group, queue),
+    }));
+    this.#answer(reader, assigned, []);
   }
 
   /** A new owner begins where the group has finished, not where the last owner was. */
@@ -139,17 +172,13 @@ export class Broker extends HalfStore {
     return this.state.groups[group]!.offsets[queue]!;
   }
 
-  #deliver(to: NodeId, { number, positions, room }: Pull): boolean {
-    const group = groupOf(this.roles, to);
-    const readable = (queue: number): number =>
-      this.#readable[queue] ?? this.state.groups[group]!.retryQueue.length;
-    const deliveries = deliveriesFor(this.state, group, positions, room, readable);
+  #deliver(reader: Reader): boolean {
+    const { group, pull } = reader;
+    const deliveries = deliveriesFor(this.state, group, pull.positions, pull.room, this.#readable);
     if (deliveries.length === 0) return false;
     for (const delivery of deliveries) this.given(group, delivery);
-    this.#held.delete(to);
-    this.env.cancelTimer(`hold:${to}`);
-    const reply = { number, epoch: this.epoch, assigned: null, deliveries };
-    this.transmit(to, { type: 'PullReply', ...reply });
+    this.env.cancelTimer(reader.holdTimer);
+    this.#answer(reader, null, deliveries);
     return true;
   }
 
@@ -159,15 +188,13 @@ export class Broker extends HalfStore {
   }
 
   #serveHeld(): void {
-    for (const [node, pull] of [...this.#held]) this.#deliver(node, pull);
+    // Who is served leaves the list.
+    for (let at = 0; at < this.#held.length;) if (!this.#deliver(this.#held[at]!)) at += 1;
   }
 
   #holdEnds(node: NodeId): void {
-    const pull = this.#held.get(node);
-    if (pull === undefined) return;
-    this.#held.delete(node);
-    const reply = { number: pull.number, epoch: this.epoch, assigned: null, deliveries: [] };
-    this.transmit(node, { type: 'PullReply', ...reply });
+    const reader = ofNode(this.#held, node);
+    if (reader !== undefined) this.#answer(reader, null, []);
   }
 
   #acknowledged(from: NodeId, { epoch, queue, offset }: AckOffset): void {
@@ -197,8 +224,7 @@ export class Broker extends HalfStore {
       else this.dead(group, content, result === 'failed' ? 'no redelivery is left' : 'refused');
     }
     this.safe(() => {
-      const reply: Place = { epoch, queue, offset };
-      this.transmit(from, { type: 'SendBackReply', ...reply });
+      this.transmit(from, { type: 'SendBackReply', epoch, queue, offset });
     });
   }
 
@@ -216,7 +242,7 @@ export class Broker extends HalfStore {
     const group = Number(subject.slice(0, slash));
     const queued = this.state.groups[group]!.waiting.get(subject.slice(slash + 1));
     if (queued === undefined) return;
-    this.write({ kind: 'again', group, ...queued });
+    this.write({ kind: 'again', group, content: queued.content, attempt: queued.attempt });
     this.#serveHeld();
   }
 
@@ -237,4 +263,8 @@ export class Broker extends HalfStore {
     this.transmit(this.checkTarget(content), { type: 'Reverse', key });
     this.env.setTimer(`reverse:${key}`, REVERSE_AGAIN_US);
   }
+}
+
+function areEqual(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((queue, at) => queue === b[at]);
 }

@@ -1,11 +1,14 @@
-import type { NodeId, Task } from '../../sim/engine/env.ts';
+import type { CallResult, NodeId, Task } from '../../sim/engine/env.ts';
 import { askAgain } from '../ask-again.ts';
 import { type Change, changesOf, kindOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
+import { mapped } from '../short-list.ts';
 import type { MessagingConfig } from './config.ts';
 import type { Read, ReadReply, Transfer, TransferReply } from './messages.ts';
 import type { MessagingObserver } from './observer.ts';
 import { rolesOf } from './roles.ts';
+
+const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
 
 /**
  * A client of one service A: `transfer` from one of A's accounts to one of B's (`value`: `{to, amount}`), `order` pays at A and
@@ -28,54 +31,51 @@ export class MessagingClient implements ClientProgram {
     this.#b = consumers[0]!;
   }
 
-  perform(operation: OperationRequest, token: number): void {
-    this.#context.env.spawn(this.#perform(operation, token));
+  perform({ f, key, value }: OperationRequest, token: number): void {
+    const { env } = this.#context;
+    const account = key ?? 'x';
+    if (f === 'read') env.spawn(this.#read(account, token));
+    else if (f === 'audit')
+      env.spawn(this.#audit(Array.isArray(value) ? mapped(value, String) : [account], token));
+    else env.spawn(this.#transfer(f, account, value, token));
   }
 
-  *#perform({ f, key, value }: OperationRequest, token: number): Task {
-    const account = key ?? 'x';
-    let outcome: Outcome;
-    if (f === 'read') outcome = yield* this.#read(account, this.#a);
-    else if (f === 'audit') outcome = yield* this.#audit(value, account);
-    else outcome = yield* this.#transfer(f, account, value, token);
+  #ask(side: NodeId, account: string): Task<CallResult<ReadReply>> {
+    const { env, config } = this.#context;
+    const request: Read = { type: 'Read', account };
+    return askAgain<ReadReply>(env, side, request, config);
+  }
+
+  *#read(account: string, token: number): Task {
+    const result = yield* this.#ask(this.#a, account);
+    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_ANSWER;
     this.#context.complete(token, outcome);
   }
 
-  *#audit(value: unknown, account: string): Task<Outcome> {
+  *#audit(accounts: readonly string[], token: number): Task {
     const amounts: Record<string, number> = {};
     for (const side of [this.#a, this.#b])
-      for (const name of Array.isArray(value) ? value.map(String) : [account]) {
-        const outcome = yield* this.#read(name, side);
-        if (outcome.type !== 'ok') return outcome;
-        amounts[side === this.#a ? name : `${name} at B`] = outcome.value as number;
+      for (const account of accounts) {
+        const result = yield* this.#ask(side, account);
+        if (!result.ok) {
+          this.#context.complete(token, NO_ANSWER);
+          return;
+        }
+        amounts[side === this.#a ? account : `${account} at B`] = result.message.amount;
       }
     this.#context.monitor?.audited(amounts);
-    return { type: 'ok', value: amounts };
+    this.#context.complete(token, { type: 'ok', value: amounts });
   }
 
-  *#read(account: string, side: NodeId): Task<Outcome> {
-    const { env, config } = this.#context;
-    const request: Read = { type: 'Read', account };
-    const result = yield* askAgain<ReadReply>(env, side, request, config);
-    return result.ok
-      ? { type: 'ok', value: result.message.amount }
-      : { type: 'info', error: 'no answer' };
-  }
-
-  *#transfer(f: string, account: string, value: unknown, token: number): Task<Outcome> {
-    const { env, config } = this.#context;
+  *#transfer(f: string, account: string, value: unknown, token: number): Task {
+    const { env, config, monitor } = this.#context;
     const changes = changesOf(f, account, value, true);
-    if (changes === null)
-      return { type: 'fail', error: `${f} of ${JSON.stringify(value)} is no such thing` };
-    // Money is with A; what a transfer credits, and goods, are with B.
-    const atB = (change: Change): boolean =>
-      f === 'transfer' ? change.delta > 0 : kindOf(change.account) === 'goods';
-    const request: Transfer = {
-      type: 'Transfer',
-      key: `${env.name}/${token}`,
-      debit: changes.filter((change) => !atB(change)),
-      credit: changes.filter(atB),
-    };
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.#context.complete(token, { type: 'fail', error });
+      return;
+    }
+    const request = transferOf(f, `${env.name}/${token}`, changes);
     const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
     for (let attempt = env.id; env.monotonicUs() < giveUpUs; attempt += 1) {
       // An instance that is silent may be down: the next one is asked, with the same key.
@@ -83,9 +83,21 @@ export class MessagingClient implements ClientProgram {
       const result = yield* env.call<TransferReply>(instance, request, config.attemptTimeoutUs);
       if (!result.ok) continue;
       const { ok, reason } = result.message;
-      if (!ok) this.#context.monitor?.refused(request.key);
-      return ok ? { type: 'ok', value } : { type: 'fail', error: reason };
+      if (!ok) monitor?.refused(request.key);
+      this.#context.complete(token, ok ? { type: 'ok', value } : { type: 'fail', error: reason });
+      return;
     }
-    return { type: 'info', error: 'no answer' };
+    this.#context.complete(token, NO_ANSWER);
   }
+}
+
+/** Money is with A; what a transfer credits, and goods, are with B. */
+function transferOf(f: string, key: string, changes: readonly Change[]): Transfer {
+  const debit: Change[] = [];
+  const credit: Change[] = [];
+  for (const change of changes) {
+    const isAtB = f === 'transfer' ? change.delta > 0 : kindOf(change.account) === 'goods';
+    (isAtB ? credit : debit).push(change);
+  }
+  return { type: 'Transfer', key, debit, credit };
 }

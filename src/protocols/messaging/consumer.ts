@@ -1,6 +1,7 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
 import { initialAmount } from '../bank.ts';
 import { LoggedNode } from '../logged-node.ts';
+import { RowAges } from '../row-ages.ts';
 import type { MessagingConfig } from './config.ts';
 import type {
   Apply,
@@ -33,7 +34,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   #puller: Puller | null = null;
   readonly drift = new Map<string, number>();
   readonly inbox = new Map<string, 'credited' | 'refused'>();
-  readonly #writtenUs = new Map<string, number>();
+  readonly #ages = new RowAges();
   /** Receipts that A has not booked yet: what B publishes is part of its local transaction. */
   readonly #receipts = new Map<string, { readonly producer: NodeId; readonly key: string }>();
 
@@ -51,7 +52,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   }
 
   protected override replay(records: readonly ConsumerRecord[]): void {
-    for (const state of [this.drift, this.inbox, this.#writtenUs, this.#receipts]) state.clear();
+    for (const state of [this.drift, this.inbox, this.#ages, this.#receipts]) state.clear();
     for (const record of records) this.#do(record);
     this.observer?.amounts(this.env.id, this.drift);
   }
@@ -71,7 +72,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     const { kind, key, credit, producer } = record;
     this.inbox.set(key, kind);
     // Rows found on disk count from the restart.
-    this.#writtenUs.set(key, this.env.monotonicUs());
+    this.#ages.written(key, this.env.monotonicUs());
     if (kind !== 'credited') return;
     for (const { account, delta } of credit)
       this.drift.set(account, (this.drift.get(account) ?? 0) + delta);
@@ -105,14 +106,15 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   }
 
   protected override receive(from: NodeId, message: Message, replyTo: number): void {
-    if (message.type === 'PullReply') this.#puller?.pulled(from, message as PullReply);
-    else if (message.type === 'SendBackReply') this.#puller?.sentBack(message as SendBackReply);
-    else if (message.type === 'ReceiptReply') this.#booked(message as ReceiptReply);
-    else if (message.type === 'Apply')
+    const { type } = message;
+    if (type === 'PullReply') this.#puller?.pulled(from, message as PullReply);
+    else if (type === 'SendBackReply') this.#puller?.sentBack(message as SendBackReply);
+    else if (type === 'ReceiptReply') this.#booked(message as ReceiptReply);
+    else if (type === 'Apply')
       this.apply((message as Apply).delivery, (result) => {
         this.env.reply(from, replyTo, { type: 'ApplyReply', result });
       });
-    else if (message.type === 'Read') {
+    else if (type === 'Read') {
       const amount = this.#amount((message as Read).account);
       this.env.reply(from, replyTo, { type: 'ReadReply', amount });
     }
@@ -142,12 +144,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   }
 
   #clean(): void {
-    const oldUs = this.env.monotonicUs() - this.retentionUs();
-    for (const [key, writtenUs] of this.#writtenUs)
-      if (writtenUs < oldUs) {
-        this.#writtenUs.delete(key);
-        this.inbox.delete(key);
-      }
+    this.#ages.clean(this.inbox, this.env.monotonicUs() - this.retentionUs());
     this.env.setTimer('clean', CLEAN_EVERY_US);
   }
 

@@ -2,19 +2,24 @@ import type { BrokerState } from './broker-state.ts';
 import type { Delivery, Position } from './messages.ts';
 
 /**
- * What a consumer of `group` gets next: at most `room` messages from where it stands. `readable`: how much of a queue it may
- * see; all of it when left out.
+ * What a consumer of `group` gets next: at most `room` messages from where it stands. `readable`: how much of each queue it
+ * may see; all of those that are left out.
  */
 export function deliveriesFor(
   state: BrokerState,
   group: number,
   positions: readonly Position[],
   room: number,
-  readable: (queue: number) => number = (queue) => state.queue(group, queue).length,
+  readable: readonly number[] = [],
 ): readonly Delivery[] {
   const found: Delivery[] = [];
-  for (const { queue, next } of positions)
-    for (let offset = next; offset < readable(queue) && found.length < room; offset += 1)
-      found.push({ queue, offset, ...state.queue(group, queue)[offset]! });
+  for (const { queue, next } of positions) {
+    const messages = state.queue(group, queue);
+    const end = queue < readable.length ? readable[queue]! : messages.length;
+    for (let offset = next; offset < end && found.length < room; offset += 1) {
+      const { content, attempt } = messages[offset]!;
+      found.push({ queue, offset, content, attempt });
+    }
+  }
   return found;
 }

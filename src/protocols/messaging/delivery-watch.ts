@@ -1,6 +1,7 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { fact } from '../../verdict/fact.ts';
 import type { Judge } from '../judge.ts';
+import { listOf } from '../short-list.ts';
 import { BrokerState, waitingKey } from './broker-state.ts';
 import type { MessagingConfig } from './config.ts';
 import type { Delivery, Result, SendBack } from './messages.ts';
@@ -25,13 +26,13 @@ export class DeliveryWatch {
   readonly #nowUs: () => number;
   /** The broker's life that its consumers know; offsets of earlier ones mean other messages. */
   #epoch = -1;
-  /** By `group/queue`: offsets below have been found finished. */
-  readonly #checkedTo = new Map<string, number>();
+  /** By group and queue: offsets below have been found finished. */
+  #checkedTo: readonly number[][];
   /** By `group/attempt:key`: since when it waits for its attempt, in µs of true time. */
   readonly #waitingSinceUs = new Map<string, number>();
   /** By `group/attempt:key`: this attempt has failed at the database. */
   readonly #failed = new Set<string>();
-  /** Where each key stands first. */
+  /** Where each key stands first; kept only where the order counts. */
   #places = new Map<string, { readonly queue: number; readonly offset: number }>();
   /** By `group/queue`: the furthest place that has had its effect. */
   readonly #furthest = new Map<string, number>();
@@ -50,6 +51,11 @@ export class DeliveryWatch {
     this.#ended = ended;
     this.#nowUs = nowUs;
     this.state = this.#empty();
+    this.#checkedTo = this.#nothingChecked();
+  }
+
+  #nothingChecked(): number[][] {
+    return listOf(this.#config.groups, () => listOf(this.#config.queues + 1, () => 0));
   }
 
   #empty(): BrokerState {
@@ -80,7 +86,7 @@ export class DeliveryWatch {
 
   #apply(record: BrokerRecord): void {
     this.state.apply(record, 0);
-    if (record.kind !== 'message') return;
+    if (!this.#config.ordered || record.kind !== 'message') return;
     const queue = this.state.queueOf(record.content.shardKey);
     const { key } = record.content;
     if (!this.#places.has(key))
@@ -92,7 +98,7 @@ export class DeliveryWatch {
     this.state = this.#empty();
     this.#places = new Map();
     this.#epoch = -1;
-    this.#checkedTo.clear();
+    this.#checkedTo = this.#nothingChecked();
     this.#furthest.clear();
     for (const { record } of entries) this.#apply(record);
   }
@@ -105,9 +111,9 @@ export class DeliveryWatch {
   /** `from` reports that its group has finished a queue below `offset`. */
   finished(from: NodeId, group: number, epoch: number, queue: number, offset: number): void {
     if (epoch !== this.#epoch) return;
-    const name = `${group}/${queue}`;
+    const checkedTo = this.#checkedTo[group]!;
     const messages = this.state.queue(group, queue);
-    for (let at = this.#checkedTo.get(name) ?? 0; at < offset; at += 1) {
+    for (let at = checkedTo[queue]!; at < offset; at += 1) {
       const queued = messages[at];
       if (queued !== undefined && !this.#isFinished(group, queued.content.key, queued.attempt)) {
         this.#judge.violated(
@@ -117,7 +123,7 @@ export class DeliveryWatch {
         );
         return;
       }
-      this.#checkedTo.set(name, at + 1);
+      checkedTo[queue] = at + 1;
     }
   }
 
@@ -149,7 +155,7 @@ export class DeliveryWatch {
   /** A message had its effect for the first time. */
   credited(from: NodeId, group: number, key: string): void {
     const place = this.#places.get(key);
-    if (!this.#config.ordered || place === undefined) return;
+    if (place === undefined) return;
     const name = `${group}/${place.queue}`;
     const furthest = this.#furthest.get(name) ?? -1;
     if (place.offset < furthest)
@@ -163,6 +169,7 @@ export class DeliveryWatch {
 
   /** A database has begun another life: effects that were not durable never happened. */
   databaseRecovered(group: number, keys: readonly string[], from: NodeId): void {
+    if (!this.#config.ordered) return;
     for (const name of [...this.#furthest.keys()])
       if (name.startsWith(`${group}/`)) this.#furthest.delete(name);
     const places = keys.map((key) => ({ key, place: this.#places.get(key) }));

@@ -8,8 +8,8 @@ import type { BrokerRecord, Content, HalfEnd } from './records.ts';
 export abstract class HalfStore extends MirroredNode {
   state = this.#empty();
   #stored = 0;
-  /** What is said when the replica stays away. */
-  readonly #unanswered = new Map<string, { readonly to: NodeId; readonly answer: SendHalfReply }>();
+  /** Answers that wait for the replica. */
+  readonly #unanswered = new Map<string, { readonly to: NodeId; readonly stored: SendHalfReply }>();
   /** Half messages whose message is being made safe. */
   protected readonly committing = new Set<string>();
   /** Ends that wait for the next batch of the op queue. */
@@ -53,13 +53,24 @@ export abstract class HalfStore extends MirroredNode {
     const half = `${this.epoch}-${this.#stored}`;
     const { key } = content;
     this.write({ kind: 'half', half, content });
-    const answer: SendHalfReply = { type: 'SendHalfReply', key, run, half, status: 'replica-away' };
-    this.#unanswered.set(half, { to: from, answer });
-    if (this.awaitsReplica()) this.env.setTimer(`replica:${half}`, this.config.replicaTimeoutUs);
+    const stored: SendHalfReply = { type: 'SendHalfReply', key, run, half, status: 'stored' };
+    if (this.awaitsReplica()) this.#answerInTime(from, stored);
+    else
+      this.safe(() => {
+        this.transmit(from, stored);
+      });
+  }
+
+  /** Whether the replica has it by then or not. */
+  #answerInTime(to: NodeId, stored: SendHalfReply): void {
+    const { half } = stored;
+    const timer = `replica:${half}`;
+    this.#unanswered.set(half, { to, stored });
+    this.env.setTimer(timer, this.config.replicaTimeoutUs);
     this.safe(() => {
       if (!this.#unanswered.delete(half)) return;
-      this.env.cancelTimer(`replica:${half}`);
-      this.transmit(from, { ...answer, status: 'stored' });
+      this.env.cancelTimer(timer);
+      this.transmit(to, stored);
     });
   }
 
@@ -68,7 +79,7 @@ export abstract class HalfStore extends MirroredNode {
     const unanswered = this.#unanswered.get(half);
     if (unanswered === undefined || !this.state.halves.has(half)) return;
     this.#unanswered.delete(half);
-    this.transmit(unanswered.to, unanswered.answer);
+    this.transmit(unanswered.to, { ...unanswered.stored, status: 'replica-away' });
   }
 
   protected endTx({ half, verdict }: EndTx): void {
@@ -120,9 +131,13 @@ export abstract class HalfStore extends MirroredNode {
 
   /** Ends go to the op queue in batches; one that a crash takes away is asked for again by a check. */
   protected op(half: string, end: HalfEnd): void {
-    this.#ops.set(half, end);
     const { opBatchUs, opBatchMax } = this.config;
-    if (opBatchUs === 0 || this.#ops.size >= opBatchMax) this.#writeOps();
+    if (opBatchUs === 0) {
+      this.write({ kind: 'ops', ends: [{ half, end }] });
+      return;
+    }
+    this.#ops.set(half, end);
+    if (this.#ops.size >= opBatchMax) this.#writeOps();
     else if (this.#ops.size === 1) this.env.setTimer('ops', opBatchUs);
   }
 

@@ -59,8 +59,9 @@ export class HalfWatch {
         'half-ends-once',
         fact`the half message ${half} ended as ${before} and as ${end}.`,
       );
+    if (end !== 'discarded') return;
     const checks = this.#checks.get(half) ?? 0;
-    if (end === 'discarded' && checks < this.#checkMax)
+    if (checks < this.#checkMax)
       this.#violated(
         'checked-in-full',
         fact`the half message ${half} is discarded after ${checks} checks; it is entitled to ${this.#checkMax}.`,

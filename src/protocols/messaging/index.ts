@@ -57,5 +57,5 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     stallUs: ({ pullTimeoutUs, memberTimeoutUs }: MessagingConfig) =>
       pullTimeoutUs + memberTimeoutUs,
   },
-  monitorMemory: { ignored: ['#config', '#messages'] },
+  monitorMemory: { ignored: ['#config', '#messages', '#complaint'] },
 };

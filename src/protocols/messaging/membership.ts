@@ -1,15 +1,18 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { ofNode, removeAt } from '../short-list.ts';
 
 interface Member {
-  readonly heardUs: number;
-  readonly holds: ReadonlySet<number>;
+  readonly node: NodeId;
+  heardUs: number;
+  holds: readonly number[];
 }
 
 /** The processes of one consumer group, and which queue belongs to which of them. Volatile: after a restart they come again. */
 export class Membership {
   readonly #queueCount: number;
   readonly #memberUs: number;
-  readonly #members = new Map<NodeId, Member>();
+  /** In the order of their nodes. */
+  readonly #members: Member[] = [];
 
   /** `memberUs`: a process that is silent for longer is a member no more. */
   constructor(queueCount: number, memberUs: number) {
@@ -19,22 +22,35 @@ export class Membership {
 
   /** `holds`: the queues that `node` takes for its own. */
   heard(node: NodeId, holds: readonly number[], nowUs: number): void {
-    this.#members.set(node, { heardUs: nowUs, holds: new Set(holds) });
-    for (const [other, { heardUs }] of this.#members)
-      if (nowUs - heardUs > this.#memberUs) this.#members.delete(other);
+    const members = this.#members;
+    const member = ofNode(members, node) ?? this.#join(node, holds, nowUs);
+    member.heardUs = nowUs;
+    member.holds = holds;
+    for (let at = members.length - 1; at >= 0; at -= 1)
+      if (nowUs - members[at]!.heardUs > this.#memberUs) removeAt(members, at);
+  }
+
+  #join(node: NodeId, holds: readonly number[], heardUs: number): Member {
+    const member = { node, heardUs, holds };
+    this.#members.push(member);
+    this.#members.sort((a, b) => a.node - b.node);
+    return member;
   }
 
   /** Its even share of the queues; `letGo`: only those that no other member still holds. */
   queuesOf(node: NodeId, letGo: boolean): readonly number[] {
-    const members = [...this.#members.keys()].sort((a, b) => a - b);
+    const members = this.#members;
     const share: number[] = [];
     for (let queue = 0; queue < this.#queueCount; queue += 1)
-      if (members[queue % members.length] === node && !(letGo && this.#heldByOther(queue, node)))
+      if (
+        members[queue % members.length]?.node === node &&
+        !(letGo && this.#heldByOther(queue, node))
+      )
         share.push(queue);
     return share;
   }
 
   #heldByOther(queue: number, node: NodeId): boolean {
-    return [...this.#members].some(([other, { holds }]) => other !== node && holds.has(queue));
+    return this.#members.some((other) => other.node !== node && other.holds.includes(queue));
   }
 }

@@ -173,13 +173,17 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
    * well. Whoever waits may wait for long.
    */
   protected safe(then: () => void): void {
-    const count = this.#entries.length;
-    const flushed = (): void => {
-      if (!this.awaitsReplica() || this.#confirmed >= count) then();
-      else this.#waiting.push({ count, then });
-    };
+    const flushed = this.awaitsReplica() ? this.#whenConfirmed(this.#entries.length, then) : then;
     if (this.config.flush === 'sync') this.log.force(flushed);
     else flushed();
+  }
+
+  /** `then`, held back until the replica has `count` entries. */
+  #whenConfirmed(count: number, then: () => void): () => void {
+    return () => {
+      if (this.#confirmed >= count) then();
+      else this.#waiting.push({ count, then });
+    };
   }
 
   /** The replica has not confirmed all that is here. */

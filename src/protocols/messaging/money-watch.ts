@@ -1,23 +1,26 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { fact, type Fact } from '../../verdict/fact.ts';
-import { type Kind, kindOf } from '../bank.ts';
+import { addTo, type Kind, type Sums } from '../bank.ts';
 import { broken, type Judge } from '../judge.ts';
 import type { InvariantViolation } from '../protocol.ts';
+import { listOf } from '../short-list.ts';
 import type { Credit } from './messages.ts';
 import type { Drift } from './observer.ts';
 import type { ProducerRecord } from './records.ts';
 import type { Roles } from './roles.ts';
-
-type Sums = Record<Kind, number>;
-
-const KINDS: readonly Kind[] = ['money', 'goods'];
 
 /** Where the money of one key is. */
 interface Ghost {
   readonly key: string;
   /** In the order in which the keys came up. */
   readonly number: number;
+  /** Who has written it last. */
+  producer: NodeId | null;
   credit: Credit;
+  /** What A has debited and B not credited. */
+  underWay: Credit | null;
+  /** Committed, and neither carried out everywhere nor given up. */
+  isOwed: boolean;
   debits: number;
   /** Receipts that A has booked. */
   receipts: number;
@@ -32,6 +35,12 @@ interface Ghost {
   creditedUs: number | null;
 }
 
+interface Complaint {
+  readonly key: string;
+  readonly isMessage: boolean;
+  readonly violations: readonly InvariantViolation[];
+}
+
 /** Judges that every key is debited once at A, has its effect once at each group, and that nothing comes from nowhere. */
 export class MoneyWatch {
   /** From A's commit to B's effect, in µs, the longest. */
@@ -41,15 +50,13 @@ export class MoneyWatch {
   readonly #roles: Roles;
   readonly #nowUs: () => number;
   readonly #ghosts = new Map<string, Ghost>();
-  /** What A has debited and B not credited, by key and all together. */
-  readonly #underWay = new Map<Ghost, Credit>();
-  readonly #allUnderWay: Sums = { money: 0, goods: 0 };
-  /** Committed, and neither carried out everywhere nor given up. */
   readonly #owed = new Set<Ghost>();
-  /** Which keys a producer has written. */
-  readonly #keys = new Map<NodeId, Set<string>>();
   /** How far all accounts of a node together are from what they began with. */
   readonly #drifts = new Map<NodeId, Sums>();
+  /** These drifts, and all that is under way. */
+  readonly #surplus: Sums = { money: 0, goods: 0 };
+  /** What was last said to be unfinished; null: something has changed since. It is asked for again and again while a pause lasts. */
+  #complaint: Complaint | null = null;
 
   constructor(judge: Judge, servers: readonly NodeId[], roles: Roles, nowUs: () => number) {
     this.#judge = judge;
@@ -64,11 +71,14 @@ export class MoneyWatch {
     const ghost: Ghost = {
       key,
       number: this.#ghosts.size,
+      producer: null,
       credit: [],
+      underWay: null,
+      isOwed: false,
       debits: 0,
       receipts: 0,
       reversals: 0,
-      credits: this.#roles.consumers.map(() => 0),
+      credits: listOf(this.#roles.consumers.length, () => 0),
       alarmed: false,
       refused: false,
       committedUs: null,
@@ -83,26 +93,27 @@ export class MoneyWatch {
     const { debits, reversals, credits, alarmed, committedUs } = ghost;
     const isUnderWay = debits === 1 && reversals === 0 && credits[0] === 0;
     const isOwed = committedUs !== null && reversals === 0 && !alarmed && credits.includes(0);
-    if (isUnderWay) this.#moves(ghost, ghost.credit);
-    else if (this.#underWay.has(ghost)) this.#moves(ghost, []);
-    if (isOwed) this.#owed.add(ghost);
-    else this.#owed.delete(ghost);
+    const underWay = isUnderWay ? ghost.credit : null;
+    if (underWay !== ghost.underWay) {
+      this.#count(ghost.underWay, -1);
+      this.#count(underWay, 1);
+      ghost.underWay = underWay;
+    }
+    if (isOwed && !ghost.isOwed) this.#owed.add(ghost);
+    else if (ghost.isOwed && !isOwed) this.#owed.delete(ghost);
+    ghost.isOwed = isOwed;
+    this.#complaint = null;
   }
 
-  /** So much is under way for the key now. */
-  #moves(ghost: Ghost, credit: Credit): void {
-    const before = this.#underWay.get(ghost) ?? [];
-    for (const { account, delta } of before) this.#allUnderWay[kindOf(account)] -= delta;
-    for (const { account, delta } of credit) this.#allUnderWay[kindOf(account)] += delta;
-    if (credit.length > 0) this.#underWay.set(ghost, credit);
-    else this.#underWay.delete(ghost);
+  #count(credit: Credit | null, times: 1 | -1): void {
+    if (credit !== null)
+      for (const { account, delta } of credit) addTo(this.#surplus, account, times * delta);
   }
 
   producerDid(node: NodeId, record: ProducerRecord): void {
     const ghost = this.#ghost(record.key);
     if (record.kind === 'debit') {
-      const keys = this.#keys.get(node) ?? new Set();
-      this.#keys.set(node, keys.add(record.key));
+      ghost.producer = node;
       ghost.credit = record.credit;
       ghost.debits += 1;
       if (ghost.debits > 1)
@@ -113,8 +124,7 @@ export class MoneyWatch {
       this.#noMeansNo(ghost);
     } else if (record.kind === 'reversed') ghost.reversals += 1;
     else if (record.kind === 'receipt') {
-      const keys = this.#keys.get(node) ?? new Set();
-      this.#keys.set(node, keys.add(record.key));
+      ghost.producer = node;
       ghost.receipts += 1;
       if (ghost.receipts > 1)
         this.#violated(
@@ -142,8 +152,8 @@ export class MoneyWatch {
 
   /** What is not in the log any more never happened. */
   producerRecovered(node: NodeId, records: readonly ProducerRecord[]): void {
-    for (const key of this.#keys.get(node) ?? []) {
-      const ghost = this.#ghost(key);
+    for (const ghost of this.#ghosts.values()) {
+      if (ghost.producer !== node) continue;
       ghost.debits = 0;
       ghost.reversals = 0;
       ghost.receipts = 0;
@@ -197,43 +207,51 @@ export class MoneyWatch {
     const { producers, consumers } = this.#roles;
     if (!producers.includes(node) && node !== consumers[0]) return;
     const own: Sums = { money: 0, goods: 0 };
-    for (const [account, amount] of drift) own[kindOf(account)] += amount;
+    drift.forEach((amount, account) => {
+      addTo(own, account, amount);
+    });
+    const before = this.#drifts.get(node);
     this.#drifts.set(node, own);
+    const surplus = this.#surplus;
+    surplus.money += own.money - (before?.money ?? 0);
+    surplus.goods += own.goods - (before?.goods ?? 0);
     if (this.#drifts.size <= producers.length) return;
-    const sums = this.#sums();
-    for (const kind of KINDS)
-      if (sums[kind] !== 0)
-        this.#violated(
-          'conservation',
-          fact`${Math.abs(sums[kind])} of ${kind} ${sums[kind] > 0 ? 'came from nowhere' : 'are gone'}: debits are not credits, reversals and what is under way.`,
-        );
+    if (surplus.money !== 0) this.#unbalanced('money', surplus.money);
+    if (surplus.goods !== 0) this.#unbalanced('goods', surplus.goods);
   }
 
-  #sums(): Sums {
-    const sums = { ...this.#allUnderWay };
-    for (const drift of this.#drifts.values()) for (const kind of KINDS) sums[kind] += drift[kind];
-    return sums;
+  #unbalanced(kind: Kind, surplus: number): void {
+    this.#violated(
+      'conservation',
+      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}: debits are not credits, reversals and what is under way.`,
+    );
   }
 
-  /** Committed debits whose effect has neither happened nor been given up with an alarm or a reversal. */
+  /** Committed debits whose effect has neither happened nor been given up with an alarm or a reversal. `messages`: their keys. */
   unfinished(
     lost: 'no-loss' | 'every-row-sent',
-    isMessage: (key: string) => boolean,
+    messages: ReadonlySet<string>,
   ): readonly InvariantViolation[] {
-    let first: Ghost | null = null;
-    for (const ghost of this.#owed)
-      if (first === null || ghost.number < first.number) first = ghost;
-    if (first === null) return [];
-    const { key, credit, credits } = first;
+    if (this.#owed.size === 0) return [];
+    if (this.#complaint === null || this.#complaint.isMessage !== messages.has(this.#complaint.key))
+      this.#complaint = this.#complain(lost, messages);
+    return this.#complaint.violations;
+  }
+
+  /** Of the key that came up first. */
+  #complain(lost: string, messages: ReadonlySet<string>): Complaint {
+    const { key, credit, credits } = [...this.#owed].reduce((a, b) =>
+      b.number < a.number ? b : a,
+    );
+    const isMessage = messages.has(key);
     const text = credit.map(({ account, delta }) => `${delta} of ${account}`).join(', ');
     const consumer = this.#judge.name(this.#roles.consumers[credits.indexOf(0)]!);
-    return [
-      broken(
-        isMessage(key) ? 'consumed-in-the-end' : lost,
-        this.#servers,
-        fact`A committed ${key}, and its ${text} never happened at ${consumer}; nobody was told.`,
-      ),
-    ];
+    const violation = broken(
+      isMessage ? 'consumed-in-the-end' : lost,
+      this.#servers,
+      fact`A committed ${key}, and its ${text} never happened at ${consumer}; nobody was told.`,
+    );
+    return { key, isMessage, violations: [violation] };
   }
 
   #violated(invariant: string, sentence: Fact): void {

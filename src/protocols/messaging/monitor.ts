@@ -15,7 +15,7 @@ import { type RecordName, ShadowLog } from '../shadow-log.ts';
 import type { MessagingConfig } from './config.ts';
 import { DeliveryWatch } from './delivery-watch.ts';
 import { HalfWatch } from './half-watch.ts';
-import type { Delivery, MessagingMessage, Result } from './messages.ts';
+import type { Delivery, MessagingMessage, Pull, Result } from './messages.ts';
 import { MoneyWatch } from './money-watch.ts';
 import type { Drift, MessagingObserver } from './observer.ts';
 import type { BrokerRecord, ConsumerRecord, Entry, ProducerRecord } from './records.ts';
@@ -153,7 +153,8 @@ export class MessagingMonitor implements MessagingObserver {
   replicaLog(): ShadowLog<Entry> {
     this.#replica ??= new ShadowLog<Entry>(entryName, {
       onAppended: (entry) => {
-        if (this.#config.flush === 'async') this.#replicaHas.add(entryName(entry).join(':'));
+        const name = this.#config.flush === 'async' ? entryName(entry) : null;
+        if (name !== null) this.#replicaHas.add(name.join(':'));
       },
     });
     this.logs.set('replica', this.#replica);
@@ -184,18 +185,30 @@ export class MessagingMonitor implements MessagingObserver {
   sending(from: NodeId, to: NodeId, message: MessagingMessage): void {
     this.#messages += 1;
     this.#talk.sending(from, message);
-    const group = groupOf(this.#roles, from);
-    if (message.type === 'CheckTx') this.#halves.checking(message.half);
-    else if (message.type === 'SendHalfReply' && message.status === 'replica-away')
+    const roles = this.#roles;
+    const { type } = message;
+    if (type === 'Pull') {
+      if (to === roles.broker) this.#pulls(from, message);
+    } else if (type === 'PullReply') {
+      if (from === roles.broker) this.#deliveries.lives(message.epoch);
+    } else if (type === 'AckOffset')
+      this.#deliveries.finished(
+        from,
+        groupOf(roles, from),
+        message.epoch,
+        message.queue,
+        message.offset,
+      );
+    else if (type === 'SendBack') this.#deliveries.sentBack(from, groupOf(roles, from), message);
+    else if (type === 'CheckTx') this.#halves.checking(message.half);
+    else if (type === 'SendHalfReply' && message.status === 'replica-away')
       this.#withoutReplica += 1;
-    else if (message.type === 'PullReply' && from === this.#roles.broker)
-      this.#deliveries.lives(message.epoch);
-    else if (message.type === 'SendBack') this.#deliveries.sentBack(from, group, message);
-    else if (message.type === 'AckOffset')
-      this.#deliveries.finished(from, group, message.epoch, message.queue, message.offset);
-    else if (message.type === 'Pull' && to === this.#roles.broker)
-      for (const { queue, done } of message.positions)
-        this.#deliveries.finished(from, group, message.epoch, queue, done);
+  }
+
+  #pulls(from: NodeId, { epoch, positions }: Pull): void {
+    const group = groupOf(this.#roles, from);
+    for (const { queue, done } of positions)
+      this.#deliveries.finished(from, group, epoch, queue, done);
   }
 
   applied(node: NodeId, delivery: Delivery, result: Result): void {
@@ -238,7 +251,7 @@ export class MessagingMonitor implements MessagingObserver {
 
   unfinished(): readonly InvariantViolation[] {
     const lost = this.#config.mode === 'outbox' ? 'every-row-sent' : 'no-loss';
-    return this.#money.unfinished(lost, (key) => this.#deliveries.state.known.has(key));
+    return this.#money.unfinished(lost, this.#deliveries.state.known);
   }
 }
 
@@ -247,7 +260,7 @@ function keyedName(record: ProducerRecord | ConsumerRecord): RecordName {
 }
 
 /** Of other records nobody asks. */
-function entryName({ record }: Entry): RecordName {
+function entryName({ record }: Entry): RecordName | null {
   if (record.kind === 'half') return [record.kind, record.half];
-  return [record.kind, record.kind === 'message' ? record.content.key : ''];
+  return record.kind === 'message' ? [record.kind, record.content.key] : null;
 }

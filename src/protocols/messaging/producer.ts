@@ -98,7 +98,6 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
   /** One local transaction, in memory. */
   #do(record: ProducerRecord): void {
     const { kind, key } = record;
-    const row = this.rows.get(key);
     if (kind === 'debit') {
       const { debit, credit } = record;
       this.rows.set(key, { state: 'debited', debit, credit });
@@ -110,10 +109,14 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
     } else if (kind === 'sent') this.#outbox.remove(key);
     else if (kind === 'receipt') this.#receipts.add(record.id);
     else if (kind === 'barrier') this.rows.set(key, { state: 'barred', debit: [], credit: [] });
-    else if (row !== undefined) {
-      this.rows.set(key, { ...row, state: 'reversed' });
-      for (const { account, delta } of row.debit) this.#add(account, -delta);
-    }
+    else this.#reverse(key);
+  }
+
+  #reverse(key: string): void {
+    const row = this.rows.get(key);
+    if (row === undefined) return;
+    this.rows.set(key, { state: 'reversed', debit: row.debit, credit: row.credit });
+    for (const { account, delta } of row.debit) this.#add(account, -delta);
   }
 
   #amount(account: string): number {

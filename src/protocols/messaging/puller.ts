@@ -1,9 +1,9 @@
 import type { NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { remove, removeAt } from '../short-list.ts';
 import type { MessagingConfig } from './config.ts';
 import type {
   Delivery,
   MessagingMessage,
-  Place,
   Position,
   PullReply,
   Result,
@@ -26,9 +26,9 @@ interface Owned {
   next: number;
   /** Everything below is finished. */
   done: number;
-  readonly finished: Set<number>;
+  readonly finished: number[];
   readonly waiting: Delivery[];
-  readonly running: Map<number, Delivery>;
+  readonly running: Delivery[];
 }
 
 /** Pulls the messages of one process of a consumer group, and reports how far it is: never beyond what is unfinished. */
@@ -37,12 +37,12 @@ export class Puller {
   readonly #broker: NodeId;
   readonly #replica: NodeId | null;
   #epoch = 0;
-  #owned = new Map<number, Owned>();
+  #owned: readonly Owned[] = [];
   #silent = 0;
   #number = 0;
   /** Nothing was asked for: everything is busy. */
   #full = false;
-  /** What the broker was told of messages that are sent back. */
+  /** What the broker was told of messages that are sent back, by the names of their timers. */
   readonly #results = new Map<string, 'failed' | 'refused'>();
 
   constructor(host: PullerHost, broker: NodeId, replica: NodeId | null) {
@@ -52,12 +52,20 @@ export class Puller {
   }
 
   get positions(): readonly Position[] {
-    return [...this.#owned.values()].map(({ queue, next, done }) => ({ queue, next, done }));
+    const positions: Position[] = [];
+    for (const { queue, next, done } of this.#owned) positions.push({ queue, next, done });
+    return positions;
+  }
+
+  #own(queue: number): Owned | undefined {
+    const owned = this.#owned;
+    for (let at = 0; at < owned.length; at += 1) if (owned[at]!.queue === queue) return owned[at];
+    return undefined;
   }
 
   /** After a start or restart: nothing is ours before the broker says so. */
   begin(): void {
-    this.#owned.clear();
+    this.#owned = [];
     this.#results.clear();
     this.#epoch = 0;
     this.#silent = 0;
@@ -81,10 +89,8 @@ export class Puller {
     this.#number += 1;
     const { positions } = this;
     const replica = this.#silent % 2 === 1 && positions.length > 0 ? this.#replica : null;
-    const busy = [...this.#owned.values()].reduce(
-      (sum, { waiting, running }) => sum + waiting.length + running.size,
-      0,
-    );
+    let busy = 0;
+    for (const { waiting, running } of this.#owned) busy += waiting.length + running.length;
     const room = Math.max(0, config.threads - busy);
     this.#full = room === 0;
     this.host.transmit(replica ?? this.#broker, {
@@ -110,12 +116,12 @@ export class Puller {
         return;
       }
       // Another life of the broker: its offsets mean other messages.
-      this.#owned.clear();
+      this.#owned = [];
       this.#epoch = epoch;
     }
     if (assigned !== null) this.#assign(assigned);
     for (const delivery of deliveries) {
-      const owned = this.#owned.get(delivery.queue);
+      const owned = this.#own(delivery.queue);
       if (owned?.next !== delivery.offset) continue;
       owned.next += 1;
       owned.waiting.push(delivery);
@@ -126,20 +132,21 @@ export class Puller {
 
   #assign(assigned: NonNullable<PullReply['assigned']>): void {
     const before = this.#owned;
-    this.#owned = new Map();
-    for (const { queue, offset } of assigned) {
-      const owned = before.get(queue) ?? {
-        queue,
-        next: offset,
-        done: offset,
-        finished: new Set(),
-        waiting: [],
-        running: new Map(),
-      };
-      this.#owned.set(queue, owned);
-      before.delete(queue);
-    }
-    for (const owned of before.values()) this.lost([...owned.waiting, ...owned.running.values()]);
+    const after: Owned[] = [];
+    for (const { queue, offset } of assigned)
+      after.push(
+        this.#own(queue) ?? {
+          queue,
+          next: offset,
+          done: offset,
+          finished: [],
+          waiting: [],
+          running: [],
+        },
+      );
+    this.#owned = after;
+    for (const owned of before)
+      if (!after.includes(owned)) this.lost([...owned.waiting, ...owned.running]);
   }
 
   /** These belong to another process now, which begins with them. */
@@ -150,17 +157,17 @@ export class Puller {
 
   #work(): void {
     const { threads, ordered } = this.host.config;
-    for (const owned of this.#owned.values())
-      while (owned.waiting.length > 0 && owned.running.size < (ordered ? 1 : threads)) {
+    for (const owned of this.#owned)
+      while (owned.waiting.length > 0 && owned.running.length < (ordered ? 1 : threads)) {
         const delivery = owned.waiting.shift()!;
-        owned.running.set(delivery.offset, delivery);
+        owned.running.push(delivery);
         this.carryOut(delivery);
       }
   }
 
   protected carryOut(delivery: Delivery): void {
-    const owned = this.#owned.get(delivery.queue);
-    const wanted = (): boolean => this.#owned.get(delivery.queue) === owned;
+    const owned = this.#own(delivery.queue);
+    const wanted = (): boolean => this.#own(delivery.queue) === owned;
     this.host.apply(
       delivery,
       (result) => {
@@ -187,46 +194,55 @@ export class Puller {
     const delivery = this.#running(subject);
     if (delivery === undefined) return;
     const again = { ...delivery, attempt: delivery.attempt + 1 };
-    this.#owned.get(delivery.queue)!.running.set(delivery.offset, again);
+    const { running } = this.#own(delivery.queue)!;
+    running[running.indexOf(delivery)] = again;
     this.carryOut(again);
   }
 
   #running(subject: string): Delivery | undefined {
-    const [queue, offset] = subject.split('/').map(Number);
-    return this.#owned.get(queue!)?.running.get(offset!);
+    const slash = subject.indexOf('/');
+    return this.#runningAt(Number(subject.slice(0, slash)), Number(subject.slice(slash + 1)));
+  }
+
+  #runningAt(queue: number, offset: number): Delivery | undefined {
+    return this.#own(queue)?.running.find((delivery) => delivery.offset === offset);
   }
 
   /** The broker puts it into the retry table or gives it up; only then it is finished here. */
   protected sendBack({ queue, offset }: Delivery, result: 'failed' | 'refused'): void {
-    this.#results.set(`${queue}/${offset}`, result);
-    this.#transmitBack(queue, offset, result);
+    const timer = backTimer(queue, offset);
+    this.#results.set(timer, result);
+    this.host.transmit(this.#broker, {
+      type: 'SendBack',
+      epoch: this.#epoch,
+      queue,
+      offset,
+      result,
+    });
+    this.host.env.setTimer(timer, this.host.config.pullTimeoutUs);
   }
 
   #sendBackAgain(subject: string): void {
     const delivery = this.#running(subject);
-    const result = this.#results.get(subject);
-    if (delivery !== undefined && result !== undefined)
-      this.#transmitBack(delivery.queue, delivery.offset, result);
-  }
-
-  #transmitBack(queue: number, offset: number, result: 'failed' | 'refused'): void {
-    const place: Place = { epoch: this.#epoch, queue, offset };
-    this.host.transmit(this.#broker, { type: 'SendBack', ...place, result });
-    this.host.env.setTimer(`back:${queue}/${offset}`, this.host.config.pullTimeoutUs);
+    const result = delivery && this.#results.get(backTimer(delivery.queue, delivery.offset));
+    if (delivery !== undefined && result !== undefined) this.sendBack(delivery, result);
   }
 
   sentBack({ epoch, queue, offset }: SendBackReply): void {
     if (epoch !== this.#epoch) return;
-    const delivery = this.#owned.get(queue)?.running.get(offset);
+    const delivery = this.#runningAt(queue, offset);
     if (delivery !== undefined) this.finished(delivery);
   }
 
   protected finished({ queue, offset }: Delivery): void {
-    const owned = this.#owned.get(queue);
-    if (owned?.running.delete(offset) !== true) return;
-    this.#results.delete(`${queue}/${offset}`);
-    this.host.env.cancelTimer(`back:${queue}/${offset}`);
-    owned.finished.add(offset);
+    const owned = this.#own(queue);
+    const place = owned?.running.findIndex((delivery) => delivery.offset === offset) ?? -1;
+    if (owned === undefined || place < 0) return;
+    removeAt(owned.running, place);
+    const timer = backTimer(queue, offset);
+    this.#results.delete(timer);
+    this.host.env.cancelTimer(timer);
+    owned.finished.push(offset);
     owned.done = this.doneBelow(owned.done, owned.finished);
     this.acknowledge(queue, owned.done);
     this.#work();
@@ -234,14 +250,18 @@ export class Puller {
   }
 
   /** The lowest unfinished offset: what is finished beyond it is not reported. */
-  protected doneBelow(done: number, finished: Set<number>): number {
+  protected doneBelow(done: number, finished: number[]): number {
     let below = done;
-    while (finished.delete(below)) below += 1;
+    while (remove(finished, below)) below += 1;
     return below;
   }
 
   protected acknowledge(queue: number, offset: number): void {
-    const place: Place = { epoch: this.#epoch, queue, offset };
-    this.host.transmit(this.#broker, { type: 'AckOffset', ...place });
+    this.host.transmit(this.#broker, { type: 'AckOffset', epoch: this.#epoch, queue, offset });
   }
+}
+
+/** After it, a message is sent back once more. */
+function backTimer(queue: number, offset: number): string {
+  return `back:${queue}/${offset}`;
 }

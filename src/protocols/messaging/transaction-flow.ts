@@ -120,7 +120,8 @@ export class TransactionFlow {
     const { key } = running.transfer;
     running.outboxId = this.host.nextOutboxId();
     env.mark('local', { key });
-    const [shortestUs, longestUs] = config.localTxUs;
+    const shortestUs = config.localTxUs[0];
+    const longestUs = config.localTxUs[1];
     const lengthUs =
       shortestUs === longestUs ? shortestUs : env.random('local').between(shortestUs, longestUs);
     env.setTimer(`local:${key}`, lengthUs);
@@ -179,8 +180,10 @@ export class TransactionFlow {
   }
 
   #answer({ askers }: Running, reason: string): void {
-    for (const { from, replyTo } of askers.splice(0))
+    while (askers.length > 0) {
+      const { from, replyTo } = askers.shift()!;
       this.host.env.reply(from, replyTo, { type: 'TransferReply', ok: reason === '', reason });
+    }
   }
 }
 

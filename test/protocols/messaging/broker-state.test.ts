@@ -76,7 +76,7 @@ describe("a broker's state", () => {
         1,
       );
       const most = Math.min(readable, 5);
-      const found = deliveriesFor(state, 0, [{ queue: 0, next, done: 0 }], room, () => most);
+      const found = deliveriesFor(state, 0, [{ queue: 0, next, done: 0 }], room, [most]);
       const expected = [0, 1, 2, 3, 4].filter((n) => n >= next && n < most).slice(0, room);
       expect(found.map(({ offset }) => offset)).toEqual(expected);
     },

@@ -68,7 +68,7 @@ class RefusesWithoutRow extends Consumer {
 class AcknowledgesTheHighest extends Puller {
   #highest = 0;
 
-  protected override doneBelow(_done: number, finished: Set<number>): number {
+  protected override doneBelow(_done: number, finished: number[]): number {
     this.#highest = Math.max(...finished) + 1;
     return this.#highest;
   }
