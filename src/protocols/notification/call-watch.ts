@@ -17,12 +17,13 @@ interface Told {
   lastCallUs: number;
   acked: boolean;
   alarmed: boolean;
-  /** Who made which attempt. */
-  readonly makers: Map<number, NodeId>;
+  /** Who made each attempt, the first at 0. */
+  readonly makers: NodeId[];
 }
 
 /** A row of the table that has not come to its end. */
 interface OpenRow {
+  readonly name: string;
   attempts: number;
   /** Counted, and neither called nor anything else since: the disk is at work. */
   begun: boolean;
@@ -63,7 +64,7 @@ export class CallWatch {
     if (record.kind === 'attempt') this.#claimed.set(name, (this.#claimed.get(name) ?? 0) + 1);
     if (record.kind === 'success' || record.kind === 'failed') this.#open.delete(name);
     if (record.kind === 'pending')
-      this.#open.set(name, { attempts: 0, begun: false, waitingSinceUs: null });
+      this.#open.set(name, { name, attempts: 0, begun: false, waitingSinceUs: null });
     const row = this.#open.get(name);
     if (row === undefined) return;
     row.waitingSinceUs = null;
@@ -86,14 +87,14 @@ export class CallWatch {
    * look to look: what stops the keeper itself is no delay.
    */
   attended(clockUs: number): void {
-    for (const [name, row] of this.#open) {
+    for (const row of this.#open.values()) {
       if (row.begun || row.attempts >= this.#config.scheduleUs.length) continue;
       row.waitingSinceUs ??= clockUs;
       const waitedUs = clockUs - row.waitingSinceUs;
       if (waitedUs <= this.#longestWaitUs(row)) continue;
       this.#violated(
         'none-held-up',
-        say`${name} has waited ${waitedUs / 1_000} ms for call ${row.attempts + 1}, and was passed over.`,
+        say`${row.name} has waited ${waitedUs / 1_000} ms for call ${row.attempts + 1}, and was passed over.`,
         [
           say`Its pause is at most ${longestPauseUs(this.#config, row.attempts) / 1_000} ms by the schedule.`,
         ],
@@ -147,10 +148,10 @@ export class CallWatch {
   /** The first broken rule tells most: who makes it, for whose claim, and whether it had to be made at all. */
   #judgeMaker(from: NodeId, call: Call, { makers }: Told): void {
     const { attempt } = call;
-    const maker = makers.get(attempt);
-    const claimed = this.#claimed.get(nameOf(call)) ?? 0;
-    const told = (): string =>
-      `${this.#judge.name(from)} makes attempt ${attempt} of ${nameOf(call)}`;
+    const maker = makers[attempt - 1];
+    const name = nameOf(call);
+    const claimed = this.#claimed.get(name) ?? 0;
+    const told = (): string => `${this.#judge.name(from)} makes attempt ${attempt} of ${name}`;
     if (maker !== undefined && maker !== from)
       this.#violated(
         'one-sender-per-attempt',
@@ -161,9 +162,9 @@ export class CallWatch {
         'one-sender-per-attempt',
         say`${told()}, and attempt ${claimed} was claimed meanwhile.`,
       );
-    else if (this.#table.isDurable('success', nameOf(call)))
+    else if (this.#table.isDurable('success', name))
       this.#violated('success-is-final', say`${told()}, and the table has it as delivered.`);
-    makers.set(attempt, from);
+    makers[attempt - 1] = from;
   }
 
   acked(fact: Fact): void {
@@ -190,7 +191,7 @@ export class CallWatch {
     const name = nameOf(fact);
     const known = this.#told.get(name);
     if (known !== undefined) return known;
-    const told = { calls: 0, lastCallUs: 0, acked: false, alarmed: false, makers: new Map() };
+    const told = { calls: 0, lastCallUs: 0, acked: false, alarmed: false, makers: [] };
     this.#told.set(name, told);
     return told;
   }

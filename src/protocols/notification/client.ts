@@ -2,10 +2,13 @@ import type { Task } from '../../sim/engine/env.ts';
 import { askAgain } from '../ask-again.ts';
 import { type Change as BankChange, changesOf, kindOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
+import { mapped } from '../short-list.ts';
 import type { NotificationConfig } from './config.ts';
 import type { Balance, BalanceReply, Change, ChangeReply, Read, ReadReply } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
 import { homeOf, rolesOf, type Roles } from './roles.ts';
+
+const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
 
 /**
  * A client: `change` moves the state of a key at A to its next version, `read` asks its receiver which version it knows. `transfer`
@@ -22,56 +25,57 @@ export class NotificationClient implements ClientProgram {
     this.#roles = rolesOf(context.config, context.servers);
   }
 
-  perform(operation: OperationRequest, token: number): void {
-    this.#context.env.spawn(this.#perform(operation, token));
-  }
-
-  *#perform({ f, key, value }: OperationRequest, token: number): Task {
+  perform({ f, key, value }: OperationRequest, token: number): void {
+    const { env } = this.#context;
     const name = key ?? 'x';
-    let outcome: Outcome;
-    if (f === 'read') outcome = yield* this.#read(name);
-    else if (f === 'audit') outcome = yield* this.#audit(value, name);
-    else if (f === 'change') outcome = yield* this.#change(name, token, [], []);
-    else outcome = yield* this.#business(f, name, value, token);
-    this.#context.complete(token, outcome);
+    if (f === 'read') env.spawn(this.#read(name, token));
+    else if (f === 'audit')
+      env.spawn(this.#audit(Array.isArray(value) ? mapped(value, String) : [name], token));
+    else if (f === 'change') env.spawn(this.#change(name, token, [], []));
+    else env.spawn(this.#business(f, name, value, token));
   }
 
-  *#audit(value: unknown, name: string): Task<Outcome> {
+  *#audit(accounts: readonly string[], token: number): Task {
     const { env, config, monitor } = this.#context;
     const amounts: Record<string, number> = {};
     for (const side of ['A', 'B'])
-      for (const account of Array.isArray(value) ? value.map(String) : [name]) {
+      for (const account of accounts) {
         const request: Balance = { type: 'Balance', account };
         const { source, receivers } = this.#roles;
         const server = side === 'A' ? source : homeOf(account, receivers);
         const result = yield* askAgain<BalanceReply>(env, server, request, config);
-        if (!result.ok) return { type: 'info', error: 'no answer' };
+        if (!result.ok) {
+          this.#context.complete(token, NO_ANSWER);
+          return;
+        }
         amounts[side === 'A' ? account : `${account} at B`] = result.message.amount;
       }
     monitor?.audited(amounts);
-    return { type: 'ok', value: amounts };
+    this.#context.complete(token, { type: 'ok', value: amounts });
   }
 
   /** A fact of its own: nobody else changes the key. */
-  *#business(f: string, account: string, value: unknown, token: number): Task<Outcome> {
+  *#business(f: string, account: string, value: unknown, token: number): Task {
     const changes = changesOf(f, account, value, true);
-    if (changes === null)
-      return { type: 'fail', error: `${f} of ${JSON.stringify(value)} is no such thing` };
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.#context.complete(token, { type: 'fail', error });
+      return;
+    }
     const atB = (change: BankChange): boolean =>
       f === 'transfer' ? change.delta > 0 : kindOf(change.account) === 'goods';
     const debit = changes.filter((change) => !atB(change));
     const key = `${f} ${this.#context.env.name}/${token}`;
-    return yield* this.#change(key, token, debit, changes.filter(atB));
+    yield* this.#change(key, token, debit, changes.filter(atB));
   }
 
-  *#read(key: string): Task<Outcome> {
+  *#read(key: string, token: number): Task {
     const { env, config } = this.#context;
     const request: Read = { type: 'Read', key };
     const receiver = homeOf(key, this.#roles.receivers);
     const result = yield* askAgain<ReadReply>(env, receiver, request, config);
-    return result.ok
-      ? { type: 'ok', value: result.message.version }
-      : { type: 'info', error: 'no answer' };
+    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.version } : NO_ANSWER;
+    this.#context.complete(token, outcome);
   }
 
   *#change(
@@ -79,7 +83,7 @@ export class NotificationClient implements ClientProgram {
     token: number,
     debit: readonly BankChange[],
     effect: readonly BankChange[],
-  ): Task<Outcome> {
+  ): Task {
     const { env, config } = this.#context;
     const { source } = this.#roles;
     const request: Change = {
@@ -92,9 +96,14 @@ export class NotificationClient implements ClientProgram {
     const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
     while (env.monotonicUs() < giveUpUs) {
       const result = yield* env.call<ChangeReply>(source, request, config.attemptTimeoutUs);
-      if (result.ok && result.message.version === 0) return { type: 'fail', error: 'no cover' };
-      if (result.ok) return { type: 'ok', value: result.message.version };
+      if (!result.ok) continue;
+      const { version } = result.message;
+      this.#context.complete(
+        token,
+        version === 0 ? { type: 'fail', error: 'no cover' } : { type: 'ok', value: version },
+      );
+      return;
     }
-    return { type: 'info', error: 'no answer' };
+    this.#context.complete(token, NO_ANSWER);
   }
 }

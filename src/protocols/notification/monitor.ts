@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { fact as say, type Sentence } from '../../verdict/fact.ts';
 import { addsUp } from '../audit-watch.ts';
-import { type Kind, kindOf } from '../bank.ts';
+import { addTo, type Kind, type Sums } from '../bank.ts';
 import {
   AUDITS,
   FORCED_WRITES,
@@ -77,10 +77,7 @@ export class NotificationMonitor implements NotificationObserver {
     this.#config = config;
     this.#judge = new Judge(report, namer);
     this.#nowUs = nowUs;
-    const keyOf = (
-      record: Pick<Fact, 'key' | 'version'> & { readonly kind: string },
-    ): RecordName => [record.kind, nameOf(record)];
-    this.#source = new ShadowLog<SourceRecord>(keyOf, {
+    this.#source = new ShadowLog<SourceRecord>(nameOfRecord, {
       onAppended: (record) => {
         this.#knows(record);
       },
@@ -96,7 +93,7 @@ export class NotificationMonitor implements NotificationObserver {
         for (const record of records) this.#knows(record);
       },
     });
-    this.#table = new ShadowLog<TableRecord>(keyOf, {
+    this.#table = new ShadowLog<TableRecord>(nameOfRecord, {
       onAppended: (record) => {
         this.#watch.written(record);
       },
@@ -106,16 +103,13 @@ export class NotificationMonitor implements NotificationObserver {
     });
     this.#watch = new CallWatch(config, this.#judge, servers, this.#table);
     for (const receiver of rolesOf(config, servers).receivers)
-      this.#receivers.set(receiver, this.#logOf(receiver, keyOf));
+      this.#receivers.set(receiver, this.#logOf(receiver));
   }
 
-  #logOf(
-    receiver: NodeId,
-    keyOf: (record: ReceiverRecord) => RecordName,
-  ): ShadowLog<ReceiverRecord> {
+  #logOf(receiver: NodeId): ShadowLog<ReceiverRecord> {
     const own = new Set<string>();
     this.#keys.set(receiver, own);
-    return new ShadowLog<ReceiverRecord>(keyOf, {
+    return new ShadowLog<ReceiverRecord>(nameOfRecord, {
       onAppended: ({ key, version }) => {
         own.add(key);
         this.#apply(key, version);
@@ -156,23 +150,27 @@ export class NotificationMonitor implements NotificationObserver {
   amounts(node: NodeId, drift: ReadonlyMap<string, number>): void {
     this.#drifts.set(node, drift);
     if (this.#drifts.size <= this.#receivers.size) return;
-    const sums: Record<Kind, number> = { money: 0, goods: 0 };
-    const add = (account: string, delta: number): void => {
-      sums[kindOf(account)] += delta;
+    const sums: Sums = { money: 0, goods: 0 };
+    const add = (delta: number, account: string): void => {
+      addTo(sums, account, delta);
     };
-    for (const one of this.#drifts.values())
-      one.forEach((delta, account) => {
-        add(account, delta);
-      });
+    for (const one of this.#drifts.values()) if (one.size > 0) one.forEach(add);
+    if (this.#known.size > 0) this.#addUntold(sums);
+    if (sums.money !== 0) this.#unbalanced('money', sums.money);
+    if (sums.goods !== 0) this.#unbalanced('goods', sums.goods);
+  }
+
+  #addUntold(sums: Sums): void {
     for (const { key, version, effect } of this.#known.values())
       if ((this.#applied.get(key) ?? 0) < version)
-        for (const { account, delta } of effect) add(account, delta);
-    for (const kind of ['money', 'goods'] as const)
-      if (sums[kind] !== 0)
-        this.#violated(
-          'conservation',
-          say`${Math.abs(sums[kind])} of ${kind} ${sums[kind] > 0 ? 'came from nowhere' : 'are gone'}.`,
-        );
+        for (const { account, delta } of effect) addTo(sums, account, delta);
+  }
+
+  #unbalanced(kind: Kind, surplus: number): void {
+    this.#violated(
+      'conservation',
+      say`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}.`,
+    );
   }
 
   audited(amounts: Readonly<Record<string, number>>): void {
@@ -252,17 +250,21 @@ export class NotificationMonitor implements NotificationObserver {
 
   /** Facts that B does not know and nobody was alarmed about. */
   unfinished(): readonly InvariantViolation[] {
-    return [...this.#facts].flatMap(([key, version]) => {
-      const alarmed =
-        this.#config.reconcileEveryUs === 0 && this.#watch.isAlarmed({ key, version });
-      if ((this.#applied.get(key) ?? 0) >= version || alarmed) return [];
-      return [
-        broken(
-          'converges',
-          this.#servers,
-          say`A has ${key} at v${version}, B at v${this.#applied.get(key) ?? 0}, and nobody was told.`,
-        ),
-      ];
+    const untold: InvariantViolation[] = [];
+    this.#facts.forEach((version, key) => {
+      const applied = this.#applied.get(key) ?? 0;
+      if (applied >= version) return;
+      if (this.#config.reconcileEveryUs === 0 && this.#watch.isAlarmed({ key, version })) return;
+      const sentence = say`A has ${key} at v${version}, B at v${applied}, and nobody was told.`;
+      untold.push(broken('converges', this.#servers, sentence));
     });
+    return untold;
   }
+}
+
+/** Of other records nobody asks. */
+function nameOfRecord(record: SourceRecord | TableRecord | ReceiverRecord): RecordName | null {
+  const { kind } = record;
+  const isAsked = kind === 'fact' || kind === 'pending' || kind === 'success' || kind === 'applied';
+  return isAsked ? [kind, nameOf(record)] : null;
 }

@@ -125,9 +125,10 @@ export class Source extends LoggedNode<SourceRecord> {
   }
 
   #published(ack: PublishAck): void {
-    const fact = this.#unpublished.get(nameOf(ack));
+    const name = nameOf(ack);
+    const fact = this.#unpublished.get(name);
     if (fact === undefined) return;
-    this.#unpublished.delete(nameOf(ack));
+    this.#unpublished.delete(name);
     const { key, version, effect } = fact;
     this.log.append({ kind: 'published', key, version, effect, request: '', debit: [] });
   }
