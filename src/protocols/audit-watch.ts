@@ -7,7 +7,8 @@ export type Surplus = Readonly<Record<Kind, number>>;
 export class AuditWatch {
   readonly #balance: number;
   readonly #stock: number;
-  readonly #touched: Readonly<Record<Kind, Set<string>>> = { money: new Set(), goods: new Set() };
+  readonly #touchedMoney = new Set<string>();
+  readonly #touchedGoods = new Set<string>();
   audits = 0;
   torn = 0;
 
@@ -19,24 +20,40 @@ export class AuditWatch {
 
   /** A transaction changes these accounts: an audit must add up when it reads all of their kind. */
   touches(changes: readonly Change[]): void {
-    for (const { account } of changes) this.#touched[kindOf(account)].add(account);
+    for (let at = 0; at < changes.length; at += 1) {
+      const { account } = changes[at]!;
+      (kindOf(account) === 'money' ? this.#touchedMoney : this.#touchedGoods).add(account);
+    }
   }
 
   /** Null: the audit left out an account of each kind that was ever changed, and proves nothing. */
   audited(amounts: Readonly<Record<string, number>>): Surplus | null {
-    const sums: Record<Kind, number> = { money: 0, goods: 0 };
-    for (const [account, amount] of Object.entries(amounts))
-      sums[kindOf(account)] += amount - initialAmount(account, this.#balance, this.#stock);
-    const judged = (['money', 'goods'] as const).filter((kind) => {
-      const asked = Object.keys(amounts).some((account) => kindOf(account) === kind);
-      const complete = [...this.#touched[kind]].every((account) => account in amounts);
-      if (!asked || !complete) sums[kind] = 0;
-      return asked && complete;
-    });
-    if (judged.length === 0) return null;
+    const money = this.#surplusOf('money', this.#touchedMoney, amounts);
+    const goods = this.#surplusOf('goods', this.#touchedGoods, amounts);
+    if (money === null && goods === null) return null;
+    const surplus: Surplus = { money: money ?? 0, goods: goods ?? 0 };
     this.audits += 1;
-    if (sums.money !== 0 || sums.goods !== 0) this.torn += 1;
-    return sums;
+    if (surplus.money !== 0 || surplus.goods !== 0) this.torn += 1;
+    return surplus;
+  }
+
+  /** Null: no account of this kind was read, or not all that were `touched`. */
+  #surplusOf(
+    kind: Kind,
+    touched: ReadonlySet<string>,
+    amounts: Readonly<Record<string, number>>,
+  ): number | null {
+    const accounts = Object.keys(amounts);
+    let surplus: number | null = null;
+    let unread = touched.size;
+    for (let at = 0; at < accounts.length; at += 1) {
+      const account = accounts[at]!;
+      if (kindOf(account) !== kind) continue;
+      const more = amounts[account]! - initialAmount(account, this.#balance, this.#stock);
+      surplus = (surplus ?? 0) + more;
+      if (touched.has(account)) unread -= 1;
+    }
+    return unread === 0 ? surplus : null;
   }
 }
 

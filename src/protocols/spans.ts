@@ -6,13 +6,40 @@ export interface SpanMeasures {
   readonly meanUs: number;
 }
 
+/** What is kept of spans that have ended. */
+export class EndedSpans {
+  #count = 0;
+  #totalUs = 0;
+  maxUs = 0;
+
+  add(spanUs: number): void {
+    this.#count += 1;
+    this.#totalUs += spanUs;
+    this.maxUs = Math.max(this.maxUs, spanUs);
+  }
+
+  /** `openUs`: how long each has lasted that goes on. */
+  measureWith(openUs: readonly number[]): SpanMeasures {
+    const count = this.#count + openUs.length;
+    let totalUs = this.#totalUs;
+    let { maxUs } = this;
+    for (const us of openUs) {
+      totalUs += us;
+      maxUs = Math.max(maxUs, us);
+    }
+    return { count, maxUs, meanUs: count === 0 ? 0 : Math.round(totalUs / count) };
+  }
+}
+
 /** Spans of virtual time, by name. */
 export class Spans {
   readonly #open = new Map<string, number>();
-  #ended = 0;
-  #totalUs = 0;
+  readonly #ended = new EndedSpans();
+
   /** The longest of those that have ended. */
-  maxUs = 0;
+  get maxUs(): number {
+    return this.#ended.maxUs;
+  }
 
   /** Whether any span is open: a key need not be made to end one that cannot be. */
   get isAnyOpen(): boolean {
@@ -29,24 +56,14 @@ export class Spans {
     const sinceUs = this.#open.get(key);
     if (sinceUs === undefined) return;
     this.#open.delete(key);
-    const spanUs = nowUs - sinceUs;
-    this.#ended += 1;
-    this.#totalUs += spanUs;
-    this.maxUs = Math.max(this.maxUs, spanUs);
+    this.#ended.add(nowUs - sinceUs);
   }
 
   /** `isOpen`: whether a span that nobody has ended still goes on; what a crash took away does not. */
   measure(nowUs: number, isOpen: (key: string) => boolean = () => true): SpanMeasures {
-    const open = [...this.#open].flatMap(([key, sinceUs]) =>
-      isOpen(key) ? [nowUs - sinceUs] : [],
-    );
-    const count = this.#ended + open.length;
-    const totalUs = open.reduce((sum, us) => sum + us, this.#totalUs);
-    return {
-      count,
-      maxUs: open.reduce((most, us) => Math.max(most, us), this.maxUs),
-      meanUs: count === 0 ? 0 : Math.round(totalUs / count),
-    };
+    const openUs: number[] = [];
+    for (const [key, sinceUs] of this.#open) if (isOpen(key)) openUs.push(nowUs - sinceUs);
+    return this.#ended.measureWith(openUs);
   }
 
   /** These were cut short, and are no spans of their kind. */
