@@ -1,11 +1,20 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
 import { LoggedNode } from '../logged-node.ts';
+import { exclude, removeAt } from '../short-lists.ts';
+import { BranchTimers } from './branch-timers.ts';
 import type { CommitConfig } from './config.ts';
 import type { CommitMessage, Read, Work, WorkReply } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
 import type { ParticipantRecord } from './records.ts';
 import { type Branch, ResourceManager } from './resource-manager.ts';
 import { type Outcome, XA, type XaCode } from './xa.ts';
+
+/** Work that has not got all its rows yet. */
+interface Wait {
+  readonly from: NodeId;
+  readonly work: Work;
+  missing: number;
+}
 
 /**
  * The branches of a resource manager before they are prepared, and the end they all come to: work under row locks,
@@ -19,7 +28,9 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   protected readonly promised = new Map<string, readonly NodeId[]>();
   /** Branches that have only read and have left, as long as this incarnation remembers. */
   protected readonly left = new Set<string>();
-  readonly #waits = new Map<string, { from: NodeId; work: Work; missing: number }>();
+  readonly #waits: Wait[] = [];
+  /** Kept when the log is read again: timers go on over that. */
+  readonly #timers = new Map<string, BranchTimers>();
   #readers = 0;
 
   constructor(env: NodeEnv, config: CommitConfig, observer: CommitObserver | null) {
@@ -34,7 +45,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.manager = manager;
     this.promised.clear();
     this.left.clear();
-    this.#waits.clear();
+    this.#waits.length = 0;
     for (const record of records) this.#redo(manager, record);
     for (const gid of this.promised.keys()) this.restoreLocks(manager.branches.get(gid)!);
     this.observer?.recovered(this.env.id, manager);
@@ -61,8 +72,17 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   }
 
   /** A prepared branch keeps its rows over a restart. */
-  protected restoreLocks(branch: Branch): void {
-    for (const row of branch.rows) this.#lock(row, branch.gid, () => undefined);
+  protected restoreLocks({ gid, rows }: Branch): void {
+    this.#lock(rows, gid, () => undefined);
+  }
+
+  protected timersOf(gid: string): BranchTimers {
+    let timers = this.#timers.get(gid);
+    if (timers === undefined) {
+      timers = new BranchTimers(this.env, gid);
+      this.#timers.set(gid, timers);
+    }
+    return timers;
   }
 
   protected work(from: NodeId, work: Work): void {
@@ -86,19 +106,19 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     }
     const branch = manager.branches.get(gid)!;
     branch.rows = rowsOf(work);
-    const wait = { from, work, missing: branch.rows.length };
-    this.#waits.set(gid, wait);
-    this.env.setTimer(`idle:${gid}`, this.config.txTimeoutUs);
+    const wait: Wait = { from, work, missing: branch.rows.length };
+    this.#waits.push(wait);
+    this.timersOf(gid).setIdle(this.config.txTimeoutUs);
     this.limitWait(gid);
-    for (const row of branch.rows)
-      this.#lock(row, gid, () => {
-        wait.missing -= 1;
-        if (wait.missing === 0 && this.#waits.get(gid) === wait) this.#execute(wait.from, work);
-      });
+    this.#lock(branch.rows, gid, () => {
+      wait.missing -= 1;
+      if (wait.missing === 0 && exclude(this.#waits, wait)) this.#execute(from, work);
+    });
   }
 
   /** An earlier branch of this request has promised: nobody here knows whether it will be committed. */
   #inDoubt(gid: string, request: string): boolean {
+    if (this.promised.size === 0) return false;
     for (const other of this.promised.keys())
       if (other !== gid && this.manager.branches.get(other)?.request === request) return true;
     return false;
@@ -106,15 +126,33 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
 
   /** Managers cannot see a circle of waits that goes through others: only time ends it. */
   protected limitWait(gid: string): void {
-    this.env.setTimer(`lock:${gid}`, this.config.lockTimeoutUs);
+    this.timersOf(gid).setLock(this.config.lockTimeoutUs);
   }
 
-  #lock(row: string, owner: string, granted: () => void): void {
-    this.observer?.asked(this.env.id, row, owner, this.manager.locks.holder(row));
-    this.manager.locks.acquire(row, owner, () => {
+  /** Calls `granted` for each of the rows, when `owner` has it. */
+  #lock(rows: readonly string[], owner: string, granted: () => void): void {
+    const { locks } = this.manager;
+    const locked = (row: string): void => {
       this.observer?.locked(this.env.id, row, owner);
       granted();
-    });
+    };
+    for (let at = 0; at < rows.length; at += 1) {
+      const row = rows[at]!;
+      this.observer?.asked(this.env.id, row, owner, locks.holder(row));
+      locks.acquire(row, owner, locked);
+    }
+  }
+
+  /** Takes the wait of this branch off the list; null: it has none. */
+  #endWait(gid: string): Wait | null {
+    const waits = this.#waits;
+    for (let at = 0; at < waits.length; at += 1) {
+      const wait = waits[at]!;
+      if (wait.work.gid !== gid) continue;
+      removeAt(waits, at);
+      return wait;
+    }
+    return null;
   }
 
   #execute(from: NodeId, { gid, request, changes, reads }: Work): void {
@@ -125,9 +163,8 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       this.#replyWork(from, gid, 'done', XA.OK, {});
       return;
     }
-    this.#waits.delete(gid);
-    this.env.cancelTimer(`lock:${gid}`);
-    const amounts = Object.fromEntries(reads.map((account) => [account, manager.amount(account)]));
+    this.timersOf(gid).cancelLock();
+    const amounts = reads.length === 0 ? {} : this.#amountsOf(reads);
     const code = this.perform(gid, changes);
     if (code !== XA.OK) {
       this.dropUnprepared(manager.branches.get(gid)!);
@@ -136,6 +173,10 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     }
     manager.end(gid);
     this.#replyWork(from, gid, 'ok', XA.OK, amounts);
+  }
+
+  #amountsOf(accounts: readonly string[]): Readonly<Record<string, number>> {
+    return Object.fromEntries(accounts.map((account) => [account, this.manager.amount(account)]));
   }
 
   protected perform(gid: string, changes: Work['changes']): XaCode {
@@ -160,9 +201,8 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   /** The wait for rows was too long. */
   protected waitOver(branch: Branch): void {
     const { gid } = branch;
-    const wait = this.#waits.get(gid);
-    if (wait === undefined) return;
-    this.#waits.delete(gid);
+    const wait = this.#endWait(gid);
+    if (wait === null) return;
     this.dropUnprepared(branch);
     this.#replyWork(wait.from, gid, 'failed', XA.RBTIMEOUT, {});
   }
@@ -170,10 +210,9 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   protected resolve(gid: string, outcome: Outcome, heuristic: boolean): void {
     const { manager } = this;
     const state = manager.branches.get(gid)?.state;
-    this.#waits.delete(gid);
+    this.#endWait(gid);
     this.promised.delete(gid);
-    for (const purpose of ['idle', 'lock', 'doubt', 'heuristic'])
-      this.env.cancelTimer(`${purpose}:${gid}`);
+    this.#timers.get(gid)?.cancelAll();
     // Observers are told before the rows go on to the next owner.
     this.observer?.resolved(this.env.id, gid, outcome, heuristic);
     if (heuristic) manager.decideAlone(gid, outcome);
@@ -188,7 +227,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.#readers += 1;
     const reader = `reader ${this.#readers}`;
     const { manager } = this;
-    this.#lock(account, reader, () => {
+    this.#lock([account], reader, () => {
       const reply: CommitMessage = { type: 'ReadReply', amount: manager.amount(account) };
       this.observer?.sending(this.env.id, from, reply);
       this.env.reply(from, replyTo, reply);
@@ -209,7 +248,17 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
 
 /** In one order everywhere, so that two branches never wait for each other within one manager. */
 function rowsOf({ changes, reads }: Work): readonly string[] {
-  const rows = new Set(reads);
-  for (const { account } of changes) rows.add(account);
-  return [...rows].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const rows: string[] = [];
+  for (let at = 0; at < reads.length; at += 1) insertInOrder(rows, reads[at]!);
+  for (let at = 0; at < changes.length; at += 1) insertInOrder(rows, changes[at]!.account);
+  return rows;
+}
+
+/** Each row once. They are few, and mostly come in order: `sort` takes longer to begin than this to end. */
+function insertInOrder(rows: string[], row: string): void {
+  let at = rows.length;
+  while (at > 0 && rows[at - 1]! > row) at -= 1;
+  if (at > 0 && rows[at - 1] === row) return;
+  if (at === rows.length) rows.push(row);
+  else rows.splice(at, 0, row);
 }

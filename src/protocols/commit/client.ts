@@ -11,55 +11,48 @@ import type { Begin, BeginReply, Read, ReadReply } from './messages.ts';
  */
 export class CommitClient implements ClientProgram {
   protected readonly context: ClientContext<CommitConfig>;
+  #coordinator: NodeId | null = null;
 
   constructor(context: ClientContext<CommitConfig>) {
     this.context = context;
   }
 
   perform(operation: OperationRequest, token: number): void {
-    this.context.env.spawn(this.#perform(operation, token));
-  }
-
-  *#perform(operation: OperationRequest, token: number): Task {
+    const { f, value } = operation;
     const key = operation.key ?? 'x';
-    const outcome =
-      operation.f === 'read'
-        ? yield* this.#read(key)
-        : yield* this.#transact({ ...operation, key }, token);
-    this.context.complete(token, outcome);
+    const task = f === 'read' ? this.#read(key, token) : this.#transact(f, key, value, token);
+    this.context.env.spawn(task);
   }
 
-  *#read(account: string): Task<Outcome> {
+  *#read(account: string, token: number): Task {
     const { env, config } = this.context;
     const owner = ownerOf(account, this.managers());
     const request: Read = { type: 'Read', account };
     const result = yield* askAgain<ReadReply>(env, owner, request, config);
-    if (!result.ok) return { type: 'info', error: 'no answer' };
-    return { type: 'ok', value: result.message.amount };
+    const outcome: Outcome = result.ok
+      ? { type: 'ok', value: result.message.amount }
+      : { type: 'info', error: 'no answer' };
+    this.context.complete(token, outcome);
   }
 
-  *#transact({ f, key, value }: OperationRequest, token: number): Task<Outcome> {
+  *#transact(f: string, key: string, value: unknown, token: number): Task {
     const { env, config } = this.context;
-    const coordinator = this.coordinator();
-    const reads = f === 'audit' ? accountsOf(value, key!) : [];
-    const changes = f === 'audit' ? [] : changesOf(f, key!, value);
-    if (changes === null)
-      return { type: 'fail', error: `${f} of ${JSON.stringify(value)} is no such thing` };
-    const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
-    while (env.monotonicUs() < giveUpUs) {
-      const begin: Begin = {
-        type: 'Begin',
-        request: this.requestName(token),
-        changes,
-        reads,
-      };
-      const result = yield* env.call<BeginReply>(coordinator, begin, config.attemptTimeoutUs);
-      if (!result.ok) continue;
-      const { outcome, reason, amounts } = result.message;
-      if (outcome === 'abort') return { type: 'fail', error: reason };
-      return { type: 'ok', value: f === 'audit' ? amounts : value };
+    const reads = f === 'audit' ? accountsOf(value, key) : [];
+    const changes = f === 'audit' ? [] : changesOf(f, key, value);
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.context.complete(token, { type: 'fail', error });
+      return;
     }
-    return { type: 'info', error: 'no answer' };
+    const coordinator = (this.#coordinator ??= this.coordinator());
+    const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
+    let reply: BeginReply | null = null;
+    while (reply === null && env.monotonicUs() < giveUpUs) {
+      const begin: Begin = { type: 'Begin', request: this.requestName(token), changes, reads };
+      const result = yield* env.call<BeginReply>(coordinator, begin, config.attemptTimeoutUs);
+      if (result.ok) reply = result.message;
+    }
+    this.context.complete(token, outcomeOf(reply, f, value));
   }
 
   /** One for each client: a request that is asked again finds who knows it. */
@@ -82,4 +75,10 @@ export class CommitClient implements ClientProgram {
 
 function accountsOf(value: unknown, key: string): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [key];
+}
+
+function outcomeOf(reply: BeginReply | null, f: string, value: unknown): Outcome {
+  if (reply === null) return { type: 'info', error: 'no answer' };
+  if (reply.outcome === 'abort') return { type: 'fail', error: reply.reason };
+  return { type: 'ok', value: f === 'audit' ? reply.amounts : value };
 }

@@ -1,9 +1,10 @@
 import type { Message, NodeId } from '../../sim/engine/env.ts';
-import { type Change, ownerOf } from '../bank.ts';
+import { include } from '../short-lists.ts';
 import { Decisions } from './decisions.ts';
 import { isNameFrom, transactionName } from './transaction-name.ts';
 import type { Begin, ToCoordinator, Vote, WorkReply } from './messages.ts';
-import { type BranchWork, isDecided, outcomeOf, type Transaction } from './transaction.ts';
+import { isDecided, outcomeOf, Transaction } from './transaction.ts';
+import { splitWork } from './work.ts';
 
 /**
  * The transaction manager: work, votes, and the search for orphans; what follows a decision is below (Gray 1978;
@@ -86,45 +87,18 @@ export class Coordinator extends Decisions {
       else this.answer({ from, replyTo }, known, outcome, '', {});
       return;
     }
-    const work = this.#split(message);
-    const transaction: Transaction = {
-      gid: this.newGid(),
-      request: message.request,
-      askers: [{ from, replyTo }],
-      participants: [...work.keys()],
-      work,
-      state: 'working',
-      worked: new Set(),
-      votes: new Map(),
-      unacked: new Set(),
-      asked: false,
-      logged: false,
-      amounts: {},
-      retryUs: this.config.decisionRetryUs,
-    };
-    const { gid, request } = transaction;
+    const { request } = message;
+    const gid = this.newGid();
+    const { participants, work } = splitWork(message, this.managers);
+    const transaction = new Transaction(gid, request, participants, this.config.decisionRetryUs);
+    transaction.askers = [{ from, replyTo }];
     this.transactions.set(gid, transaction);
-    this.observer?.began(
-      gid,
-      request,
-      new Map([...work].map(([node, { changes }]) => [node, changes])),
-    );
-    for (const [node, { changes, reads }] of work)
+    this.observer?.began(gid, request, work);
+    for (let at = 0; at < work.length; at += 1) {
+      const { node, changes, reads } = work[at]!;
       this.transmit(node, { type: 'Work', gid, request, changes, reads });
+    }
     this.env.setTimer(`work:${gid}`, this.config.txTimeoutUs);
-  }
-
-  #split(message: Begin): ReadonlyMap<NodeId, BranchWork> {
-    const work = new Map<NodeId, { changes: Change[]; reads: string[] }>();
-    const at = (account: string): { changes: Change[]; reads: string[] } => {
-      const node = ownerOf(account, this.managers);
-      const share = work.get(node) ?? { changes: [], reads: [] };
-      work.set(node, share);
-      return share;
-    };
-    for (const change of message.changes) at(change.account).changes.push(change);
-    for (const account of message.reads) at(account).reads.push(account);
-    return work;
   }
 
   #worked(from: NodeId, { gid, status, code, amounts }: WorkReply): void {
@@ -154,8 +128,8 @@ export class Coordinator extends Decisions {
       return;
     }
     Object.assign(transaction.amounts, amounts);
-    transaction.worked.add(from);
-    if (transaction.worked.size < transaction.participants.length) return;
+    include(transaction.worked, from);
+    if (transaction.worked.length < transaction.participants.length) return;
     if (this.onePhaseSuits(transaction)) this.#onePhase(transaction);
     else this.collect(transaction);
   }
@@ -172,7 +146,7 @@ export class Coordinator extends Decisions {
 
   #onePhase(transaction: Transaction): void {
     transaction.state = 'onePhase';
-    transaction.unacked = new Set(transaction.participants);
+    transaction.unacked = transaction.participants.slice();
     this.retry(transaction);
   }
 
@@ -199,8 +173,8 @@ export class Coordinator extends Decisions {
     transaction.state = 'voting';
     transaction.asked = true;
     this.env.mark('voting', { gid });
-    for (const node of this.#voters(transaction))
-      this.transmit(node, { type: 'Prepare', gid, peers: participants });
+    for (let at = 0; at < this.#voters(transaction); at += 1)
+      this.transmit(participants[at]!, { type: 'Prepare', gid, peers: participants });
     this.env.setTimer(`vote:${gid}`, this.config.voteTimeoutUs);
   }
 
@@ -214,14 +188,13 @@ export class Coordinator extends Decisions {
   }
 
   protected countVotes(transaction: Transaction): void {
-    const votes = [...transaction.votes.values()];
-    if (votes.includes('no')) this.decide(transaction, 'abort', 'a manager voted no');
-    else if (votes.length === this.#voters(transaction).length) this.allVoted(transaction);
+    if (transaction.countOf('no') > 0) this.decide(transaction, 'abort', 'a manager voted no');
+    else if (transaction.votes.size === this.#voters(transaction)) this.allVoted(transaction);
   }
 
-  /** Everyone who can prepare. */
-  #voters({ participants }: Transaction): readonly NodeId[] {
-    return this.config.lastResource ? participants.slice(0, -1) : participants;
+  /** How many can prepare: the first so many. */
+  #voters({ participants }: Transaction): number {
+    return participants.length - (this.config.lastResource ? 1 : 0);
   }
 
   protected allVoted(transaction: Transaction): void {
@@ -233,7 +206,7 @@ export class Coordinator extends Decisions {
   #letLastDecide(transaction: Transaction): void {
     const { gid, participants, request } = transaction;
     transaction.state = 'onePhase';
-    transaction.unacked = new Set(participants.slice(-1));
+    transaction.unacked = participants.slice(-1);
     this.log.append({ kind: 'lastResource', gid, participants, request });
     this.beforeLastResource(() => {
       this.retry(transaction);

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, figuresOf, figureTable } from '../figures.ts';
 import type { Figure, FigureDefinition } from '../protocol.ts';
-import { type SpanMeasures, Spans } from '../spans.ts';
+import { BranchSpans } from './branch-spans.ts';
 
 const FIGURES = {
   messages: MESSAGES,
@@ -21,62 +21,60 @@ export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 
 /** What a run cost: messages, how long promises bound, how long rows were locked, and who waited for them. */
 export class CostMeter {
-  readonly messages = new Map<string, number>();
+  readonly #sent = new Map<string, { count: number }>();
   /** From a yes until its decision. */
-  readonly doubt = new Spans();
+  readonly doubt = new BranchSpans();
   /** From the first row a branch gets until it ends. */
-  readonly locked = new Spans();
+  readonly locked = new BranchSpans();
   /** Waits for a row that a branch in doubt holds: work that is blocked. */
-  readonly blocked = new Spans();
+  readonly blocked = new BranchSpans();
   /** Branches ended without being told. */
   heuristics = 0;
   /** Audits that were answered; one that does not add up violates isolation. */
   audits = 0;
   /** Transactions decided with commit. */
   committed = 0;
-  readonly #waits = new Map<string, Set<string>>();
+
+  /** How many were sent, by type. */
+  get messages(): ReadonlyMap<string, number> {
+    return new Map([...this.#sent].map(([type, { count }]) => [type, count]));
+  }
 
   sent(type: string): void {
-    this.messages.set(type, (this.messages.get(type) ?? 0) + 1);
+    const sent = this.#sent.get(type);
+    if (sent === undefined) this.#sent.set(type, { count: 1 });
+    else sent.count += 1;
   }
 
   /** A row was asked for, and its holder is in doubt. */
   waits(node: NodeId, row: string, owner: string, nowUs: number): void {
-    const key = `${node} ${row} ${owner}`;
-    const branch = `${node} ${owner}`;
-    const all = this.#waits.get(branch) ?? new Set();
-    this.#waits.set(branch, all.add(key));
-    this.blocked.begin(key, nowUs);
+    this.blocked.begin(node, owner, row, nowUs);
   }
 
   granted(node: NodeId, row: string, owner: string, nowUs: number): void {
-    if (this.blocked.isAnyOpen) this.blocked.end(`${node} ${row} ${owner}`, nowUs);
-    if (!owner.startsWith('reader ')) this.locked.begin(`${node} ${owner}`, nowUs);
+    this.blocked.end(node, owner, row, nowUs);
+    if (!owner.startsWith('reader ')) this.locked.begin(node, owner, null, nowUs);
   }
 
   /** A branch gave back all it had, and its places in queues. */
   released(node: NodeId, owner: string, nowUs: number): void {
-    const branch = `${node} ${owner}`;
-    this.locked.end(branch, nowUs);
-    const waits = this.#waits.get(branch);
-    if (waits === undefined) return;
-    for (const key of waits) this.blocked.end(key, nowUs);
-    this.#waits.delete(branch);
+    this.locked.end(node, owner, null, nowUs);
+    this.blocked.end(node, owner, null, nowUs);
   }
 
   /** The manager's process is gone: with it went who waited, and the rows of branches that were not prepared. */
   crashed(node: NodeId, isPrepared: (owner: string) => boolean): void {
-    const prefix = `${node} `;
-    this.blocked.forget((key) => key.startsWith(prefix));
-    this.locked.forget((key) => key.startsWith(prefix) && !isPrepared(key.slice(prefix.length)));
+    this.blocked.forget(node, () => true);
+    this.locked.forget(node, (owner) => !isPrepared(owner));
   }
 
   /** `forces`: forced writes of all logs. */
   figures(forces: number, nowUs: number): readonly Figure[] {
-    const [doubt, locked, blocked] = [this.doubt, this.locked, this.blocked].map((spans) =>
-      spans.measure(nowUs),
-    ) as [SpanMeasures, SpanMeasures, SpanMeasures];
-    const messages = [...this.messages.values()].reduce((sum, sent) => sum + sent, 0);
+    const doubt = this.doubt.measure(nowUs);
+    const locked = this.locked.measure(nowUs);
+    const blocked = this.blocked.measure(nowUs);
+    let messages = 0;
+    for (const { count } of this.#sent.values()) messages += count;
     return figuresOf(FIGURES, {
       messages,
       'forced-writes': forces,

@@ -1,10 +1,11 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
 import { LoggedNode } from '../logged-node.ts';
+import { exclude } from '../short-lists.ts';
 import type { CommitConfig } from './config.ts';
 import type { Ack, CommitMessage } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
 import type { AcceptorRecord, CoordinatorRecord } from './records.ts';
-import { isDecided, outcomeOf, type Transaction } from './transaction.ts';
+import { type Asker, isDecided, outcomeOf, Transaction } from './transaction.ts';
 import { type Outcome, XA } from './xa.ts';
 
 /** The second phase: the forced decision, its repetition until it is acknowledged, and what survives a crash. */
@@ -62,9 +63,11 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   /** The last resource has decided, or will when it is asked. */
   #undecidedLast(record: CoordinatorRecord & { readonly kind: 'lastResource' }): Transaction {
     const { gid, participants, request } = record;
-    const last = participants.slice(-1);
-    const transaction = this.known(gid, participants, 'abort');
-    return { ...transaction, request, state: 'onePhase', logged: false, unacked: new Set(last) };
+    const transaction = new Transaction(gid, request, participants, this.config.decisionRetryUs);
+    transaction.state = 'onePhase';
+    transaction.asked = true;
+    transaction.unacked = participants.slice(-1);
+    return transaction;
   }
 
   /** Two-phase commit has no acceptors. */
@@ -74,38 +77,27 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
 
   /** A transaction of which only this is left: who takes part, and how it ends. */
   protected known(gid: string, participants: readonly NodeId[], outcome: Outcome): Transaction {
-    return {
-      gid,
-      asked: true,
-      logged: true,
-      request: '',
-      askers: [],
-      participants,
-      work: new Map(),
-      state: outcome,
-      worked: new Set(),
-      votes: new Map(),
-      unacked: new Set(participants),
-      amounts: {},
-      retryUs: this.config.decisionRetryUs,
-    };
+    const transaction = new Transaction(gid, '', participants, this.config.decisionRetryUs);
+    transaction.state = outcome;
+    transaction.asked = true;
+    transaction.logged = true;
+    transaction.unacked = participants.slice();
+    return transaction;
   }
 
   protected decide(transaction: Transaction, outcome: Outcome, reason: string): void {
     const { gid, asked } = transaction;
     transaction.state = 'deciding';
     this.observer?.decided(this.env.id, gid, outcome, reason);
-    const tell = transaction.participants.filter((node) => {
-      const vote = transaction.votes.get(node);
-      return vote !== 'no' && vote !== 'readOnly';
-    });
+    const tell = whoMustLearn(transaction);
     // Nobody has promised anything before the votes are asked for: nobody needs to confirm.
-    transaction.unacked = new Set(asked && this.awaitsAcks(outcome) ? tell : []);
+    transaction.unacked = asked && this.awaitsAcks(outcome) ? tell.slice() : [];
     const announce = (): void => {
       transaction.state = outcome;
       this.env.mark('decided', { gid, outcome });
       this.answerAll(transaction, outcome, reason);
-      for (const node of tell) this.tell(node, gid, outcome, transaction.unacked.has(node), false);
+      for (let at = 0; at < tell.length; at += 1)
+        this.tell(tell[at]!, gid, outcome, transaction.unacked.includes(tell[at]!), false);
       this.#finishOrRetry(transaction);
     };
     if (asked && tell.length > 0) this.logDecision(transaction, outcome, tell, announce);
@@ -168,13 +160,13 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     for (const node of unacked)
       if (state === 'onePhase') this.transmit(node, { type: 'OnePhase', gid });
       else this.tell(node, gid, outcomeOf(transaction), true, false);
-    this.env.setTimer(`retry:${gid}`, transaction.retryUs);
+    this.env.setTimer(transaction.retryTimer, transaction.retryUs);
     transaction.retryUs = Math.min(2 * transaction.retryUs, this.config.decisionRetryMaxUs);
   }
 
   #finishOrRetry(transaction: Transaction): void {
     if (!this.mayForget(transaction)) {
-      this.env.setTimer(`retry:${transaction.gid}`, transaction.retryUs);
+      this.env.setTimer(transaction.retryTimer, transaction.retryUs);
       return;
     }
     this.#finish(transaction);
@@ -190,7 +182,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     const outcome = outcomeOf(transaction);
     this.transactions.delete(gid);
     if (outcome === 'commit' && request !== '') this.committed.set(request, gid);
-    this.env.cancelTimer(`retry:${gid}`);
+    this.env.cancelTimer(transaction.retryTimer);
     if (this.leavesTrace(transaction, outcome)) this.log.append({ kind: 'end', gid });
   }
 
@@ -201,18 +193,18 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
 
   /** Only when everyone who may ask again has confirmed. */
   protected mayForget(transaction: Transaction): boolean {
-    return transaction.unacked.size === 0;
+    return transaction.unacked.length === 0;
   }
 
   protected acknowledged(from: NodeId, { gid, outcome, code }: Ack): void {
     const transaction = this.transactions.get(gid);
     if (code === XA.HEURCOM || code === XA.HEURRB || code === XA.HEURMIX)
       this.#heuristic(from, gid, code, transaction);
-    if (transaction === undefined || !transaction.unacked.delete(from)) return;
+    if (transaction === undefined || !exclude(transaction.unacked, from)) return;
     if (transaction.state === 'onePhase' && transaction.participants.length > 1) {
       // What the last resource did is what all do.
       transaction.votes.set(from, outcome === 'commit' ? 'readOnly' : 'no');
-      this.env.cancelTimer(`retry:${gid}`);
+      this.env.cancelTimer(transaction.retryTimer);
       transaction.retryUs = this.config.decisionRetryUs;
       this.decide(transaction, outcome, outcome === 'commit' ? '' : `last resource: XA ${code}`);
       return;
@@ -222,7 +214,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
       this.answerAll(transaction, outcome, outcome === 'commit' ? '' : `one phase: XA ${code}`);
       if (outcome === 'commit') this.committed.set(transaction.request, gid);
       this.transactions.delete(gid);
-      this.env.cancelTimer(`retry:${gid}`);
+      this.env.cancelTimer(transaction.retryTimer);
       return;
     }
     if (isDecided(transaction) && this.mayForget(transaction)) this.#finish(transaction);
@@ -242,7 +234,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     const transaction = this.transactions.get(gid);
     if (transaction === undefined) this.answerUnknown(to, gid);
     else if (isDecided(transaction))
-      this.tell(to, gid, outcomeOf(transaction), transaction.unacked.has(to), false);
+      this.tell(to, gid, outcomeOf(transaction), transaction.unacked.includes(to), false);
   }
 
   protected answerUnknown(to: NodeId, gid: string): void {
@@ -253,16 +245,15 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     return this.config.presume === 'commit' ? 'commit' : 'abort';
   }
 
-  protected answerAll(
-    { askers, gid, amounts }: Transaction,
-    outcome: Outcome,
-    reason: string,
-  ): void {
-    for (const asker of askers.splice(0)) this.answer(asker, gid, outcome, reason, amounts);
+  protected answerAll(transaction: Transaction, outcome: Outcome, reason: string): void {
+    const { askers, gid, amounts } = transaction;
+    transaction.askers = [];
+    for (let at = 0; at < askers.length; at += 1)
+      this.answer(askers[at]!, gid, outcome, reason, amounts);
   }
 
   protected answer(
-    { from, replyTo }: { readonly from: NodeId; readonly replyTo: number },
+    { from, replyTo }: Asker,
     gid: string,
     outcome: Outcome,
     reason: string,
@@ -282,4 +273,14 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     this.observer?.sending(this.env.id, to, message);
     this.env.send(to, message);
   }
+}
+
+/** Who has voted no or read-only is done with the transaction. */
+function whoMustLearn({ participants, votes }: Transaction): readonly NodeId[] {
+  const nodes: NodeId[] = [];
+  for (let at = 0; at < participants.length; at += 1) {
+    const vote = votes.get(participants[at]!);
+    if (vote !== 'no' && vote !== 'readOnly') nodes.push(participants[at]!);
+  }
+  return nodes;
 }

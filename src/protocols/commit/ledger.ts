@@ -2,11 +2,32 @@ import type { NodeId } from '../../sim/engine/env.ts';
 import { fact } from '../../verdict/fact.ts';
 import { AuditWatch } from '../audit-watch.ts';
 import type { Judge } from '../judge.ts';
-import { type Change, type Kind, initialAmount, kindOf } from '../bank.ts';
+import { type Kind, initialAmount, kindOf } from '../bank.ts';
+import { removeAt } from '../short-lists.ts';
 import type { CommitConfig } from './config.ts';
-import type { ResourceManager } from './resource-manager.ts';
+import type { Branch, ResourceManager } from './resource-manager.ts';
+import type { BranchWork } from './work.ts';
 
 const KINDS: readonly Kind[] = ['money', 'goods'];
+
+type Sums = Record<Kind, number>;
+
+/** What a branch of a committed transaction is still to apply. */
+interface Debt extends Readonly<Sums> {
+  readonly gid: string;
+}
+
+/** One manager, since it last recovered. */
+interface Books {
+  readonly node: NodeId;
+  /** The manager's own. */
+  readonly amounts: ReadonlyMap<string, number>;
+  readonly branches: ReadonlyMap<string, Branch>;
+  /** What its rows held more than at the beginning, when its last branch ended. */
+  readonly drift: Sums;
+  /** Of branches that are prepared and not applied. */
+  readonly debts: Debt[];
+}
 
 /**
  * Conservation at every instant: the managers' real amounts, plus what prepared branches of committed transactions are
@@ -15,13 +36,9 @@ const KINDS: readonly Kind[] = ['money', 'goods'];
 export class Ledger {
   readonly #config: CommitConfig;
   readonly #judge: Judge;
-  readonly #managers = new Map<NodeId, ResourceManager>();
+  readonly #books: Books[] = [];
   /** Committed transactions: what each manager must change. */
-  readonly #committed = new Map<string, ReadonlyMap<NodeId, readonly Change[]>>();
-  /** Branches of committed transactions that are prepared and not applied: `gid` by manager. */
-  readonly #owing = new Map<NodeId, Set<string>>();
-  /** What each manager's rows held more than at the beginning, when its last branch ended. */
-  readonly #drifts = new Map<NodeId, Readonly<Record<Kind, number>>>();
+  readonly #committed = new Map<string, readonly BranchWork[]>();
   readonly #audits: AuditWatch;
 
   constructor(config: CommitConfig, judge: Judge) {
@@ -30,62 +47,97 @@ export class Ledger {
     this.#audits = new AuditWatch(config.balance, config.stock);
   }
 
-  began(work: ReadonlyMap<NodeId, readonly Change[]>): void {
-    for (const changes of work.values()) this.#audits.touches(changes);
+  began(work: readonly BranchWork[]): void {
+    for (let at = 0; at < work.length; at += 1) this.#audits.touches(work[at]!.changes);
   }
 
-  recovered(node: NodeId, manager: ResourceManager): void {
-    this.#managers.set(node, manager);
-    const owing = new Set<string>();
-    for (const gid of this.#committed.keys())
-      if (manager.branches.get(gid)?.state === 'prepared') owing.add(gid);
-    this.#owing.set(node, owing);
-    this.#check(node, () => `${this.#judge.name(node)} recovered`);
+  recovered(node: NodeId, { amounts, branches }: ResourceManager): void {
+    const books: Books = { node, amounts, branches, drift: { money: 0, goods: 0 }, debts: [] };
+    const known = this.#booksOf(node);
+    if (known === undefined) this.#books.push(books);
+    else this.#books[this.#books.indexOf(known)] = books;
+    for (const gid of branches.keys()) {
+      const share = this.#committed.get(gid)?.find((work) => work.node === node);
+      if (share !== undefined) this.#owe(gid, share);
+    }
+    this.#check(books, null);
   }
 
-  committed(gid: string, work: ReadonlyMap<NodeId, readonly Change[]>): void {
+  committed(gid: string, work: readonly BranchWork[]): void {
     if (this.#committed.has(gid)) return;
     this.#committed.set(gid, work);
-    for (const [node, manager] of this.#managers)
-      if (manager.branches.get(gid)?.state === 'prepared') this.#owing.get(node)?.add(gid);
+    for (let at = 0; at < work.length; at += 1) this.#owe(gid, work[at]!);
   }
 
   applied(node: NodeId, gid: string): void {
-    this.#owing.get(node)?.delete(gid);
-    this.#check(node, () => `${this.#judge.name(node)} ended its branch of ${gid}`);
+    const books = this.#booksOf(node);
+    if (books === undefined) return;
+    const { debts } = books;
+    for (let at = debts.length - 1; at >= 0; at -= 1)
+      if (debts[at]!.gid === gid) removeAt(debts, at);
+    this.#check(books, gid);
   }
 
-  /** `changed`: the only manager whose amounts are others than at the last check. */
-  #check(changed: NodeId, when: () => string): void {
-    this.#drifts.set(changed, this.#driftOf(changed, when));
-    const sums: Record<Kind, number> = { money: 0, goods: 0 };
-    for (const [node, drift] of this.#drifts) {
-      sums.money += drift.money;
-      sums.goods += drift.goods;
-      for (const gid of this.#owing.get(node) ?? [])
-        for (const { account, delta } of this.#committed.get(gid)?.get(node) ?? [])
-          sums[kindOf(account)] += delta;
+  #booksOf(node: NodeId): Books | undefined {
+    const all = this.#books;
+    for (let at = 0; at < all.length; at += 1) if (all[at]!.node === node) return all[at];
+    return undefined;
+  }
+
+  #owe(gid: string, { node, changes }: BranchWork): void {
+    const books = this.#booksOf(node);
+    if (books?.branches.get(gid)?.state !== 'prepared') return;
+    const debt = { gid, money: 0, goods: 0 };
+    for (let at = 0; at < changes.length; at += 1) {
+      const { account, delta } = changes[at]!;
+      add(debt, account, delta);
     }
-    for (const kind of KINDS)
-      if (sums[kind] !== 0)
-        this.#judge.violated(
-          'conservation',
-          [...this.#managers.keys()],
-          fact`${Math.abs(sums[kind])} of ${kind} ${sums[kind] > 0 ? 'came from nowhere' : 'are gone'}.`,
-          [fact`Noticed when ${when()}.`],
-        );
+    books.debts.push(debt);
   }
 
-  #driftOf(node: NodeId, when: () => string): Readonly<Record<Kind, number>> {
-    const drift: Record<Kind, number> = { money: 0, goods: 0 };
-    for (const [account, amount] of this.#managers.get(node)?.amounts ?? []) {
-      drift[kindOf(account)] += amount - this.#initial(account);
+  /** `changed`: the only manager whose amounts are others than at the last check. `ended`: its branch; null: it recovered. */
+  #check(changed: Books, ended: string | null): void {
+    this.#count(changed, ended);
+    let money = 0;
+    let goods = 0;
+    for (let at = 0; at < this.#books.length; at += 1) {
+      const { drift, debts } = this.#books[at]!;
+      money += drift.money;
+      goods += drift.goods;
+      for (let next = 0; next < debts.length; next += 1) {
+        money += debts[next]!.money;
+        goods += debts[next]!.goods;
+      }
+    }
+    if (money !== 0) this.#notConserved('money', money, this.#when(changed.node, ended));
+    if (goods !== 0) this.#notConserved('goods', goods, this.#when(changed.node, ended));
+  }
+
+  /** Takes the drift anew from the manager's real amounts. */
+  #count({ node, amounts, drift }: Books, ended: string | null): void {
+    drift.money = 0;
+    drift.goods = 0;
+    amounts.forEach((amount, account) => {
+      add(drift, account, amount - this.#initial(account));
       if (amount < 0)
         this.#judge.violated('conservation', [node], fact`${account} is overdrawn: ${amount}.`, [
-          when(),
+          this.#when(node, ended),
         ]);
-    }
-    return drift;
+    });
+  }
+
+  #notConserved(kind: Kind, surplus: number, when: string): void {
+    this.#judge.violated(
+      'conservation',
+      this.#books.map(({ node }) => node),
+      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}.`,
+      [fact`Noticed when ${when}.`],
+    );
+  }
+
+  #when(node: NodeId, ended: string | null): string {
+    const name = this.#judge.name(node);
+    return ended === null ? `${name} recovered` : `${name} ended its branch of ${ended}`;
   }
 
   /** An audit of every account of a kind that was ever touched adds up. */
@@ -105,4 +157,9 @@ export class Ledger {
   #initial(account: string): number {
     return initialAmount(account, this.#config.balance, this.#config.stock);
   }
+}
+
+function add(sums: Sums, account: string, amount: number): void {
+  if (kindOf(account) === 'money') sums.money += amount;
+  else sums.goods += amount;
 }

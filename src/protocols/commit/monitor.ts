@@ -3,19 +3,20 @@ import { fact } from '../../verdict/fact.ts';
 import { broken, Judge } from '../judge.ts';
 import type { Figure, InvariantViolation, NotJudged, ReportViolation } from '../protocol.ts';
 import { type RecordName, ShadowLog } from '../shadow-log.ts';
-import type { Change } from '../bank.ts';
+import { exclude, include } from '../short-lists.ts';
 import type { CommitConfig } from './config.ts';
 import { CostMeter } from './cost-meter.ts';
-import { type Ghost, newGhost } from './ghost.ts';
+import { Ghost } from './ghost.ts';
 import { Ledger } from './ledger.ts';
 import { LockRules } from './lock-rules.ts';
 import type { Ack, CommitMessage, Decision, OnePhase, Prepare, Vote } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
 import { OutcomeRules } from './outcome-rules.ts';
-import type { CoordinatorRecord, ParticipantRecord } from './records.ts';
+import { type CoordinatorRecord, type ParticipantRecord, subjectOf } from './records.ts';
 import type { ResourceManager } from './resource-manager.ts';
 import { TalkRules } from './talk-rules.ts';
 import { isNameFrom } from './transaction-name.ts';
+import type { BranchWork } from './work.ts';
 import { type Outcome, XA } from './xa.ts';
 
 export type CommitLog = ShadowLog<CoordinatorRecord> | ShadowLog<ParticipantRecord>;
@@ -35,7 +36,7 @@ export class CommitMonitor implements CommitObserver {
   readonly #nameOf: (id: NodeId) => string;
   readonly #nowUs: () => number;
   /** Decisions that are still being repeated, by coordinator. */
-  readonly #unended = new Map<NodeId, Set<string>>();
+  readonly #unended = new Map<NodeId, string[]>();
   readonly #ledger: Ledger;
   readonly #locks: LockRules;
   protected readonly talk: TalkRules;
@@ -64,7 +65,8 @@ export class CommitMonitor implements CommitObserver {
     const log = new ShadowLog<CoordinatorRecord>(nameOfRecord, {
       onAppended: (record) => {
         this.#noteUnended(node, record);
-        if (record.kind === 'end') this.talk.forgets(node, record.gid, this.ghosts);
+        const ghost = record.kind === 'end' ? this.ghosts.get(record.gid) : undefined;
+        if (ghost !== undefined) this.talk.forgets(node, ghost);
       },
       onDurable: (record) => {
         this.coordinatorRecordDurable(node, record);
@@ -81,11 +83,14 @@ export class CommitMonitor implements CommitObserver {
 
   /** A decision that must be acknowledged is repeated until it has an end record. */
   #noteUnended(node: NodeId, { kind, gid }: CoordinatorRecord): void {
-    const unended = this.#unended.get(node) ?? new Set();
-    this.#unended.set(node, unended);
-    if (kind === 'end') unended.delete(gid);
+    let unended = this.#unended.get(node);
+    if (unended === undefined) {
+      unended = [];
+      this.#unended.set(node, unended);
+    }
+    if (kind === 'end') exclude(unended, gid);
     else if ((kind === 'commit' || kind === 'abort') && kind !== this.config.presume)
-      unended.add(gid);
+      include(unended, gid);
   }
 
   /** Who began the transaction: its name says it. */
@@ -112,7 +117,8 @@ export class CommitMonitor implements CommitObserver {
     const log = new ShadowLog<ParticipantRecord>(({ kind, gid }) => [kind, gid], {
       onAppended: (record) => {
         this.#locks.logged(node, record);
-        if (record.kind === 'forget') this.talk.forgetsHeuristic(node, this.ghosts.get(record.gid));
+        const ghost = record.kind === 'forget' ? this.ghosts.get(record.gid) : undefined;
+        if (ghost !== undefined) this.talk.forgetsHeuristic(node, ghost);
       },
       onDurable: ({ kind, gid }) => {
         if (kind === 'onePhase') this.#committedInOnePhase(node, gid);
@@ -127,11 +133,12 @@ export class CommitMonitor implements CommitObserver {
 
   /** That commit is the decision, and the vote. */
   #committedInOnePhase(node: NodeId, gid: string): void {
-    this.ghosts.get(gid)?.votes.set(node, 'readOnly');
+    const ghost = this.ghosts.get(gid);
+    ghost?.setVote(ghost.partOf(node), 'readOnly');
     this.decision(gid, 'commit');
   }
 
-  began(gid: string, request: string, work: ReadonlyMap<NodeId, readonly Change[]>): void {
+  began(gid: string, request: string, work: readonly BranchWork[]): void {
     this.#ledger.began(work);
     if (this.ghosts.has(gid))
       this.judge.violated(
@@ -140,7 +147,7 @@ export class CommitMonitor implements CommitObserver {
         fact`a second transaction is called ${gid}.`,
         [fact`Messages, records and prepared branches of the first may still be about.`],
       );
-    this.ghosts.set(gid, newGhost(gid, request, work));
+    this.ghosts.set(gid, new Ghost(gid, request, work));
   }
 
   decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void {
@@ -152,7 +159,7 @@ export class CommitMonitor implements CommitObserver {
     }
     this.outcomes.commitNeedsVotes(node, ghost);
     // With nothing to write there is nothing to log.
-    if (![...ghost.votes.values()].includes('yes')) this.decision(gid, 'commit');
+    if (!ghost.hasVote('yes')) this.decision(gid, 'commit');
   }
 
   protected decision(gid: string, outcome: Outcome): void {
@@ -164,17 +171,18 @@ export class CommitMonitor implements CommitObserver {
 
   resolved(node: NodeId, gid: string, outcome: Outcome, heuristic: boolean): void {
     this.#locks.ended(node, gid);
-    this.metrics.doubt.end(`${node} ${gid}`, this.#nowUs());
+    this.metrics.doubt.end(node, gid, null, this.#nowUs());
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
+    const part = ghost.partOf(node);
     if (heuristic) {
       this.metrics.heuristics += 1;
-      this.outcomes.endedAlone(ghost, node, outcome);
+      this.outcomes.endedAlone(ghost, part, outcome);
       return;
     }
-    if (ghost.votes.get(node) === 'yes' && ghost.told.get(node)?.has(outcome) !== true)
-      this.endedUntold(ghost, node, outcome);
-    this.outcomes.ended(ghost, node, outcome);
+    const wasTold = outcome === 'commit' ? part.toldCommit : part.toldAbort;
+    if (part.vote === 'yes' && !wasTold) this.endedUntold(ghost, node, outcome);
+    this.outcomes.ended(ghost, part, outcome);
   }
 
   /** Who has voted yes may not decide. */
@@ -212,27 +220,27 @@ export class CommitMonitor implements CommitObserver {
   }
 
   sending(from: NodeId, to: NodeId, message: Message): void {
-    this.metrics.sent(message.type);
     const said = message as CommitMessage;
     const { type } = said;
+    this.metrics.sent(type);
     if (type === 'Vote') this.#vote(from, said);
     else if (type === 'Prepare') this.#asksForVote(from, to, said);
-    else if (type === 'OnePhase' && (this.ghosts.get(said.gid)?.work.size ?? 0) > 1)
+    else if (type === 'OnePhase' && (this.ghosts.get(said.gid)?.work.length ?? 0) > 1)
       this.#asksLast(from, said);
     else if (type === 'Decision') this.#tells(from, to, said);
     else if (type === 'Ack') this.#acknowledges(from, said);
     else if (type === 'BeginReply' && said.outcome === 'commit') this.#audited(from, said.amounts);
   }
 
-  #asksForVote(from: NodeId, to: NodeId, message: Prepare): void {
-    if (this.config.presume === 'commit') this.talk.mustBeDurable(from, message, ['collecting']);
-    const ghost = this.ghosts.get(message.gid);
+  #asksForVote(from: NodeId, to: NodeId, { type, gid }: Prepare): void {
+    if (this.config.presume === 'commit') this.talk.mustBeDurable(from, type, gid, ['collecting']);
+    const ghost = this.ghosts.get(gid);
     if (ghost !== undefined) this.talk.asksInTime(from, to, ghost);
   }
 
   /** The last resource decides for all: whoever restarts must know that it was asked. */
-  #asksLast(from: NodeId, message: OnePhase): void {
-    if (this.config.lastResource) this.talk.mustBeDurable(from, message, ['lastResource']);
+  #asksLast(from: NodeId, { type, gid }: OnePhase): void {
+    if (this.config.lastResource) this.talk.mustBeDurable(from, type, gid, ['lastResource']);
   }
 
   #audited(from: NodeId, amounts: Readonly<Record<string, number>>): void {
@@ -241,29 +249,33 @@ export class CommitMonitor implements CommitObserver {
     this.#ledger.audited(from, amounts);
   }
 
-  #vote(from: NodeId, message: Vote): void {
-    const ghost = this.ghosts.get(message.gid);
-    if (message.vote === 'yes') {
-      this.talk.mustBeDurable(from, message, ['prepared']);
-      this.talk.promisesInTime(from, message.gid);
-      this.metrics.doubt.begin(`${from} ${message.gid}`, this.#nowUs());
-      // Work that came again after the branch had been given up: only now there is a promise.
-      if (ghost?.ends.get(from)?.promised === false) ghost.ends.delete(from);
+  #vote(from: NodeId, { type, gid, vote }: Vote): void {
+    if (vote === 'yes') {
+      this.talk.mustBeDurable(from, type, gid, ['prepared']);
+      this.talk.promisesInTime(from, gid);
+      this.metrics.doubt.begin(from, gid, null, this.#nowUs());
     }
-    if (ghost !== undefined && !ghost.votes.has(from)) ghost.votes.set(from, message.vote);
+    const ghost = this.ghosts.get(gid);
+    if (ghost === undefined) return;
+    const part = ghost.partOf(from);
+    // Work that came again after the branch had been given up: only now there is a promise.
+    if (vote === 'yes' && part.end !== null && !part.promised) {
+      part.end = null;
+      exclude(ghost.enders, part);
+    }
+    if (part.vote === null) ghost.setVote(part, vote);
   }
 
   #tells(from: NodeId, to: NodeId, message: Decision): void {
-    const { gid, outcome, presumed } = message;
+    const { type, gid, outcome, presumed } = message;
     const ghost = this.ghosts.get(gid);
     if (presumed) this.#presumes(from, to, gid, outcome);
     else if (this.isParticipant(from))
-      this.talk.mustBeDurable(from, message, [outcome, 'heuristic', 'onePhase']);
+      this.talk.mustBeDurable(from, type, gid, [outcome, 'heuristic', 'onePhase']);
     else this.decisionBacked(from, message);
     if (ghost === undefined) return;
-    const told = ghost.told.get(to) ?? new Set();
-    told.add(outcome);
-    ghost.told.set(to, told);
+    if (outcome === 'commit') ghost.partOf(to).toldCommit = true;
+    else ghost.partOf(to).toldAbort = true;
   }
 
   protected isParticipant(node: NodeId): boolean {
@@ -271,9 +283,9 @@ export class CommitMonitor implements CommitObserver {
   }
 
   /** A coordinator tells what its own disk says, except what everybody presumes. */
-  protected decisionBacked(from: NodeId, message: Decision): void {
-    if (message.outcome === 'commit' || (message.ack && this.config.presume === 'nothing'))
-      this.talk.mustBeDurable(from, message, [message.outcome]);
+  protected decisionBacked(from: NodeId, { type, gid, outcome, ack }: Decision): void {
+    if (outcome === 'commit' || (ack && this.config.presume === 'nothing'))
+      this.talk.mustBeDurable(from, type, gid, [outcome]);
   }
 
   #presumes(from: NodeId, to: NodeId, gid: string, outcome: Outcome): void {
@@ -285,34 +297,34 @@ export class CommitMonitor implements CommitObserver {
     else this.talk.presumes(from, to, ghost, outcome, this.#locks.isPrepared(to, gid));
   }
 
-  #acknowledges(from: NodeId, message: Ack): void {
-    const { gid, outcome, code } = message;
+  #acknowledges(from: NodeId, { type, gid, outcome, code }: Ack): void {
+    const part = this.ghosts.get(gid)?.partOf(from);
     if (code === XA.HEURCOM || code === XA.HEURRB) {
-      this.talk.mustBeDurable(from, message, ['heuristic']);
-      this.ghosts.get(gid)?.reported.add(from);
-    } else if (code === XA.OK && this.ghosts.get(gid)?.heuristics.has(from) === true)
+      this.talk.mustBeDurable(from, type, gid, ['heuristic']);
+      if (part !== undefined) part.reported = true;
+    } else if (code === XA.OK && part !== undefined && part.alone !== null)
       this.judge.violated(
         'heuristics-reported',
         [from],
         fact`${this.judge.name(from)} acknowledges the decision on ${gid}, which it had already ended on its own.`,
       );
     else if (code === XA.OK)
-      this.talk.mustBeDurable(from, message, [outcome, 'onePhase', 'forget']);
+      this.talk.mustBeDurable(from, type, gid, [outcome, 'onePhase', 'forget']);
   }
 
   /** Prepared branches that wait for their decision, and decisions that are still being repeated. */
   unfinished(): readonly InvariantViolation[] {
-    const doubts = [...this.#locks.prepared].flatMap(([node, branches]) =>
-      branches.size === 0
-        ? []
-        : [this.#lasting(node, `is still in doubt about ${[...branches.keys()].join(', ')}`)],
-    );
-    const open = [...this.#unended].flatMap(([node, gids]) =>
-      gids.size === 0
-        ? []
-        : [this.#lasting(node, `still repeats its decision of ${[...gids].join(', ')}`)],
-    );
-    return [...doubts, ...open];
+    const lasting: InvariantViolation[] = [];
+    this.#locks.prepared.forEach((branches, node) => {
+      if (branches.length === 0) return;
+      const gids = branches.map(({ gid }) => gid);
+      lasting.push(this.#lasting(node, `is still in doubt about ${gids.join(', ')}`));
+    });
+    this.#unended.forEach((gids, node) => {
+      if (gids.length > 0)
+        lasting.push(this.#lasting(node, `still repeats its decision of ${gids.join(', ')}`));
+    });
+    return lasting;
   }
 
   #lasting(node: NodeId, what: string): InvariantViolation {
@@ -333,8 +345,8 @@ export class CommitMonitor implements CommitObserver {
   }
 }
 
-/** By its transaction; of an acceptor also by the ballot: `g:3`. */
+/** By its transaction; of an acceptor also by the ballot. */
 function nameOfRecord(record: CoordinatorRecord): RecordName {
   const { kind, gid } = record;
-  return [kind, 'ballot' in record ? `${gid}:${record.ballot}` : gid];
+  return [kind, 'ballot' in record ? subjectOf(gid, record.ballot) : gid];
 }

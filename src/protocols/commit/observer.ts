@@ -1,8 +1,8 @@
 import type { Message, NodeId } from '../../sim/engine/env.ts';
 import type { LogObserver } from '../stable-log.ts';
-import type { Change } from '../bank.ts';
 import type { CoordinatorRecord, ParticipantRecord } from './records.ts';
 import type { ResourceManager } from './resource-manager.ts';
+import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
 /** What the nodes tell a monitor, at the moment it happens. */
@@ -11,7 +11,7 @@ export interface CommitObserver {
   participantLog(node: NodeId): LogObserver<ParticipantRecord>;
   sending(from: NodeId, to: NodeId, message: Message): void;
   /** A transaction begins, with what each manager shall do. */
-  began(gid: string, request: string, work: ReadonlyMap<NodeId, readonly Change[]>): void;
+  began(gid: string, request: string, work: readonly BranchWork[]): void;
   /** The coordinator has made up its mind; nothing is durable yet. `orphan`: recovery gave a branch up. */
   decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void;
   /** A branch ended at a manager, changes applied or dropped. */

@@ -1,8 +1,9 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { fact } from '../../verdict/fact.ts';
 import type { Judge } from '../judge.ts';
-import type { Ghost } from './ghost.ts';
+import type { Ghost, Part } from './ghost.ts';
 import type { Ledger } from './ledger.ts';
+import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
 /** The rules about outcomes: agreement, validity, stability, heuristic damage, one commit a request. */
@@ -19,21 +20,25 @@ export class OutcomeRules {
   }
 
   /** A commit needs the yes of everyone. */
-  commitNeedsVotes(node: NodeId, { gid, work, votes }: Ghost): void {
+  commitNeedsVotes(node: NodeId, ghost: Ghost): void {
+    const { gid, work, voters } = ghost;
     const missing: NodeId[] = [];
-    for (const id of work.keys()) if ((votes.get(id) ?? 'no') === 'no') missing.push(id);
+    for (let at = 0; at < work.length; at += 1) {
+      const part = ghost.partOf(work[at]!.node);
+      if (part.vote === null || part.vote === 'no') missing.push(part.node);
+    }
     if (missing.length > 0)
       this.#judge.violated(
         'commit-validity',
         [node, ...missing],
         fact`${gid} is to be committed without the yes of ${missing.map((id) => this.#judge.name(id)).join(', ')}.`,
-        [...votes].map(([id, vote]) => `${this.#judge.name(id)} voted ${vote}.`),
+        voters.map((part) => `${this.#judge.name(part.node)} voted ${part.vote!}.`),
       );
   }
 
   /** The decision is made, and cannot be undone by any crash. */
   decided(ghost: Ghost, outcome: Outcome): void {
-    const { gid, decision } = ghost;
+    const { gid, decision, enders, loners } = ghost;
     if (decision === outcome) return;
     if (decision !== null) {
       this.#judge.violated(
@@ -44,8 +49,8 @@ export class OutcomeRules {
       return;
     }
     ghost.decision = outcome;
-    for (const [node, end] of ghost.ends) this.#compare(ghost, node, end.outcome, end.promised);
-    for (const [node, alone] of ghost.heuristics) this.#damage(ghost, node, alone);
+    for (let at = 0; at < enders.length; at += 1) this.#compare(ghost, enders[at]!);
+    for (let at = 0; at < loners.length; at += 1) this.#damage(ghost, loners[at]!);
     if (outcome === 'abort') return;
     this.#ledger.committed(gid, ghost.work);
     this.#once(ghost);
@@ -53,7 +58,7 @@ export class OutcomeRules {
 
   #once({ gid, request: attempt, work }: Ghost): void {
     // To look twice has no effect.
-    if ([...work.values()].every((changes) => changes.length === 0)) return;
+    if (work.every(onlyReads)) return;
     // What follows a # tells attempts apart; it is one request all the same.
     const end = attempt.indexOf('#');
     const request = end < 0 ? attempt : attempt.slice(0, end);
@@ -68,45 +73,42 @@ export class OutcomeRules {
   }
 
   /** A manager ended its branch. */
-  ended(ghost: Ghost, node: NodeId, outcome: Outcome): void {
+  ended(ghost: Ghost, part: Part, outcome: Outcome): void {
     // It had left; what a restart let a copy of the work open again has no part in the outcome.
-    if (ghost.votes.get(node) === 'readOnly') return;
-    const promised = ghost.votes.get(node) === 'yes';
-    for (const [other, end] of ghost.ends)
-      if (
-        end.outcome !== outcome &&
-        (end.promised || end.outcome === 'commit' || outcome === 'commit')
-      )
+    if (part.vote === 'readOnly') return;
+    const { enders } = ghost;
+    for (let at = 0; at < enders.length; at += 1) {
+      const other = enders[at]!;
+      if (other.end !== outcome)
         this.#judge.violated(
           'agreement',
-          [node, other],
-          fact`${ghost.gid} ended with ${outcome} at ${this.#judge.name(node)} and with ${end.outcome} at ${this.#judge.name(other)}.`,
+          [part.node, other.node],
+          fact`${ghost.gid} ended with ${outcome} at ${this.#judge.name(part.node)} and with ${other.end} at ${this.#judge.name(other.node)}.`,
         );
-    ghost.ends.set(node, { outcome, promised });
-    this.#compare(ghost, node, outcome, promised);
+    }
+    if (part.end === null) enders.push(part);
+    part.end = outcome;
+    part.promised = part.vote === 'yes';
+    this.#compare(ghost, part);
   }
 
   /** A manager ended its branch without being told. */
-  endedAlone(ghost: Ghost, node: NodeId, outcome: Outcome): void {
-    ghost.heuristics.set(node, outcome);
-    this.#damage(ghost, node, outcome);
+  endedAlone(ghost: Ghost, part: Part, outcome: Outcome): void {
+    if (part.alone === null) ghost.loners.push(part);
+    part.alone = outcome;
+    this.#damage(ghost, part);
   }
 
-  #compare({ gid, decision }: Ghost, node: NodeId, outcome: Outcome, promised: boolean): void {
-    if (
-      decision === null ||
-      decision === outcome ||
-      (!promised && outcome === 'abort' && decision === 'abort')
-    )
-      return;
-    this.#judge.violated(
-      'agreement',
-      [this.#coordinatorOf(gid), node],
-      fact`${gid} was decided ${decision}, and ${this.#judge.name(node)} ended it with ${outcome}.`,
-    );
+  #compare({ gid, decision }: Ghost, { node, end }: Part): void {
+    if (decision !== null && decision !== end)
+      this.#judge.violated(
+        'agreement',
+        [this.#coordinatorOf(gid), node],
+        fact`${gid} was decided ${decision}, and ${this.#judge.name(node)} ended it with ${end}.`,
+      );
   }
 
-  #damage({ gid, decision }: Ghost, node: NodeId, alone: Outcome): void {
+  #damage({ gid, decision }: Ghost, { node, alone }: Part): void {
     if (decision !== null && decision !== alone)
       this.#judge.violated(
         'no-heuristic-damage',
@@ -114,4 +116,8 @@ export class OutcomeRules {
         fact`${gid} was decided ${decision}, and ${this.#judge.name(node)} had ended it alone with ${alone}.`,
       );
   }
+}
+
+function onlyReads({ changes }: BranchWork): boolean {
+  return changes.length === 0;
 }

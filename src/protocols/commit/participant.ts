@@ -123,12 +123,12 @@ export class Participant extends Branches {
   protected beginDoubt(gid: string): void {
     this.armDoubt(gid);
     if (this.config.heuristic !== 'none')
-      this.env.setTimer(`heuristic:${gid}`, this.config.heuristicTimeoutUs);
+      this.timersOf(gid).setHeuristic(this.config.heuristicTimeoutUs);
   }
 
   /** A participant in doubt waits before it asks, again and again. */
   protected armDoubt(gid: string): void {
-    this.env.setTimer(`doubt:${gid}`, this.config.inquiryTimeoutUs);
+    this.timersOf(gid).setDoubt(this.config.inquiryTimeoutUs);
   }
 
   /** A participant that has promised may not decide; it may ask. */
@@ -160,15 +160,9 @@ export class Participant extends Branches {
 
   #decided(from: NodeId, { gid, outcome, ack }: Decision): void {
     const branch = this.manager.branches.get(gid);
-    const acknowledge = (code: XaCode): void => {
-      if (ack)
-        this.beforeAck(() => {
-          this.transmit(from, { type: 'Ack', gid, outcome, code });
-        });
-    };
     if (branch === undefined) {
       const code = this.endUnknown(gid, outcome, ack);
-      if (code !== null) acknowledge(code);
+      if (code !== null && ack) this.#acknowledge(from, gid, outcome, code);
       return;
     }
     if (branch.state === 'heuristicCommit' || branch.state === 'heuristicRollback') {
@@ -179,7 +173,13 @@ export class Participant extends Branches {
     if (outcome === 'commit' && !prepared) return;
     if (prepared || ack) this.log.append({ kind: outcome, gid });
     this.resolve(gid, outcome, false);
-    acknowledge(XA.OK);
+    if (ack) this.#acknowledge(from, gid, outcome, XA.OK);
+  }
+
+  #acknowledge(to: NodeId, gid: string, outcome: Outcome, code: XaCode): void {
+    this.beforeAck(() => {
+      this.transmit(to, { type: 'Ack', gid, outcome, code });
+    });
   }
 
   /** Whoever decided alone says so when it is told. */
@@ -229,9 +229,7 @@ export class Participant extends Branches {
       else this.log.append({ kind: 'abort', gid });
       this.resolve(gid, outcome, false);
     }
-    this.beforeAck(() => {
-      this.transmit(from, { type: 'Ack', gid, outcome, code });
-    });
+    this.#acknowledge(from, gid, outcome, code);
   }
 
   /** The record is the decision of the whole transaction: nothing is applied before it is on disk. */

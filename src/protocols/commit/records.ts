@@ -37,6 +37,11 @@ export type AcceptorRecord =
       readonly votes: readonly (readonly [NodeId, Vote['vote']])[];
     };
 
+/** What an acceptor's record is about: `g:3`. Nearly all are of ballot 0, for which no name is made. */
+export function subjectOf(gid: string, ballot: number): string {
+  return ballot === 0 ? gid : `${gid}:${ballot}`;
+}
+
 /** What a resource manager's log holds. */
 export type ParticipantRecord =
   | {

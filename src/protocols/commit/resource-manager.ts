@@ -59,11 +59,13 @@ export class ResourceManager {
     if (branch === undefined) return XA.NOTA;
     if (branch.state === 'rollbackOnly') return XA.RBROLLBACK;
     if (branch.state !== 'active') return XA.PROTO;
-    for (const { account, delta } of changes)
+    for (let at = 0; at < changes.length; at += 1) {
+      const { account, delta } = changes[at]!;
       if (delta < 0 && this.amount(account) + delta < 0) {
         branch.state = 'rollbackOnly';
         return XA.RBINTEGRITY;
       }
+    }
     branch.changes = changes;
     return XA.OK;
   }
@@ -147,9 +149,10 @@ export class ResourceManager {
 
   /** The prepared and the heuristically ended branches, in the order they began. */
   recover(): readonly string[] {
-    return [...this.branches.values()].flatMap((branch) =>
-      branch.state === 'prepared' || heuristicCode(branch) !== null ? [branch.gid] : [],
-    );
+    const gids: string[] = [];
+    for (const branch of this.branches.values())
+      if (branch.state === 'prepared' || heuristicCode(branch) !== null) gids.push(branch.gid);
+    return gids;
   }
 
   /** Does what a record of the log says; who recovers gives prepared branches their rows back. */
@@ -167,10 +170,12 @@ export class ResourceManager {
   }
 
   /** Makes the changes of a branch part of the state. */
-  apply(branch: Branch): void {
-    for (const { account, delta } of branch.changes)
+  apply({ changes, request }: Branch): void {
+    for (let at = 0; at < changes.length; at += 1) {
+      const { account, delta } = changes[at]!;
       this.amounts.set(account, this.amount(account) + delta);
-    this.requests.add(branch.request);
+    }
+    this.requests.add(request);
   }
 
   #finish(branch: Branch, outcome: Outcome): void {

@@ -2,12 +2,17 @@ import type { NodeId } from '../../sim/engine/env.ts';
 import { fact } from '../../verdict/fact.ts';
 import type { Judge } from '../judge.ts';
 import type { Ghost } from './ghost.ts';
+import { subjectOf } from './records.ts';
 import type { Outcome } from './xa.ts';
 
 /** What the rules ask of a node's log. */
 interface Durable {
   isDurable(kind: string, gid: string): boolean;
 }
+
+/** The records that end a branch. */
+const ENDS: readonly string[] = ['commit', 'abort'];
+const ENDS_OR_HEURISTIC: readonly string[] = [...ENDS, 'heuristic'];
 
 /** The rules about what may be said: durable first, presumed truly, forgotten safely, heuristics reported. */
 export class TalkRules {
@@ -19,19 +24,29 @@ export class TalkRules {
     this.#logs = logs;
   }
 
-  /** One of the records `kinds` of the transaction must be on the sender's disk. */
-  mustBeDurable(
-    from: NodeId,
-    { type, gid }: { readonly type: string; readonly gid: string },
-    kinds: readonly string[],
-  ): void {
+  /** One of the records `kinds` of the transaction must be on the disk of who sends a message of this type. */
+  mustBeDurable(from: NodeId, type: string, gid: string, kinds: readonly string[]): void {
     const log = this.#logs.get(from);
-    if (log === undefined || kinds.some((kind) => log.isDurable(kind, gid))) return;
+    if (log !== undefined && firstDurable(log, kinds, gid) === null)
+      this.#notDurable(from, type, gid, kinds[0]!);
+  }
+
+  /** The same of an acceptor's record, which is about one ballot. */
+  ballotMustBeDurable(
+    from: NodeId,
+    { type, gid, ballot }: { readonly type: string; readonly gid: string; readonly ballot: number },
+    kind: string,
+  ): void {
+    if (this.#logs.get(from)?.isDurable(kind, subjectOf(gid, ballot)) === false)
+      this.#notDurable(from, type, `${gid}:${ballot}`, kind);
+  }
+
+  #notDurable(from: NodeId, type: string, gid: string, kind: string): void {
     this.#judge.violated(
       'durable-before-talk',
       [from],
       fact`${this.#judge.name(from)} sends ${type} of ${gid}, and what it says is not on its disk.`,
-      [fact`A power loss now would take the ${kinds[0]!} record, and the promise with it.`],
+      [fact`A power loss now would take the ${kind} record, and the promise with it.`],
     );
   }
 
@@ -47,8 +62,8 @@ export class TalkRules {
 
   /** A yes after the end, which is on the voter's disk: nobody will end the branch a second time. */
   promisesInTime(from: NodeId, gid: string): void {
-    const end = ['commit', 'abort'].find((kind) => this.#logs.get(from)?.isDurable(kind, gid));
-    if (end !== undefined)
+    const end = firstDurable(this.#logs.get(from), ENDS, gid);
+    if (end !== null)
       this.#judge.violated(
         'no-orphan',
         [from],
@@ -74,27 +89,40 @@ export class TalkRules {
   }
 
   /** A coordinator forgets a transaction. */
-  forgets(node: NodeId, gid: string, ghosts: ReadonlyMap<string, Ghost>): void {
-    const asking = [...(ghosts.get(gid)?.votes ?? [])].filter(([id, vote]) => {
-      const log = this.#logs.get(id);
-      const over = ['commit', 'abort', 'heuristic'].some((kind) => log?.isDurable(kind, gid));
-      return vote === 'yes' && !over;
-    });
+  forgets(node: NodeId, { gid, voters }: Ghost): void {
+    const asking: NodeId[] = [];
+    for (let at = 0; at < voters.length; at += 1) {
+      const { node: voter, vote } = voters[at]!;
+      if (vote === 'yes' && firstDurable(this.#logs.get(voter), ENDS_OR_HEURISTIC, gid) === null)
+        asking.push(voter);
+    }
     if (asking.length > 0)
       this.#judge.violated(
         'forget-safely',
-        [node, ...asking.map(([id]) => id)],
-        fact`${this.#judge.name(node)} forgets ${gid}, which ${asking.map(([id]) => this.#judge.name(id)).join(', ')} may still ask about.`,
+        [node, ...asking],
+        fact`${this.#judge.name(node)} forgets ${gid}, which ${asking.map((id) => this.#judge.name(id)).join(', ')} may still ask about.`,
       );
   }
 
   /** A manager forgets that it ended a branch alone. */
-  forgetsHeuristic(node: NodeId, ghost: Ghost | undefined): void {
-    if (ghost?.reported.has(node) === false)
+  forgetsHeuristic(node: NodeId, ghost: Ghost): void {
+    if (!ghost.partOf(node).reported)
       this.#judge.violated(
         'heuristics-reported',
         [node],
         fact`${this.#judge.name(node)} forgets that it ended ${ghost.gid} alone, and has told nobody.`,
       );
   }
+}
+
+/** The first of `kinds` of which the transaction has a record on the disk; null: none. */
+function firstDurable(
+  log: Durable | undefined,
+  kinds: readonly string[],
+  gid: string,
+): string | null {
+  if (log === undefined) return null;
+  for (let at = 0; at < kinds.length; at += 1)
+    if (log.isDurable(kinds[at]!, gid)) return kinds[at]!;
+  return null;
 }

@@ -1,42 +1,64 @@
 import type { NodeId } from '../../sim/engine/env.ts';
-import type { Change } from '../bank.ts';
 import type { Vote } from './messages.ts';
 import type { Outcome } from './xa.ts';
 
-export interface BranchWork {
-  readonly changes: readonly Change[];
-  readonly reads: readonly string[];
+/** A client's call that waits for its answer. */
+export interface Asker {
+  readonly from: NodeId;
+  readonly replyTo: number;
 }
 
+/** `preCommitting`, `recovering`: of three-phase commit only. */
+type TransactionState =
+  | 'working'
+  | 'collecting'
+  | 'voting'
+  | 'onePhase'
+  | 'preCommitting'
+  | 'recovering'
+  | 'deciding'
+  | Outcome;
+
 /** A transaction the coordinator has not finished with. */
-export interface Transaction {
+export class Transaction {
   readonly gid: string;
   readonly request: string;
-  /** Who waits for the answer. */
-  readonly askers: { readonly from: NodeId; readonly replyTo: number }[];
+  askers: Asker[] = [];
   readonly participants: readonly NodeId[];
-  readonly work: ReadonlyMap<NodeId, BranchWork>;
-  /** `preCommitting`, `recovering`: of three-phase commit only. */
-  state:
-    | 'working'
-    | 'collecting'
-    | 'voting'
-    | 'onePhase'
-    | 'preCommitting'
-    | 'recovering'
-    | 'deciding'
-    | Outcome;
+  state: TransactionState = 'working';
   /** Who has done the work, and then who has voted what. */
-  readonly worked: Set<NodeId>;
-  readonly votes: Map<NodeId, Vote['vote']>;
+  readonly worked: NodeId[] = [];
+  readonly votes = new Map<NodeId, Vote['vote']>();
   /** Who must acknowledge the decision. */
-  unacked: Set<NodeId>;
-  readonly amounts: Record<string, number>;
+  unacked: NodeId[] = [];
   /** Votes were asked for. */
-  asked: boolean;
+  asked = false;
   /** The decision is in the log. */
-  logged: boolean;
+  logged = false;
+  readonly amounts: Record<string, number> = {};
   retryUs: number;
+  readonly #retryTimer: string;
+
+  constructor(gid: string, request: string, participants: readonly NodeId[], retryUs: number) {
+    this.gid = gid;
+    this.request = request;
+    this.participants = participants;
+    this.retryUs = retryUs;
+    this.#retryTimer = `retry:${gid}`;
+  }
+
+  get retryTimer(): string {
+    return this.#retryTimer;
+  }
+
+  /** How many have voted so. */
+  countOf(vote: Vote['vote']): number {
+    const { participants, votes } = this;
+    let count = 0;
+    for (let at = 0; at < participants.length; at += 1)
+      if (votes.get(participants[at]!) === vote) count += 1;
+    return count;
+  }
 }
 
 export function isDecided({ state }: Transaction): boolean {

@@ -41,7 +41,7 @@ function coordinatorLane(
           state,
           logged,
           votes: Object.fromEntries([...votes].map(([node, vote]) => [nameOf(node), vote])),
-          unacked: [...unacked].map(nameOf),
+          unacked: unacked.map(nameOf),
         },
       ]),
     ),

@@ -7,7 +7,7 @@ interface Instances {
   promised: number;
   accepted: { readonly ballot: number; readonly votes: Votes } | null;
   /** Proposals of ballot 0 that have come in; accepted when all are there. */
-  readonly proposed: Map<NodeId, Vote['vote']>;
+  readonly proposed: Votes[number][];
 }
 
 /**
@@ -20,7 +20,7 @@ export class Acceptor {
   #of(gid: string): Instances {
     const known = this.#instances.get(gid);
     if (known !== undefined) return known;
-    const fresh: Instances = { promised: 0, accepted: null, proposed: new Map() };
+    const fresh: Instances = { promised: 0, accepted: null, proposed: [] };
     this.#instances.set(gid, fresh);
     return fresh;
   }
@@ -36,14 +36,14 @@ export class Acceptor {
   /** A participant proposes its vote at ballot 0. True: everybody's is here, and may be accepted. */
   propose(gid: string, from: NodeId, vote: Vote['vote'], participants: readonly NodeId[]): boolean {
     const { proposed, promised, accepted } = this.#of(gid);
-    if (!proposed.has(from)) proposed.set(from, vote);
+    if (voteOf(proposed, from) === null) proposed.push([from, vote]);
     if (promised > 0 || accepted !== null) return false;
-    return participants.every((node) => (proposed.get(node) ?? 'no') !== 'no');
+    return participants.every((node) => (voteOf(proposed, node) ?? 'no') !== 'no');
   }
 
   /** The proposals of ballot 0. */
   proposals(gid: string): Votes {
-    return [...this.#of(gid).proposed];
+    return this.#of(gid).proposed.slice();
   }
 
   /** Phase 1b: nothing below `ballot` will be accepted any more. */
@@ -63,4 +63,9 @@ export class Acceptor {
     if (record.kind === 'accepted')
       instances.accepted = { ballot: record.ballot, votes: record.votes };
   }
+}
+
+function voteOf(votes: Votes, node: NodeId): Vote['vote'] | null {
+  for (let at = 0; at < votes.length; at += 1) if (votes[at]![0] === node) return votes[at]![1];
+  return null;
 }

@@ -8,18 +8,20 @@ import {
   type Outcome,
   type Transaction,
 } from '../commit/index.ts';
+import { include } from '../short-lists.ts';
 import { Acceptor } from './acceptor.ts';
 import { BallotRace } from './ballot-race.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
-import type {
-  Accepted,
-  GroupInquiry,
-  PaxosMessage,
-  Phase1a,
-  Phase1b,
-  Phase2a,
-  ProposedVote,
-  Votes,
+import {
+  type Accepted,
+  countOf,
+  type GroupInquiry,
+  type PaxosMessage,
+  type Phase1a,
+  type Phase1b,
+  type Phase2a,
+  type ProposedVote,
+  type Votes,
 } from './messages.ts';
 
 /**
@@ -37,7 +39,7 @@ export class Member extends Coordinator {
   /** Ballots of its own that it runs. */
   readonly races = new Map<string, BallotRace>();
   /** Who has accepted ballot 0 of a transaction that this member leads. */
-  readonly #zero = new Map<string, Set<NodeId>>();
+  readonly #zero = new Map<string, NodeId[]>();
   /** Asked for, not taken over yet: who takes part. */
   readonly #asked = new Map<string, readonly NodeId[]>();
 
@@ -120,12 +122,12 @@ export class Member extends Coordinator {
     const transaction = this.transactions.get(gid);
     // Nobody but the participant itself can propose yes for it: its no decides.
     if (vote === 'no' && transaction?.state === 'voting') {
-      for (const [node, known] of this.acceptor.proposals(gid)) transaction.votes.set(node, known);
+      takeVotes(transaction, this.acceptor.proposals(gid));
       this.decide(transaction, 'abort', 'a manager voted no');
     }
     if (!complete) return;
     const votes = this.acceptor.proposals(gid);
-    if (votes.every(([, proposed]) => proposed === 'readOnly')) {
+    if (countOf(votes, 'readOnly') === votes.length) {
       // Nobody waits for an outcome: there is nothing to agree on.
       if (transaction?.state === 'voting') this.#decideAs(transaction, 'commit', votes);
       return;
@@ -154,7 +156,13 @@ export class Member extends Coordinator {
   #inquired(from: NodeId, { gid, participants }: GroupInquiry): void {
     const outcome = this.outcomes.get(gid);
     if (outcome !== undefined) {
-      this.tell(from, gid, outcome, this.transactions.get(gid)?.unacked.has(from) === true, false);
+      this.tell(
+        from,
+        gid,
+        outcome,
+        this.transactions.get(gid)?.unacked.includes(from) === true,
+        false,
+      );
       return;
     }
     // What this member leads will be decided by it.
@@ -231,9 +239,10 @@ export class Member extends Coordinator {
   #accepted(from: NodeId, { gid, ballot }: Accepted): void {
     const transaction = this.transactions.get(gid);
     if (ballot === 0) {
-      const zero = this.#zero.get(gid) ?? new Set();
-      this.#zero.set(gid, zero.add(from));
-      if (zero.size >= this.quorum() && transaction !== undefined)
+      const zero = this.#zero.get(gid) ?? [];
+      include(zero, from);
+      this.#zero.set(gid, zero);
+      if (zero.length >= this.quorum() && transaction !== undefined)
         this.#chosen(gid, transaction.participants, this.acceptor.proposals(gid));
       return;
     }
@@ -249,7 +258,7 @@ export class Member extends Coordinator {
     this.#zero.delete(gid);
     this.env.cancelTimer(`ballot:${gid}`);
     if (this.outcomes.has(gid)) return;
-    const outcome = votes.some(([, vote]) => vote === 'no') ? 'abort' : 'commit';
+    const outcome = countOf(votes, 'no') > 0 ? 'abort' : 'commit';
     const running = this.transactions.get(gid);
     if (running !== undefined && isDecided(running)) return;
     const transaction = running ?? this.known(gid, participants, outcome);
@@ -259,8 +268,8 @@ export class Member extends Coordinator {
 
   #decideAs(transaction: Transaction, outcome: Outcome, votes: Votes): void {
     // Who does not know that a ballot said no for it must be told: then nobody has voted.
-    transaction.votes.clear();
-    if (outcome === 'commit') for (const [node, vote] of votes) transaction.votes.set(node, vote);
+    if (transaction.votes.size > 0) transaction.votes.clear();
+    if (outcome === 'commit') takeVotes(transaction, votes);
     this.decide(transaction, outcome, outcome === 'abort' ? 'votes are missing' : '');
   }
 
@@ -285,4 +294,8 @@ export class Member extends Coordinator {
     if (to === this.env.id) this.receive(to, message, 0);
     else this.emit(to, message);
   }
+}
+
+function takeVotes(transaction: Transaction, votes: Votes): void {
+  for (let at = 0; at < votes.length; at += 1) transaction.votes.set(votes[at]![0], votes[at]![1]);
 }

@@ -2,7 +2,14 @@ import type { Message, NodeId } from '../../sim/engine/env.ts';
 import { messageTypes as commitTypes, type Inquiry, type Vote } from '../commit/index.ts';
 
 /** How each participant voted, all instances of a transaction together. */
-export type Votes = readonly (readonly [NodeId, Vote['vote']])[];
+export type Votes = readonly (readonly [node: NodeId, vote: Vote['vote']])[];
+
+/** How many have voted so. */
+export function countOf(votes: Votes, vote: Vote['vote']): number {
+  let count = 0;
+  for (let at = 0; at < votes.length; at += 1) if (votes[at]![1] === vote) count += 1;
+  return count;
+}
 
 /** Phase 2a of ballot 0, from the participant itself: its vote is a proposal in its own instance. */
 export interface ProposedVote extends Vote {

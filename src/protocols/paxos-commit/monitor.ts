@@ -7,10 +7,12 @@ import {
   type Ghost,
   type Outcome,
   type Prepare,
+  subjectOf,
 } from '../commit/index.ts';
 import type { ReportViolation } from '../protocol.ts';
+import { include } from '../short-lists.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
-import type { PaxosMessage } from './messages.ts';
+import { countOf, type PaxosMessage } from './messages.ts';
 
 /** Judges what two-phase commit's monitor judges; a decision is what F+1 acceptors have on disk at one ballot. */
 export class PaxosMonitor extends CommitMonitor {
@@ -18,7 +20,7 @@ export class PaxosMonitor extends CommitMonitor {
   readonly #quorum: number;
   /** Transactions whose votes were asked for. */
   readonly #asked = new Set<string>();
-  readonly #accepted = new Map<string, Set<NodeId>>();
+  readonly #accepted = new Map<string, NodeId[]>();
 
   constructor(
     servers: readonly NodeId[],
@@ -35,11 +37,12 @@ export class PaxosMonitor extends CommitMonitor {
   protected override coordinatorRecordDurable(node: NodeId, record: CoordinatorRecord): void {
     if (record.kind !== 'accepted') return;
     const { gid, ballot, votes } = record;
-    const key = `${gid} ${ballot}`;
-    const nodes = this.#accepted.get(key) ?? new Set();
-    this.#accepted.set(key, nodes.add(node));
-    if (nodes.size === this.#quorum)
-      this.decision(gid, votes.some(([, vote]) => vote === 'no') ? 'abort' : 'commit');
+    const subject = subjectOf(gid, ballot);
+    const nodes = this.#accepted.get(subject) ?? [];
+    include(nodes, node);
+    this.#accepted.set(subject, nodes);
+    if (nodes.length === this.#quorum)
+      this.decision(gid, countOf(votes, 'no') > 0 ? 'abort' : 'commit');
   }
 
   protected override isParticipant(node: NodeId): boolean {
@@ -50,18 +53,17 @@ export class PaxosMonitor extends CommitMonitor {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined || outcome === 'commit' || !this.#asked.has(gid))
       super.decided(node, gid, outcome, reason);
-    else if ([...ghost.votes.values()].includes('no')) this.decision(gid, 'abort');
+    else if (ghost.hasVote('no')) this.decision(gid, 'abort');
     else this.#mustBeChosen(node, ghost, 'abort');
   }
 
   override sending(from: NodeId, to: NodeId, message: Message): void {
     super.sending(from, to, message);
     const said = message as PaxosMessage | Prepare;
-    if (said.type === 'Prepare') this.#asked.add(said.gid);
-    else if (said.type === 'Phase1b')
-      this.talk.mustBeDurable(from, { ...said, gid: `${said.gid}:${said.ballot}` }, ['promised']);
-    else if (said.type === 'Accepted')
-      this.talk.mustBeDurable(from, { ...said, gid: `${said.gid}:${said.ballot}` }, ['accepted']);
+    const { type } = said;
+    if (type === 'Prepare') this.#asked.add(said.gid);
+    else if (type === 'Phase1b') this.talk.ballotMustBeDurable(from, said, 'promised');
+    else if (type === 'Accepted') this.talk.ballotMustBeDurable(from, said, 'accepted');
   }
 
   /** What a member tells is chosen, or follows from a no. */

@@ -46,8 +46,8 @@ export class PaxosParticipant extends Participant {
 
   #propose(gid: string, vote: Vote['vote']): void {
     const participants = this.#participants(gid);
-    for (const member of this.acceptors())
-      this.#send(member, { type: 'Vote', gid, vote, participants });
+    const proposal: PaxosMessage = { type: 'Vote', gid, vote, participants };
+    for (const member of this.acceptors()) this.#send(member, proposal);
   }
 
   /** Any member can find the outcome, or bring it about. */

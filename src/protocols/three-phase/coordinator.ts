@@ -7,6 +7,7 @@ import {
   outcomeOf,
   type Transaction,
 } from '../commit/index.ts';
+import { include } from '../short-lists.ts';
 import type { ThreePhaseConfig } from './config.ts';
 import type { ThreePhaseMessage, ToCoordinator } from './messages.ts';
 import { Poll, type Standing } from './termination.ts';
@@ -18,7 +19,7 @@ import { Poll, type Standing } from './termination.ts';
 export class ThreePhaseCoordinator extends Coordinator {
   readonly #pollUs: number;
   /** Who has said that it is pre-committed. */
-  readonly #acked = new Map<string, Set<NodeId>>();
+  readonly #acked = new Map<string, NodeId[]>();
   readonly #polls = new Map<string, Poll>();
 
   constructor(
@@ -76,15 +77,16 @@ export class ThreePhaseCoordinator extends Coordinator {
   /** All have voted: that is not the decision yet. */
   protected override allVoted(transaction: Transaction): void {
     const { gid, votes } = transaction;
-    const promised = [...votes].flatMap(([node, vote]) => (vote === 'yes' ? [node] : []));
-    if (promised.length === 0) {
+    if (transaction.countOf('yes') === 0) {
       this.decide(transaction, 'commit', '');
       return;
     }
     transaction.state = 'preCommitting';
-    this.#acked.set(gid, new Set());
+    this.#acked.set(gid, []);
     this.env.mark('pre-committing', { gid });
-    for (const node of promised) this.#send(node, { type: 'PreCommit', gid });
+    votes.forEach((vote, node) => {
+      if (vote === 'yes') this.#send(node, { type: 'PreCommit', gid });
+    });
     this.env.setTimer(`preCommit:${gid}`, this.config.voteTimeoutUs);
   }
 
@@ -92,9 +94,8 @@ export class ThreePhaseCoordinator extends Coordinator {
     const transaction = this.transactions.get(gid);
     const acked = this.#acked.get(gid);
     if (transaction?.state !== 'preCommitting' || acked === undefined) return;
-    acked.add(from);
-    const yes = [...transaction.votes.values()].filter((vote) => vote === 'yes');
-    if (acked.size === yes.length) this.decide(transaction, 'commit', '');
+    include(acked, from);
+    if (acked.length === transaction.countOf('yes')) this.decide(transaction, 'commit', '');
   }
 
   /** Who does not answer is dead, and will ask when it is back. */

@@ -26,8 +26,9 @@ export class ThreePhaseMonitor extends CommitMonitor {
   override sending(from: NodeId, to: NodeId, message: Message): void {
     super.sending(from, to, message);
     const said = message as ThreePhaseMessage;
-    if (said.type === 'PreCommitAck') this.talk.mustBeDurable(from, said, ['precommit']);
-    else if (said.type === 'PreCommit') this.#preCommits(from, said.gid);
+    const { type } = said;
+    if (type === 'PreCommitAck') this.talk.mustBeDurable(from, type, said.gid, ['precommit']);
+    else if (type === 'PreCommit') this.#preCommits(from, said.gid);
   }
 
   /** Who is told to pre-commit may commit by itself: all must have voted yes. */

@@ -108,7 +108,7 @@ export class ThreePhaseParticipant extends Participant {
   protected override armDoubt(gid: string): void {
     const rank = Math.max(0, (this.promised.get(gid) ?? []).indexOf(this.env.id));
     const waitUs = this.#terminationUs + rank * POLLS_PER_TERMINATION * this.#pollUs;
-    this.env.setTimer(`doubt:${gid}`, waitUs);
+    this.timersOf(gid).setDoubt(waitUs);
   }
 
   protected override whenUncertain(gid: string): void {
