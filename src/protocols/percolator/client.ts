@@ -3,7 +3,7 @@ import { changesOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
 import type { PercolatorConfig } from './config.ts';
 import type { PercolatorObserver } from './observer.ts';
-import type { Transaction } from './transaction.ts';
+import type { End, Transaction } from './transaction.ts';
 
 /** A client that runs its own transactions: `transfer`, `order`, and as of one timestamp each, `read` and `audit`. */
 export class PercolatorClient implements ClientProgram {
@@ -18,37 +18,41 @@ export class PercolatorClient implements ClientProgram {
     this.#kind = kind;
   }
 
-  perform(operation: OperationRequest, token: number): void {
-    this.#context.env.spawn(this.#perform(operation, token));
-  }
-
-  *#perform({ f, key, value }: OperationRequest, token: number): Task {
+  perform({ f, key, value }: OperationRequest, token: number): void {
     const { env, config, servers } = this.#context;
     const account = key ?? 'x';
     const transaction = new this.#kind(env, config, servers);
-    let outcome: Outcome;
     if (f === 'read' || f === 'audit') {
       const rows = f === 'audit' && Array.isArray(value) ? value.map(String) : [account];
-      outcome = yield* this.#read(transaction, rows, f === 'audit');
-    } else outcome = yield* this.#change(transaction, f, account, value);
-    this.#context.complete(token, outcome);
+      env.spawn(this.#read(transaction, rows, f === 'audit', token));
+    } else env.spawn(this.#change(transaction, f, account, value, token));
   }
 
-  *#read(transaction: Transaction, rows: readonly string[], audit: boolean): Task<Outcome> {
+  *#read(transaction: Transaction, rows: readonly string[], audit: boolean, token: number): Task {
     const amounts = yield* transaction.read(rows);
-    if (amounts === null) return { type: 'info', error: 'no answer' };
+    if (amounts === null) {
+      this.#context.complete(token, { type: 'info', error: 'no answer' });
+      return;
+    }
     if (audit) this.#context.monitor?.audited(amounts);
-    return { type: 'ok', value: audit ? amounts : amounts[rows[0]!] };
+    this.#context.complete(token, { type: 'ok', value: audit ? amounts : amounts[rows[0]!] });
   }
 
-  *#change(transaction: Transaction, f: string, key: string, value: unknown): Task<Outcome> {
+  *#change(transaction: Transaction, f: string, key: string, value: unknown, token: number): Task {
     const changes = changesOf(f, key, value);
-    if (changes === null)
-      return { type: 'fail', error: `${f} of ${JSON.stringify(value)} is no such thing` };
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.#context.complete(token, { type: 'fail', error });
+      return;
+    }
     this.#context.monitor?.changing(changes);
     const end = yield* transaction.change(changes);
-    if (end === 'committed') return { type: 'ok', value };
-    if (end === 'unknown') return { type: 'info', error: 'no answer to the commit' };
-    return { type: 'fail', error: end === 'refused' ? 'no cover' : 'conflicts, or no answer' };
+    this.#context.complete(token, outcomeOf(end, value));
   }
+}
+
+function outcomeOf(end: End, value: unknown): Outcome {
+  if (end === 'committed') return { type: 'ok', value };
+  if (end === 'unknown') return { type: 'info', error: 'no answer to the commit' };
+  return { type: 'fail', error: end === 'refused' ? 'no cover' : 'conflicts, or no answer' };
 }

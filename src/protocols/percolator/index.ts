@@ -22,11 +22,8 @@ export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor>
   figures: (monitor) => monitor.figures(),
   figureTable: figures,
   createServer: (context) => createNode(context, classesFor(context.bug)),
-  createClient: ({ monitor, ...context }) =>
-    new PercolatorClient(
-      { monitor: monitor ?? null, ...context },
-      classesFor(context.bug ?? null).transaction,
-    ),
+  createClient: (context) =>
+    new PercolatorClient(context, classesFor(context.bug ?? null).transaction),
   view,
   lane,
   invariants,
@@ -37,5 +34,5 @@ export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor>
   marks: ['prewritten', 'committed'],
   configKeys: meaningsOf(configTable),
   configTable,
-  monitorMemory: { ignored: ['#config', '#counts', '#locked'] },
+  monitorMemory: { ignored: ['#config', '#counts', '#locked', '#lockers'] },
 };

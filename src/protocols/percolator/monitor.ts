@@ -6,8 +6,10 @@ import { AUDITS, FORCED_WRITES, TORN_AUDITS, figuresOf, figureTable } from '../f
 import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { type RecordName, ShadowLog } from '../shadow-log.ts';
+import { removeAt } from '../short-lists.ts';
 import type { PercolatorConfig } from './config.ts';
-import type { Lock, PercolatorMessage } from './messages.ts';
+import { Fate } from './fate.ts';
+import type { PercolatorMessage } from './messages.ts';
 import type { PercolatorObserver } from './observer.ts';
 import type { OracleRecord, StoreRecord } from './records.ts';
 import { Rows } from './rows.ts';
@@ -27,11 +29,15 @@ export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 /** Clocks drift: a time to live by a store's clock may be shorter in true time, at most by this factor. */
 const DRIFT_ALLOWED = 0.9;
 
-/** What became of a transaction, from the logs of all stores. */
-interface Fate {
-  readonly locks: Map<string, Lock>;
-  readonly committed: Map<string, number>;
-  readonly rolledBack: Set<string>;
+/** A row in a transaction. */
+interface Place {
+  readonly row: string;
+  readonly startTs: number;
+}
+
+/** A lock that no record has taken off, and since when it stands, in µs of true time. */
+interface Standing extends Place {
+  readonly sinceUs: number;
 }
 
 /** Judges the invariants at every event, from the disks and from what the servers say. */
@@ -44,8 +50,9 @@ export class PercolatorMonitor implements PercolatorObserver {
   readonly #stores = new Map<NodeId, { readonly log: ShadowLog<StoreRecord>; rows: Rows }>();
   #oracle: ShadowLog<OracleRecord> | null = null;
   readonly #fates = new Map<number, Fate>();
-  /** Since when the lock of `row@startTs` stands, in µs of true time. */
-  readonly #lockedUs = new Map<string, number>();
+  /** By row: the transactions that have ever locked it. */
+  readonly #lockers = new Map<string, Fate[]>();
+  readonly #standing: Standing[] = [];
   #lastTs = 0;
   readonly #counts = { commits: 0, rollbacks: 0, expired: 0 };
   /** How long rows were locked, in µs of true time: in all, and by how many locks. */
@@ -75,11 +82,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     if (known !== undefined) return known.log;
     const log = new ShadowLog<StoreRecord>(nameOf, {
       onAppended: (record) => {
-        if (record.kind === 'lock') this.#lockedUs.set(placeOf(record), this.#nowUs());
-        else if (record.kind === 'rollback') this.#rolledBack(node, record);
-        if (record.kind !== 'lock') this.#unlocked(placeOf(record));
-        this.#did(node, record);
-        if (record.kind === 'write') this.#committed(node, record);
+        this.#appended(node, record);
       },
       onRecovered: (records) => {
         this.#recovered(node, records);
@@ -89,53 +92,85 @@ export class PercolatorMonitor implements PercolatorObserver {
     return log;
   }
 
-  #unlocked(place: string): void {
-    const sinceUs = this.#lockedUs.get(place);
-    if (sinceUs === undefined) return;
-    this.#lockedUs.delete(place);
-    this.#locked.sumUs += this.#nowUs() - sinceUs;
-    this.#locked.locks += 1;
+  #appended(node: NodeId, record: StoreRecord): void {
+    const { row, startTs } = record;
+    if (record.kind === 'rollback') this.#rolledBack(node, record);
+    const sinceUs = this.#takeStanding(row, startTs);
+    if (record.kind === 'lock') this.#standing.push({ row, startTs, sinceUs: this.#nowUs() });
+    else if (sinceUs !== null) {
+      this.#locked.sumUs += this.#nowUs() - sinceUs;
+      this.#locked.locks += 1;
+    }
+    const { rows } = this.#stores.get(node)!;
+    this.#did(rows, record);
+    if (record.kind === 'write') this.#committed(rows, record);
+  }
+
+  /** Since when the lock has stood, which does not any more; null: there was none. */
+  #takeStanding(row: string, startTs: number): number | null {
+    const standing = this.#standing;
+    for (let at = standing.length - 1; at >= 0; at -= 1) {
+      const lock = standing[at]!;
+      if (lock.startTs !== startTs || lock.row !== row) continue;
+      removeAt(standing, at);
+      return lock.sinceUs;
+    }
+    return null;
+  }
+
+  #lockedUs({ row, startTs }: Place): number | undefined {
+    return this.#standing.find((lock) => lock.startTs === startTs && lock.row === row)?.sinceUs;
   }
 
   #fate(startTs: number): Fate {
     const known = this.#fates.get(startTs);
     if (known !== undefined) return known;
-    const fate: Fate = { locks: new Map(), committed: new Map(), rolledBack: new Set() };
+    const fate = new Fate(this.#fates.size);
     this.#fates.set(startTs, fate);
     return fate;
   }
 
-  #did(node: NodeId, record: StoreRecord): void {
-    const fate = this.#fate(record.startTs);
-    if (record.kind === 'lock') fate.locks.set(record.row, record.lock);
-    else if (record.kind === 'write') fate.committed.set(record.row, record.commitTs);
-    else fate.rolledBack.add(record.row);
-    this.#stores.get(node)!.rows.apply(record);
-    const [committed] = fate.committed.keys();
-    const [rolledBack] = fate.rolledBack;
-    if (committed !== undefined && rolledBack !== undefined)
+  #lockersOf(row: string): Fate[] {
+    const known = this.#lockers.get(row);
+    if (known !== undefined) return known;
+    const lockers: Fate[] = [];
+    this.#lockers.set(row, lockers);
+    return lockers;
+  }
+
+  #did(rows: Rows, record: StoreRecord): void {
+    const { row, startTs } = record;
+    const fate = this.#fate(startTs);
+    if (record.kind === 'lock') {
+      if (fate.lockOn(row) === null) this.#lockersOf(row).push(fate);
+      fate.locked(record.lock);
+    } else if (record.kind === 'write') fate.committed(record);
+    else fate.rolledBack(row);
+    rows.apply(record);
+    const { commits, rollbacks } = fate;
+    if (commits.length > 0 && rollbacks.length > 0)
       this.#violated(
         'one-outcome',
-        fact`transaction ${record.startTs} is committed at ${committed} and rolled back at ${rolledBack}.`,
+        fact`transaction ${startTs} is committed at ${commits[0]!.row} and rolled back at ${rollbacks[0]!}.`,
       );
   }
 
   /** What is not in the log any more never happened. */
   #recovered(node: NodeId, records: readonly StoreRecord[]): void {
     const store = this.#stores.get(node)!;
-    for (const [name, { versions, rolledBack }] of store.rows.byName) {
-      for (const { startTs } of versions) this.#fate(startTs).committed.delete(name);
-      for (const startTs of rolledBack) this.#fate(startTs).rolledBack.delete(name);
-    }
+    store.rows.byName.forEach(({ versions, rolledBack }, name) => {
+      for (const { startTs } of versions) this.#fate(startTs).forgetCommit(name);
+      for (const startTs of rolledBack) this.#fate(startTs).forgetRollback(name);
+    });
     store.rows = new Rows();
-    for (const record of records) this.#did(node, record);
+    for (let at = 0; at < records.length; at += 1) this.#did(store.rows, records[at]!);
   }
 
   #rolledBack(node: NodeId, record: StoreRecord & { kind: 'rollback' }): void {
     this.#counts.rollbacks += 1;
     if (!record.expired) return;
     this.#counts.expired += 1;
-    const lockedUs = this.#lockedUs.get(placeOf(record)) ?? 0;
+    const lockedUs = this.#lockedUs(record) ?? 0;
     const ageUs = this.#nowUs() - lockedUs;
     if (ageUs < this.#config.ttlUs * DRIFT_ALLOWED)
       this.#judge.violated(
@@ -145,79 +180,100 @@ export class PercolatorMonitor implements PercolatorObserver {
       );
   }
 
-  #committed(node: NodeId, { row, startTs, commitTs }: StoreRecord & { kind: 'write' }): void {
-    const { rows } = this.#stores.get(node)!;
-    const other = rows
-      .row(row)
-      .versions.find(
-        (version) => version.startTs !== startTs && overlaps(version, startTs, commitTs),
-      );
-    if (other !== undefined)
-      this.#violated(
-        'first-committer-wins',
-        fact`transactions ${startTs} and ${other.startTs} ran at the same time, and both have changed ${row}.`,
-      );
+  #committed(rows: Rows, { row, startTs, commitTs }: StoreRecord & { kind: 'write' }): void {
+    const { versions } = rows.row(row);
+    for (let at = 0; at < versions.length; at += 1) {
+      const other = versions[at]!;
+      if (other.startTs !== startTs && overlaps(other, startTs, commitTs))
+        this.#violated(
+          'first-committer-wins',
+          fact`transactions ${startTs} and ${other.startTs} ran at the same time, and both have changed ${row}.`,
+        );
+    }
     const fate = this.#fate(startTs);
-    if (fate.locks.get(row)?.primary !== row) return;
+    if (fate.lockOn(row)?.primary !== row) return;
     this.#counts.commits += 1;
     this.#weigh(startTs, fate);
   }
 
   /** The primary has committed: the transaction counts, at all its rows. */
   #weigh(startTs: number, { locks }: Fate): void {
-    const sums: Record<Kind, number> = { money: 0, goods: 0 };
-    for (const { row, value } of locks.values())
-      sums[kindOf(row)] += value - this.#amountAt(row, startTs);
-    for (const kind of ['money', 'goods'] as const)
-      if (sums[kind] !== 0)
-        this.#violated(
-          'conservation',
-          fact`transaction ${startTs} ${sums[kind] > 0 ? 'makes' : 'destroys'} ${Math.abs(sums[kind])} of ${kind}.`,
-        );
+    let money = 0;
+    let goods = 0;
+    for (let at = 0; at < locks.length; at += 1) {
+      const { row, value } = locks[at]!;
+      const more = value - this.#amountAt(row, startTs);
+      if (kindOf(row) === 'money') money += more;
+      else goods += more;
+    }
+    if (money !== 0) this.#notConserved(startTs, 'money', money);
+    if (goods !== 0) this.#notConserved(startTs, 'goods', goods);
+  }
+
+  #notConserved(startTs: number, kind: Kind, surplus: number): void {
+    this.#violated(
+      'conservation',
+      fact`transaction ${startTs} ${surplus > 0 ? 'makes' : 'destroys'} ${Math.abs(surplus)} of ${kind}.`,
+    );
   }
 
   /** What a row was worth at a timestamp, those transactions included that have committed at their primary only. */
   #amountAt(row: string, ts: number): number {
-    let best = { commitTs: 0, value: initialAmount(row, this.#config.balance, this.#config.stock) };
-    for (const { locks, committed } of this.#fates.values()) {
-      const lock = locks.get(row);
-      const commitTs = lock === undefined ? undefined : committed.get(lock.primary);
-      if (
-        lock !== undefined &&
-        commitTs !== undefined &&
-        commitTs <= ts &&
-        commitTs > best.commitTs
-      )
-        best = { commitTs, value: lock.value };
+    const lockers = this.#lockersOf(row);
+    let amount = initialAmount(row, this.#config.balance, this.#config.stock);
+    let latestTs = 0;
+    let latestOrder = 0;
+    for (let at = 0; at < lockers.length; at += 1) {
+      const fate = lockers[at]!;
+      const { primary, value } = fate.lockOn(row)!;
+      const commitTs = fate.commitTsAt(primary);
+      // Of two with one timestamp, which a broken oracle allows, the first counts.
+      const isLater = commitTs > latestTs || (commitTs === latestTs && fate.order < latestOrder);
+      if (!isLater || commitTs > ts) continue;
+      amount = value;
+      latestTs = commitTs;
+      latestOrder = fate.order;
     }
-    return best.value;
+    return amount;
   }
 
   replying(from: NodeId, message: PercolatorMessage): void {
-    if (message.type === 'TsReply') {
-      if (message.ts <= this.#lastTs)
-        this.#judge.violated(
-          'timestamps-grow',
-          [from],
-          fact`${this.#judge.name(from)} gives out timestamp ${message.ts} after ${this.#lastTs}.`,
-        );
-      this.#lastTs = Math.max(this.#lastTs, message.ts);
-    } else if (message.type === 'PrewriteReply' && message.status === 'ok')
-      this.#durable(from, message.type, ['lock', 'write'], `${message.row}@${message.startTs}`);
-    else if (message.type === 'CommitReply' && message.status === 'ok')
-      this.#durable(from, message.type, ['write'], `${message.row}@${message.startTs}`);
-    else if (message.type === 'StatusReply' && message.status !== 'alive')
-      this.#durable(
-        from,
-        message.type,
-        [message.status === 'committed' ? 'write' : 'rollback'],
-        `${message.primary}@${message.startTs}`,
-      );
+    const { type } = message;
+    if (type === 'TsReply') this.#givesOut(from, message.ts);
+    else if (type === 'PrewriteReply' && message.status === 'ok') {
+      if (!this.#isDurable(from, 'lock', message.row, message.startTs))
+        this.#mustBeDurable(from, type, 'write', message.row, message.startTs);
+    } else if (type === 'CommitReply' && message.status === 'ok')
+      this.#mustBeDurable(from, type, 'write', message.row, message.startTs);
+    else if (type === 'StatusReply' && message.status !== 'alive') {
+      const kind = message.status === 'committed' ? 'write' : 'rollback';
+      this.#mustBeDurable(from, type, kind, message.primary, message.startTs);
+    }
   }
 
-  #durable(from: NodeId, type: string, kinds: readonly string[], place: string): void {
-    const log = this.#stores.get(from)?.log;
-    if (kinds.some((kind) => log?.isDurable(kind, place) === true)) return;
+  #givesOut(from: NodeId, ts: number): void {
+    if (ts <= this.#lastTs)
+      this.#judge.violated(
+        'timestamps-grow',
+        [from],
+        fact`${this.#judge.name(from)} gives out timestamp ${ts} after ${this.#lastTs}.`,
+      );
+    this.#lastTs = Math.max(this.#lastTs, ts);
+  }
+
+  #isDurable(node: NodeId, kind: StoreRecord['kind'], row: string, startTs: number): boolean {
+    return this.#stores.get(node)?.log.isDurable(row, numberOf(kind, startTs)) === true;
+  }
+
+  #mustBeDurable(
+    from: NodeId,
+    type: string,
+    kind: StoreRecord['kind'],
+    row: string,
+    startTs: number,
+  ): void {
+    if (this.#isDurable(from, kind, row, startTs)) return;
+    const place = `${row}@${startTs}`;
     this.#judge.violated(
       'durable-before-talk',
       [from],
@@ -242,7 +298,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     const logs = [...this.#stores.values()].map(({ log }) => log.forces);
     const standing = [...this.#stores.values()]
       .flatMap(({ rows }) => [...rows.byName.values()])
-      .flatMap(({ lock }) => (lock === null ? [] : [this.#lockedUs.get(placeOf(lock))]))
+      .flatMap(({ lock }) => (lock === null ? [] : [this.#lockedUs(lock)]))
       .filter((sinceUs) => sinceUs !== undefined);
     const lockedUs = standing.reduce(
       (sum, sinceUs) => sum + this.#nowUs() - sinceUs,
@@ -279,12 +335,14 @@ export class PercolatorMonitor implements PercolatorObserver {
   }
 }
 
-function placeOf({ row, startTs }: { readonly row: string; readonly startTs: number }): string {
-  return `${row}@${startTs}`;
+/** By its row, and a number: no name needs to be made. */
+function nameOf({ kind, row, startTs }: StoreRecord): RecordName {
+  return [row, numberOf(kind, startTs)];
 }
 
-function nameOf(record: StoreRecord): RecordName {
-  return [record.kind, placeOf(record)];
+/** A transaction has up to three records at a row, one of each kind. */
+function numberOf(kind: StoreRecord['kind'], startTs: number): number {
+  return 3 * startTs + (kind === 'lock' ? 0 : kind === 'write' ? 1 : 2);
 }
 
 function overlaps(

@@ -46,17 +46,24 @@ export class Oracle extends LoggedNode<OracleRecord> {
 
   protected override receive(from: NodeId, message: Message, replyTo: number): void {
     if (message.type !== 'TsRequest') return;
-    this.#waiting.push({ from, replyTo });
-    this.#answer();
+    if (this.#waiting.length === 0 && this.lastTs < this.#reservedTs) this.#give(from, replyTo);
+    else {
+      this.#waiting.push({ from, replyTo });
+      this.#answer();
+    }
+  }
+
+  #give(to: NodeId, replyTo: number): void {
+    this.lastTs += 1;
+    const reply = { type: 'TsReply', ts: this.lastTs } as const;
+    this.#observer?.replying(this.env.id, reply);
+    this.env.reply(to, replyTo, reply);
   }
 
   #answer(): void {
     while (this.#waiting.length > 0 && this.lastTs < this.#reservedTs) {
       const { from, replyTo } = this.#waiting.shift()!;
-      this.lastTs += 1;
-      const reply = { type: 'TsReply', ts: this.lastTs } as const;
-      this.#observer?.replying(this.env.id, reply);
-      this.env.reply(from, replyTo, reply);
+      this.#give(from, replyTo);
     }
     if (this.#waiting.length > 0 && !this.#reserving) this.#reserve();
   }

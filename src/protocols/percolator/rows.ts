@@ -44,14 +44,20 @@ export class Rows {
 
   /** The version that a reader at `ts` sees; undefined: none was committed by then. */
   versionAt(name: string, ts: number): Version | undefined {
+    const { versions } = this.row(name);
     let seen: Version | undefined;
-    for (const version of this.row(name).versions)
+    for (let at = 0; at < versions.length; at += 1) {
+      const version = versions[at]!;
       if (version.commitTs <= ts && (seen === undefined || version.commitTs > seen.commitTs))
         seen = version;
+    }
     return seen;
   }
 
   committed(name: string, startTs: number): Version | undefined {
-    return this.row(name).versions.find((version) => version.startTs === startTs);
+    const { versions } = this.row(name);
+    for (let at = 0; at < versions.length; at += 1)
+      if (versions[at]!.startTs === startTs) return versions[at];
+    return undefined;
   }
 }

@@ -71,35 +71,39 @@ export class Store extends LoggedNode<StoreRecord> {
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
     const message = received as ToStore;
-    const reply = (answer: PercolatorMessage): void => {
-      this.#observer?.replying(this.env.id, answer);
-      this.env.reply(from, replyTo, answer);
-    };
-    const durably = (answer: PercolatorMessage): void => {
+    if (message.type === 'Get') {
+      this.#reply(from, replyTo, this.get(message));
+      return;
+    }
+    const answer = this.#change(message);
+    if (answer !== null)
       this.log.force(() => {
-        reply(answer);
+        this.#reply(from, replyTo, answer);
       });
-    };
+  }
+
+  /** Does what is asked; the answer is given when that is on disk. Null: no store is asked such a thing. */
+  #change(message: Exclude<ToStore, Get>): PercolatorMessage | null {
     switch (message.type) {
-      case 'Get':
-        reply(this.get(message));
-        break;
       case 'Prewrite':
-        durably(this.#prewritten(message, this.prewrite(message.lock)));
-        break;
+        return this.#prewritten(message, this.prewrite(message.lock));
       case 'Commit': {
         const { row, startTs } = message;
-        durably({ type: 'CommitReply', row, startTs, status: this.commit(message) });
-        break;
+        return { type: 'CommitReply', row, startTs, status: this.commit(message) };
       }
       case 'CheckStatus':
-        durably(this.checkStatus(message));
-        break;
+        return this.checkStatus(message);
       case 'Resolve':
         this.resolve(message);
-        durably({ type: 'ResolveReply' });
-        break;
+        return { type: 'ResolveReply' };
+      default:
+        return null;
     }
+  }
+
+  #reply(to: NodeId, replyTo: number, answer: PercolatorMessage): void {
+    this.#observer?.replying(this.env.id, answer);
+    this.env.reply(to, replyTo, answer);
   }
 
   /** A reader waits for locks of transactions that began before its snapshot: they may have committed before it, too. */

@@ -1,5 +1,4 @@
 import type { NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
-import { askWhile } from '../ask-again.ts';
 import { type Change, ownerOf } from '../bank.ts';
 import type { PercolatorConfig } from './config.ts';
 import type {
@@ -38,11 +37,12 @@ export class Transaction {
 
   /** Null: no answer in time. */
   *read(rows: readonly string[]): Task<Record<string, number> | null> {
-    const ts = yield* this.#timestamp();
-    if (ts === null) return null;
+    const start = yield* this.#timestamp();
+    if (start === null) return null;
     const amounts: Record<string, number> = {};
-    for (const row of rows) {
-      const amount = yield* this.#get(row, ts);
+    for (let at = 0; at < rows.length; at += 1) {
+      const row = rows[at]!;
+      const amount = yield* this.#get(row, start.ts);
       if (amount === null) return null;
       amounts[row] = amount;
     }
@@ -60,10 +60,12 @@ export class Transaction {
   }
 
   *#once(changes: readonly Change[]): Task<End> {
-    const startTs = yield* this.#timestamp();
-    if (startTs === null) return 'aborted';
+    const start = yield* this.#timestamp();
+    if (start === null) return 'aborted';
+    const startTs = start.ts;
     const locks: Lock[] = [];
-    for (const { account, delta } of changes) {
+    for (let at = 0; at < changes.length; at += 1) {
+      const { account, delta } = changes[at]!;
       const amount = yield* this.#get(account, startTs);
       if (amount === null) return 'aborted';
       if (delta < 0 && amount + delta < 0) return 'refused';
@@ -71,31 +73,32 @@ export class Transaction {
       const wallUs = this.env.wallUs();
       locks.push({ row: account, startTs, primary, value: amount + delta, wallUs });
     }
-    for (const lock of locks)
-      if (!(yield* this.#prewrite(lock))) {
+    for (let at = 0; at < locks.length; at += 1)
+      if (!(yield* this.#prewrite(locks[at]!))) {
         this.#forget(locks);
         return 'aborted';
       }
     this.env.mark('prewritten', { startTs });
-    const commitTs = yield* this.#timestamp();
-    if (commitTs === null) {
+    const end = yield* this.#timestamp();
+    if (end === null) {
       this.#forget(locks);
       return 'aborted';
     }
-    return yield* this.commit(locks, commitTs);
+    return yield* this.commit(locks, end.ts);
   }
 
   /** The primary first: with its lock gone and its version there, the transaction is committed, whatever comes. */
   protected *commit(locks: readonly Lock[], commitTs: number): Task<End> {
-    const [primary, ...secondaries] = locks;
-    const reply = yield* this.commitRow(primary!, commitTs);
+    const primary = locks[0]!;
+    const reply = yield* this.commitRow(primary, commitTs);
     if (reply === null) return 'unknown';
     if (reply === 'gone') {
       this.#forget(locks);
       return 'aborted';
     }
-    this.env.mark('committed', { startTs: primary!.startTs });
-    for (const lock of secondaries) this.env.spawn(this.commitRow(lock, commitTs));
+    this.env.mark('committed', { startTs: primary.startTs });
+    for (let at = 1; at < locks.length; at += 1)
+      this.env.spawn(this.commitRow(locks[at]!, commitTs));
     return 'committed';
   }
 
@@ -104,30 +107,27 @@ export class Transaction {
     return reply?.status ?? null;
   }
 
-  *#timestamp(): Task<number | null> {
-    const reply = yield* this.#askServer<TsReply>(this.#oracle, { type: 'TsRequest' });
-    return reply?.ts ?? null;
+  #timestamp(): Task<TsReply | null> {
+    return this.#askServer<TsReply>(this.#oracle, { type: 'TsRequest' });
   }
 
   *#get(row: string, ts: number): Task<number | null> {
-    while (this.#isTime()) {
+    for (;;) {
       const reply = yield* this.#ask<GetReply>(row, { type: 'Get', row, ts });
       if (reply === null) return null;
       if (reply.lock === null) return reply.value;
       if (!(yield* this.resolveLock(reply.lock))) yield* this.#backOff();
     }
-    return null;
   }
 
   /** False: the transaction cannot go on. It waits for no lock while it holds some: two that did would wait for each other. */
   *#prewrite(lock: Lock): Task<boolean> {
-    while (this.#isTime()) {
+    for (;;) {
       const reply = yield* this.#ask<PrewriteReply>(lock.row, { type: 'Prewrite', lock });
       if (reply === null) return false;
       if (reply.status !== 'locked') return reply.status === 'ok';
       if (reply.lock !== null && !(yield* this.resolveLock(reply.lock))) return false;
     }
-    return false;
   }
 
   /**
@@ -145,11 +145,12 @@ export class Transaction {
 
   /** Its own locks, after a conflict: others need not wait for them. The primary last: until then it decides. */
   #forget(locks: readonly Lock[]): void {
-    this.env.spawn(this.#takeOff([...locks].reverse()));
+    this.env.spawn(this.#takeOff(locks));
   }
 
   *#takeOff(locks: readonly Lock[]): Task {
-    for (const { row, startTs } of locks) {
+    for (let at = locks.length - 1; at >= 0; at -= 1) {
+      const { row, startTs } = locks[at]!;
       const owner = ownerOf(row, this.#stores);
       const request: PercolatorMessage = { type: 'Resolve', row, startTs, commitTs: 0 };
       yield* this.env.call(owner, request, this.config.attemptTimeoutUs);
@@ -161,13 +162,16 @@ export class Transaction {
     return this.#askServer<M>(ownerOf(row, this.#stores), message);
   }
 
-  #askServer<M extends PercolatorMessage>(to: NodeId, message: PercolatorMessage): Task<M | null> {
-    const { attemptTimeoutUs } = this.config;
-    return askWhile<M>(this.env, to, message, attemptTimeoutUs, () => this.#isTime());
+  *#askServer<M extends PercolatorMessage>(to: NodeId, message: PercolatorMessage): Task<M | null> {
+    while (this.#isTime()) {
+      const result = yield* this.env.call<M>(to, message, this.config.attemptTimeoutUs);
+      if (result.ok) return result.message;
+    }
+    return null;
   }
 
-  *#backOff(): Task {
-    yield* this.env.sleep(BACKOFF_US + this.env.random('backoff').below(BACKOFF_US));
+  #backOff(): Task {
+    return this.env.sleep(BACKOFF_US + this.env.random('backoff').below(BACKOFF_US));
   }
 
   #isTime(): boolean {
