@@ -94,8 +94,9 @@ function withGetters(registry) {
     const listed = `[${name}.name]: ${name},`;
     if (!code.includes(listed)) throw new Error(`${REGISTRY} does not list ${listed}`);
     code = code
-      .replace(line, '')
-      .replace(listed, `get '${protocol}'() { return ${loading(entry)}.${name}; },`);
+      .replace(line, `let ${name};`)
+      // Once: to load takes the guard out of its place, and every run asks.
+      .replace(listed, `get '${protocol}'() { return (${name} ??= ${loading(entry)}.${name}); },`);
   }
   return code;
 }

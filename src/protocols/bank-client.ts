@@ -1,9 +1,9 @@
 import type { CallResult, NodeId, Task } from '../sim/engine/env.ts';
+import { mapped } from '../sim/engine/mapped.ts';
 import { askAgain, type Patience } from './ask-again.ts';
 import { changesOf, ownerOf } from './bank.ts';
 import type { Begin, BeginReply, Read, ReadReply } from './bank-messages.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from './protocol.ts';
-import { mapped } from './short-list.ts';
 
 const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../sim/engine/env.ts';
 import type { RandomStream } from '../sim/engine/random.ts';
-import { ofNode } from './short-list.ts';
+import { ofNode } from './short-lists.ts';
 
 /** One row changed: the account (money) or store (goods) and by how much. Units: coins or pieces, whole numbers. */
 export interface Change {

@@ -1,4 +1,4 @@
-import { listOf } from '../short-list.ts';
+import { listOf } from '../short-lists.ts';
 import type { BrokerRecord, Content, HalfEnd } from './records.ts';
 
 export interface Half {

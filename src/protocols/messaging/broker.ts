@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
-import { listOf, ofNode, remove } from '../short-list.ts';
+import { exclude, listOf, ofNode } from '../short-lists.ts';
 import { waitingKey } from './broker-state.ts';
 import { deliveriesFor } from './deliveries.ts';
 import { HalfStore } from './half-store.ts';
@@ -148,7 +148,7 @@ export class Broker extends HalfStore {
   }
 
   #answer(reader: Reader, assigned: PullReply['assigned'], deliveries: readonly Delivery[]): void {
-    remove(this.#held, reader);
+    exclude(this.#held, reader);
     const { number } = reader.pull;
     this.transmit(reader.node, {
       type: 'PullReply',

@@ -1,8 +1,8 @@
 import type { CallResult, NodeId, Task } from '../../sim/engine/env.ts';
+import { mapped } from '../../sim/engine/mapped.ts';
 import { askAgain } from '../ask-again.ts';
 import { type Change, changesOf, kindOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
-import { mapped } from '../short-list.ts';
 import type { MessagingConfig } from './config.ts';
 import type { Read, ReadReply, Transfer, TransferReply } from './messages.ts';
 import type { MessagingObserver } from './observer.ts';

@@ -1,5 +1,5 @@
 import type { NodeEnv, NodeId } from '../../sim/engine/env.ts';
-import { remove, removeAt } from '../short-list.ts';
+import { exclude, removeAt } from '../short-lists.ts';
 import type { MessagingConfig } from './config.ts';
 import type {
   Delivery,
@@ -252,7 +252,7 @@ export class Puller {
   /** The lowest unfinished offset: what is finished beyond it is not reported. */
   protected doneBelow(done: number, finished: number[]): number {
     let below = done;
-    while (remove(finished, below)) below += 1;
+    while (exclude(finished, below)) below += 1;
     return below;
   }
 

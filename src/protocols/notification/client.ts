@@ -1,8 +1,8 @@
 import type { Task } from '../../sim/engine/env.ts';
+import { mapped } from '../../sim/engine/mapped.ts';
 import { askAgain } from '../ask-again.ts';
 import { type Change as BankChange, changesOf, kindOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
-import { mapped } from '../short-list.ts';
 import type { NotificationConfig } from './config.ts';
 import type { Balance, BalanceReply, Change, ChangeReply, Read, ReadReply } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';

@@ -13,7 +13,7 @@ import {
 import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { ShadowLog } from '../shadow-log.ts';
-import { ofNode } from '../short-list.ts';
+import { ofNode } from '../short-lists.ts';
 import type { SagaConfig } from './config.ts';
 import type { ActionReply, CompensateReply, SagaMessage } from './messages.ts';
 import type { SagaObserver } from './observer.ts';

@@ -1,8 +1,9 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { mapped } from '../../sim/engine/mapped.ts';
 import { type Share, sharesOf } from '../bank.ts';
 import { LoggedNode } from '../logged-node.ts';
 import { RequestDesk } from '../request-desk.ts';
-import { mapped, ofNode, remove } from '../short-list.ts';
+import { exclude, ofNode } from '../short-lists.ts';
 import type { TccConfig } from './config.ts';
 import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
 import type { TccObserver } from './observer.ts';
@@ -213,7 +214,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     const global = this.globals.get(gid);
     if (global?.settled !== true || (type === 'ConfirmReply') !== (global.status === 'confirm'))
       return;
-    remove(global.pending, from);
+    exclude(global.pending, from);
     if (global.pending.length === 0) this.#finish(global);
   }
 

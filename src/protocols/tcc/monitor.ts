@@ -14,7 +14,7 @@ import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { Spans } from '../spans.ts';
 import { type RecordName, ShadowLog } from '../shadow-log.ts';
-import { ofNode, remove } from '../short-list.ts';
+import { exclude, ofNode } from '../short-lists.ts';
 import type { TccConfig } from './config.ts';
 import type { TccMessage, Try } from './messages.ts';
 import type { TccObserver } from './observer.ts';
@@ -135,7 +135,7 @@ export class TccMonitor implements TccObserver {
 
   /** What a crash has undone has not happened. */
   #recount(node: NodeId, records: readonly ServiceRecord[]): void {
-    for (const { branches } of this.#ghosts.values()) remove(branches, ofNode(branches, node));
+    for (const { branches } of this.#ghosts.values()) exclude(branches, ofNode(branches, node));
     for (const { kind, gid } of records) {
       const branch = branchOf(this.#ghosts.get(gid), node, gid);
       const effect = EFFECT_OF[kind];
@@ -161,7 +161,7 @@ export class TccMonitor implements TccObserver {
 
   #done(gid: string): void {
     const ghost = this.#ghosts.get(gid);
-    if (ghost !== undefined && this.#open.delete(ghost)) remove(this.#confirming, ghost);
+    if (ghost !== undefined && this.#open.delete(ghost)) exclude(this.#confirming, ghost);
   }
 
   #decided(gid: string, outcome: TccOutcome): void {
@@ -177,7 +177,7 @@ export class TccMonitor implements TccObserver {
       this.#confirmedEarly(ghost);
     ghost.decision = outcome;
     if (outcome === 'confirm' && this.#open.has(ghost)) this.#confirming.push(ghost);
-    else remove(this.#confirming, ghost);
+    else exclude(this.#confirming, ghost);
   }
 
   #confirmedEarly({ gid, work, tried }: Ghost): void {
