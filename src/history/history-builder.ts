@@ -36,7 +36,7 @@ function grown<A extends Column>(array: A, length: number): A {
  * at a time, a completion answers an invocation, and a process whose operation ended `info` never acts again.
  */
 export class HistoryBuilder {
-  readonly values = new ValueTable();
+  readonly values: ValueTable;
   readonly assumptions = new Assumptions();
   readonly #file: string | undefined;
   readonly #processes = new NameTable<number | string>();
@@ -70,7 +70,8 @@ export class HistoryBuilder {
   #completeLine = new Int32Array(INITIAL_CAPACITY);
 
   /** `file` is only used to name the place of an error. */
-  constructor(file?: string) {
+  constructor(file?: string, values: ValueTable = new ValueTable()) {
+    this.values = values;
     this.#file = file;
   }
 

@@ -28,6 +28,13 @@ export class ValueTable {
   #transactions: PackedTransactions | undefined;
   readonly #valueOf = (code: number): unknown => this.decode(code);
 
+  readonly #isCompared: boolean;
+
+  /** `isCompared` false: nobody will compare codes, so equal objects may have different ones; their texts are not made. */
+  constructor(isCompared = true) {
+    this.#isCompared = isCompared;
+  }
+
   get transactions(): PackedTransactions {
     return (this.#transactions ??= new PackedTransactions());
   }
@@ -39,6 +46,7 @@ export class ValueTable {
     if (typeof value === 'string') return this.internString(value);
     if (typeof value === 'number') return this.internNumber(value);
     if (typeof value === 'bigint' && ValueTable.isDirect(Number(value))) return Number(value) * 2;
+    if (!this.#isCompared && typeof value === 'object') return this.#add(value);
     return isPackable(value) ? this.#internTransaction(value) : this.#internByJson(value);
   }
 

@@ -98,7 +98,7 @@ function isAsked({ scenario, properties }: RunResult, options: RunOptions): bool
   return (
     scenario.bug !== null &&
     options.judgeBug !== false &&
-    options.hashContents !== false &&
+    options.verdictsOnly !== true &&
     options.untilEvent === undefined &&
     properties.every(({ verdict }) => verdict !== 'violated' && verdict !== 'inconclusive')
   );

@@ -28,7 +28,7 @@ export class RunUnderWay {
       schedule: options.schedule ?? null,
       freeze: options.freeze ?? false,
       stopAtViolation: options.stopAtViolation ?? false,
-      hashContents: options.hashContents ?? true,
+      verdictsOnly: options.verdictsOnly ?? false,
     });
     this.#world = world;
     world.simulation.watchdog = scenario.protocol.watchdog?.() ?? null;

@@ -31,10 +31,10 @@ export interface RunOptions {
    */
   readonly judgeBug?: boolean;
   /**
-   * Default true. False: the same run in up to a tenth less time, whose hash leaves out what messages, marks and operations hold. It is not
-   * the hash that commands print.
+   * Default false. True: the same run and the same verdicts in up to a tenth less time. Its hash leaves out what messages, marks and
+   * operations hold, and its history is not for a checker that the run itself did not ask.
    */
-  readonly hashContents?: boolean;
+  readonly verdictsOnly?: boolean;
   /** Called with the world before its first event, to watch it; what it changes is on the caller. */
   readonly prepare?: (world: World) => void;
 }

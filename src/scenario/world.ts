@@ -1,5 +1,6 @@
 import { modelOf } from '../protocols/protocol.ts';
 import { HistoryBuilder } from '../history/history-builder.ts';
+import { ValueTable } from '../history/value-table.ts';
 import { Arrivals } from '../load/arrivals.ts';
 import type { LockTimeline } from '../protocols/lock-timeline.ts';
 import type {
@@ -55,8 +56,8 @@ export interface WorldOptions {
   readonly freeze: boolean;
   /** Follow the history with a checker and stop the run at the first answer that no order explains. */
   readonly stopAtViolation: boolean;
-  /** As `SimulationOptions.hashContents`. */
-  readonly hashContents?: boolean;
+  /** As `RunOptions.verdictsOnly`. */
+  readonly verdictsOnly?: boolean;
 }
 
 /** A violation with its place in the run. */
@@ -87,7 +88,7 @@ export class World {
   readonly faults: FaultEngine;
   /** Who is healed after the fault phase; null: everything. */
   readonly core: QuorumCore | null;
-  readonly history = new HistoryBuilder();
+  readonly history: HistoryBuilder;
   readonly violations: LocatedViolation[] = [];
   readonly excuses: Excuses = new Excuses(this);
   readonly operations = new Map<string, OperationCount>();
@@ -114,6 +115,9 @@ export class World {
 
   constructor(scenario: Scenario, options: WorldOptions) {
     this.scenario = scenario;
+    const { verdictsOnly = false } = options;
+    const model = modelOf(scenario.protocol);
+    this.history = new HistoryBuilder(undefined, new ValueTable(model !== null || !verdictsOnly));
     this.required = new RequirementWatch(scenario.required, () => ({
       event: this.simulation.trace.events,
       timeUs: this.simulation.nowUs,
@@ -123,7 +127,7 @@ export class World {
       seed: options.seed,
       ties: scenario.ties,
       guard: isShipped(scenario.protocol) ? 'globals' : true,
-      hashContents: options.hashContents ?? true,
+      hashContents: !verdictsOnly,
       trace: options.trace === 'off' && causes ? 'events' : options.trace,
     });
     this.simulation = simulation;
@@ -136,7 +140,6 @@ export class World {
     const guesses = scenario.workload?.mix.some(({ f }) => f === 'cas') === true;
     const shared: WorkloadState = { nextValue: 0, lastSeen: guesses ? new Map() : null };
     for (const name of scenario.servers) this.#addServer(name, shared);
-    const model = modelOf(scenario.protocol);
     // What breaks another level comes later, or never.
     const levels = askedLevels(scenario);
     const follows = options.stopAtViolation && levels.length === 1 && levels[0] === LINEARIZABLE;

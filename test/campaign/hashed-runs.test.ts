@@ -11,13 +11,13 @@ const bundled = (name: string, change = (text: string) => text) =>
 
 const NEVER_TWICE = { ...DEFAULT_PLAN, verifyPercent: 0 };
 
-describe('a run whose hash leaves out contents', () => {
+describe('a run of which only the verdicts are read', () => {
   it.each(['raft/default-faults', 'commit/2pc-nemesis', 'messaging/mq-nemesis'])(
     'is the same run of %s',
     (name) => {
       const scenario = compileDocument(bundled(name));
-      const [whole, quick] = [true, false].map((hashContents) => {
-        const run = runScenario(scenario, { seed: '3', hashContents });
+      const [whole, quick] = [false, true].map((verdictsOnly) => {
+        const run = runScenario(scenario, { seed: '3', verdictsOnly });
         const { hash, events, virtualUs, properties, messages } = run;
         return { hash, seen: [events, virtualUs, properties, messages, run.history.operations()] };
       });

@@ -112,10 +112,10 @@ export class SeedRunner {
     };
     const isDrawn = isChosen(seed, this.#plan.verifyPercent);
     const isVerified = (run: RunResult): boolean => isDrawn || hasViolation(run);
-    const run = (hashContents: boolean): Generator<unknown, RunResult> =>
+    const run = (isHashed: boolean): Generator<unknown, RunResult> =>
       this.#runs.run(
         scenario,
-        { seed, invariants: this.#plan.invariants, hashContents, prepare },
+        { seed, invariants: this.#plan.invariants, verdictsOnly: !isHashed, prepare },
         isVerified,
       );
     const isHashed = isDrawn || this.#hashesNext(scenario);

@@ -76,7 +76,7 @@ export class AmbientGuard {
   static #hook: ReturnType<typeof hostWorkHook> | undefined;
 
   /**
-   * `needsModules` false: the code of the run imports none of Node's modules. To load them all, so as to guard them, takes as long as Node's
+   * `needsModules` false: the code of the run imports none of Node's modules, and so can hand no work to the host. To load them all, so as to guard them, takes as long as Node's
    * own start; those that are guarded already stay so.
    */
   constructor(needsModules = true) {
@@ -170,6 +170,7 @@ export class AmbientGuard {
     this.#outer = AmbientGuard.#standing;
     if (this.#needsModules) AmbientGuard.prepare();
     if (this.#outer === null) AmbientGuard.#guardHost();
+    if (this.#needsModules) AmbientGuard.#watchHostWork();
     AmbientGuard.#standing = this;
   }
 
@@ -200,6 +201,9 @@ export class AmbientGuard {
     for (const property of AmbientGuard.#globals) property.guard();
     if (AmbientGuard.#dates?.isOfHost !== true) AmbientGuard.#dates = new DateGuard(violate, ownOf);
     AmbientGuard.#dates.guard();
+  }
+
+  static #watchHostWork(): void {
     // Where nothing could be refused before it began, the run still ends with the line that began it.
     AmbientGuard.#hook ??= hostWorkHook(
       (what, at) => {
