@@ -1,5 +1,6 @@
 import { modelOf } from '../protocols/protocol.ts';
 import type { History } from '../history/history.ts';
+import { mapped } from '../sim/engine/mapped.ts';
 import { because, fact, tell, type Fact } from '../verdict/fact.ts';
 import { askersOf, namedByClient } from './client-names.ts';
 import { askedLevels, judgeLevels, promisedLevels } from './consistency-levels.ts';
@@ -52,7 +53,7 @@ export function judgeRun(
   const levels = judgeHistory(world, history);
   const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
   const findings: Findings = [
-    ...scenario.protocol.invariants.map(({ name }) => [name, judgeInvariant(world, name)] as const),
+    ...judgeInvariants(world),
     ...levels,
     [CHECKERS_AGREE, judgeAgreement(world.witness(), linearizable)],
     [LIVENESS, judgeLiveness(world, liveness, truncated)],
@@ -66,14 +67,27 @@ export function judgeRun(
     // With a bug, correct code has to run first.
     ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
   ];
-  const shown = findings.some(([, judgement]) => judgement?.verdict === 'violated');
-  const judgements: Findings = [
+  return propertiesOf(scenario, [
     ...findings,
-    [COVERAGE, judgeCoverage(world, history, shown)],
+    [COVERAGE, judgeCoverage(world, history, showsViolation(findings))],
     [AS_TOLD, judgeAsTold(world, history)],
-  ];
+  ]);
+}
+
+// The loops stand apart: V8 optimizes a function for its loops, and would compile every judge into it.
+
+function judgeInvariants(world: World): Findings {
+  const { invariants } = world.scenario.protocol;
+  return mapped(invariants, ({ name }) => [name, judgeInvariant(world, name)] as const);
+}
+
+function showsViolation(findings: Findings): boolean {
+  return findings.some((finding) => finding[1]?.verdict === 'violated');
+}
+
+function propertiesOf(scenario: Scenario, findings: Findings): PropertyResult[] {
   const properties: PropertyResult[] = [];
-  for (const { 0: name, 1: judgement } of judgements) {
+  for (const { 0: name, 1: judgement } of findings) {
     const declared = scenario.declared[name];
     // A property that this run does not have is left out, unless the scenario makes a statement about it.
     if (judgement === null && declared === undefined) continue;

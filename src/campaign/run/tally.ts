@@ -1,4 +1,4 @@
-import type { PropertyVerdict } from '../../scenario/run-result.ts';
+import type { PropertyVerdict, RunResult } from '../../scenario/run-result.ts';
 import { addFigures, mergeFigures, type FigureTallies } from './figure-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import type { RunReport } from './one-run.ts';
@@ -134,18 +134,9 @@ export function addReport(
   tally.virtualUs += result.virtualUs;
   if (report.verified) tally.verified += 1;
   for (const [f, counts] of result.operations) addOperation(tally.operations, f, counts);
-  for (const { kind, state, effect } of result.faults)
-    addFault(tally.faults, kind, {
-      drawn: 1,
-      began: state === 'waiting' ? 0 : 1,
-      bit: effect > 0 ? 1 : 0,
-      effect,
-    });
-  for (const mark of report.marks) tally.marks[mark] = (tally.marks[mark] ?? 0) + 1;
-  for (const { name, verdict, notJudged } of result.properties) {
-    addVerdict(tally.verdicts, `${scenario}/${name}`, verdict, 1);
-    if (notJudged !== undefined) addVerdict(tally.verdicts, `${scenario}/${name}`, 'notJudged', 1);
-  }
+  addFaults(tally.faults, result.faults);
+  addMarks(tally.marks, report.marks);
+  addVerdicts(tally.verdicts, scenario, result.properties);
   if (report.figures !== undefined)
     addFigures((tally.figures ??= {}), scenario, report.seed, report.figures);
   // What one run does not put to the test another one does: vacuity is judged over the whole campaign.
@@ -259,22 +250,30 @@ function addOperation(
   sum.okDuringFaults += okDuringFaults;
 }
 
-function addFault(faults: Tally['faults'], kind: string, counts: FaultCount): void {
-  const sum = (faults[kind] ??= { drawn: 0, began: 0, bit: 0, effect: 0 });
-  sum.drawn += counts.drawn;
-  sum.began += counts.began;
-  sum.bit += counts.bit;
-  sum.effect += counts.effect;
+function addFaults(faults: Tally['faults'], reports: RunResult['faults']): void {
+  for (const { kind, state, effect } of reports) {
+    const sum = (faults[kind] ??= { drawn: 0, began: 0, bit: 0, effect: 0 });
+    sum.drawn += 1;
+    if (state !== 'waiting') sum.began += 1;
+    if (effect > 0) sum.bit += 1;
+    sum.effect += effect;
+  }
 }
 
-function addVerdict(
+function addMarks(marks: Tally['marks'], reached: ReadonlySet<string>): void {
+  for (const mark of reached) marks[mark] = (marks[mark] ?? 0) + 1;
+}
+
+function addVerdicts(
   verdicts: Tally['verdicts'],
-  name: string,
-  verdict: keyof VerdictCounts,
-  count: number,
+  scenario: string,
+  properties: RunResult['properties'],
 ): void {
-  const sum = (verdicts[name] ??= {});
-  sum[verdict] = (sum[verdict] ?? 0) + count;
+  for (const { name, verdict, notJudged } of properties) {
+    const sum = (verdicts[`${scenario}/${name}`] ??= {});
+    sum[verdict] = (sum[verdict] ?? 0) + 1;
+    if (notJudged !== undefined) sum.notJudged = (sum.notJudged ?? 0) + 1;
+  }
 }
 
 function runName({ scenario, seed }: RunError): string {
