@@ -2,15 +2,17 @@ import { join } from 'node:path';
 
 import { configDefaults, defineConfig } from 'vitest/config';
 
+import { plainExports } from './tools/plain-exports.mjs';
 import { toldFields } from './tools/told-fields.mjs';
 
+const SOURCE = join(import.meta.dirname, 'src');
 const QUICK = [...configDefaults.exclude, '**/*.long.test.ts'];
 /** Its tests put something else in the place of modules, which would then stay there for others. */
 const ALONE = 'test/cli/**/*.test.ts';
 
 /** `npm test`: all that answers quickly. Searches, sweeps and many processes are in `*.long.test.ts`: `npm run test:long`. */
 export default defineConfig({
-  plugins: [toldFields(join(import.meta.dirname, 'src'))],
+  plugins: [toldFields(SOURCE), plainExports(SOURCE)],
   test: {
     pool: 'forks',
     maxWorkers: 2,

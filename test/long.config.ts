@@ -2,8 +2,10 @@ import { join } from 'node:path';
 
 import { configDefaults, defineConfig } from 'vitest/config';
 
+import { plainExports } from '../tools/plain-exports.mjs';
 import { toldFields } from '../tools/told-fields.mjs';
 
+const SOURCE = join(import.meta.dirname, '../src');
 /**
  * It breaks programs off in the middle of anything. Node then may take no new async hooks until the process ends, and without them
  * `AsyncLocalStorage` keeps nothing.
@@ -12,7 +14,7 @@ const ALONE = 'test/process/endless.long.test.ts';
 
 /** `npm run test:long`: searches, sweeps over many seeds, oracles, and what starts many processes. */
 export default defineConfig({
-  plugins: [toldFields(join(import.meta.dirname, '../src'))],
+  plugins: [toldFields(SOURCE), plainExports(SOURCE)],
   test: {
     pool: 'forks',
     maxWorkers: 2,
