@@ -21,6 +21,8 @@ export default defineConfig({
     testTimeout: 600_000,
     hookTimeout: 600_000,
     reporters: ['default'],
+    // The copies of the checker that test/checker/mutation writes are compiled already: Node loads them as they are.
+    server: { deps: { external: [/\/mutants-\w{6}\//] } },
     projects: [
       {
         extends: true,
