@@ -1,9 +1,13 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
-import { chromium, type BrowserContext, type Page } from 'playwright-core';
+import {
+  chromium,
+  type Browser as Chromium,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type Page,
+} from 'playwright-core';
 
 const CHROMIUM = process.env['CHROMIUM'] ?? '/usr/bin/chromium';
 const FLAGS = [
@@ -40,31 +44,19 @@ export interface OpenPage {
 
 /** One Chromium with a profile of its own; pages open files by their `file:` URL, as a double click does. */
 export class Browser {
-  readonly #folder: string;
-  readonly #contexts: BrowserContext[] = [];
+  #chromium: Promise<Chromium> | null = null;
+  /** By their settings. A window costs Chromium more than a report does, and reports store nothing that another could find. */
+  readonly #windows = new Map<string, BrowserContext>();
 
   constructor() {
     if (!existsSync(CHROMIUM))
       throw new Error(
         `${CHROMIUM} is missing: apt-get install chromium, or name one with CHROMIUM=`,
       );
-    this.#folder = mkdtempSync(join(tmpdir(), 'splitbrain-browser-'));
   }
 
   async open(file: string, options: PageOptions = {}): Promise<OpenPage> {
-    const profile = mkdtempSync(join(this.#folder, 'profile-'));
-    const context = await chromium.launchPersistentContext(profile, {
-      executablePath: CHROMIUM,
-      headless: true,
-      args: FLAGS,
-      viewport: { width: options.width ?? 1280, height: options.height ?? 800 },
-      colorScheme: options.dark === true ? 'dark' : 'light',
-      reducedMotion: options.reducedMotion === true ? 'reduce' : 'no-preference',
-      forcedColors: options.forcedColors === true ? 'active' : 'none',
-      deviceScaleFactor: options.scale ?? 1,
-    });
-    this.#contexts.push(context);
-    const page = await context.newPage();
+    const page = await (await this.#windowFor(options)).newPage();
     const url = pathToFileURL(file).href;
     const errors: string[] = [];
     const requests: string[] = [];
@@ -85,8 +77,25 @@ export class Browser {
   }
 
   async close(): Promise<void> {
-    for (const context of this.#contexts) await context.close();
-    rmSync(this.#folder, { recursive: true, force: true });
+    await (await this.#chromium)?.close();
+  }
+
+  async #windowFor(options: PageOptions): Promise<BrowserContext> {
+    this.#chromium ??= chromium.launch({ executablePath: CHROMIUM, headless: true, args: FLAGS });
+    const browser = await this.#chromium;
+    const settings: BrowserContextOptions = {
+      viewport: { width: options.width ?? 1280, height: options.height ?? 800 },
+      colorScheme: options.dark === true ? 'dark' : 'light',
+      reducedMotion: options.reducedMotion === true ? 'reduce' : 'no-preference',
+      forcedColors: options.forcedColors === true ? 'active' : 'none',
+      deviceScaleFactor: options.scale ?? 1,
+    };
+    // All pages of a context have one clock.
+    if (options.clock === true) return browser.newContext(settings);
+    const key = JSON.stringify(settings);
+    const context = this.#windows.get(key) ?? (await browser.newContext(settings));
+    this.#windows.set(key, context);
+    return context;
   }
 }
 

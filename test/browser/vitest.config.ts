@@ -5,8 +5,9 @@ export default defineConfig({
   test: {
     include: ['test/browser/**/*.browser.ts'],
     pool: 'forks',
-    maxWorkers: 1,
-    fileParallelism: false,
+    maxWorkers: 2,
+    // Files share the modules that they import, and the command line that writes their reports.
+    isolate: false,
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },
