@@ -1,4 +1,5 @@
 import { EXIT } from './exit-codes.ts';
+import type { Captured } from './output.ts';
 import { packageVersion } from '../report/package-version.ts';
 
 /** The command line. Sets the exit code; anything heavy is loaded only by the command that needs it. */
@@ -19,10 +20,23 @@ export async function main(args: readonly string[]): Promise<void> {
       throw error;
     }).then((code) => process.exit(code));
   });
+  process.exitCode = await run(args);
+}
+
+/**
+ * For tests: one command after the other in the caller's process, with its working folder and environment. Modules and services of
+ * people's own would stay loaded for all later commands.
+ */
+export async function runInProcess(args: readonly string[]): Promise<Captured> {
+  const { captured } = await import('./output.ts');
+  return captured(() => run(args));
+}
+
+async function run(args: readonly string[]): Promise<number> {
   // Simulated code reads local times, and every thread has the zone of its process.
   process.env['TZ'] = 'UTC';
   const { runProgram } = await import('./program.ts');
-  process.exitCode = await runProgram(args);
+  return runProgram(args);
 }
 
 async function guarded(action: () => number): Promise<number> {

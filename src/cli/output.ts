@@ -66,9 +66,35 @@ export function isStdoutClosed(): boolean {
   return readerIsGone;
 }
 
+/** What a command ended with, and what it wrote. */
+export interface Captured {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+let kept: Record<1 | 2, Buffer[]> | null = null;
+
+/** Keeps what a command writes from the streams of the process. One command at a time. */
+export async function captured(command: () => number | Promise<number>): Promise<Captured> {
+  if (kept !== null) throw new Error('the output of another command is being captured');
+  kept = { 1: [], 2: [] };
+  const { 1: out, 2: err } = kept;
+  try {
+    const code = await command();
+    return { code, stdout: String(Buffer.concat(out)), stderr: String(Buffer.concat(err)) };
+  } finally {
+    kept = null;
+  }
+}
+
 function write(fd: 1 | 2, text: string): void {
   if (fd === 1 && readerIsGone) return;
   const bytes = Buffer.from(text);
+  if (kept !== null) {
+    kept[fd].push(bytes);
+    return;
+  }
   for (let at = 0; at < bytes.length;) {
     try {
       at += writeSync(fd, bytes, at);

@@ -12,8 +12,8 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 const browser = new Browser();
 const reports = new Reports();
 let file = '';
-beforeAll(() => {
-  file = reports.write('showcase', ['showcase']);
+beforeAll(async () => {
+  file = await reports.write('showcase', ['showcase']);
 });
 afterAll(async () => {
   await browser.close();
@@ -29,11 +29,11 @@ interface AxeResult {
 }
 
 /** What a report can be of: each has views of its own. */
-const KINDS: readonly (readonly [string, () => readonly string[]])[] = [
+const KINDS: readonly (readonly [string, () => readonly string[] | Promise<string[]>])[] = [
   ['a run', () => ['showcase']],
   ['a run under load', () => ['load/cascade-without-breaker']],
   ['two runs', () => ['leader-read-local', 'leader-read-quorum']],
-  ['a campaign', () => [written('fuzz.json', campaign())]],
+  ['a campaign', async () => [written('fuzz.json', await campaign())]],
   ['a history', () => [written('stale.jsonl', STALE_HISTORY)]],
   ['a history of transactions', () => [written('skew.jsonl', TRANSACTIONS)]],
 ];
@@ -42,9 +42,10 @@ function written(name: string, text: string): string {
   return reports.workshop.path(reports.workshop.write(name, text));
 }
 
-function campaign(): string {
-  return reports.cli(['fuzz', 'noop-missing', '--seeds', '1..3', '--workers', '1', '--json'])
-    .stdout;
+async function campaign(): Promise<string> {
+  return (
+    await reports.cli(['fuzz', 'noop-missing', '--seeds', '1..3', '--workers', '1', '--json'])
+  ).stdout;
 }
 
 const linesOf = (...events: readonly object[]): string =>
@@ -115,7 +116,7 @@ async function obstacles(page: Page): Promise<string[]> {
 
 describe('people who need it otherwise', () => {
   it.each(KINDS)('meet no obstacle that axe knows in any view of %s', async (kind, words) => {
-    const report = reports.write(kind.replaceAll(' ', '-'), words());
+    const report = await reports.write(kind.replaceAll(' ', '-'), await words());
     for (const dark of [false, true]) {
       const { page } = await browser.open(report, { dark });
       expect([dark, await obstacles(page)]).toEqual([dark, []]);

@@ -13,7 +13,7 @@ const browser = new Browser();
 const reports = new Reports();
 let live: OpenPage;
 beforeAll(async () => {
-  live = await browser.open(reports.write('live', [own('three-nodes'), '--live']));
+  live = await browser.open(await reports.write('live', [own('three-nodes'), '--live']));
 });
 afterAll(async () => {
   await browser.close();

@@ -34,13 +34,13 @@ const CASES: readonly (readonly [name: string, words: readonly string[], options
 describe('the page looks as it did when somebody looked at it:', () => {
   for (const [name, words, options = {}] of CASES)
     it(name, async () => {
-      const { page, errors } = await browser.open(reports.write(name, words), options);
+      const { page, errors } = await browser.open(await reports.write(name, words), options);
       expect(errors).toEqual([]);
       await check(name, await pictureOf(page));
     });
 
   it('non-deterministic', async () => {
-    reports.cli(['run', 'vote-once']);
+    await reports.cli(['run', 'vote-once']);
     const folder = readFileSync(reports.workshop.path('.splitbrain/runs/last'), 'utf8').trim();
     const json = JSON.parse(
       readFileSync(reports.workshop.path(folder, 'run.json'), 'utf8'),
@@ -49,7 +49,7 @@ describe('the page looks as it did when somebody looked at it:', () => {
       `${folder}/run.json`,
       JSON.stringify({ ...json, hash: '0123456789abcdef' }),
     );
-    const { page } = await browser.open(reports.write('non-deterministic', ['last'], 3));
+    const { page } = await browser.open(await reports.write('non-deterministic', ['last'], 3));
     await check('non-deterministic', await pictureOf(page));
   });
 });

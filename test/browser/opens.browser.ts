@@ -9,8 +9,8 @@ const browser = new Browser();
 const reports = new Reports();
 let showcase = '';
 
-beforeAll(() => {
-  showcase = reports.write('showcase', ['showcase']);
+beforeAll(async () => {
+  showcase = await reports.write('showcase', ['showcase']);
 });
 afterAll(async () => {
   await browser.close();
@@ -54,7 +54,7 @@ describe('a report opened by double click', () => {
 
   it('says what the command line says, but names a file as others can find it', async () => {
     for (const words of [['showcase'], [own('vacuous')], [own('inconclusive')]]) {
-      const said = reports.cli(['run', ...words, '--no-files']).stdout.split('\n');
+      const said = (await reports.cli(['run', ...words, '--no-files'])).stdout.split('\n');
       // The summary line counts runs; the report is about one.
       const text = said
         .slice(
@@ -63,7 +63,7 @@ describe('a report opened by double click', () => {
         )
         .join('\n')
         .replace(/replay \/\S*\/(?=[^/\s]+\.yaml)/, 'replay ');
-      const { page } = await browser.open(reports.write('said', words));
+      const { page } = await browser.open(await reports.write('said', words));
       expect(await page.getByTestId('cli-text').textContent()).toBe(text);
     }
   });
@@ -85,7 +85,8 @@ describe('a report opened by double click', () => {
   });
 
   it('has the same bytes when the same run is reported again', () => {
-    expect(textOf(reports.write('again', ['showcase']))).toBe(textOf(showcase));
+    expect(reports.workshop.spawned(['report', 'showcase', '-o', 'again.html']).code).toBe(0);
+    expect(textOf(reports.workshop.path('again.html'))).toBe(textOf(showcase));
   });
 
   it('is restored by its own link', async () => {
@@ -156,7 +157,7 @@ describe('a report in unfriendly surroundings', () => {
 
 describe('payloads from an enemy', () => {
   it('show as text and run nothing', async () => {
-    const file = reports.write('hostile', [own('hostile')]);
+    const file = await reports.write('hostile', [own('hostile')]);
     expect(textOf(file)).not.toContain('window.broken');
     const { page, errors } = await browser.open(file);
     await page.fill('#filter', 'script');
@@ -181,7 +182,7 @@ describe('payloads from an enemy', () => {
       "'</script><script>window.broken = true</script>'",
       `"${'mega'.repeat(262_144)}"`,
     );
-    const file = reports.write('mega', [reports.workshop.write('mega.yaml', text)]);
+    const file = await reports.write('mega', [reports.workshop.write('mega.yaml', text)]);
     expect(textOf(file).length).toBeLessThan(1_000_000);
     const { page, errors } = await browser.open(file);
     await page.evaluate('window.__r.set({ tab: "events", filter: "kind:invoke" })');

@@ -47,8 +47,8 @@ interface Geometry {
 }
 
 beforeAll(async () => {
-  showcase = (await browser.open(reports.write('showcase', ['showcase']))).page;
-  seven = (await browser.open(reports.write('seven', [own('seven-nodes')]))).page;
+  showcase = (await browser.open(await reports.write('showcase', ['showcase']))).page;
+  seven = (await browser.open(await reports.write('seven', [own('seven-nodes')]))).page;
 });
 afterAll(async () => {
   await browser.close();
@@ -140,7 +140,7 @@ describe('messages', () => {
   });
 
   it('that are too many for arrows are bundled, and the page says so', async () => {
-    const file = reports.write('many', ['default-faults', '--seed', '3']);
+    const file = await reports.write('many', ['default-faults', '--seed', '3']);
     const { page } = await browser.open(file);
     await ask(page, 'set({ from: 0, to: 30000000 })');
     expect(await page.getByTestId('shown').textContent()).toMatch(
@@ -187,7 +187,7 @@ describe('swimlanes', () => {
 
 describe('the violation', () => {
   it('outlines the culprit and numbers the order that the checker found', async () => {
-    const page = (await browser.open(reports.write('culprit', ['showcase']))).page;
+    const page = (await browser.open(await reports.write('culprit', ['showcase']))).page;
     expect((await ask<Facts>(page, 'facts()')).culprit).toBe(3);
     await page.keyboard.press('2');
     await drawn(page);
@@ -198,7 +198,9 @@ describe('the violation', () => {
   });
 
   it('is three keys away from the fault that caused it, and fewer', async () => {
-    const { page } = await browser.open(reports.write('keys', ['showcase']), { hash: '#e=1' });
+    const { page } = await browser.open(await reports.write('keys', ['showcase']), {
+      hash: '#e=1',
+    });
     await page.keyboard.press('n');
     await page.keyboard.press('f');
     await drawn(page);

@@ -11,9 +11,9 @@ export class Reports {
   readonly workshop = new Workshop();
 
   /** The report of a run; `words`: the arguments of `splitbrain report`. */
-  write(name: string, words: readonly string[], code = 0): string {
+  async write(name: string, words: readonly string[], code = 0): Promise<string> {
     const file = this.workshop.path(`${name}.html`);
-    const result = this.cli(['report', ...words, '-o', file]);
+    const result = await this.cli(['report', ...words, '-o', file]);
     if (result.code !== code)
       throw new Error(
         `report ${words.join(' ')} ended with ${result.code ?? 'a signal'}: ${result.stderr}`,
@@ -21,7 +21,7 @@ export class Reports {
     return file;
   }
 
-  cli(words: readonly string[]): CliResult {
+  cli(words: readonly string[]): Promise<CliResult> {
     return this.workshop.cli(words);
   }
 

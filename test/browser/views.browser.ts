@@ -14,7 +14,7 @@ afterAll(async () => {
 
 describe('trying an own order', () => {
   it('is answered with the operation that breaks and why, on a failing history', async () => {
-    const { page } = await browser.open(reports.write('failing', ['showcase']), {
+    const { page } = await browser.open(await reports.write('failing', ['showcase']), {
       hash: '#v=operations',
     });
     for (const index of [0, 1, 2, 3])
@@ -29,7 +29,7 @@ describe('trying an own order', () => {
   });
 
   it('is accepted when it explains every answer, on a passing history', async () => {
-    const { page } = await browser.open(reports.write('passing', ['leader-read-quorum']), {
+    const { page } = await browser.open(await reports.write('passing', ['leader-read-quorum']), {
       hash: '#v=operations',
     });
     await page.getByRole('button', { name: 'as far as the checker came' }).click();
@@ -41,7 +41,7 @@ describe('trying an own order', () => {
 
 describe('metrics', () => {
   it('stand point under point with the diagram, with the same faults behind', async () => {
-    const { page } = await browser.open(reports.write('metrics', [own('seven-nodes')]), {
+    const { page } = await browser.open(await reports.write('metrics', [own('seven-nodes')]), {
       hash: '#v=metrics',
     });
     await ask(page, 'set({ from: 500000, to: 1700000 })');
@@ -58,7 +58,7 @@ describe('metrics', () => {
 
 describe('replicated logs', () => {
   it('are side by side, with the index at which nodes differ named', async () => {
-    const { page } = await browser.open(reports.write('logs', ['figure8-bug']), {
+    const { page } = await browser.open(await reports.write('logs', ['figure8-bug']), {
       hash: '#v=state',
     });
     const events = (await ask<{ events: number }>(page, 'facts()')).events;
@@ -75,7 +75,7 @@ describe('replicated logs', () => {
 
 describe('two runs side by side', () => {
   it('are centred on the first event that differs', async () => {
-    const file = reports.write('pair', ['leader-read-local', 'leader-read-quorum']);
+    const file = await reports.write('pair', ['leader-read-local', 'leader-read-quorum']);
     const { page, errors } = await browser.open(file);
     expect((await ask<{ tab: string }>(page, 'state()')).tab).toBe('compare');
     expect(await page.locator('#panel-compare h3').textContent()).toMatch(
@@ -88,7 +88,7 @@ describe('two runs side by side', () => {
   });
 
   it('that are equal are called identical', async () => {
-    const { page } = await browser.open(reports.write('same', ['vote-once', 'vote-once']));
+    const { page } = await browser.open(await reports.write('same', ['vote-once', 'vote-once']));
     expect(await page.locator('#panel-compare').textContent()).toContain(
       'The two runs are identical',
     );
@@ -97,7 +97,7 @@ describe('two runs side by side', () => {
 
 describe('a campaign', () => {
   it('lists its failures, opens the run of each, and counts outside every filter', async () => {
-    const fuzz = reports.cli([
+    const fuzz = await reports.cli([
       'fuzz',
       'noop-missing',
       'leader-read-local',
@@ -109,7 +109,7 @@ describe('a campaign', () => {
     ]);
     const file = reports.workshop.write('fuzz.json', fuzz.stdout);
     const { page, errors } = await browser.open(
-      reports.write('campaign', [reports.workshop.path(file)]),
+      await reports.write('campaign', [reports.workshop.path(file)]),
     );
     const data = JSON.parse(readFileSync(reports.workshop.path(file), 'utf8')) as {
       seeds: number;
@@ -171,7 +171,7 @@ describe('a history of transactions', () => {
       skew.map((line) => JSON.stringify(line)).join('\n'),
     );
     const { page, errors } = await browser.open(
-      reports.write('skew', [reports.workshop.path(file)]),
+      await reports.write('skew', [reports.workshop.path(file)]),
       { hash: '#v=transactions' },
     );
     expect(await page.getByTestId('cycle').textContent()).toContain('Write skew');
@@ -182,7 +182,7 @@ describe('a history of transactions', () => {
 
 describe('a run that does not repeat', () => {
   it('is called non-deterministic, with exit 3', async () => {
-    reports.cli(['run', 'vote-once']);
+    await reports.cli(['run', 'vote-once']);
     const folder = readFileSync(reports.workshop.path('.splitbrain/runs/last'), 'utf8').trim();
     const record = reports.workshop.path(folder, 'run.json');
     const json = JSON.parse(readFileSync(record, 'utf8')) as Record<string, unknown>;
@@ -190,7 +190,7 @@ describe('a run that does not repeat', () => {
       `${folder}/run.json`,
       JSON.stringify({ ...json, hash: '0123456789abcdef' }),
     );
-    const { page } = await browser.open(reports.write('leaky', ['last'], 3));
+    const { page } = await browser.open(await reports.write('leaky', ['last'], 3));
     expect(await page.getByTestId('badge').textContent()).toBe('! non-deterministic');
     expect(await page.getByTestId('cli-text').textContent()).toContain(
       'expected trace 0123456789abcdef',
@@ -200,7 +200,7 @@ describe('a run that does not repeat', () => {
 
 describe('the schedule', () => {
   it('stands ready to paste, with what each fault did', async () => {
-    const { page } = await browser.open(reports.write('schedule', [own('vacuous')]), {
+    const { page } = await browser.open(await reports.write('schedule', [own('vacuous')]), {
       hash: '#v=schedule',
     });
     expect(await page.getByTestId('schedule-text').textContent()).toContain('kind: isolate');

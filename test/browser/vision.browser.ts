@@ -11,7 +11,7 @@ const reports = new Reports();
 let page: Page;
 let session: CDPSession;
 beforeAll(async () => {
-  ({ page } = await browser.open(reports.write('roles', ['default-faults'])));
+  ({ page } = await browser.open(await reports.write('roles', ['default-faults'])));
   session = await page.context().newCDPSession(page);
 });
 afterAll(async () => {

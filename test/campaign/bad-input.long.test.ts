@@ -30,8 +30,8 @@ const fuzz = (file: string, ...args: readonly string[]) =>
   shop.cli(['fuzz', file, '-j', '0', '--seeds', '3', '--no-state', ...args]);
 
 describe('a campaign that proves nothing', () => {
-  it('because a protocol never goes idle names the limit, the seed and the way out', () => {
-    const { code, stdout } = fuzz('endless.yaml');
+  it('because a protocol never goes idle names the limit, the seed and the way out', async () => {
+    const { code, stdout } = await fuzz('endless.yaml');
     expect(code).toBe(2);
     expect(stdout).toContain(
       '3 of 3 runs ended without a verdict. endless seed 1, liveness: the run',
@@ -42,18 +42,18 @@ describe('a campaign that proves nothing', () => {
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
   });
 
-  it('because no operation is ever asked for says what to add', () => {
-    const { code, stdout } = fuzz('silent.yaml');
+  it('because no operation is ever asked for says what to add', async () => {
+    const { code, stdout } = await fuzz('silent.yaml');
     expect(code).toBe(2);
     expect(stdout).toContain('never put to the test');
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
-    const run = shop.cli(['run', 'silent.yaml', '--no-files']);
+    const run = await shop.cli(['run', 'silent.yaml', '--no-files']);
     expect(run.code).toBe(2);
     expect(run.stdout).toContain('Add topology.clients and a workload or a script.');
   });
 
-  it('because what it requires during faults never happened: nothing was broken', () => {
-    const { code, stdout } = fuzz('needs.yaml');
+  it('because what it requires during faults never happened: nothing was broken', async () => {
+    const { code, stdout } = await fuzz('needs.yaml');
     expect(code).toBe(2);
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
     expect(stdout).toContain('needs/coverage was never put to the test');
@@ -61,16 +61,16 @@ describe('a campaign that proves nothing', () => {
 });
 
 describe('a full disk', () => {
-  it('under the stream of events costs the stream, not the campaign', () => {
-    const { code, stdout, stderr } = fuzz('sound.yaml', '--jsonl', '/dev/full');
+  it('under the stream of events costs the stream, not the campaign', async () => {
+    const { code, stdout, stderr } = await fuzz('sound.yaml', '--jsonl', '/dev/full');
     expect(code).toBe(70);
     expect(stderr).toContain('error: cannot write /dev/full: ENOSPC');
     expect(stderr).not.toContain('a bug in splitbrain');
     expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
   });
 
-  it('under the JUnit file is named after the results were told', () => {
-    const { code, stdout, stderr } = fuzz('sound.yaml', '--junit', '/dev/full');
+  it('under the JUnit file is named after the results were told', async () => {
+    const { code, stdout, stderr } = await fuzz('sound.yaml', '--junit', '/dev/full');
     expect(code).toBe(70);
     expect(stderr).toContain('error: cannot write /dev/full: ENOSPC');
     expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
@@ -93,14 +93,14 @@ describe('a full disk', () => {
         '--state',
         'tiny/state.jsonl',
       ];
-      const full = shop.cli(args);
+      const full = shop.spawned(args);
       expect(full.code).toBe(70);
       expect(full.stdout).toMatch(
         /Stopped after \d+ of 60 seeds: the state file cannot be written \(ENOSPC/,
       );
       expect(full.stdout.trimEnd()).toMatch(/\d+ passed, 0 failed, 0 inconclusive$/);
       writeFileSync(`${folder}/filler`, '');
-      const resumed = shop.cli([...args, '--resume', '--json']);
+      const resumed = shop.spawned([...args, '--resume', '--json']);
       expect(resumed.code).toBe(0);
       expect(JSON.parse(resumed.stdout)).toMatchObject({ seeds: 60, passed: 60 });
     } finally {
@@ -110,27 +110,27 @@ describe('a full disk', () => {
 });
 
 describe('files of another kind', () => {
-  it('a corpus entry of another version is named, with what to do', () => {
+  it('a corpus entry of another version is named, with what to do', async () => {
     mkdirSync(shop.path('corpus'), { recursive: true });
     shop.write('corpus/old.yaml', `name: old${RAFT}`);
     shop.write('corpus/old.expect.json', '{"format": "splitbrain-corpus/0", "seed": "1"}');
-    const { code, stderr } = shop.cli(['corpus', 'verify']);
+    const { code, stderr } = await shop.cli(['corpus', 'verify']);
     expect(code).toBe(64);
     expect(stderr).toContain(
       'old.expect.json: written in format "splitbrain-corpus/0", this version reads splitbrain-corpus/1: add the scenario again',
     );
   });
 
-  it('shards that ran some of the same seeds are not added up', () => {
-    const shard = (name: string, seeds: string, index: string): string => {
+  it('shards that ran some of the same seeds are not added up', async () => {
+    const shard = async (name: string, seeds: string, index: string): Promise<string> => {
       const args = ['--seeds', seeds, '--shard', index, '--json'];
       return shop.write(
         name,
-        shop.cli(['fuzz', 'sound.yaml', '-j', '0', '--no-state', ...args]).stdout,
+        (await shop.cli(['fuzz', 'sound.yaml', '-j', '0', '--no-state', ...args])).stdout,
       );
     };
-    const files = [shard('a.json', '1..6', '1/2'), shard('b.json', '1..4', '2/2')];
-    const { code, stderr } = shop.cli(['merge', ...files]);
+    const files = [await shard('a.json', '1..6', '1/2'), await shard('b.json', '1..4', '2/2')];
+    const { code, stderr } = await shop.cli(['merge', ...files]);
     expect(code).toBe(64);
     expect(stderr).toContain('b.json and a.json overlap: shard 2/2, seeds 3..4, is in both');
   });
@@ -140,7 +140,9 @@ describe('a campaign killed at any moment', () => {
   it('resumes from whatever its state file says, to the very sum of one that was not', async () => {
     const args = ['fuzz', 'sound.yaml', '-j', '1', '--seeds', '90', '--no-shrink', '--json'];
     const state = ['--state', 'killed/state.jsonl'];
-    const whole = JSON.parse(shop.cli([...args, '--no-state']).stdout) as { tally: unknown };
+    const whole = JSON.parse((await shop.cli([...args, '--no-state'])).stdout) as {
+      tally: unknown;
+    };
     let done = 0;
     // Each time it may come a little further: before the first line, between lines, while one is written.
     for (const afterMs of [150, 500, 700, 900, 1_100]) {
@@ -150,7 +152,7 @@ describe('a campaign killed at any moment', () => {
       expect(lines).toBeGreaterThanOrEqual(done);
       done = lines;
     }
-    const last = shop.cli([...args, ...state, ...(done > 0 ? ['--resume'] : [])]);
+    const last = shop.spawned([...args, ...state, ...(done > 0 ? ['--resume'] : [])]);
     expect((JSON.parse(last.stdout) as { tally: unknown }).tally).toEqual(whole.tally);
   });
 

@@ -72,9 +72,10 @@ const fuzz = (...args: readonly string[]) => shop.cli(['fuzz', ...args]);
 const json = (text: string) => FUZZ_JSON.parse(JSON.parse(text));
 
 describe('splitbrain fuzz', () => {
-  it('gives one and the same result with 0, 1 and 2 workers', () => {
-    const results = ['0', '1', '2'].map((workers) => {
-      const { code, stdout } = fuzz(
+  it('gives one and the same result with 0, 1 and 2 workers', async () => {
+    const results = [];
+    for (const workers of ['0', '1', '2']) {
+      const { code, stdout } = await fuzz(
         'buggy.yaml',
         '--seeds',
         '40',
@@ -85,16 +86,16 @@ describe('splitbrain fuzz', () => {
         '--no-shrink',
       );
       expect(code).toBe(1);
-      return json(stdout);
-    });
+      results.push(json(stdout));
+    }
     expect(results[0]!.seeds).toBe(40);
     expect(results[0]!.failed).toBeGreaterThan(0);
     expect(results[1]!.tally).toEqual(results[0]!.tally);
     expect(results[2]!.tally).toEqual(results[0]!.tally);
   });
 
-  it('has a line that reproduces each failure in the project, and a shrunk file that fails alike', () => {
-    const { code, stdout } = fuzz('buggy.yaml', '--seeds', '30', '--json');
+  it('has a line that reproduces each failure in the project, and a shrunk file that fails alike', async () => {
+    const { code, stdout } = await fuzz('buggy.yaml', '--seeds', '30', '--json');
     expect(code).toBe(1);
     const { buckets, shrunk } = json(stdout);
     expect(buckets.length).toBeGreaterThan(0);
@@ -108,17 +109,25 @@ describe('splitbrain fuzz', () => {
     expect(shrunk.length).toBe(Math.min(5, buckets.length));
     for (const { file, property, minimal } of shrunk) {
       expect(minimal).toBe(true);
-      const again = shop.cli(['replay', file]);
+      const again = await shop.cli(['replay', file]);
       expect(again.code).toBe(1);
       expect(again.stdout).toContain(`› ${property}`);
     }
   });
 
-  it('reproduces a drawn configuration too', () => {
-    const { stdout } = fuzz('buggy.yaml', '--seeds', '30', '--swarm', '--json', '--no-shrink');
+  it('reproduces a drawn configuration too', async () => {
+    const { stdout } = await fuzz(
+      'buggy.yaml',
+      '--seeds',
+      '30',
+      '--swarm',
+      '--json',
+      '--no-shrink',
+    );
     const [bucket] = json(stdout).buckets;
     expect(bucket!.reproduce).toContain('--swarm');
-    const text = fuzz('buggy.yaml', '--seeds', '30', '--swarm', '--no-shrink', '--no-state').stdout;
+    const text = (await fuzz('buggy.yaml', '--seeds', '30', '--swarm', '--no-shrink', '--no-state'))
+      .stdout;
     expect(text).toMatch(
       /\n? {2}Configuration that seed \d+ drew \(.*\) {3}\.splitbrain\/resolved\/buggy-\d+\.yaml\n {4}topology: \{/,
     );
@@ -129,27 +138,27 @@ describe('splitbrain fuzz', () => {
 
   it.each([[], ['--swarm']])(
     'leaves the failure of its most frequent bucket as last-failed %o',
-    (...flags) => {
-      shop.cli(['run', 'both.yaml']);
-      const ran = fuzz('buggy.yaml', '--seeds', '30', '--no-shrink', '--json', ...flags);
+    async (...flags) => {
+      await shop.cli(['run', 'both.yaml']);
+      const ran = await fuzz('buggy.yaml', '--seeds', '30', '--no-shrink', '--json', ...flags);
       const [bucket] = json(ran.stdout).buckets;
-      const again = shop.cli(['replay', 'last-failed', '--json']);
+      const again = await shop.cli(['replay', 'last-failed', '--json']);
       expect(again.code).toBe(1);
       expect(JSON.parse(again.stdout)).toMatchObject({ runs: [{ hash: bucket!.hash }] });
-      const { stdout } = shop.cli(['shrink', 'last-failed', '-o', 'small.yaml']);
+      const { stdout } = await shop.cli(['shrink', 'last-failed', '-o', 'small.yaml']);
       expect(stdout).toContain(`✗ buggy: ${bucket!.signature} `);
       expect(stdout).toContain(`seed ${bucket!.seed} `);
     },
   );
 
-  it('leaves last-failed alone with --no-files, and when nothing failed', () => {
+  it('leaves last-failed alone with --no-files, and when nothing failed', async () => {
     const lastFailed = (): string =>
       readFileSync(shop.path('.splitbrain/runs/last-failed'), 'utf8');
-    shop.cli(['run', 'both.yaml']);
+    await shop.cli(['run', 'both.yaml']);
     const before = lastFailed();
-    const { stdout } = fuzz('buggy.yaml', '--seeds', '30', '--no-shrink', '--no-files');
+    const { stdout } = await fuzz('buggy.yaml', '--seeds', '30', '--no-shrink', '--no-files');
     expect(stdout).not.toContain('last-failed');
-    fuzz('sound.yaml', '--seeds', '5', '--no-state');
+    await fuzz('sound.yaml', '--seeds', '5', '--no-state');
     expect(lastFailed()).toBe(before);
   });
 
@@ -163,15 +172,15 @@ describe('splitbrain fuzz', () => {
     expect(code).toBe(70);
   });
 
-  it('ends with the count as its last line, and 0 when all is well', () => {
-    const { code, stdout, stderr } = fuzz('sound.yaml', '--seeds', '10', '--no-state');
+  it('ends with the count as its last line, and 0 when all is well', async () => {
+    const { code, stdout, stderr } = await fuzz('sound.yaml', '--seeds', '10', '--no-state');
     expect(code).toBe(0);
     expect(stdout.trimEnd().split('\n').at(-1)).toBe('10 passed, 0 failed, 0 inconclusive');
     expect(stderr).toBe('');
   });
 
-  it('writes JUnit, a stream of events, GitHub annotations and the job summary', () => {
-    const { code, stderr } = shop.cli(
+  it('writes JUnit, a stream of events, GitHub annotations and the job summary', async () => {
+    const { code, stderr } = await shop.cli(
       [
         'fuzz',
         'buggy.yaml',
@@ -210,14 +219,14 @@ describe('splitbrain fuzz', () => {
     [['--seeds', '@nothing.txt'], 64, 'cannot read nothing.txt'],
     [['--seeds', '5', '--resume', '--state', 'none.jsonl'], 64, '--resume: cannot read none.jsonl'],
     [['--time', 'soon'], 64, 'expected a real time with its unit'],
-  ])('refuses %o with %i', (args, code, message) => {
-    const result = fuzz('sound.yaml', ...args);
+  ])('refuses %o with %i', async (args, code, message) => {
+    const result = await fuzz('sound.yaml', ...args);
     expect(result.code).toBe(code);
     expect(result.stderr).toContain(message);
   });
 
-  it('keeps its results when the disk is full, and ends with 70', () => {
-    const { code, stdout } = fuzz('sound.yaml', '--seeds', '10', '--state', '/dev/full');
+  it('keeps its results when the disk is full, and ends with 70', async () => {
+    const { code, stdout } = await fuzz('sound.yaml', '--seeds', '10', '--state', '/dev/full');
     expect(code).toBe(70);
     expect(stdout).toContain('the state file cannot be written (ENOSPC');
   });
@@ -237,8 +246,8 @@ describe('splitbrain fuzz', () => {
     await stateHasGrown();
     child.kill('SIGKILL');
     await new Promise((resolve) => child.once('exit', resolve));
-    const resumed = shop.cli([...args, '--resume']);
-    const whole = fuzz('buggy.yaml', '--seeds', '120', '--no-shrink', '--json', '--no-state');
+    const resumed = shop.spawned([...args, '--resume']);
+    const whole = await fuzz('buggy.yaml', '--seeds', '120', '--no-shrink', '--json', '--no-state');
     expect((JSON.parse(resumed.stdout) as { resumedSeeds: number }).resumedSeeds).toBeGreaterThan(
       0,
     );
@@ -277,108 +286,129 @@ describe('splitbrain fuzz', () => {
 describe('a scenario that declares a violation and fails on another property', () => {
   const SIGNATURE = 'belief-within-grant';
 
-  it('is shrunk to what it fails on, and the file declares only what its run shows', () => {
-    expect(shop.cli(['run', 'both.yaml']).stdout).toContain(`both › ${SIGNATURE}`);
+  it('is shrunk to what it fails on, and the file declares only what its run shows', async () => {
+    expect((await shop.cli(['run', 'both.yaml'])).stdout).toContain(`both › ${SIGNATURE}`);
     for (const run of ['both.yaml', 'last-failed']) {
-      const { code, stdout } = shop.cli(['shrink', run, '-o', 'small.yaml']);
+      const { code, stdout } = await shop.cli(['shrink', run, '-o', 'small.yaml']);
       expect(code).toBe(1);
       expect(stdout).toMatch(new RegExp(`^✗ both: ${SIGNATURE} `));
     }
-    const again = shop.cli(['replay', 'small.yaml']);
+    const again = await shop.cli(['replay', 'small.yaml']);
     expect(again.stdout).toContain(`› ${SIGNATURE}   seed`);
-    const declared = shop.cli(['shrink', 'both.yaml', '--signature', 'mutual-exclusion-belief']);
+    const declared = await shop.cli([
+      'shrink',
+      'both.yaml',
+      '--signature',
+      'mutual-exclusion-belief',
+    ]);
     expect(declared.stdout).toMatch(/^✗ both: mutual-exclusion-belief /);
   });
 
-  it('has a line under its bucket that shrinks the failure of that bucket', () => {
-    const { stdout } = fuzz('both.yaml', '--seeds', '2', '--no-shrink', '--no-state');
+  it('has a line under its bucket that shrinks the failure of that bucket', async () => {
+    const { stdout } = await fuzz('both.yaml', '--seeds', '2', '--no-shrink', '--no-state');
     expect(stdout).toContain(`✗ both: ${SIGNATURE}`);
     const line = /Smaller {5}npx splitbrain (shrink .*)$/m.exec(stdout)![1]!;
     expect(shop.shell(`$SPLITBRAIN ${line}`).stdout).toMatch(new RegExp(`^✗ both: ${SIGNATURE} `));
   });
 
-  it('is pinned by what it fails on, and is fixed without it', () => {
+  it('is pinned by what it fails on, and is fixed without it', async () => {
     const dir = ['--dir', 'both-corpus'];
-    const added = shop.cli(['corpus', 'add', 'both.yaml', ...dir]);
+    const added = await shop.cli(['corpus', 'add', 'both.yaml', ...dir]);
     expect(added.stdout).toContain(`: ${SIGNATURE}, expected holds`);
     const pinned = shop.path('both-corpus', 'both.expect.json');
     const text = readFileSync(pinned, 'utf8');
     expect(JSON.parse(text)).toMatchObject({ property: SIGNATURE, signature: SIGNATURE });
-    expect(shop.cli(['corpus', 'verify', ...dir]).stdout).toContain('both: still failing');
+    expect((await shop.cli(['corpus', 'verify', ...dir])).stdout).toContain('both: still failing');
     const entry = shop.path('both-corpus', 'both.yaml');
     const scenario = readFileSync(entry, 'utf8');
     writeFileSync(entry, scenario.replace('onSuspended: keep, ', ''));
-    expect(shop.cli(['corpus', 'verify', ...dir]).stdout).toContain('both: fixed');
+    expect((await shop.cli(['corpus', 'verify', ...dir])).stdout).toContain('both: fixed');
   });
 });
 
 describe('shards', () => {
-  it('run disjoint seeds, as an Indexed Job says, and add up to the whole', () => {
+  it('run disjoint seeds, as an Indexed Job says, and add up to the whole', async () => {
     const env = (index: number) => ({
       env: { JOB_COMPLETION_INDEX: String(index), SPLITBRAIN_SHARDS: '3' },
     });
     const args = ['fuzz', 'buggy.yaml', '--seeds', '20', '--no-shrink', '--no-state', '--json'];
-    const files = [0, 1, 2].map((index) =>
-      shop.write(`shard-${index}.json`, shop.cli([...args, '--shard', 'env'], env(index)).stdout),
-    );
-    const whole = shop.cli(args);
-    const merged = shop.cli(['merge', ...files, '--json']);
+    const files = [];
+    for (const index of [0, 1, 2]) {
+      const { stdout } = await shop.cli([...args, '--shard', 'env'], env(index));
+      files.push(shop.write(`shard-${index}.json`, stdout));
+    }
+    const whole = shop.spawned(args);
+    const merged = await shop.cli(['merge', ...files, '--json']);
     expect(merged.code).toBe(whole.code);
     const { tally } = FUZZ_JSON.omit({ shrunk: true }).parse(JSON.parse(merged.stdout));
     expect(tally).toEqual(json(whole.stdout).tally);
-    const two = shop.cli(['merge', files[0]!, files[2]!]);
+    const two = await shop.cli(['merge', files[0]!, files[2]!]);
     expect(two.stderr).toContain('incomplete: shards 2/3 are missing');
     const half = shop.write('half.json', readFileSync(shop.path(files[1]!), 'utf8').slice(0, 300));
-    const killed = shop.cli(['merge', files[0]!, half, files[2]!]);
+    const killed = await shop.cli(['merge', files[0]!, half, files[2]!]);
     expect(killed).toMatchObject({ code: two.code, stdout: two.stdout });
     expect(killed.stderr).toContain('half.json: ');
     expect(killed.stderr).toContain('incomplete: shards 2/3 are missing');
-    const twice = shop.cli(['merge', files[0]!, files[0]!]);
+    const twice = await shop.cli(['merge', files[0]!, files[0]!]);
     expect(twice.code).toBe(64);
     expect(twice.stderr).toContain('overlap: shard 1/3, seeds 1..6, is in both');
   });
 
-  it('of something else are refused', () => {
+  it('of something else are refused', async () => {
     shop.write('other.json', '{"runs": []}');
-    const { code, stderr } = shop.cli(['merge', 'other.json']);
+    const { code, stderr } = await shop.cli(['merge', 'other.json']);
     expect(code).toBe(64);
     expect(stderr).toContain('other.json: format');
   });
 });
 
 describe('splitbrain corpus', () => {
-  it('pins a shrunk failure, verifies it, and says when it is fixed', () => {
-    const shrunk = shop.cli(['shrink', 'buggy.yaml', '--seed', firstFailing(), '-o', 'small.yaml']);
+  it('pins a shrunk failure, verifies it, and says when it is fixed', async () => {
+    const shrunk = await shop.cli([
+      'shrink',
+      'buggy.yaml',
+      '--seed',
+      await firstFailing(),
+      '-o',
+      'small.yaml',
+    ]);
     expect(shrunk.code).toBe(1);
     expect(shrunk.stdout).toContain('Smallest run that still fails');
-    expect(shop.cli(['corpus', 'add', 'small.yaml', '--name', 'lost-entry']).code).toBe(0);
+    expect((await shop.cli(['corpus', 'add', 'small.yaml', '--name', 'lost-entry'])).code).toBe(0);
     expect(readFileSync(shop.path('corpus', 'lost-entry.yaml'), 'utf8')).toContain('# needed');
-    const verify = shop.cli(['corpus', 'verify']);
+    const verify = await shop.cli(['corpus', 'verify']);
     expect(verify.stdout).toContain('lost-entry: still failing');
     expect(verify.code).toBe(0);
     const text = readFileSync(shop.path('corpus', 'lost-entry.yaml'), 'utf8');
     shop.write('corpus/lost-entry.yaml', text.replace('bug: no-up-to-date-check\n', ''));
-    const fixed = shop.cli(['corpus', 'verify']);
+    const fixed = await shop.cli(['corpus', 'verify']);
     expect(fixed.code).toBe(1);
     expect(fixed.stdout).toContain('lost-entry: fixed');
     expect(fixed.stdout).toContain('write "expected": "holds" into its .expect.json');
     const pinned = readFileSync(shop.path('corpus', 'lost-entry.expect.json'), 'utf8');
     shop.write('corpus/lost-entry.expect.json', pinned.replace('"violated"', '"holds"'));
-    expect(shop.cli(['corpus', 'verify']).code).toBe(0);
+    expect((await shop.cli(['corpus', 'verify'])).code).toBe(0);
     // One entry that cannot be read does not lose the others.
     shop.write('corpus/half.expect.json', pinned.slice(0, 50));
-    const some = shop.cli(['corpus', 'verify']);
+    const some = await shop.cli(['corpus', 'verify']);
     expect(some.code).toBe(64);
     expect(some.stderr).toContain('half.expect.json: ');
     expect(some.stdout).toContain('1 passed, 0 failed, 0 inconclusive, 1 not read');
   });
 
-  it('that is empty ends with 4', () => {
-    expect(shop.cli(['corpus', 'verify', '--dir', 'nowhere']).code).toBe(4);
+  it('that is empty ends with 4', async () => {
+    expect((await shop.cli(['corpus', 'verify', '--dir', 'nowhere'])).code).toBe(4);
   });
 
-  function firstFailing(): string {
-    const { stdout } = fuzz('buggy.yaml', '--seeds', '30', '--no-shrink', '--no-state', '--json');
+  async function firstFailing(): Promise<string> {
+    const { stdout } = await fuzz(
+      'buggy.yaml',
+      '--seeds',
+      '30',
+      '--no-shrink',
+      '--no-state',
+      '--json',
+    );
     return json(stdout).buckets[0]!.seed;
   }
 });

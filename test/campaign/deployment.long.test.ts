@@ -59,9 +59,9 @@ describe('the Indexed Job', () => {
     });
   };
 
-  it('runs the same command in every pod, and the pods together run every seed once', () => {
+  it('runs the same command in every pod, and the pods together run every seed once', async () => {
     const files = shards((script) => script).map(({ file }) => file);
-    const merged = shop.cli(['merge', ...files, '--json']);
+    const merged = await shop.cli(['merge', ...files, '--json']);
     expect(merged.code).toBe(0);
     expect(JSON.parse(merged.stdout)).toMatchObject({
       seeds: 4,
@@ -71,11 +71,11 @@ describe('the Indexed Job', () => {
     });
   });
 
-  it('completes with its result when a shard finds a violation, and merge tells of it', () => {
+  it('completes with its result when a shard finds a violation, and merge tells of it', async () => {
     shop.write('broken.yaml', BROKEN);
     const pods = shards((script) => script.replace('default-faults', 'broken.yaml'));
     expect(pods.map(({ code }) => code)).toEqual([0, 0]);
-    const merged = shop.cli(['merge', ...pods.map(({ file }) => file), '--no-color']);
+    const merged = await shop.cli(['merge', ...pods.map(({ file }) => file), '--no-color']);
     expect(merged.code).toBe(1);
     expect(merged.stdout).toContain('one-vote-a-term');
   });
@@ -98,7 +98,7 @@ nemesis: default
 `;
 
 describe('the GitHub workflow', () => {
-  it('uses commands and options that exist', () => {
+  it('uses commands and options that exist', async () => {
     const { jobs } = WORKFLOW.parse(docs('github-workflow.yml'));
     const lines = Object.values(jobs)
       .flatMap(({ steps }) => steps.flatMap(({ run }) => (run === undefined ? [] : [run])))
@@ -106,7 +106,7 @@ describe('the GitHub workflow', () => {
     expect(lines.length).toBe(3);
     for (const line of lines) {
       const [, , command, ...words] = line.trim().split(/\s+/);
-      const help = shop.cli([command!, '--help']).stdout;
+      const help = (await shop.cli([command!, '--help'])).stdout;
       for (const option of words.filter((word) => word.startsWith('--')))
         expect(help).toContain(option);
     }

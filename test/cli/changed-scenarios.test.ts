@@ -1,17 +1,12 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 
 import { withChanges } from '../../src/cli/changed-scenarios.ts';
 import { sweep } from '../../src/cli/commands/sweep.ts';
 import { loadScenario, selectScenarios } from '../../src/cli/find-scenarios.ts';
 import { loadChanged } from '../../src/cli/load-changed.ts';
 import { loadOwnCode } from '../../src/cli/load-own-code.ts';
+import { captured } from '../../src/cli/output.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
-
-const output = vi.hoisted(() => ({ printed: '' }));
-vi.mock('../../src/cli/output.ts', () => ({
-  print: (text: string) => (output.printed += `${text}\n`),
-  tell: () => undefined,
-}));
 
 const entries = selectScenarios(['inconsistency-window']);
 
@@ -53,13 +48,12 @@ it('tells by its place what a scenario does not know', () => {
   expect(() => loadScenario(changed!.file)).toThrow(/shipEvry[^]*did you mean "shipEvery"/);
 });
 
-it('sweeps a key over values, and finds where a figure changes the most', () => {
+it('sweeps a key over values, and finds where a figure changes the most', async () => {
   const options = { over: 'config.shipEvery=0s,10ms,100ms', figure: ['window-max'], seeds: 1 };
-  expect(sweep('inconsistency-window', options)).toBe(0);
-  expect(output.printed).toMatch(
-    /^config\.shipEvery +window-max\n0s +\S+ ms\n10ms +\S+ ms\n100ms /,
-  );
-  expect(output.printed).toMatch(/changes the most between config\.shipEvery 10ms and 100ms/);
+  const { code, stdout } = await captured(() => sweep('inconsistency-window', options));
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^config\.shipEvery +window-max\n0s +\S+ ms\n10ms +\S+ ms\n100ms /);
+  expect(stdout).toMatch(/changes the most between config\.shipEvery 10ms and 100ms/);
   expect(() => sweep('inconsistency-window', { ...options, figure: ['speed'] })).toThrow(
     /--figure speed: no run measured it/,
   );
@@ -104,9 +98,9 @@ it.each([
 
 it('sweeps keys of a file with services', async () => {
   const options = { over: 'clients.count=1,2', figure: ['requests-answered'], seeds: 1 };
-  output.printed = '';
   await loadOwnCode([ORDERS], []);
   await loadChanged([ORDERS], options);
-  expect(await inHostTurn(() => sweep(ORDERS, options))).toBe(0);
-  expect(output.printed).toMatch(/^clients\.count +requests-answered\n1 +\d+\n2 +\d+\n/);
+  const { code, stdout } = await captured(() => inHostTurn(() => sweep(ORDERS, options)));
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^clients\.count +requests-answered\n1 +\d+\n2 +\d+\n/);
 });

@@ -1,16 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { checkFiles, filesAmong } from '../../src/cli/commands/check.ts';
+import { captured, type Captured } from '../../src/cli/output.ts';
 
 let folder = '';
-const output = vi.hoisted(() => ({ printed: '', told: '' }));
-vi.mock('../../src/cli/output.ts', () => ({
-  print: (text: string) => (output.printed += `${text}\n`),
-  tell: (text: string) => (output.told += `${text}\n`),
-}));
 const path = (name: string): string => join(folder, name);
 
 beforeAll(() => {
@@ -31,30 +27,33 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-async function check(files: readonly string[], consistency?: readonly string[]): Promise<number> {
-  Object.assign(output, { printed: '', told: '' });
-  return checkFiles(files.map(path), {
-    format: 'auto',
-    order: 'line',
-    ...(consistency === undefined ? {} : { consistency }),
-  });
+function check(files: readonly string[], consistency?: readonly string[]): Promise<Captured> {
+  return captured(() =>
+    checkFiles(files.map(path), {
+      format: 'auto',
+      order: 'line',
+      ...(consistency === undefined ? {} : { consistency }),
+    }),
+  );
 }
 
 it('a file that cannot be read does not cost the others their verdicts', async () => {
-  expect(await check(['bad.jsonl', 'broken.jsonl', 'missing.jsonl', 'good.jsonl'])).toBe(64);
-  expect(output.printed).toContain('bad.jsonl: unique-ids: violated');
-  expect(output.printed).toContain('good.jsonl: unique-ids: holds');
-  expect(output.printed).toContain('1 passed, 1 failed, 0 inconclusive, 2 not read');
-  expect(output.told).toContain('broken.jsonl:1');
-  expect(output.told).toContain('missing.jsonl: no such file');
+  const files = ['bad.jsonl', 'broken.jsonl', 'missing.jsonl', 'good.jsonl'];
+  const { code, stdout, stderr } = await check(files);
+  expect(code).toBe(64);
+  expect(stdout).toContain('bad.jsonl: unique-ids: violated');
+  expect(stdout).toContain('good.jsonl: unique-ids: holds');
+  expect(stdout).toContain('1 passed, 1 failed, 0 inconclusive, 2 not read');
+  expect(stderr).toContain('broken.jsonl:1');
+  expect(stderr).toContain('missing.jsonl: no such file');
 });
 
 it('a workload is judged by its rules also when every consistency is asked for', async () => {
-  expect(await check(['bad.jsonl'], ['all'])).toBe(1);
+  expect((await check(['bad.jsonl'], ['all'])).code).toBe(1);
 });
 
 it('what no consistency can be asked about is not green', async () => {
-  expect(await check(['good.jsonl'], ['linearizable'])).toBe(2);
+  expect((await check(['good.jsonl'], ['linearizable'])).code).toBe(2);
 });
 
 it('a file after -c is a file', () => {

@@ -2,9 +2,9 @@ import { fc, test as property } from '@fast-check/vitest';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { runProgram } from '../../src/cli/program.ts';
+import { runInProcess } from '../../src/cli/main.ts';
 import {
   markdownCode,
   markdownText,
@@ -14,11 +14,7 @@ import {
   workflowParameter,
 } from '../../src/text/plain-text.ts';
 import { shellWord } from '../../src/report/reproduce-words.ts';
-
-vi.mock('node:fs', async (importOriginal) => {
-  const real = await importOriginal<typeof fs>();
-  return { ...real, writeSync: vi.fn(real.writeSync) };
-});
+import { cliIn } from '../e2e/cli.ts';
 
 /** Pieces of text that something reads as more than text. */
 const NASTY = [
@@ -82,31 +78,20 @@ describe('text for one reader', () => {
 });
 
 describe('what users wrote', () => {
-  const home = process.cwd();
   let folder = '';
   let printed = '';
 
   beforeAll(() => {
     folder = fs.mkdtempSync(join(tmpdir(), 'splitbrain-text-'));
-    process.chdir(folder);
   });
   afterAll(() => {
-    process.chdir(home);
     fs.rmSync(folder, { recursive: true, force: true });
   });
-  beforeEach(async () => {
-    const { writeSync } = await vi.importActual<typeof fs>('node:fs');
-    vi.mocked(fs.writeSync).mockImplementation(((fd: number, bytes: Uint8Array, at?: number) => {
-      if (fd > 2) return writeSync(fd, bytes, at);
-      const text = Buffer.from(bytes).toString('utf8', at ?? 0);
-      printed += text;
-      return bytes.byteLength - (at ?? 0);
-    }) as typeof fs.writeSync);
-  });
 
-  const cli = async (...args: readonly string[]): Promise<number> => {
-    printed = '';
-    const code = await runProgram(args);
+  const cli = async (...args: readonly string[]): Promise<number | null> => {
+    // The sources, so that `npm run coverage` counts what these commands reach.
+    const { code, stdout, stderr } = await cliIn(folder, args, { run: runInProcess });
+    printed = stdout + stderr;
     expectPlain(printed);
     expect(printed).not.toContain('internal error');
     return code;
@@ -116,8 +101,8 @@ describe('what users wrote', () => {
     'reaches no terminal and no log as a command, whatever prints it: %j',
     { timeout: 300_000 },
     async (text) => {
-      fs.writeFileSync('nasty.yaml', scenarioWith(text));
-      fs.writeFileSync('nasty.jsonl', historyWith(text));
+      fs.writeFileSync(join(folder, 'nasty.yaml'), scenarioWith(text));
+      fs.writeFileSync(join(folder, 'nasty.jsonl'), historyWith(text));
       expect(await cli('run', 'nasty.yaml', '-v')).toBe(1);
       expect(printed).toContain('Stale read');
       expect(await cli('run', 'nasty.yaml', '--json', '--seed', text)).toBe(1);
@@ -136,10 +121,10 @@ describe('what users wrote', () => {
       const fuzz = ['fuzz', 'nasty.yaml', '--seeds', '1', '-j', '0', '--no-state'];
       expect(await cli(...fuzz, '--no-shrink')).toBe(1);
       expect(await cli(...fuzz, '--shrink-time', '200ms', '--json')).toBe(1);
-      fs.writeFileSync('fuzz.json', printed);
+      fs.writeFileSync(join(folder, 'fuzz.json'), printed);
       expect(await cli('merge', 'fuzz.json')).toBe(1);
       expect(await cli('export', 'last', '-f', 'markdown', '-o', 'report.md')).toBe(0);
-      expectPlain(fs.readFileSync('report.md', 'utf8'));
+      expectPlain(fs.readFileSync(join(folder, 'report.md'), 'utf8'));
       expect(await cli('run', `no ${text}`)).toBe(4);
       expect(await cli('check', `no ${text}`)).toBe(64);
     },

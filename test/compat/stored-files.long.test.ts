@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fieldsOf, flagsOf } from '../../tools/compat/surface.mjs';
-import { BIN, requireBuild } from '../e2e/cli.ts';
+import { cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
 import { recorded, RELEASES, workshopOf } from './release.ts';
 
 interface CommandLine {
@@ -24,15 +23,11 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
   afterAll(() => {
     rmSync(folder, { recursive: true });
   });
-  const cli = (args: readonly string[]): { status: number; stdout: string; stderr: string } => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [BIN, ...args], {
-      cwd: folder,
-      encoding: 'utf8',
-      maxBuffer: 1 << 28,
-    });
-    if (status === null || status >= REFUSED)
-      throw new Error(`splitbrain ${args.join(' ')} ended with ${status}: ${stderr}`);
-    return { status, stdout, stderr };
+  const cli = async (args: readonly string[]): Promise<CliResult> => {
+    const { code, stdout, stderr } = await cliIn(folder, args);
+    if (code === null || code >= REFUSED)
+      throw new Error(`splitbrain ${args.join(' ')} ended with ${code}: ${stderr}`);
+    return { code, stdout, stderr };
   };
 
   const runs = readdirSync(join(folder, '.splitbrain', 'runs'), { withFileTypes: true })
@@ -43,8 +38,8 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
       ),
     );
 
-  it.each(runs)('replays %s with the faults and operations that it had', (run) => {
-    const { stdout } = cli(['replay', run, '--json']);
+  it.each(runs)('replays %s with the faults and operations that it had', async (run) => {
+    const { stdout } = await cli(['replay', run, '--json']);
     const before = JSON.parse(readFileSync(join(folder, run, 'run.json'), 'utf8')) as {
       seed: string;
       run: { faults: { id: string }[] };
@@ -54,17 +49,17 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     expect(now!.faults.map(({ id }) => id)).toEqual(before.run.faults.map(({ id }) => id));
   });
 
-  it('finds the last failed run', () => {
-    expect(cli(['show', 'last-failed', '--story', '--no-color']).stdout).toContain('n1');
+  it('finds the last failed run', async () => {
+    expect((await cli(['show', 'last-failed', '--story', '--no-color'])).stdout).toContain('n1');
   });
 
-  it('adds up the shards of a campaign', () => {
-    const { stdout } = cli(['merge', 'shard-1.json', 'shard-2.json', '--json']);
+  it('adds up the shards of a campaign', async () => {
+    const { stdout } = await cli(['merge', 'shard-1.json', 'shard-2.json', '--json']);
     expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(12);
   });
 
-  it('goes on with a campaign', () => {
-    const { stdout } = cli(
+  it('goes on with a campaign', async () => {
+    const { stdout } = await cli(
       'fuzz votes-twice.yaml --seeds 1..12 -j 0 --no-shrink --shard 1/2 --state campaign-1.jsonl --resume --json'.split(
         ' ',
       ),
@@ -72,8 +67,8 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(6);
   });
 
-  it('finds the failures of a corpus again', () => {
-    const { entries } = JSON.parse(cli(['corpus', 'verify', '--json']).stdout) as {
+  it('finds the failures of a corpus again', async () => {
+    const { entries } = JSON.parse((await cli(['corpus', 'verify', '--json'])).stdout) as {
       entries: { name: string; status: string }[];
     };
     expect(entries.map(({ name, status }) => `${name}: ${status}`)).toEqual([
@@ -84,16 +79,16 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
 
   const { flags, json } = recorded<CommandLine>(release, 'command-line.json');
 
-  it('knows every option of every command', () => {
-    const now = flagsOf(cli(['completion', 'fish']).stdout);
+  it('knows every option of every command', async () => {
+    const now = flagsOf((await cli(['completion', 'fish'])).stdout);
     const gone = Object.entries(flags).flatMap(([command, names]) =>
       names.filter((name) => now[command]?.includes(name) !== true).map((f) => `${command} ${f}`),
     );
     expect(gone).toEqual([]);
   });
 
-  it.each(json)('prints every field that a program may read: $args', ({ args, fields }) => {
-    const now = fieldsOf(JSON.parse(cli(args).stdout));
+  it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
+    const now = fieldsOf(JSON.parse((await cli(args)).stdout));
     const lost = Object.entries(fields).filter(([path, types]) => {
       const kinds = now[path]?.split('|');
       return !types.split('|').some((type) => kinds?.includes(type));

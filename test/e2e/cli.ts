@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -30,6 +31,50 @@ export interface CliOptions {
   readonly env?: Readonly<Record<string, string>>;
 }
 
+/** What the terminal of the person who runs the tests wants is not what is tested. */
+function environment({ env = {} }: CliOptions): NodeJS.ProcessEnv {
+  const inherited = { ...process.env };
+  delete inherited['NO_COLOR'];
+  delete inherited['FORCE_COLOR'];
+  return { ...inherited, ...env };
+}
+
+/** Key by key: threads and the time zone do not go by another object in the place of `process.env`. */
+function setEnvironment(env: NodeJS.ProcessEnv): void {
+  for (const name of Object.keys(process.env))
+    if (!(name in env)) Reflect.deleteProperty(process.env, name);
+  Object.assign(process.env, env);
+}
+
+/** `runInProcess` of `src/cli/main.ts`. */
+type CommandLine = (args: readonly string[]) => Promise<CliResult>;
+
+/** By Node itself: the test runner would compile it once more, to slower code. */
+const built: CommandLine = (args) =>
+  (createRequire(import.meta.url)(BUILT) as { runInProcess: CommandLine }).runInProcess(args);
+
+let isRunning = false;
+
+/** Runs a command in this process, as if it was typed in `folder`. `run`: the command line, if not the built one. */
+export async function cliIn(
+  folder: string,
+  args: readonly string[],
+  { run = built, ...options }: CliOptions & { readonly run?: CommandLine } = {},
+): Promise<CliResult> {
+  if (isRunning) throw new Error('a process has one working folder: await the command before');
+  const [home, env] = [process.cwd(), { ...process.env }];
+  isRunning = true;
+  try {
+    process.chdir(folder);
+    setEnvironment(environment(options));
+    return await run(args);
+  } finally {
+    isRunning = false;
+    setEnvironment(env);
+    process.chdir(home);
+  }
+}
+
 /** A directory of its own to run the built command line in. */
 export class Workshop {
   readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-e2e-'));
@@ -38,7 +83,16 @@ export class Workshop {
     requireBuild();
   }
 
-  cli(args: readonly string[], options: CliOptions = {}): CliResult {
+  /** In this process, where the code is loaded and compiled already. */
+  cli(args: readonly string[], options: CliOptions = {}): Promise<CliResult> {
+    return cliIn(this.folder, args, options);
+  }
+
+  /**
+   * In a process of its own: where that is what is tested (its start, its end, that another one gets the same run), and for modules
+   * and services of people's own, which a process loads once and for all.
+   */
+  spawned(args: readonly string[], options: CliOptions = {}): CliResult {
     return this.#result(spawnSync(process.execPath, [BIN, ...args], this.#options(options)));
   }
 
@@ -64,14 +118,10 @@ export class Workshop {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  #options({ env = {} }: CliOptions) {
-    const inherited = { ...process.env };
-    // What the terminal of the person who runs the tests wants is not what is tested.
-    delete inherited['NO_COLOR'];
-    delete inherited['FORCE_COLOR'];
+  #options(options: CliOptions) {
     return {
       cwd: this.folder,
-      env: { ...inherited, ...env },
+      env: environment(options),
       encoding: 'utf8' as const,
       maxBuffer: 1 << 28,
     };

@@ -22,21 +22,25 @@ afterAll(() => {
 });
 
 describe('splitbrain check', () => {
-  it('ends with 0 for a history that holds, and prints the fixed shape', () => {
-    const { code, stdout } = shop.cli(['check', join(HISTORIES, 'strings-ok.txt'), '--json']);
+  it('ends with 0 for a history that holds, and prints the fixed shape', async () => {
+    const { code, stdout } = await shop.cli(['check', join(HISTORIES, 'strings-ok.txt'), '--json']);
     expect(code).toBe(0);
     expect(CHECK_JSON.parse(JSON.parse(stdout))).toMatchObject({ verdict: 'holds', core: [] });
   });
 
-  it('ends with 1 for one that does not, with the operations at fault', () => {
-    const { code, stdout } = shop.cli(['check', join(HISTORIES, 'strings-stale.txt'), '--json']);
+  it('ends with 1 for one that does not, with the operations at fault', async () => {
+    const { code, stdout } = await shop.cli([
+      'check',
+      join(HISTORIES, 'strings-stale.txt'),
+      '--json',
+    ]);
     expect(code).toBe(1);
     const verdict = CHECK_JSON.parse(JSON.parse(stdout));
     expect(verdict.verdict).toBe('violated');
     expect(verdict.core.length).toBeGreaterThan(0);
   });
 
-  it('ends with 2 when the budget runs out', () => {
+  it('ends with 2 when the budget runs out', async () => {
     const events = (type: (process: number) => string): string =>
       Array.from({ length: 8 }, (_, process) =>
         JSON.stringify({
@@ -51,57 +55,59 @@ describe('splitbrain check', () => {
       `${events(() => 'invoke')}\n${events((process) => (process % 2 === 1 ? 'info' : 'ok'))}\n`,
     );
     const hard = ['check', 'hard.jsonl', '--initial', '0'];
-    const { code, stdout } = shop.cli([...hard, '--budget', '1']);
+    const { code, stdout } = await shop.cli([...hard, '--budget', '1']);
     expect(code).toBe(2);
     expect(stdout).toMatch(/^hard\.jsonl: linearizable cas-register: inconclusive\n/);
     expect(stdout).toContain('Try --budget ');
-    expect(shop.cli(hard).code).toBe(0);
+    expect((await shop.cli(hard)).code).toBe(0);
   });
 
-  it('ends with 2 when nobody got anything done: there whatever is asked holds', () => {
+  it('ends with 2 when nobody got anything done: there whatever is asked holds', async () => {
     const events = ['invoke', 'fail', 'invoke', 'info'].map((type) =>
       JSON.stringify({ process: 0, type, f: 'write', value: 1 }),
     );
     shop.write('nothing.jsonl', events.join('\n'));
-    const { code, stdout } = shop.cli(['check', 'nothing.jsonl']);
+    const { code, stdout } = await shop.cli(['check', 'nothing.jsonl']);
     expect(code).toBe(2);
     expect(stdout).toContain('vacuous\n  no operation succeeded');
   });
 
-  it('several histories are one list of results, and a count for people', () => {
+  it('several histories are one list of results, and a count for people', async () => {
     const files = ['strings-ok.txt', 'strings-stale.txt'].map((name) => join(HISTORIES, name));
-    const { code, stdout } = shop.cli(['check', ...files, '--json']);
+    const { code, stdout } = await shop.cli(['check', ...files, '--json']);
     expect(code).toBe(1);
     expect((JSON.parse(stdout) as { results: unknown[] }).results).toHaveLength(2);
-    expect(shop.cli(['check', ...files]).stdout).toMatch(/\n1 passed, 1 failed, 0 inconclusive\n$/);
+    expect((await shop.cli(['check', ...files])).stdout).toMatch(
+      /\n1 passed, 1 failed, 0 inconclusive\n$/,
+    );
   });
 });
 
 describe('other commands', () => {
-  it('list says of a scenario that came with the package and was changed what it now is', () => {
+  it('list says of a scenario that came with the package and was changed what it now is', async () => {
     const bundled = fileURLToPath(new URL('../../scenarios/raft/showcase.yaml', import.meta.url));
-    const [first = ''] = shop.cli(['list', 'showcase']).stdout.split('\n');
+    const [first = ''] = (await shop.cli(['list', 'showcase'])).stdout.split('\n');
     expect(first).toMatch(/^raft\/showcase {2}.*\[violates linearizable\]$/);
     mkdirSync(shop.path('scenarios', 'raft'), { recursive: true });
     const text = readFileSync(bundled, 'utf8').replace(/^title: .*$/m, 'title: Another story');
     shop.write('scenarios/raft/showcase.yaml', text);
-    expect(shop.cli(['list', 'raft/showcase']).stdout).toMatch(
+    expect((await shop.cli(['list', 'raft/showcase'])).stdout).toMatch(
       /^raft\/showcase {2}Another story {2}\[violates linearizable\]\n$/,
     );
   });
 
   it('list names the scenarios of a module', () => {
     const orders = fileURLToPath(new URL('../../examples/orders.sim.js', import.meta.url));
-    expect(shop.cli(['list', orders]).stdout).toBe(
+    expect(shop.spawned(['list', orders]).stdout).toBe(
       'orders-mended  orders-mended\norders         orders\n',
     );
   });
 
-  it('list names every scenario, and --json is data', () => {
+  it('list names every scenario, and --json is data', async () => {
     mkdirSync(shop.path('scenarios', 'mine'), { recursive: true });
     shop.write('scenarios/mine/passes.yaml', SCENARIOS.passes);
-    expect(shop.cli(['list', 'mine/*']).stdout).toBe('mine/passes  for a test\n');
-    const { scenarios } = JSON.parse(shop.cli(['list', '--json']).stdout) as {
+    expect((await shop.cli(['list', 'mine/*'])).stdout).toBe('mine/passes  for a test\n');
+    const { scenarios } = JSON.parse((await shop.cli(['list', '--json'])).stdout) as {
       scenarios: { name: string }[];
     };
     expect(scenarios.map(({ name }) => name)).toContain('raft/default-faults');
@@ -109,8 +115,8 @@ describe('other commands', () => {
 
   it.each(['--protocols', '--bugs', '--properties', '--nemesis', '--presets'])(
     'list %s is data with --json',
-    (option) => {
-      const { code, stdout } = shop.cli(['list', option, '--json']);
+    async (option) => {
+      const { code, stdout } = await shop.cli(['list', option, '--json']);
       expect(code).toBe(0);
       expect(Object.keys(JSON.parse(stdout) as object).length).toBeGreaterThan(0);
     },
@@ -122,22 +128,24 @@ describe('other commands', () => {
     [['--properties', 'liveness'], /^every run {2}liveness: .*\n$/],
     [['--properties', 'election-safety'], /^(?:\w+ {2}election-safety: .*\n)+$/],
     [['--nemesis', 'kill-client'], /^words, .*\n {2}kill-client .*\n$/],
-  ])('list %o shows what the pattern means, and nothing else', (args, shown) => {
-    const { code, stdout } = shop.cli(['list', ...args]);
+  ])('list %o shows what the pattern means, and nothing else', async (args, shown) => {
+    const { code, stdout } = await shop.cli(['list', ...args]);
     expect(code).toBe(0);
     expect(stdout).toMatch(shown);
   });
 
-  it('list --bugs takes a protocol, and stars', () => {
-    const bugs = (pattern: string): { id: string; protocol: string }[] =>
+  it('list --bugs takes a protocol, and stars', async () => {
+    const bugs = async (pattern: string): Promise<{ id: string; protocol: string }[]> =>
       (
-        JSON.parse(shop.cli(['list', '--bugs', pattern, '--json']).stdout) as {
+        JSON.parse((await shop.cli(['list', '--bugs', pattern, '--json'])).stdout) as {
           bugs: { id: string; protocol: string }[];
         }
       ).bugs;
-    expect(new Set(bugs('redlock').map(({ protocol }) => protocol))).toEqual(new Set(['redlock']));
-    expect(bugs('vote-*').map(({ id }) => id)).toContain('vote-before-sync');
-    expect(bugs('vote-*').every(({ id }) => id.startsWith('vote-'))).toBe(true);
+    expect(new Set((await bugs('redlock')).map(({ protocol }) => protocol))).toEqual(
+      new Set(['redlock']),
+    );
+    expect((await bugs('vote-*')).map(({ id }) => id)).toContain('vote-before-sync');
+    expect((await bugs('vote-*')).every(({ id }) => id.startsWith('vote-'))).toBe(true);
   });
 
   it.each([
@@ -145,38 +153,46 @@ describe('other commands', () => {
     [['--bugs', 'duble-vote'], 'no bug "duble-vote": did you mean "double-vote"?'],
     [['--properties', 'livenes'], 'no protocol or property "livenes": did you mean "liveness"?'],
     [['--nemesis', 'kil-client'], 'word of a nemesis "kil-client": did you mean "kill-client"?'],
-  ])('list %o, which means nothing, ends with 4 and what may have been meant', (args, message) => {
-    const { code, stdout, stderr } = shop.cli(['list', ...args]);
-    expect(code).toBe(4);
-    expect(stdout).toBe('');
-    expect(stderr).toContain(message);
-  });
+  ])(
+    'list %o, which means nothing, ends with 4 and what may have been meant',
+    async (args, message) => {
+      const { code, stdout, stderr } = await shop.cli(['list', ...args]);
+      expect(code).toBe(4);
+      expect(stdout).toBe('');
+      expect(stderr).toContain(message);
+    },
+  );
 
-  it('list --nemesis says what every word of a profile does', () => {
-    const { stdout } = shop.cli(['list', '--nemesis']);
+  it('list --nemesis says what every word of a profile does', async () => {
+    const { stdout } = await shop.cli(['list', '--nemesis']);
     expect(stdout).toMatch(/^ {2}clients +isolate-client 3, /m);
     expect(stdout).toMatch(/^ {2}kill-client +the process of one client$/m);
   });
 
-  it('scenario validate judges every file and ends with 64 when one is wrong', () => {
+  it('scenario validate judges every file and ends with 64 when one is wrong', async () => {
     shop.write(
       'bad.yaml',
       'name: bad\ntitle: t\nprotocol: raft\ntopology: { servers: 3 }\nduration: 5\n',
     );
-    const { code, stdout, stderr } = shop.cli(['scenario', 'validate', 'passes.yaml', 'bad.yaml']);
+    const { code, stdout, stderr } = await shop.cli([
+      'scenario',
+      'validate',
+      'passes.yaml',
+      'bad.yaml',
+    ]);
     expect(code).toBe(64);
     expect(stdout).toBe('passes.yaml: passes is valid\n1 passed, 1 failed\n');
     expect(stderr).toMatch(/^bad\.yaml:5:11: duration: expected a duration/);
   });
 
   it('doctor proves determinism and that leaks are found', () => {
-    const { code, stdout } = shop.cli(['doctor', '--json']);
+    const { code, stdout } = shop.spawned(['doctor', '--json']);
     expect(code).toBe(0);
     expect(DOCTOR_JSON.parse(JSON.parse(stdout)).findings.every(({ ok }) => ok)).toBe(true);
   });
 
   it('bench --quick measures ratios', () => {
-    const { code, stdout } = shop.cli(['bench', 'engine', '--quick', '--json']);
+    const { code, stdout } = shop.spawned(['bench', 'engine', '--quick', '--json']);
     expect(code).toBe(0);
     const { metrics } = BENCH_JSON.parse(JSON.parse(stdout));
     expect(metrics['ratioTraceOff']).toBeGreaterThan(0);
@@ -205,8 +221,8 @@ describe('other commands', () => {
       64,
       /expected a whole number/,
     ],
-  ])('%s is told to stderr', (_, args, expected, said) => {
-    const { code, stdout, stderr } = shop.cli(args);
+  ])('%s is told to stderr', async (_, args, expected, said) => {
+    const { code, stdout, stderr } = await shop.cli(args);
     expect(code).toBe(expected);
     expect(stdout).toBe('');
     expect(stderr).toMatch(said);
@@ -223,8 +239,8 @@ describe('other commands', () => {
     'scenario schema',
     'doctor',
     'bench',
-  ])('`%s --help` has examples', (command) => {
-    const { code, stdout } = shop.shell(`$SPLITBRAIN ${command} --help`);
+  ])('`%s --help` has examples', async (command) => {
+    const { code, stdout } = await shop.cli(`${command} --help`.trim().split(' '));
     expect(code).toBe(0);
     expect(stdout).toMatch(/\nExamples?:\n {2}\$ splitbrain /);
   });
@@ -253,9 +269,9 @@ describe('bad histories end with 64, the place and what to do', () => {
       /^h:2(:\d+)?: process 0 invokes write while its write \(line 1\) is still open; expected one open operation per process\./,
     ],
     ['no history at all', 'hello', /^h:1:1: a file that starts with "hello"; expected JSON lines/],
-  ])('%s', (_, text, said) => {
+  ])('%s', async (_, text, said) => {
     shop.write('h', text);
-    const { code, stdout, stderr } = shop.cli(['check', 'h']);
+    const { code, stdout, stderr } = await shop.cli(['check', 'h']);
     expect(code).toBe(64);
     expect(stdout).toBe('');
     expect(stderr).toMatch(said);
@@ -263,14 +279,14 @@ describe('bad histories end with 64, the place and what to do', () => {
 });
 
 describe('outputs', () => {
-  it('colour: NO_COLOR wins over FORCE_COLOR, a pipe has none, and --ascii is ASCII', () => {
-    const out = (env: Record<string, string>, ...more: string[]): string =>
-      shop.cli(['run', 'fails.yaml', '--no-files', ...more], { env }).stdout;
+  it('colour: NO_COLOR wins over FORCE_COLOR, a pipe has none, and --ascii is ASCII', async () => {
+    const out = async (env: Record<string, string>, ...more: string[]): Promise<string> =>
+      (await shop.cli(['run', 'fails.yaml', '--no-files', ...more], { env })).stdout;
     const escape = '\u001b[';
-    expect(out({})).not.toContain(escape);
-    expect(out({ FORCE_COLOR: '1' })).toContain(escape);
-    expect(out({ FORCE_COLOR: '1', NO_COLOR: '1' })).not.toContain(escape);
-    expect(out({}, '--ascii')).toMatch(/^X fails > [\x00-\x7f]*$/);
+    expect(await out({})).not.toContain(escape);
+    expect(await out({ FORCE_COLOR: '1' })).toContain(escape);
+    expect(await out({ FORCE_COLOR: '1', NO_COLOR: '1' })).not.toContain(escape);
+    expect(await out({}, '--ascii')).toMatch(/^X fails > [\x00-\x7f]*$/);
   });
 
   it.each(['show stale.yaml', 'list --bugs', 'scenario schema', '--help'])(
@@ -297,17 +313,17 @@ describe('outputs', () => {
     expect(shop.shell('$SPLITBRAIN run nothing-like-this 2> /dev/full').code).toBe(4);
   });
 
-  it('a run folder that cannot be written is told in words, after the verdict', () => {
+  it('a run folder that cannot be written is told in words, after the verdict', async () => {
     const other = new Workshop();
     other.write('passes.yaml', SCENARIOS.passes);
     other.write('.splitbrain', 'a file in the way');
-    const { code, stdout, stderr } = other.cli(['run', 'passes.yaml']);
+    const { code, stdout, stderr } = await other.cli(['run', 'passes.yaml']);
     expect(code).toBe(70);
     expect(stdout).toMatch(/^✓ passes /);
     expect(stderr).toMatch(
       /^error: cannot write the run's files to \.splitbrain\/runs\/passes\/.*or pass --no-files\.\n$/,
     );
-    expect(other.cli(['run', 'passes.yaml', '--no-files']).code).toBe(0);
+    expect((await other.cli(['run', 'passes.yaml', '--no-files'])).code).toBe(0);
     other.remove();
   });
 
@@ -351,7 +367,7 @@ describe('start-up', () => {
   /** The bytes of code that a command loaded, by V8's own account of the files. */
   function loadedBytes(...args: readonly string[]): number {
     const folder = shop.path(`coverage-${args.join('')}`);
-    shop.cli(args, { env: { NODE_V8_COVERAGE: folder } });
+    shop.spawned(args, { env: { NODE_V8_COVERAGE: folder } });
     const files = readdirSync(folder).flatMap((file) => {
       const { result } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as {
         result: { url: string }[];

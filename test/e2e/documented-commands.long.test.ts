@@ -41,14 +41,17 @@ it('the pages show commands', () => {
   expect(commands.size).toBeGreaterThan(20);
 });
 
-it.each([...commands])('a reader may type: splitbrain %s', (command) => {
+it.each([...commands])('a reader may type: splitbrain %s', async (command) => {
   const few = command
     .replace(/^(fuzz .*)--time \S+/, '$1--seeds 2')
     .replace(/--seeds \S+/, '--seeds 2')
     .replace(/^explore .*/, '$& --states 500')
     .replace(/^likelihood (\S+).*/, 'likelihood $1 --cuts 3 --runs 2');
   // What `last-failed` and `last` mean.
-  if (/\blast\b/.test(command)) expect(workshop.cli(['run', 'late.yaml']).code).toBe(1);
-  const { code, stderr } = workshop.shell(`$SPLITBRAIN ${few}`);
+  if (/\blast\b/.test(command)) expect((await workshop.cli(['run', 'late.yaml'])).code).toBe(1);
+  // The shell says which words these are.
+  const split = workshop.shell(`printf '%s\\0' ${few}`);
+  expect([split.code, split.stderr]).toEqual([0, '']);
+  const { code, stderr } = await workshop.cli(split.stdout.split('\0').slice(0, -1));
   expect(answers(command), stderr).toContain(code);
 });

@@ -128,10 +128,10 @@ describe('Ctrl-C while something holds the thread', () => {
 });
 
 describe('a folder that takes no files', () => {
-  it('costs no run its verdict', () => {
+  it('costs no run its verdict', async () => {
     const closed = new Workshop();
     closed.write('.splitbrain', 'a file where the folder should be');
-    const { code, stdout, stderr } = closed.cli(['run', 'showcase', 'leader-killed']);
+    const { code, stdout, stderr } = await closed.cli(['run', 'showcase', 'leader-killed']);
     closed.remove();
     expect(stdout).toContain('2 passed, 0 failed, 0 inconclusive');
     expect(stderr).toContain("cannot write the run's files");
@@ -160,25 +160,25 @@ describe('two campaigns with one state file', () => {
     const child = begin(...args);
     const lock = shop.path('one.jsonl.lock');
     while (!existsSync(lock)) await new Promise((resolve) => setTimeout(resolve, 20));
-    const second = shop.cli(args);
+    const second = shop.spawned(args);
     expect(second.code).toBe(64);
     expect(second.stderr).toContain(`another campaign writes it, process ${child.pid}.`);
     const gone = new Promise((resolve) => child.once('exit', resolve));
     child.kill('SIGKILL');
     await gone;
     expect(existsSync(lock)).toBe(true);
-    const third = shop.cli(['fuzz', 'buggy.yaml', '--seeds', '1', '--state', 'one.jsonl']);
+    const third = shop.spawned(['fuzz', 'buggy.yaml', '--seeds', '1', '--state', 'one.jsonl']);
     expect(third.code).toBe(1);
     expect(existsSync(lock)).toBe(false);
   });
 
-  it('that wrote it all the same are counted once when it is resumed', () => {
+  it('that wrote it all the same are counted once when it is resumed', async () => {
     const args = ['fuzz', 'buggy.yaml', '--seeds', '3', '--no-shrink', '--state', 'two.jsonl'];
-    const whole = shop.cli(args).stdout;
+    const whole = (await shop.cli(args)).stdout;
     const file = shop.path('two.jsonl');
     const [header, ...lines] = readFileSync(file, 'utf8').trimEnd().split('\n');
     writeFileSync(file, `${[header, ...lines, ...lines].join('\n')}\n`);
-    const { stdout } = shop.cli([...args, '--resume']);
+    const { stdout } = await shop.cli([...args, '--resume']);
     const count = (text: string): string => text.trimEnd().split('\n').at(-1)!;
     expect(count(stdout)).toBe(count(whole));
   });

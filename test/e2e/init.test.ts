@@ -12,8 +12,8 @@ afterEach(() => {
   shop.remove();
 });
 
-it('writes a first simulation, its test and a package.json, and says what to install and to run', () => {
-  const { code, stdout } = shop.cli(['init']);
+it('writes a first simulation, its test and a package.json, and says what to install and to run', async () => {
+  const { code, stdout } = await shop.cli(['init']);
   expect(code).toBe(0);
   expect(stdout).toContain('npm install --save-dev splitbrain vitest');
   expect(stdout).toContain('npx vitest run simulation/order-numbers.test.ts');
@@ -22,11 +22,11 @@ it('writes a first simulation, its test and a package.json, and says what to ins
   });
 });
 
-it('leaves every file as it is, and writes the others', () => {
+it('leaves every file as it is, and writes the others', async () => {
   shop.write('package.json', '{ "devDependencies": { "jest": "30", "splitbrain": "1" } }');
   mkdirSync(shop.path('simulation'));
   shop.write('simulation/order-numbers.test.js', '// mine');
-  const { code, stdout } = shop.cli(['init']);
+  const { code, stdout } = await shop.cli(['init']);
   expect(code).toBe(0);
   expect(stdout).toContain('kept    simulation/order-numbers.test.js: it was there already');
   expect(stdout).toContain('wrote   simulation/order-numbers.sim.js');
@@ -34,14 +34,14 @@ it('leaves every file as it is, and writes the others', () => {
   expect(readFileSync(shop.path('simulation/order-numbers.test.js'), 'utf8')).toBe('// mine');
 });
 
-it('says what is wrong with a package.json, and writes nothing', () => {
+it('says what is wrong with a package.json, and writes nothing', async () => {
   shop.write('package.json', '{ "scripts": 7 }');
-  const { code, stdout, stderr } = shop.cli(['init']);
+  const { code, stdout, stderr } = await shop.cli(['init']);
   expect([code, stdout]).toEqual([64, '']);
   expect(stderr).toMatch(/^error: package\.json: package\.scripts: .*Mend it, then try again\./);
 });
 
-it('writes a scenario for a service, without starting it, and `fuzz` finds it', () => {
+it('writes a scenario for a service, without starting it, and `fuzz` finds it', async () => {
   shop.write('package.json', '{ "type": "module" }');
   shop.write(
     'shop.js',
@@ -50,13 +50,13 @@ const app = { get: (path, answer) => createServer((request, response) => respons
 app.get('/orders/:id', 'here');
 `,
   );
-  const { code, stdout } = shop.cli(['init', './shop.js']);
+  const { code, stdout } = await shop.cli(['init', './shop.js']);
   expect(code).toBe(0);
   expect(stdout).toContain('wrote   scenarios/shop.yaml');
   expect(readFileSync(shop.path('scenarios/shop.client.js'), 'utf8')).toContain(
     "http.get('shop', '/orders/1')",
   );
-  const fuzzed = shop.cli(['fuzz', '--seeds', '2', '--workers', '0']);
+  const fuzzed = shop.spawned(['fuzz', '--seeds', '2', '--workers', '0']);
   expect(fuzzed.stdout).toContain('2 passed, 0 failed');
 });
 
@@ -70,13 +70,13 @@ it('a scenario names its schema where the package is installed, also above the f
   );
 });
 
-it('`fuzz` says when the service never answered anybody: every run passes then', () => {
+it('`fuzz` says when the service never answered anybody: every run passes then', async () => {
   shop.write('package.json', '{ "type": "module" }');
   shop.write(
     'mute.js',
     "import { createServer } from 'node:http';\ncreateServer(() => {}).listen(3000);\n",
   );
-  shop.cli(['init', './mute.js']);
-  const { stdout } = shop.cli(['fuzz', '--seeds', '2', '--workers', '0']);
+  await shop.cli(['init', './mute.js']);
+  const { stdout } = shop.spawned(['fuzz', '--seeds', '2', '--workers', '0']);
   expect(stdout).toContain('no service ever answered a request: `run` it once');
 });

@@ -45,7 +45,7 @@ it('a bug that is known fails no campaign; another one does, and so does its end
     shop.shell(`${fuzz!} --seeds ${seeds} --no-state --no-shrink --no-files${more}`);
 
   shop.write('seeds', '12\n14\n');
-  expect(shop.cli(['run', 'scenarios/shop.yaml', '--seed', '12']).code).toBe(1);
+  expect(shop.spawned(['run', 'scenarios/shop.yaml', '--seed', '12']).code).toBe(1);
   expect(shop.shell(add!).code).toBe(0);
   expect(shop.shell(verify!).code).toBe(0);
   const known = search('@seeds');
@@ -61,7 +61,7 @@ it('a bug that is known fails no campaign; another one does, and so does its end
     knownFailures: [{ signature: 'no-exceptions: SyntaxError in JSON.parse', seed: '7' }],
   });
   shop.write('shard.json', search('@seeds', ' --json').stdout);
-  const merged = shop.cli(['merge', 'shard.json']);
+  const merged = shop.spawned(['merge', 'shard.json']);
   expect(merged.code).toBe(0);
   expect(merged.stdout).toContain('known failures, which fail no run');
 
@@ -70,7 +70,7 @@ it('a bug that is known fails no campaign; another one does, and so does its end
   const gone = shop.shell(verify!);
   expect(gone.code).toBe(1);
   expect(gone.stdout).toContain('if it is mended, write "expected": "holds"');
-  const replayed = shop.cli(['replay', recorded]);
+  const replayed = shop.spawned(['replay', recorded]);
   expect(replayed.code).toBe(3);
   expect(replayed.stderr).toMatch(/^! CHANGED SINCE THE RECORDING .* your code or its scenario/);
 });

@@ -12,16 +12,16 @@ afterAll(() => {
 describe('splitbrain likelihood', () => {
   const words = ['likelihood', 'showcase', '--cuts', '6', '--runs', '4'];
 
-  it('says from where on a run was bound to fail, and the same when asked again', () => {
-    const { code, stdout, stderr } = shop.cli(words);
+  it('says from where on a run was bound to fail, and the same when asked again', async () => {
+    const { code, stdout, stderr } = await shop.cli(words);
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('linearizable');
     expect(stdout).toContain('%');
-    expect(shop.cli(words).stdout).toBe(stdout);
+    expect(shop.spawned(words).stdout).toBe(stdout);
   });
 
-  it('prints one object with --json, whose last place always fails', () => {
-    const { code, stdout } = shop.cli([...words, '--json']);
+  it('prints one object with --json, whose last place always fails', async () => {
+    const { code, stdout } = await shop.cli([...words, '--json']);
     expect(code).toBe(0);
     const { scenario, property, points } = JSON.parse(stdout) as {
       readonly scenario: string;
@@ -35,14 +35,14 @@ describe('splitbrain likelihood', () => {
     );
   });
 
-  it('of a run in which nothing is violated has nothing to say, and ends with 4', () => {
-    const { code, stderr } = shop.cli(['likelihood', 'vote-once']);
+  it('of a run in which nothing is violated has nothing to say, and ends with 4', async () => {
+    const { code, stderr } = await shop.cli(['likelihood', 'vote-once']);
     expect(stderr).toContain('there is nothing to be likely');
     expect(code).toBe(4);
   });
 
-  it('refuses no cuts and no runs', () => {
-    const { code, stderr } = shop.cli(['likelihood', 'showcase', '--cuts', '0']);
+  it('refuses no cuts and no runs', async () => {
+    const { code, stderr } = await shop.cli(['likelihood', 'showcase', '--cuts', '0']);
     expect(stderr).toContain('--cuts and --runs: expected 1 or more');
     expect(code).toBe(64);
   });
@@ -56,17 +56,17 @@ describe('splitbrain completion', () => {
     expect([code, stdout.trim()]).toEqual([0, 'likelihood']);
   });
 
-  it('prints scripts for zsh and fish that name every command', () => {
+  it('prints scripts for zsh and fish that name every command', async () => {
     const commands = ['run', 'replay', 'shrink', 'report', 'likelihood', 'completion'];
     for (const shell of ['zsh', 'fish']) {
-      const { code, stdout } = shop.cli(['completion', shell]);
+      const { code, stdout } = await shop.cli(['completion', shell]);
       expect(code).toBe(0);
       for (const command of commands) expect(stdout).toContain(command);
     }
   });
 
-  it('refuses a shell that it does not know, and names those it does', () => {
-    const { code, stderr } = shop.cli(['completion', 'tcsh']);
+  it('refuses a shell that it does not know, and names those it does', async () => {
+    const { code, stderr } = await shop.cli(['completion', 'tcsh']);
     expect(stderr).toContain('bash, zsh, fish');
     expect(code).toBe(64);
   });

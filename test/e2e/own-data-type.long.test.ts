@@ -27,7 +27,7 @@ afterAll(() => {
 
 describe('a data type of one’s own on the command line', () => {
   it('judges a history from a TypeScript file, without a build', () => {
-    const { code, stdout, stderr } = shop.cli([
+    const { code, stdout, stderr } = shop.spawned([
       'check',
       'history.jsonl',
       '--model',
@@ -47,9 +47,9 @@ describe('a data type of one’s own on the command line', () => {
        const type = (name) => ({ name, functions: ['deposit', 'withdraw'], init: () => 0, step });
        module.exports = { lax: type('lax'), other: type('other') };`,
     );
-    const named = shop.cli(['check', 'history.jsonl', '--model', 'types.cjs:lax']);
+    const named = shop.spawned(['check', 'history.jsonl', '--model', 'types.cjs:lax']);
     expect([named.code, named.stdout]).toEqual([0, expect.stringContaining('lax: holds')]);
-    const unnamed = shop.cli(['check', 'history.jsonl', '--model', 'types.cjs']);
+    const unnamed = shop.spawned(['check', 'history.jsonl', '--model', 'types.cjs']);
     expect([unnamed.code, unnamed.stderr]).toEqual([
       64,
       expect.stringContaining('name one of lax, other, as in types.cjs:lax'),
@@ -61,7 +61,7 @@ describe('a data type of one’s own on the command line', () => {
     ['half.ts', "export default { name: 'a', functions: [], init: () => 0 };", 'no function step'],
   ])('refuses %s with words', (file, text, words) => {
     shop.write(file, text);
-    const { code, stderr } = shop.cli(['check', 'history.jsonl', '--model', file]);
+    const { code, stderr } = shop.spawned(['check', 'history.jsonl', '--model', file]);
     expect([code, stderr]).toEqual([64, expect.stringContaining(words)]);
   });
 
@@ -98,18 +98,18 @@ export default simulation({
 });`,
     );
     const sentence = "c1's withdraw 10 -> true, but it can only have found a balance of 0.";
-    const run = shop.cli(['run', 'bank.ts', '-v']);
+    const run = shop.spawned(['run', 'bank.ts', '-v']);
     expect([run.code, run.stderr]).toEqual([1, '']);
     expect(run.stdout).toContain(sentence);
-    const shown = shop.cli(['show', 'last-failed']);
+    const shown = shop.spawned(['show', 'last-failed']);
     expect([shown.code, shown.stderr, shown.stdout]).toEqual([
       0,
       '',
       expect.stringContaining('c1 asks: withdraw 10'),
     ]);
-    const report = shop.cli(['report', 'last-failed', '-o', 'bank.html']);
+    const report = shop.spawned(['report', 'last-failed', '-o', 'bank.html']);
     expect([report.code, report.stderr]).toEqual([0, '']);
-    const stopped = shop.cli(['run', 'bank.ts', '--stop-at-violation']);
+    const stopped = shop.spawned(['run', 'bank.ts', '--stop-at-violation']);
     expect([stopped.code, stopped.stdout]).toEqual([1, expect.stringContaining(sentence)]);
   });
 });

@@ -26,39 +26,39 @@ afterAll(() => {
 
 describe('a TypeScript file with a protocol of one’s own', () => {
   it('runs with its scenarios, and what it leaves is run again by its folder', () => {
-    const { code, stdout, stderr } = shop.cli(['run', 'ballot.ts']);
+    const { code, stdout, stderr } = shop.spawned(['run', 'ballot.ts']);
     expect([code, stderr]).toEqual([1, '']);
     expect(stdout).toContain('✓ calm');
     expect(stdout).toContain('Lost increment: ');
     expect(stdout).toMatch(/✗ forgetful › linearizable .*--expect \w+/s);
-    const replayed = shop.cli(['replay', 'last-failed']);
+    const replayed = shop.spawned(['replay', 'last-failed']);
     expect(replayed.code).toBe(1);
     expect(replayed.stdout).toContain('verified: the runs are equal');
   });
 
   it('is searched by several threads, and adds its protocol to scenario files', () => {
-    const fuzzed = shop.cli(['fuzz', 'ballot.ts:forgetful', '--seeds', '4', '--no-shrink']);
+    const fuzzed = shop.spawned(['fuzz', 'ballot.ts:forgetful', '--seeds', '4', '--no-shrink']);
     expect(fuzzed.stdout).toContain('0 passed, 4 failed, 0 inconclusive');
     shop.write(
       'by-file.yaml',
       'name: by-file\ntitle: t\nprotocol: ballot\ntopology: { servers: 1, clients: 1 }\nduration: 1s\nscript: [{ at: 1ms, client: c1, do: increment }]\n',
     );
-    const { code, stdout } = shop.cli(['run', 'by-file.yaml', '--protocol', 'ballot.ts']);
+    const { code, stdout } = shop.spawned(['run', 'by-file.yaml', '--protocol', 'ballot.ts']);
     expect([code, stdout]).toEqual([0, expect.stringContaining('1 of 1 operation succeeded')]);
   });
 
   it('is named in the shrunk file, and in the message of a command that misses it', () => {
-    shop.cli(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--time', '5s']);
+    shop.spawned(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--time', '5s']);
     expect(readFileSync(join(shop.folder, 'small.yaml'), 'utf8')).toContain(
       '# Commands find its protocol with --protocol ballot.ts\n',
     );
-    const { code, stderr } = shop.cli(['corpus', 'add', 'small.yaml']);
+    const { code, stderr } = shop.spawned(['corpus', 'add', 'small.yaml']);
     expect([code, stderr]).toEqual([64, expect.stringContaining('--protocol <file>')]);
-    expect(shop.cli(['corpus', 'add', 'small.yaml', '--protocol', 'ballot.ts']).code).toBe(0);
+    expect(shop.spawned(['corpus', 'add', 'small.yaml', '--protocol', 'ballot.ts']).code).toBe(0);
   });
 
   it('without a protocol says what was expected', () => {
-    const { code, stderr } = shop.cli(['run', 'lonely.ts']);
+    const { code, stderr } = shop.spawned(['run', 'lonely.ts']);
     expect(code).toBe(64);
     expect(stderr).toContain(
       'lonely.ts: it has no simTest, and exports neither a simulation nor a protocol. Expected `export default',

@@ -95,9 +95,9 @@ function inDoubt(words: string, digits: number) {
 const textOf = (page: string): string =>
   readFileSync(join(DOCS, `${page}.md`), 'utf8').replaceAll(/\s+/g, ' ');
 
-it('figures in running text are those of the scenarios', () => {
+it('figures in running text are those of the scenarios', async () => {
   const names = SAID.map(([, scenario]) => scenario);
-  const { stdout } = workshop.cli(['run', '--json', '--no-files', ...names]);
+  const { stdout } = await workshop.cli(['run', '--json', '--no-files', ...names]);
   const { runs } = JSON.parse(stdout) as { readonly runs: readonly Run[] };
   const figuresOf = new Map(runs.map(({ scenario, figures }) => [scenario, figures]));
   const missing = SAID.flatMap(([page, scenario, words]) => {
@@ -107,13 +107,13 @@ it('figures in running text are those of the scenarios', () => {
   expect(missing).toEqual([]);
 });
 
-it('a leader that waits for everybody is found where only a quorum is healed', () => {
-  const failedOf = (heal: string): number => {
+it('a leader that waits for everybody is found where only a quorum is healed', async () => {
+  const failedOf = async (heal: string): Promise<number> => {
     const sets = ['bug=commit-needs-everyone', `liveness.heal=${heal}`].flatMap((set) => [
       '--set',
       set,
     ]);
-    const { stdout } = workshop.cli(
+    const { stdout } = await workshop.cli(
       ['fuzz', 'quorum-core', '--seeds', '60', ...sets].concat(
         '--no-state',
         '--no-files',
@@ -123,18 +123,19 @@ it('a leader that waits for everybody is found where only a quorum is healed', (
     );
     return (JSON.parse(stdout) as { readonly failed: number }).failed;
   };
-  expect(failedOf('all')).toBe(0);
-  expect(textOf('campaigns')).toContain(`fails in ${failedOf('quorum-core')} of 60 seeds`);
+  expect(await failedOf('all')).toBe(0);
+  expect(textOf('campaigns')).toContain(`fails in ${await failedOf('quorum-core')} of 60 seeds`);
 });
 
-it('explore visits as many states as its page says', () => {
-  const statesOf = (bounds: string): string => {
+it('explore visits as many states as its page says', async () => {
+  const statesOf = async (bounds: string): Promise<string> => {
     const args = ['explore', 'default-faults', '--servers', '3', '--bounds', bounds, '--json'];
-    const { states } = JSON.parse(workshop.cli(args).stdout) as { readonly states: number };
+    const { states } = JSON.parse((await workshop.cli(args)).stdout) as { readonly states: number };
     return states.toLocaleString('en');
   };
   const page = textOf('finding-bugs');
-  expect(page).toContain(`gives ${statesOf('timeouts=2,messages=4,requests=0')} states`);
-  const [all, alike] = ['', ',symmetry=1'].map((more) => statesOf(`timeouts=1,requests=0${more}`));
-  expect(page).toContain(`(${all!} to ${alike!} for`);
+  expect(page).toContain(`gives ${await statesOf('timeouts=2,messages=4,requests=0')} states`);
+  const all = await statesOf('timeouts=1,requests=0');
+  const alike = await statesOf('timeouts=1,requests=0,symmetry=1');
+  expect(page).toContain(`(${all} to ${alike} for`);
 });

@@ -19,17 +19,17 @@ afterAll(() => {
 });
 
 describe('two verdicts on one run, in the built command', () => {
-  it('a history that is not what clients were told fails the run as a checker bug', () => {
+  it('a history that is not what clients were told fails the run as a checker bug', async () => {
     shop.write('mine.yaml', `${BASE}bug: history-tells-otherwise\n`);
-    const { code, stdout } = shop.cli(['run', 'mine.yaml']);
+    const { code, stdout } = await shop.cli(['run', 'mine.yaml']);
     expect(code).toBe(1);
     expect(stdout).toMatch(/checkers-agree/);
     expect(stdout).toMatch(/checker bug: the history checker finds the answers impossible, but\s/);
   });
 
-  it('an honest run tells that both agree', () => {
+  it('an honest run tells that both agree', async () => {
     shop.write('mine.yaml', BASE);
-    const { code, stdout } = shop.cli(['run', 'mine.yaml', '--json']);
+    const { code, stdout } = await shop.cli(['run', 'mine.yaml', '--json']);
     expect(code).toBe(0);
     const { properties } = (
       JSON.parse(stdout) as { runs: { properties: { name: string; verdict: string }[] }[] }
@@ -54,17 +54,17 @@ describe('Raft configurations that cannot work, in the built command', () => {
       'plant one at a time',
     ],
     ['bug: [double-vote, double-vote]', 'named twice', 'once'],
-  ])('%s is refused with the reason and the fix', (line, reason, fix) => {
+  ])('%s is refused with the reason and the fix', async (line, reason, fix) => {
     shop.write('mine.yaml', `${BASE}${line}\n`);
-    const { code, stdout, stderr } = shop.cli(['run', 'mine.yaml']);
+    const { code, stdout, stderr } = await shop.cli(['run', 'mine.yaml']);
     expect(code).toBe(64);
     expect(`${stdout}${stderr}`).toContain(reason);
     expect(`${stdout}${stderr}`).toContain(fix);
     expect(`${stdout}${stderr}`).toMatch(/mine\.yaml:7:/);
   });
 
-  it('two bugs that override different rules run together', () => {
+  it('two bugs that override different rules run together', async () => {
     shop.write('mine.yaml', `${BASE}bug: [local-leader-read, apply-on-append]\n`);
-    expect(shop.cli(['run', 'mine.yaml']).code).toBe(1);
+    expect((await shop.cli(['run', 'mine.yaml'])).code).toBe(1);
   });
 });

@@ -72,8 +72,12 @@ describe('the line that repeats a failure, run from another directory', () => {
   it.each([
     ...FIXTURES.map((name) => [name.replace('/', '-'), undeclared(name)] as const),
     ...Object.entries(OTHERS),
-  ])('of %s gives the same verdicts and the same hash', (name, text) => {
-    const { code, stdout } = shop.cli(['run', shop.write(`${name}.yaml`, text), '--no-files']);
+  ])('of %s gives the same verdicts and the same hash', async (name, text) => {
+    const { code, stdout } = await shop.cli([
+      'run',
+      shop.write(`${name}.yaml`, text),
+      '--no-files',
+    ]);
     expect([1, 2]).toContain(code);
     const line = stdout.split('\n').find((one) => one.startsWith('  Reproduce   '))!;
     const again = shop.shell(

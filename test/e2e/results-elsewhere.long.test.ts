@@ -31,10 +31,10 @@ beforeAll(() => {
   cpSync(join(EXAMPLE, 'client.js'), project.path('scenarios/client.mjs'));
   project.write('scenarios/shop.yaml', SCENARIO);
   for (const shard of [1, 2]) {
-    const { stdout } = project.cli([...FUZZ, '--shard', `${String(shard)}/2`]);
+    const { stdout } = project.spawned([...FUZZ, '--shard', `${String(shard)}/2`]);
     project.write(`shard-${String(shard)}.json`, stdout);
   }
-  const ran = project.cli(['run', 'scenarios/shop.yaml', '--seed', '7', '--json']);
+  const ran = project.spawned(['run', 'scenarios/shop.yaml', '--seed', '7', '--json']);
   project.write('run7.json', ran.stdout);
   folder = readFileSync(project.path('.splitbrain/runs/last'), 'utf8').trim();
   for (const file of ['shard-1.json', 'shard-2.json', 'run7.json', '.splitbrain'])
@@ -55,8 +55,8 @@ function refused({ code, stderr }: CliResult): string {
 
 describe('what CI left, where the project is not', () => {
   it('is added up, with lines that hold in every checkout', () => {
-    const here = project.cli(['merge', 'shard-1.json', 'shard-2.json']);
-    const there = elsewhere.cli(['merge', 'shard-1.json', 'shard-2.json', '--junit', 'j.xml']);
+    const here = project.spawned(['merge', 'shard-1.json', 'shard-2.json']);
+    const there = elsewhere.spawned(['merge', 'shard-1.json', 'shard-2.json', '--junit', 'j.xml']);
     expect(there).toEqual(here);
     expect(there.code).toBe(1);
     expect(there.stderr).toBe('');
@@ -74,10 +74,10 @@ describe('what CI left, where the project is not', () => {
     ['replay', 'the folder'],
   ])('%s %s says that the code is missing, and takes it from --protocol', (command, what) => {
     const args = [command, what === 'the folder' ? folder : what];
-    expect(refused(elsewhere.cli(args))).toMatch(
+    expect(refused(elsewhere.spawned(args))).toMatch(
       /ran code of yours, and scenarios\/shop\.yaml is not here.*--protocol <file>/,
     );
-    const named = elsewhere.cli(['--protocol', project.path('scenarios/shop.yaml'), ...args]);
+    const named = elsewhere.spawned(['--protocol', project.path('scenarios/shop.yaml'), ...args]);
     expect(named.code).toBe(command === 'replay' ? 1 : 0);
     if (command === 'replay') {
       const word = /Reproduce {3}npx splitbrain replay (\S+)/.exec(named.stdout)![1]!;
@@ -107,14 +107,14 @@ describe('JSON that splitbrain wrote', () => {
     const failure =
       /fuzz --json.*seeds 6\.\.7.*\n {2}npx splitbrain replay scenarios\/shop\.yaml --seed 7/;
     for (const command of ['replay', 'run', 'shrink'])
-      expect(refused(project.cli([command, 'shard-1.json']))).toMatch(failure);
-    expect(refused(project.cli(['replay', 'run7.json']))).toContain(`\n  ${LINE}`);
-    expect(refused(project.cli(['report', 'run7.json']))).toContain(
+      expect(refused(project.spawned([command, 'shard-1.json']))).toMatch(failure);
+    expect(refused(project.spawned(['replay', 'run7.json']))).toContain(`\n  ${LINE}`);
+    expect(refused(project.spawned(['report', 'run7.json']))).toContain(
       '\n  npx splitbrain report scenarios/shop.yaml --seed 7\n',
     );
   });
 
   it('is a campaign for `report`, in the project', () => {
-    expect(project.cli(['report', 'shard-1.json']).code).toBe(0);
+    expect(project.spawned(['report', 'shard-1.json']).code).toBe(0);
   });
 });

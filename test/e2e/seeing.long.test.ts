@@ -14,19 +14,19 @@ afterAll(() => {
 });
 
 describe('splitbrain diff', () => {
-  it('identical runs say so and end with 0', () => {
-    shop.cli(['run', 'passes.yaml']);
-    const { code, stdout } = shop.cli(['diff', 'last', 'passes.yaml']);
+  it('identical runs say so and end with 0', async () => {
+    await shop.cli(['run', 'passes.yaml']);
+    const { code, stdout } = await shop.cli(['diff', 'last', 'passes.yaml']);
     expect(stdout).toMatch(/^identical: both have trace [0-9a-f]{16}, \d+ events\n$/);
     expect(code).toBe(0);
   });
 
-  it('runs that differ end with 3, as text and as JSON', () => {
-    const text = shop.cli(['diff', 'faulty.yaml', '--without', 'f1']);
+  it('runs that differ end with 3, as text and as JSON', async () => {
+    const text = await shop.cli(['diff', 'faulty.yaml', '--without', 'f1']);
     expect(text.code).toBe(3);
     expect(text.stdout).toMatch(/ {2}- only A {2}f1 {2}at 300ms {2}kill of leader/);
     expect(text.stdout).toMatch(/Equal up to event \d+\. First difference:/);
-    const json = shop.cli(['diff', 'faulty.yaml', '--without', 'f1', '--json']);
+    const json = await shop.cli(['diff', 'faulty.yaml', '--without', 'f1', '--json']);
     const { identical, first, schedule } = JSON.parse(json.stdout) as {
       identical: boolean;
       first: { a: { what: string } };
@@ -47,27 +47,29 @@ describe('splitbrain diff', () => {
       ['last', '--set', 'topology.servers=5'],
       '--set is for scenarios: a run folder has what was run; name its scenario',
     ],
-  ])('%j is refused', (args, said) => {
-    const { code, stderr } = shop.cli(['diff', ...args]);
+  ])('%j is refused', async (args, said) => {
+    const { code, stderr } = await shop.cli(['diff', ...args]);
     expect([code, stderr]).toEqual([64, `error: ${said}\n`]);
   });
 });
 
 describe('--set', () => {
-  it('diff compares a scenario with what it is with another key', () => {
-    const { code, stdout } = shop.cli([
+  it('diff compares a scenario with what it is with another key', async () => {
+    const { code, stdout } = await shop.cli([
       ...['diff', 'failover-async', '--set', 'config.replicationDelay=10ms'],
     ]);
     expect(code).toBe(3);
     expect(stdout).toContain('Only in A is mutual-exclusion-grant violated');
   });
 
-  it('show, export and report take the changed scenario', () => {
+  it('show, export and report take the changed scenario', async () => {
     const five = ['showcase', '--set', 'topology.servers=5'];
-    expect(shop.cli(['show', ...five]).stdout).toMatch(/^ +event +time +n1 n2 n3 n4 n5 c1 c2 /m);
-    expect(shop.cli(['export', ...five, '-f', 'csv']).stdout).toContain('n5');
-    expect(shop.cli(['report', ...five, '-o', 'five.html']).code).toBe(0);
-    expect(shop.cli(['report', 'showcase', 'showcase', '--set', 'a=1']).stderr).toBe(
+    expect((await shop.cli(['show', ...five])).stdout).toMatch(
+      /^ +event +time +n1 n2 n3 n4 n5 c1 c2 /m,
+    );
+    expect((await shop.cli(['export', ...five, '-f', 'csv'])).stdout).toContain('n5');
+    expect((await shop.cli(['report', ...five, '-o', 'five.html'])).code).toBe(0);
+    expect((await shop.cli(['report', 'showcase', 'showcase', '--set', 'a=1'])).stderr).toBe(
       'error: --live, --set and --shrink are for the report of one run\n',
     );
   });
@@ -98,18 +100,18 @@ describe('splitbrain replay --step', () => {
 });
 
 describe('splitbrain export', () => {
-  it('writes to stdout or to a file, the same bytes', () => {
-    const { code, stdout } = shop.cli(['export', 'faulty.yaml', '--format', 'edn']);
+  it('writes to stdout or to a file, the same bytes', async () => {
+    const { code, stdout } = await shop.cli(['export', 'faulty.yaml', '--format', 'edn']);
     expect(code).toBe(0);
-    const file = shop.cli(['export', 'faulty.yaml', '-f', 'edn', '-o', 'faulty.edn']);
+    const file = await shop.cli(['export', 'faulty.yaml', '-f', 'edn', '-o', 'faulty.edn']);
     expect([file.code, file.stdout]).toEqual([0, '']);
     expect(file.stderr).toMatch(/^faulty\.edn: edn, \d+ bytes\n$/);
     expect(readFileSync(shop.path('faulty.edn'), 'utf8')).toBe(stdout);
   });
 
-  it('what it wrote is judged as the run was', () => {
-    shop.cli(['export', 'passes.yaml', '-f', 'porcupine', '-o', 'passes.json']);
-    const { code, stdout } = shop.cli(['check', 'passes.json', '--model', 'kv', '--json']);
+  it('what it wrote is judged as the run was', async () => {
+    await shop.cli(['export', 'passes.yaml', '-f', 'porcupine', '-o', 'passes.json']);
+    const { code, stdout } = await shop.cli(['check', 'passes.json', '--model', 'kv', '--json']);
     expect([code, (JSON.parse(stdout) as { verdict: string }).verdict]).toEqual([0, 'holds']);
   });
 
@@ -121,16 +123,16 @@ describe('splitbrain export', () => {
       64,
       'cannot write no/such/folder/x.csv: ',
     ],
-  ])('%j ends with %i', (args, exit, said) => {
-    const { code, stderr } = shop.cli(['export', ...args]);
+  ])('%j ends with %i', async (args, exit, said) => {
+    const { code, stderr } = await shop.cli(['export', ...args]);
     expect([code, stderr.includes(said)]).toEqual([exit, true]);
   });
 });
 
 describe('a run folder that is not, or no longer, what `run` left', () => {
   let folder = '';
-  beforeAll(() => {
-    shop.cli(['run', 'faulty.yaml', '--seed', '7']);
+  beforeAll(async () => {
+    await shop.cli(['run', 'faulty.yaml', '--seed', '7']);
     folder = readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim();
   });
   const COMMANDS = [
@@ -141,18 +143,19 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
   ] as const;
 
   /** Runs all four while a file of the folder says something else. */
-  function damaged(file: string, text: string | null) {
+  async function damaged(file: string, text: string | null) {
     const path = shop.path(folder, file);
     const whole = readFileSync(path, 'utf8');
     if (text === null) rmSync(path);
     else writeFileSync(path, text);
-    const results = COMMANDS.map((args) => shop.cli(args));
+    const results = [];
+    for (const args of COMMANDS) results.push(await shop.cli(args));
     writeFileSync(path, whole);
     return results;
   }
 
-  it('without run.json: not a run', () => {
-    for (const { code, stdout, stderr } of damaged('run.json', null)) {
+  it('without run.json: not a run', async () => {
+    for (const { code, stdout, stderr } of await damaged('run.json', null)) {
       expect([code, stdout]).toEqual([64, '']);
       expect(stderr).toMatch(
         /has no run\.json: it is not, or no longer, what `splitbrain run` left there/,
@@ -160,18 +163,18 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     }
   });
 
-  it('with a run.json that was cut short', () => {
+  it('with a run.json that was cut short', async () => {
     const text = readFileSync(shop.path(folder, 'run.json'), 'utf8');
-    for (const { code, stderr } of damaged('run.json', text.slice(0, 500))) {
+    for (const { code, stderr } of await damaged('run.json', text.slice(0, 500))) {
       expect(code).toBe(64);
       expect(stderr).toMatch(/run\.json: .*Expected the file that `splitbrain run` wrote there/);
     }
   });
 
-  it('of another run: the first checkpoint that differs is named, and nothing is exported', () => {
+  it('of another run: the first checkpoint that differs is named, and nothing is exported', async () => {
     const record = JSON.parse(readFileSync(shop.path(folder, 'run.json'), 'utf8')) as object;
     const text = JSON.stringify({ ...record, hash: '0123456789abcdef', splitbrain: '0.0.1' });
-    const [shown, exported] = damaged('run.json', text);
+    const [shown, exported] = await damaged('run.json', text);
     for (const { code, stderr } of [shown!, exported!]) {
       expect(code).toBe(3);
       expect(stderr).toContain('recorded by splitbrain 0.0.1, this is ');
@@ -186,32 +189,32 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
   it.each([
     ['printed', []],
     ['in a file', ['-o', 'rows.jsonl']],
-  ])('of another run: rows that are written as they come are not left %s', (_, where) => {
+  ])('of another run: rows that are written as they come are not left %s', async (_, where) => {
     const path = shop.path(folder, 'run.json');
     const whole = readFileSync(path, 'utf8');
     writeFileSync(
       path,
       JSON.stringify({ ...(JSON.parse(whole) as object), hash: '0123456789abcdef' }),
     );
-    const { code, stdout, stderr } = shop.cli(['export', 'last', '-f', 'jsonl', ...where]);
+    const { code, stdout, stderr } = await shop.cli(['export', 'last', '-f', 'jsonl', ...where]);
     writeFileSync(path, whole);
     expect([code, stdout]).toEqual([3, '']);
     expect(stderr).toContain('nothing was written');
     expect(readdirSync(shop.path('.')).filter((name) => name.startsWith('rows'))).toEqual([]);
   });
 
-  it('with a history that was cut short: made again, and said so', () => {
+  it('with a history that was cut short: made again, and said so', async () => {
     const text = readFileSync(shop.path(folder, 'history.jsonl'), 'utf8');
-    const [shown, exported] = damaged('history.jsonl', text.slice(0, text.length / 2));
+    const [shown, exported] = await damaged('history.jsonl', text.slice(0, text.length / 2));
     for (const { code, stderr } of [shown!, exported!]) {
       expect(code).toBe(0);
       expect(stderr).toMatch(/note: .*history\.jsonl was cut short or edited since the run/);
     }
   });
 
-  it('a scenario file that was changed since does not change the run', () => {
+  it('a scenario file that was changed since does not change the run', async () => {
     shop.write('faulty.yaml', SCENARIOS.faulty.replace('600ms', '700ms'));
-    const { code, stderr } = shop.cli(['show', 'last', '--to', '3']);
+    const { code, stderr } = await shop.cli(['show', 'last', '--to', '3']);
     expect(code).toBe(0);
     expect(stderr).toContain(
       'faulty.yaml was changed since the run; this is the scenario as it was recorded',

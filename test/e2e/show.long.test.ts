@@ -15,8 +15,8 @@ afterAll(() => {
 const show = (...args: readonly string[]) => shop.cli(['show', ...args]);
 
 describe('splitbrain show', () => {
-  it('prints one line a row with a lane for every node, and what was shown of what', () => {
-    const { code, stdout } = show('passes.yaml', '--to', '20', '--ascii');
+  it('prints one line a row with a lane for every node, and what was shown of what', async () => {
+    const { code, stdout } = await show('passes.yaml', '--to', '20', '--ascii');
     expect(code).toBe(0);
     const [title, legend, head, ...rest] = stdout.trimEnd().split('\n');
     const [foot, ...rows] = rest.reverse();
@@ -29,16 +29,16 @@ describe('splitbrain show', () => {
     expect(stdout).toMatch(/^[\x00-\x7f]*$/);
   });
 
-  it('without a filter shows every row there is', () => {
-    const { stdout } = show('passes.yaml');
+  it('without a filter shows every row there is', async () => {
+    const { stdout } = await show('passes.yaml');
     const [, shown, all] = /shown: ([\d,]+) of ([\d,]+) rows/m.exec(stdout)!;
     expect(shown).toBe(all);
     const rows = stdout.split('\n').filter((line) => /^ *\d+ +\d\.\d{6} s/.test(line));
     expect(rows.filter((line) => !line.includes('⇒'))).toHaveLength(Number(all!.replace(',', '')));
   });
 
-  it('counts the states that it shows, which are no rows', () => {
-    const { stdout } = show('showcase', '--kind', 'state', '--node', 'n1');
+  it('counts the states that it shows, which are no rows', async () => {
+    const { stdout } = await show('showcase', '--kind', 'state', '--node', 'n1');
     const lines = stdout.split('\n').filter((line) => line.includes('⇒ n1: '));
     expect(lines.length).toBeGreaterThan(5);
     expect(stdout).toMatch(
@@ -48,14 +48,14 @@ describe('splitbrain show', () => {
     );
   });
 
-  it('shows a lost message with its reason and the fault that took it, inside the band of the fault', () => {
-    const { stdout } = show('showcase', '--event', 'cut', '--around', '3');
+  it('shows a lost message with its reason and the fault that took it, inside the band of the fault', async () => {
+    const { stdout } = await show('showcase', '--event', 'cut', '--around', '3');
     expect(stdout).toMatch(/╥ .* fault begins: cut /);
     expect(stdout).toMatch(/║.*× .* lost \(partition, cut\): AppendEntries .* from n1 to n2/);
   });
 
-  it("--story tells faults, roles and clients' operations, and counts the rest", () => {
-    const { stdout } = show('showcase', '--story');
+  it("--story tells faults, roles and clients' operations, and counts the rest", async () => {
+    const { stdout } = await show('showcase', '--story');
     for (const said of [
       'n2 is leader term=2',
       '⇒ n1: follower t2',
@@ -68,22 +68,24 @@ describe('splitbrain show', () => {
     expect(stdout).toMatch(/⋮ \d+ send, /);
   });
 
-  it('--why leads back to the nearest fault or client operation', () => {
-    const violation = show('showcase', '--why', 'violation').stdout;
+  it('--why leads back to the nearest fault or client operation', async () => {
+    const violation = (await show('showcase', '--why', 'violation')).stdout;
     expect(violation).toMatch(
       /^linearizable: Stale read: .*\n +\d+ +[\d.]+ s {2}c2 learns: read x ok -> 1\n/,
     );
     expect(violation).toContain('[leader t1 log 1..5 commit 3]');
     expect(violation).toContain('The chain ends at what a client was asked to do.');
     expect(violation).toMatch(/events \d+ to \d+ {2}cut /);
-    const [, election] = / (\d+) .* n2 is candidate/.exec(show('showcase', '--story').stdout)!;
-    const elected = show('showcase', '--why', election!).stdout;
+    const [, election] = / (\d+) .* n2 is candidate/.exec(
+      (await show('showcase', '--story')).stdout,
+    )!;
+    const elected = (await show('showcase', '--why', election!)).stdout;
     expect(elected).toContain('← it waited in vain for lost (partition, cut): AppendEntries');
     expect(elected).toContain('The chain ends at a fault of the schedule.');
   });
 
-  it('--op shows what works for one operation', () => {
-    const { stdout } = show('showcase', '--op', '3');
+  it('--op shows what works for one operation', async () => {
+    const { stdout } = await show('showcase', '--op', '3');
     expect(stdout).toContain('c2 asks: read x');
     expect(stdout).toContain('c2 learns: read x ok -> 1');
     expect(stdout).not.toContain('AppendEntries');
@@ -100,27 +102,27 @@ describe('splitbrain show', () => {
     ],
     [['--why', 'violation'], 'no property of this run is violated at a place in it'],
     [['--around', '3'], '--around: around which event? Add --event'],
-  ])('%j is refused with what there is', (args, said) => {
-    const { code, stdout, stderr } = show('passes.yaml', ...args);
+  ])('%j is refused with what there is', async (args, said) => {
+    const { code, stdout, stderr } = await show('passes.yaml', ...args);
     expect([code, stdout]).toEqual([64, '']);
     expect(stderr).toContain(`error: ${said}`);
   });
 
-  it('cuts lines only when told to, and says so', () => {
-    const { stdout } = show('showcase', '--width', '100', '--to', '300');
+  it('cuts lines only when told to, and says so', async () => {
+    const { stdout } = await show('showcase', '--width', '100', '--to', '300');
     const [foot, ...lines] = stdout.trimEnd().split('\n').reverse();
     expect(foot).toMatch(/^\d+ lines cut at 100 columns: --width 0 prints them whole$/);
     const rows = lines.filter((line) => /^ *\d+ +\d\.\d{6} s/.test(line));
     for (const row of rows) expect(row.length).toBeLessThanOrEqual(100);
-    expect(show('showcase', '--to', '300').stdout).not.toContain('cut at');
+    expect((await show('showcase', '--to', '300')).stdout).not.toContain('cut at');
   });
 
-  it('colours are for those who ask: NO_COLOR wins over FORCE_COLOR', () => {
+  it('colours are for those who ask: NO_COLOR wins over FORCE_COLOR', async () => {
     const args = ['show', 'showcase', '--to', '20'];
-    const colored = shop.cli(args, { env: { FORCE_COLOR: '1' } }).stdout;
+    const colored = (await shop.cli(args, { env: { FORCE_COLOR: '1' } })).stdout;
     expect(colored).toContain('\u001b[');
-    const plain = shop.cli(args, { env: { FORCE_COLOR: '1', NO_COLOR: '1' } }).stdout;
-    expect(plain).toBe(shop.cli(args).stdout);
+    const plain = (await shop.cli(args, { env: { FORCE_COLOR: '1', NO_COLOR: '1' } })).stdout;
+    expect(plain).toBe((await shop.cli(args)).stdout);
     expect(colored.replaceAll(/\u001b\[\d+m/g, '')).toBe(plain);
   });
 
