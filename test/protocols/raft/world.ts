@@ -156,7 +156,8 @@ export class World {
     const endUs = this.simulation.nowUs + us;
     for (let atUs = this.simulation.nowUs; !condition(); atUs += 1_000) {
       if (atUs > endUs) throw new Error(`${what}: not within ${us / 1_000} ms`);
-      this.simulation.run({ untilUs: atUs });
+      // Most steps have no event, and to begin a run takes as long as many.
+      if (this.simulation.queue.nextTimeUs() <= atUs) this.simulation.run({ untilUs: atUs });
     }
   }
 
