@@ -7,9 +7,8 @@ import type { Witness } from './witness.ts';
 /** What the client knows of its run: whom to tell what it asks and learns. */
 type Context = ClientContext<ClientConfig, { readonly witness: Witness }>;
 
-/** What the attempts of one operation came to. */
-type Answer =
-  ClientReply | { readonly status: 'gaveUp' | 'sessionExpired' | 'unknown'; readonly value: null };
+/** Silence, and a time that is up, say what this reply says. */
+const UNKNOWN: ClientReply = { type: 'ClientReply', status: 'unknown', value: null, leader: null };
 
 /**
  * A client: one operation at a time, at the leader as far as it knows it, again after silence or refusal. With
@@ -88,43 +87,42 @@ export class StoreClient implements ClientProgram {
   }
 
   /** Tries server after server until one answers for good, or the time is up. */
-  *#attempt(request: ClientRequest, deadlineUs: number): Task<Answer> {
+  *#attempt(request: ClientRequest, deadlineUs: number): Task<ClientReply> {
     const { env, config } = this.context;
     for (;;) {
       const leftUs = deadlineUs - env.monotonicUs();
-      if (leftUs <= 0) return { status: 'gaveUp', value: null };
+      if (leftUs <= 0) return UNKNOWN;
       const server = this.#server();
       const result = yield* env.call<ClientReply>(
         server,
         request,
         Math.min(leftUs, config.attemptTimeoutUs),
       );
-      if (!result.ok) {
+      const reply = result.ok ? result.message : UNKNOWN;
+      if (this.#ends(request, server, reply)) return reply;
+      if (result.ok && this.#leader === null)
+        yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
+    }
+  }
+
+  /** Learns from what became of one attempt; true when it was the last. */
+  #ends(request: ClientRequest, server: NodeId, { status, leader }: ClientReply): boolean {
+    switch (status) {
+      case 'ok':
+      case 'compare':
+        this.#leader = this.context.config.followerReads ? null : server;
+        return true;
+      case 'sessionExpired':
+        this.#session = 0;
+        return true;
+      case 'unknown':
         this.mayHaveHappened = true;
-        this.#leader = null;
-        if (!this.mayRepeat(request)) return { status: 'unknown', value: null };
-        continue;
-      }
-      const reply = result.message;
-      switch (reply.status) {
-        case 'ok':
-        case 'compare':
-          this.#leader = config.followerReads ? null : server;
-          return reply;
-        case 'sessionExpired':
-          this.#session = 0;
-          return { status: 'sessionExpired', value: null };
-        case 'unknown':
-          this.mayHaveHappened = true;
-          this.#leader = reply.leader;
-          if (!this.mayRepeat(request)) return { status: 'unknown', value: null };
-          break;
-        case 'notLeader':
-        case 'busy':
-          this.#leader = reply.leader === server ? null : reply.leader;
-          break;
-      }
-      if (this.#leader === null) yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
+        this.#leader = leader;
+        return !this.mayRepeat(request);
+      case 'notLeader':
+      case 'busy':
+        this.#leader = leader === server ? null : leader;
+        return false;
     }
   }
 
@@ -141,7 +139,7 @@ export class StoreClient implements ClientProgram {
   }
 
   /** Silence is never failure: a command that may have reached a log is unknown. */
-  protected outcome(answer: Answer, changes: boolean): Outcome {
+  protected outcome(answer: ClientReply, changes: boolean): Outcome {
     switch (answer.status) {
       case 'ok':
         return { type: 'ok', value: answer.value };
@@ -152,7 +150,6 @@ export class StoreClient implements ClientProgram {
         return this.mayHaveHappened && changes
           ? { type: 'info', error: 'session expired' }
           : { type: 'fail', error: 'session expired' };
-      case 'gaveUp':
       case 'unknown':
       case 'notLeader':
       case 'busy':

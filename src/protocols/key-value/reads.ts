@@ -66,13 +66,17 @@ export class Reads implements WithInnerState {
 
   /** Takes the reads that the rounds up to `confirmed` release. */
   takeConfirmed(confirmed: number): readonly PendingRead[] {
+    const pending = this.#pending;
     let released: PendingRead[] | null = null;
-    for (const read of this.#pending)
+    let kept = 0;
+    for (let at = 0; at < pending.length; at += 1) {
+      const read = pending[at]!;
       if (read.round > 0 && read.round <= confirmed) (released ??= []).push(read);
+      else pending[kept++] = read;
+    }
+    while (pending.length > kept) pending.pop();
     // Most answers release none.
-    if (released === null) return NONE;
-    this.#pending = this.#pending.filter(({ round }) => round === 0 || round > confirmed);
-    return released;
+    return released ?? NONE;
   }
 
   takeAll(): readonly PendingRead[] {

@@ -28,7 +28,7 @@ export interface ApplyResult {
 
 /** What a log is replicated for: a deterministic function of the entries applied (Raft §2). */
 export interface StateMachine {
-  /** Equal states have equal hashes, whatever the order they were built in. Unsigned 32 bit. */
+  /** Equal states have equal hashes, whatever the order they were built in. 32 bit. */
   readonly stateHash: number;
   apply(entry: LoggedCommand): ApplyResult;
   /** The whole state as plain records, and back. */
@@ -47,6 +47,12 @@ interface Session {
   activity: number;
 }
 
+/** A key's value, and its part of the state's hash. */
+interface Cell {
+  value: unknown;
+  hash: number;
+}
+
 const DONE: ApplyResult = { status: 'ok', value: null };
 const MISMATCH: ApplyResult = { status: 'compare', value: null };
 const EXPIRED: ApplyResult = { status: 'sessionExpired', value: null };
@@ -56,9 +62,9 @@ const EXPIRED: ApplyResult = { status: 'sessionExpired', value: null };
  * function of the entries applied: the only clock it knows is the time written in them.
  */
 export class KeyValueMachine implements StateMachine {
-  /** Sum of a hash per key and session: equal states have equal hashes, whatever the order. Unsigned 32 bit. */
+  /** Sum of a hash per key and session: equal states have equal hashes, whatever the order. 32 bit. */
   stateHash = 0;
-  readonly #values = new Map<string, unknown>();
+  readonly #values = new Map<string, Cell>();
   readonly #sessions = new Map<number, Session>();
   readonly #sessionExpiryUs: number;
   #activities = 0;
@@ -76,12 +82,12 @@ export class KeyValueMachine implements StateMachine {
   }
 
   read(key: string): unknown {
-    return this.#values.get(key) ?? null;
+    return this.#values.get(key)?.value ?? null;
   }
 
   apply(entry: LoggedCommand): ApplyResult {
     if (entry.timeUs > this.#clockUs) this.#clockUs = entry.timeUs;
-    this.#expireSessions();
+    if (this.#sessionExpiryUs > 0) this.#expireSessions();
     const command = entry.command as Command | null;
     if (command === null) return DONE;
     if (command.f === 'register') return this.#register(entry.index);
@@ -122,7 +128,7 @@ export class KeyValueMachine implements StateMachine {
   /** The whole state as plain records, in an order that depends on the state's history alone. */
   save(): unknown[] {
     const records: unknown[] = [['clock', this.#clockUs]];
-    for (const [key, value] of this.#values) records.push(['value', key, value]);
+    for (const [key, { value }] of this.#values) records.push(['value', key, value]);
     const sessions = [...this.#sessions.values()].sort((a, b) => a.activity - b.activity);
     for (const s of sessions)
       records.push(['session', s.id, s.lastSequence, s.lastResult, s.lastActiveUs]);
@@ -184,7 +190,6 @@ export class KeyValueMachine implements StateMachine {
 
   /** By the time in the log only, so that every replica drops the same session at the same index. */
   #expireSessions(): void {
-    if (this.#sessionExpiryUs === 0) return;
     const idleUs = this.now() - this.#sessionExpiryUs;
     if (this.#idleSinceUs >= idleUs) return;
     this.#idleSinceUs = Infinity;
@@ -201,18 +206,23 @@ export class KeyValueMachine implements StateMachine {
   }
 
   #set(key: string, value: unknown): void {
-    const before = this.#values.get(key);
-    if (before !== undefined) this.#mix(-valueHash(key, before));
+    const cell = this.#values.get(key);
+    if (cell !== undefined) this.#mix(-cell.hash);
     if (value === null || value === undefined) {
       this.#values.delete(key);
       return;
     }
-    this.#values.set(key, value);
-    this.#mix(valueHash(key, value));
+    const hash = valueHash(key, value);
+    this.#mix(hash);
+    if (cell === undefined) this.#values.set(key, { value, hash });
+    else {
+      cell.value = value;
+      cell.hash = hash;
+    }
   }
 
   #mix(change: number): void {
-    this.stateHash = (this.stateHash + change) >>> 0;
+    this.stateHash = (this.stateHash + change) | 0;
   }
 }
 
@@ -222,13 +232,13 @@ export function describeCommand(command: unknown): string {
 }
 
 function sessionHash(id: number, sequence: number): number {
-  return (Math.imul(id, 0x9e3779b1) ^ Math.imul(sequence, 0x85ebca6b)) >>> 0;
+  return Math.imul(id, 0x9e3779b1) ^ Math.imul(sequence, 0x85ebca6b);
 }
 
 function valueHash(key: string, value: unknown): number {
   const hash = textHash(key, 0x811c9dc5);
   if (typeof value === 'number' && Number.isInteger(value))
-    return (Math.imul(hash, 0x01000193) ^ Math.imul(value | 0, 0xc2b2ae35)) >>> 0;
+    return Math.imul(hash, 0x01000193) ^ Math.imul(value | 0, 0xc2b2ae35);
   return textHash(typeof value === 'string' ? value : JSON.stringify(value), hash);
 }
 
@@ -237,5 +247,5 @@ function textHash(text: string, seed: number): number {
   let hash = seed;
   for (let at = 0; at < text.length; at += 1)
     hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return hash >>> 0;
+  return hash | 0;
 }

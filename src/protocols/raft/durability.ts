@@ -89,8 +89,8 @@ export class Durability implements WithInnerState {
 
   /** Takes the oldest message that need not wait any longer; undefined: there is none. */
   release(): HeldMessage | undefined {
-    const [oldest] = this.#held;
-    return oldest !== undefined && this.isDurable(oldest.write) ? this.#held.shift() : undefined;
+    const held = this.#held;
+    return held.length > 0 && this.isDurable(held[0]!.write) ? held.shift() : undefined;
   }
 
   /**

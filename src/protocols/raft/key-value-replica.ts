@@ -195,13 +195,13 @@ export class KeyValueReplica extends Raft {
 
   protected override advanceCommit(index: number, counted: boolean): void {
     super.advanceCommit(index, counted);
-    this.serveAskedReads();
+    if (this.#asked.size > 0) this.serveAskedReads();
   }
 
   /** The leader that was asked may be gone: clients whose requests were passed to it ask again by themselves. */
   protected override electionTimedOut(): void {
-    this.dropAskedReads();
-    this.#forwarded.clear();
+    if (this.#asked.size > 0) this.dropAskedReads();
+    if (this.#forwarded.size > 0) this.#forwarded.clear();
     super.electionTimedOut();
   }
 
@@ -245,7 +245,9 @@ export class KeyValueReplica extends Raft {
   #confirmLeadership(): void {
     this.startRound();
     this.reads.openRound = this.round;
-    for (const peer of this.peers) this.sendHeartbeat(peer, this.progress[peer]!);
+    const { peers } = this;
+    for (let at = 0; at < peers.length; at += 1)
+      this.sendHeartbeat(peers[at]!, this.progress[peers[at]!]!);
     this.roundAnswered();
   }
 
@@ -262,15 +264,17 @@ export class KeyValueReplica extends Raft {
     const sentUs = this.reads.takeRoundStart(confirmed);
     if (sentUs !== null) this.reads.leaseStartUs = this.leaseStart(sentUs);
     if (confirmed >= this.reads.openRound) this.reads.openRound = 0;
-    for (const read of this.reads.takeConfirmed(confirmed))
-      this.finishRead(read, read.readIndex, false);
+    const released = this.reads.takeConfirmed(confirmed);
+    for (let at = 0; at < released.length; at += 1)
+      this.finishRead(released[at]!, released[at]!.readIndex, false);
     if (this.reads.openRound === 0 && this.reads.waitsForRound) this.#confirmLeadership();
   }
 
   /** An entry of the own term was committed: reads that waited for it may now be given an index. */
   protected releaseWaitingReads(): void {
-    if (!this.knowsCommitted()) return;
-    for (const read of this.reads.withoutIndex()) this.#register(read);
+    if (this.reads.idle || !this.knowsCommitted()) return;
+    const waiting = this.reads.withoutIndex();
+    for (let at = 0; at < waiting.length; at += 1) this.#register(waiting[at]!);
   }
 
   /**

@@ -29,8 +29,10 @@ export class LogReplay {
     const header = records[0]!;
     if (header === TORN_RECORD || 'index' in header || !this.#follows(header)) return;
     this.#started = true;
-    for (const record of records)
+    for (let at = 1; at < records.length; at += 1) {
+      const record = records[at]!;
       if (record !== TORN_RECORD && 'index' in record) this.#take(record);
+    }
   }
 
   /** True when a segment with this header continues what was replayed so far, or starts the log. */

@@ -42,7 +42,9 @@ export function sameMembership(a: Membership, b: Membership): boolean {
 }
 
 function sameIds(a: readonly NodeId[], b: readonly NodeId[]): boolean {
-  return a.length === b.length && a.every((id, at) => id === b[at]);
+  if (a.length !== b.length) return false;
+  for (let at = 0; at < a.length; at += 1) if (a[at] !== b[at]) return false;
+  return true;
 }
 
 /** How many voters differ between two voter sets, joins and leaves together. */

@@ -175,7 +175,8 @@ export abstract class Raft implements RaftView, WithInnerState {
       this.log.resetTo(found.snapshot.lastIncludedIndex, found.snapshot.lastIncludedTerm);
       this.loadSnapshot(found.snapshot);
     }
-    for (const entry of found.entries) {
+    for (let at = 0; at < found.entries.length; at += 1) {
+      const entry = found.entries[at]!;
       this.log.append(entry);
       if (entry.membership !== null) this.memberships.add(entry.index, entry.membership);
     }
@@ -307,7 +308,8 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   /** Adds what is new; cuts only at a real conflict, never because a message is short or late (Raft §5.3). */
   protected storeEntries(entries: readonly Entry[]): void {
-    for (const entry of entries) {
+    for (let at = 0; at < entries.length; at += 1) {
+      const entry = entries[at]!;
       if (entry.index <= this.log.compactedIndex) continue;
       if (entry.index <= this.log.lastIndex) {
         if (!this.conflicts(entry)) continue;
@@ -559,9 +561,14 @@ export abstract class Raft implements RaftView, WithInnerState {
       lastLogTerm: this.log.lastTerm,
       leadershipTransfer,
     };
-    for (const peer of this.peers)
-      if (isVoter(this.membership, peer)) this.sendPromise(peer, request);
+    this.#askVoters(request);
     this.countOwnVote();
+  }
+
+  #askVoters(request: RequestVote | RequestPreVote): void {
+    const { peers, membership } = this;
+    for (let at = 0; at < peers.length; at += 1)
+      if (isVoter(membership, peers[at]!)) this.sendPromise(peers[at]!, request);
   }
 
   /** The candidate's vote for itself counts once it is durable, as any other. */
@@ -668,8 +675,8 @@ export abstract class Raft implements RaftView, WithInnerState {
   /** "Repeat during idle periods to prevent election timeouts" (Raft §5.2); also finds lost messages. */
   protected heartbeat(): void {
     this.startRound();
-    for (const peer of this.peers) {
-      const progress = this.progress[peer]!;
+    for (let at = 0; at < this.peers.length; at += 1) {
+      const progress = this.progress[this.peers[at]!]!;
       this.noticeLoss(progress);
       progress.probing = false;
       progress.sentBack = 0;
@@ -680,7 +687,8 @@ export abstract class Raft implements RaftView, WithInnerState {
   /** Every member hears from its leader now, unless a message to it has just left. */
   protected announce(): void {
     this.port.setTimer('heartbeat', this.config.heartbeatUs);
-    for (const peer of this.peers) {
+    for (let at = 0; at < this.peers.length; at += 1) {
+      const peer = this.peers[at]!;
       const progress = this.progress[peer]!;
       if (!progress.probing && !this.sendNext(peer, progress)) this.sendHeartbeat(peer, progress);
     }
@@ -697,7 +705,9 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   protected replicateToAll(): void {
-    for (const peer of this.peers) this.replicateTo(peer, this.progress[peer]!);
+    const { peers } = this;
+    for (let at = 0; at < peers.length; at += 1)
+      this.replicateTo(peers[at]!, this.progress[peers[at]!]!);
   }
 
   /** "If last log index >= nextIndex for a follower: send AppendEntries with entries starting at nextIndex". */
@@ -927,7 +937,7 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   protected isMajorityOf(voters: readonly NodeId[], test: (id: NodeId) => boolean): boolean {
     let count = 0;
-    for (const id of voters) if (test(id)) count += 1;
+    for (let at = 0; at < voters.length; at += 1) if (test(voters[at]!)) count += 1;
     return count >= this.majority(voters.length);
   }
 
@@ -940,21 +950,17 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   /** The highest value that a majority of `voters` has reached. */
   protected majorityValue(voters: readonly NodeId[], read: (progress: Progress) => number): number {
-    const majority = this.majority(voters.length);
-    let highest = 0;
-    for (const id of voters) {
-      const progress = this.progress[id];
+    // Asked at every answer, and they are few: each is put in its place as it is read.
+    const descending: number[] = [];
+    for (let at = 0; at < voters.length; at += 1) {
+      const progress = this.progress[voters[at]!];
       const value = progress === undefined ? 0 : read(progress);
-      if (value <= highest) continue;
-      // Asked at every answer: a sorted list would be made anew each time.
-      let count = 0;
-      for (const other of voters) {
-        const reached = this.progress[other];
-        if (reached !== undefined && read(reached) >= value) count += 1;
-      }
-      if (count >= majority) highest = value;
+      let place = descending.push(value) - 1;
+      for (; place > 0 && descending[place - 1]! < value; place -= 1)
+        descending[place] = descending[place - 1]!;
+      descending[place] = value;
     }
-    return highest;
+    return descending[this.majority(voters.length) - 1] ?? 0;
   }
 
   // --- Stable storage: "updated on stable storage before responding to RPCs" (Figure 2) ---
@@ -1262,8 +1268,7 @@ export abstract class Raft implements RaftView, WithInnerState {
       lastLogIndex: this.log.lastIndex,
       lastLogTerm: this.log.lastTerm,
     };
-    for (const peer of this.peers)
-      if (isVoter(this.membership, peer)) this.sendPromise(peer, request);
+    this.#askVoters(request);
   }
 
   /** Answers without changing anything: neither term, nor vote, nor timer. */

@@ -4,7 +4,7 @@ import type { Entry } from './entry.ts';
 
 /** What a service replicates: a deterministic function of the changes applied, in the order of the log. */
 export interface Service<Change, Outcome> {
-  /** Equal states have equal hashes, whatever the order they were built in. Unsigned 32 bit. */
+  /** Equal states have equal hashes, whatever the order they were built in. 32 bit. */
   readonly hash: number;
   apply(change: Change, entry: Entry): Outcome;
   /** The whole state as plain records, and back. */
@@ -115,7 +115,8 @@ export abstract class ServiceReplica<
 
   /** Stands on what is under way to each follower: on one link it arrives first. */
   #tellCommit(): void {
-    for (const peer of this.peers) {
+    for (let at = 0; at < this.peers.length; at += 1) {
+      const peer = this.peers[at]!;
       const progress = this.progress[peer];
       if (progress?.mode !== 'replicate') continue;
       this.transmit(peer, this.appendFrom(progress.nextIndex - 1, 0, progress));

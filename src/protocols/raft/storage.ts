@@ -110,7 +110,8 @@ export class RaftStore {
     const base = this.#snapshot;
     if (base !== null) this.#putSnapshotFile();
     this.#beginSegment(base?.lastIncludedIndex ?? 0, base?.lastIncludedTerm ?? 0);
-    for (const entry of entries) this.#disk.append(this.#segmentFile, entry);
+    for (let at = 0; at < entries.length; at += 1)
+      this.#disk.append(this.#segmentFile, entries[at]);
     if (this.#segment === old) return;
     const fresh = this.#segment;
     this.#segmentEnds = new Array<number>(fresh - old).fill(Number.MAX_SAFE_INTEGER);
@@ -215,8 +216,7 @@ export class RaftStore {
   }
 
   #last(file: string): unknown {
-    const records = this.#disk.read(file);
-    const record = records[records.length - 1];
+    const record = this.#disk.read(file).at(-1);
     return record === TORN_RECORD ? undefined : record;
   }
 }

@@ -33,22 +33,21 @@ export class Answers {
 
   readServed(node: RaftView, key: string, index: number, floor: number, leased: boolean): void {
     if (!this.#freshReads) return;
-    const name = this.#judge.name(node.id);
     if (index < floor)
       this.#judge.violated(
         'reads-are-fresh',
         [node.id],
-        fact`${name} answered a read of ${key} from index ${index}, although index ${floor} was acknowledged to a client before the read arrived.`,
+        fact`${this.#judge.name(node.id)} answered a read of ${key} from index ${index}, although index ${floor} was acknowledged to a client before the read arrived.`,
         [
           fact`the latest acknowledgement came from ${this.#acknowledgedBy < 0 ? 'nobody' : this.#judge.name(this.#acknowledgedBy)} in term ${this.#acknowledgedTerm}`,
-          fact`${name} is ${node.role} of term ${node.currentTerm}`,
+          fact`${this.#judge.name(node.id)} is ${node.role} of term ${node.currentTerm}`,
         ],
       );
     if (leased && this.#elections.highestLeaderTerm > node.currentTerm)
       this.#judge.violated(
         'lease-is-exclusive',
         [node.id],
-        fact`${name} served a read of ${key} on its lease of term ${node.currentTerm}, but term ${this.#elections.highestLeaderTerm} already has a leader.`,
+        fact`${this.#judge.name(node.id)} served a read of ${key} on its lease of term ${node.currentTerm}, but term ${this.#elections.highestLeaderTerm} already has a leader.`,
         [fact`while a lease holds no other leader may be elected`],
       );
   }

@@ -47,18 +47,18 @@ export class Cluster {
 
   /** The leader that no member of its own membership has left behind; there can be two only for a moment. */
   leader(): RaftView | null {
+    const { running } = this;
     let leader: RaftView | null = null;
-    for (const node of this.running)
-      if (node?.role === 'leader' && node.currentTerm > (leader?.currentTerm ?? 0)) leader = node;
-    const current = leader;
-    if (current === null || current.inert) return null;
-    const overtaken = this.running.some(
-      (node) =>
-        node !== undefined &&
-        node.currentTerm > current.currentTerm &&
-        isMember(current.membership, node.id),
-    );
-    return overtaken ? null : current;
+    for (let id = 0; id < running.length; id += 1) {
+      const node = running[id];
+      if (node === undefined || node.role !== 'leader') continue;
+      if (node.currentTerm > (leader?.currentTerm ?? 0)) leader = node;
+    }
+    if (leader === null || leader.inert) return null;
+    for (let id = 0; id < running.length; id += 1)
+      if ((running[id]?.currentTerm ?? 0) > leader.currentTerm && isMember(leader.membership, id))
+        return null;
+    return leader;
   }
 
   /** Runs, has a disk it can trust, and does not wait for a write of the time before the heal. */
@@ -69,9 +69,11 @@ export class Cluster {
   /** Of the servers that may take part, the one that knows most to be committed. */
   mostCommitted(): RaftView | null {
     let most: RaftView | null = null;
-    for (const node of this.running)
+    for (let id = 0; id < this.running.length; id += 1) {
+      const node = this.running[id];
       if (node !== undefined && !node.inert && node.commitIndex >= (most?.commitIndex ?? 0))
         most = node;
+    }
     return most;
   }
 

@@ -111,12 +111,11 @@ export class Committed {
     const index = node.commitIndex;
     const entry = node.log.at(index);
     if (entry === undefined) return;
-    const name = this.#judge.name(node.id);
     if (entry.term !== node.currentTerm) {
       this.#judge.violated(
         'own-term-commit',
         [node.id],
-        fact`${name}, leader of term ${node.currentTerm}, committed index ${index} of term ${entry.term} by counting replicas.`,
+        fact`${this.#judge.name(node.id)}, leader of term ${node.currentTerm}, committed index ${index} of term ${entry.term} by counting replicas.`,
         [
           fact`an entry of an earlier term can still be overwritten although a majority holds it (Raft §5.4.2, Figure 8)`,
         ],
@@ -137,7 +136,7 @@ export class Committed {
       this.#judge.violated(
         'committed-on-durable-quorum',
         [node.id],
-        fact`${name} committed index ${index} (term ${entry.term}) that is ${where}, not on a majority of ${this.#judge.names(voters)}.`,
+        fact`${this.#judge.name(node.id)} committed index ${index} (term ${entry.term}) that is ${where}, not on a majority of ${this.#judge.names(voters)}.`,
         [fact`a leader that none of them votes for could be elected without the entry`],
       );
     }
@@ -172,7 +171,7 @@ export class Committed {
   #remember(term: number, index: number): void {
     let at = this.#highest.length;
     while (at > 0 && this.#highest[at - 1]!.term > term) at -= 1;
-    const known = this.#highest[at - 1];
+    const known = at > 0 ? this.#highest[at - 1] : undefined;
     if (known?.term === term) known.index = Math.max(known.index, index);
     else this.#highest.splice(at, 0, { term, index });
   }

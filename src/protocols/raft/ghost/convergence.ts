@@ -65,13 +65,12 @@ export class Convergence {
     const nowUs = this.#nowUs();
     const timeoutUs = this.#config.electionTimeoutMaxUs;
     if (this.#isHasty(nowUs, this.#handedOverUs)) return [];
-    this.#look(nowUs);
-    const because = this.#cluster.states();
-    return [...this.#wrong].flatMap(([condition, sentence]) =>
-      nowUs - this.#lastTrue(condition) <= WINDOW_TIMEOUTS * timeoutUs
-        ? []
-        : [broken('logs-converge', [], sentence, because)],
-    );
+    this.#look();
+    const violations: InvariantViolation[] = [];
+    for (const [condition, sentence] of this.#wrong)
+      if (nowUs - this.#lastTrue(condition) > WINDOW_TIMEOUTS * timeoutUs)
+        violations.push(broken('logs-converge', [], sentence, this.#cluster.states()));
+    return violations;
   }
 
   /** One entry a round trip back: since then that may not have come to the end yet. */
@@ -81,34 +80,36 @@ export class Convergence {
   }
 
   /** While there is no leader the rest stands as it was seen last. */
-  #look(nowUs: number): void {
-    if (this.#cluster.leader() !== null) this.#wrong.clear();
-    for (const [condition, sentence] of this.#conditions())
-      if (sentence === null) this.#trueUs.set(condition, nowUs);
-      else this.#wrong.set(condition, sentence);
+  #look(): void {
+    const leader = this.#cluster.leader();
+    if (leader !== null) this.#wrong.clear();
+    const members = leader?.membership ?? this.#cluster.mostCommitted()?.membership;
+    // Without a quorum of servers that may take part nothing can be asked.
+    if (members === undefined || !quorum(members, (id) => this.#cluster.ready(id))) return;
+    if (leader === null) {
+      this.#note('leader', 'After the heal the servers have not come to one leader.');
+      return;
+    }
+    this.#note('leader', null);
+    this.#note('joint phase', this.#stillJoint(leader));
+    this.#note('handover', this.#stillHandsOver(leader));
+    this.#note('commit', this.#stillUncommitted(leader));
+    const { running } = this.#cluster;
+    for (let id = 0; id < running.length; id += 1) {
+      const node = running[id];
+      if (node !== undefined && isMember(members, id) && this.#reachable(node, leader))
+        this.#note(`log of ${id}`, this.#stillBehind(node, leader));
+    }
+  }
+
+  /** `wrong`: what is wrong about the condition now, or null. */
+  #note(condition: string, wrong: string | null): void {
+    if (wrong === null) this.#trueUs.set(condition, this.#nowUs());
+    else this.#wrong.set(condition, wrong);
   }
 
   #lastTrue(condition: string): number {
     return this.#trueUs.get(condition) ?? Number.NEGATIVE_INFINITY;
-  }
-
-  /** Each with what is wrong about it now, or null. */
-  *#conditions(): Generator<readonly [string, string | null]> {
-    const leader = this.#cluster.leader();
-    const members = leader?.membership ?? this.#cluster.mostCommitted()?.membership;
-    // Without a quorum of servers that may take part nothing can be asked.
-    if (members === undefined || !quorum(members, (id) => this.#cluster.ready(id))) return;
-    yield [
-      'leader',
-      leader === null ? 'After the heal the servers have not come to one leader.' : null,
-    ];
-    if (leader === null) return;
-    yield ['joint phase', this.#stillJoint(leader)];
-    yield ['handover', this.#stillHandsOver(leader)];
-    yield ['commit', this.#stillUncommitted(leader)];
-    for (const node of this.#cluster.running)
-      if (node !== undefined && isMember(members, node.id) && this.#reachable(node, leader))
-        yield [`log of ${node.id}`, this.#stillBehind(node, leader)];
   }
 
   #reachable(node: RaftView, leader: RaftView): boolean {

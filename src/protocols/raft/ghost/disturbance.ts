@@ -34,11 +34,12 @@ export class Disturbance {
 
   /** Whoever is outside and speaks of a later term than the leader's has campaigned, or hears who does. */
   sending(node: RaftView, message: RaftMessage): void {
-    if (message.type === 'RequestVote' && message.leadershipTransfer) return;
     if (protectsLeaders(this.#config)) return;
+    const { type } = message;
+    if (type === 'RequestVote' && message.leadershipTransfer) return;
     const { membership, currentTerm } =
       this.#cluster.leader() ?? this.#cluster.mostCommitted() ?? node;
-    const campaigns = message.type === 'RequestVote' || node.currentTerm > currentTerm;
+    const campaigns = type === 'RequestVote' || node.currentTerm > currentTerm;
     if (campaigns && !isVoter(membership, node.id))
       this.#last = { by: node.id, atUs: this.#nowUs() };
   }

@@ -18,7 +18,7 @@ export interface LeaderRecord {
 /** More than half of `voters` pass the test; written apart from the core's own counting. */
 function majority(voters: readonly NodeId[], test: (id: NodeId) => boolean): boolean {
   let count = 0;
-  for (const id of voters) if (test(id)) count += 1;
+  for (let at = 0; at < voters.length; at += 1) if (test(voters[at]!)) count += 1;
   return count * 2 > voters.length;
 }
 
@@ -44,7 +44,8 @@ export class Elections {
   highestLeaderTerm = 0;
   readonly #judge: Judge;
   readonly #disks: readonly ShadowDisk[];
-  readonly #leaderOf = new Map<number, NodeId>();
+  /** By term. */
+  readonly #leaderOf: (NodeId | undefined)[] = [];
   /** Per server: the candidate that it told each term's vote. */
   readonly #votes: Map<number, NodeId>[] = [];
 
@@ -60,7 +61,7 @@ export class Elections {
   /** Election Safety (Raft Figure 3): at most one leader a term. */
   becameLeader(node: RaftView): void {
     const term = node.currentTerm;
-    const other = this.#leaderOf.get(term);
+    const other = this.#leaderOf[term];
     if (other !== undefined && other !== node.id)
       this.#judge.violated(
         'election-safety',
@@ -72,7 +73,7 @@ export class Elections {
         ],
       );
     this.#checkQuorum(node);
-    this.#leaderOf.set(term, node.id);
+    this.#leaderOf[term] = node.id;
     this.leaders.push({ term, id: node.id, log: new TermRuns(node.log) });
     this.highestLeaderTerm = Math.max(this.highestLeaderTerm, term);
   }
@@ -157,13 +158,13 @@ export class Elections {
 
   /** Only the leader of a term speaks as one. */
   leaderSpoke(node: RaftView, message: Extract<RaftMessage, { leaderId: NodeId }>): void {
-    if (this.#leaderOf.get(message.term) === node.id) return;
+    if (this.#leaderOf[message.term] === node.id) return;
     this.#judge.violated(
       'election-safety',
       [node.id],
       fact`${this.#judge.name(node.id)} sent ${message.type} as leader of term ${message.term}, which it does not lead.`,
       [
-        fact`leader of term ${message.term}: ${this.#judge.name(this.#leaderOf.get(message.term) ?? null)}`,
+        fact`leader of term ${message.term}: ${this.#judge.name(this.#leaderOf[message.term] ?? null)}`,
       ],
     );
   }

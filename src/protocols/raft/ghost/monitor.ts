@@ -122,31 +122,32 @@ export class RaftMonitor implements RaftObserver {
     this.#committed.checkMonotonic(node);
     this.#checkOrdering(node);
     this.#recovery.sending(node, to, message);
-    switch (message.type) {
+    const { type } = message;
+    switch (type) {
       case 'AppendEntries':
-        this.#promises.checkTerm(node, message);
+        this.#promises.checkTerm(node, type, message.term);
         this.#elections.leaderSpoke(node, message);
         this.#memberships.leaderSpoke(node);
         this.#resources.appendSent(node, to, message);
         break;
       case 'AppendEntriesReply':
-        this.#promises.checkTerm(node, message);
+        this.#promises.checkTerm(node, type, message.term);
         this.#promises.appendAcknowledged(node, to, message);
         break;
       case 'RequestVote':
-        this.#promises.checkTerm(node, message);
+        this.#promises.checkTerm(node, type, message.term);
         this.#elections.voteRequested(node, message);
         break;
       case 'RequestVoteReply':
-        this.#promises.checkTerm(node, message);
+        this.#promises.checkTerm(node, type, message.term);
         this.#elections.voteSent(node, to, message);
         break;
       case 'InstallSnapshot':
-        this.#promises.checkTerm(node, message);
+        this.#promises.checkTerm(node, type, message.term);
         this.#elections.leaderSpoke(node, message);
         break;
       case 'InstallSnapshotReply':
-        this.#promises.checkTerm(node, message);
+        this.#promises.checkTerm(node, type, message.term);
         this.#promises.snapshotAcknowledged(node, to, message);
         break;
       case 'RequestPreVote':
@@ -154,7 +155,7 @@ export class RaftMonitor implements RaftObserver {
       case 'TimeoutNow':
       case 'ReadIndexRequest':
       case 'ReadIndexReply':
-        this.#promises.checkTerm(node, message);
+        this.#promises.checkTerm(node, type, message.term);
         break;
       case 'ForwardRequest':
       case 'ForwardReply':

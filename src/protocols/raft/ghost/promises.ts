@@ -39,7 +39,7 @@ export class Promises {
   }
 
   /** Terms only rise; a message never speaks of a term that its sender has not reached. */
-  checkTerm(node: RaftView, message: RaftMessage & { readonly term: number }): void {
+  checkTerm(node: RaftView, type: RaftMessage['type'], term: number): void {
     const seen = this.#highestTermSeen[node.id] ?? 0;
     if (node.currentTerm < seen)
       this.#judge.violated(
@@ -49,16 +49,15 @@ export class Promises {
         [fact`terms are a logical clock: they only rise, and survive restarts`],
       );
     this.#highestTermSeen[node.id] = node.currentTerm;
-    if (message.type === 'RequestPreVote') return;
-    if (message.term > node.currentTerm)
+    if (type === 'RequestPreVote') return;
+    if (term > node.currentTerm)
       this.#judge.violated(
         'message-term',
         [node.id],
-        fact`${this.#judge.name(node.id)}, in term ${node.currentTerm}, sent ${message.type} of term ${message.term}.`,
+        fact`${this.#judge.name(node.id)}, in term ${node.currentTerm}, sent ${type} of term ${term}.`,
         [fact`a server speaks only for terms it has reached`],
       );
-    if (message.term > (this.#highestTermSent[node.id] ?? 0))
-      this.#highestTermSent[node.id] = message.term;
+    if (term > (this.#highestTermSent[node.id] ?? 0)) this.#highestTermSent[node.id] = term;
   }
 
   /** A restart must find at least what the last incarnation promised. */

@@ -71,14 +71,15 @@ export class Recovery {
     this.#disturbance.sending(node, message);
     if (!this.#leaderSeen) this.#awaitLeader(this.#healedUs);
     this.#calm.sending(node, message);
-    if (message.type === 'AppendEntries') this.#convergence.addressed(to, message);
-    else if (message.type === 'AppendEntriesReply') {
+    const { type } = message;
+    if (type === 'AppendEntries') this.#convergence.addressed(to, message);
+    else if (type === 'AppendEntriesReply') {
       this.#convergence.answered(node.id, to);
       this.#checkRefusal(node, to, message);
-    } else if (message.type === 'InstallSnapshotReply') {
+    } else if (type === 'InstallSnapshotReply') {
       this.#convergence.answered(node.id, to);
       this.#checkChunk(node, to, message);
-    } else if (message.type === 'TimeoutNow') {
+    } else if (type === 'TimeoutNow') {
       this.#convergence.handedOver();
       this.#calm.transferBegun(node, to);
     }

@@ -58,19 +58,18 @@ export class Replicas {
   #checkOrder(node: RaftView, entry: Entry): void {
     const before = this.#lastApplied[node.id] ?? 0;
     this.#lastApplied[node.id] = entry.index;
-    const name = this.#judge.name(node.id);
     if (entry.index !== before + 1)
       this.#judge.violated(
         'apply-in-order',
         [node.id],
-        fact`${name} applied index ${entry.index} right after index ${before}.`,
+        fact`${this.#judge.name(node.id)} applied index ${entry.index} right after index ${before}.`,
         [fact`each index is applied once, one after the other`],
       );
     if (entry.index > node.commitIndex)
       this.#judge.violated(
         'state-ordering',
         [node.id],
-        fact`${name} applied index ${entry.index}, but only ${node.commitIndex} is committed.`,
+        fact`${this.#judge.name(node.id)} applied index ${entry.index}, but only ${node.commitIndex} is committed.`,
         [fact`an entry that is not committed can still be replaced`],
       );
   }
