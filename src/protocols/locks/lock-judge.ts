@@ -17,7 +17,7 @@ export interface Grant {
   /** True: others that are shared too may hold at once. Default false. */
   readonly shared?: boolean;
   /** The same client's grant that this one goes on from: a writer's, by a reader. Both may be held at once. */
-  readonly continues?: string;
+  readonly continues?: string | undefined;
 }
 
 /** Whether who holds by the first may not hold while another is granted the second. */
@@ -26,6 +26,7 @@ export function excludes(held: Grant, grant: Grant): boolean {
 }
 
 interface Known extends Grant {
+  readonly shared: boolean;
   readonly order: number;
   readonly sinceUs: number;
   readonly span: HeldLockSpan;
@@ -34,7 +35,8 @@ interface Known extends Grant {
 }
 
 interface KeyState {
-  readonly believers: Map<string, Known>;
+  /** In the order of their grants. */
+  readonly believers: Known[];
   grants: number;
   lastToken: number;
   /** What the resource did: writes applied, by whom last, and the greatest grant order among them. */
@@ -90,11 +92,22 @@ export class LockJudge {
     state.grants += 1;
     this.measures.grants += 1;
     const sinceUs = this.#nowUs();
-    const { client, key, token } = grant;
+    const { id, client, key, token, shared = false, continues } = grant;
     const span = { client, key, token, fromUs: sinceUs, beliefEndUs: null, grantEndUs: null };
-    const known: Known = { order: state.grants, sinceUs, span, readWrites: null, ...grant };
+    const known: Known = {
+      id,
+      key,
+      client,
+      token,
+      shared,
+      continues,
+      order: state.grants,
+      sinceUs,
+      span,
+      readWrites: null,
+    };
     this.#holds.push(span);
-    const other = [...state.believers.values()].find((believer) => excludes(believer, grant));
+    const other = state.believers.find((believer) => excludes(believer, grant));
     if (other !== undefined && this.#judgeBelief)
       this.#report(
         broken(
@@ -117,14 +130,19 @@ export class LockJudge {
         ),
       );
     if (grant.token !== null) state.lastToken = Math.max(state.lastToken, grant.token);
-    state.believers.set(grant.id, known);
+    const place = placeOf(state.believers, id);
+    state.believers[place < 0 ? state.believers.length : place] = known;
     this.#grants.set(grant.id, known);
   }
 
   /** The client no longer believes: it released, its deadline passed on its own clock, or it was told. */
   beliefEnded(id: string): void {
     const known = this.#grants.get(id);
-    if (known === undefined || !this.#key(known.key).believers.delete(id)) return;
+    if (known === undefined) return;
+    const { believers } = this.#key(known.key);
+    const place = placeOf(believers, id);
+    if (place < 0) return;
+    believers.splice(place, 1);
     known.span.beliefEndUs = this.#nowUs();
     this.#checkBelief(known);
     known.span.grantEndUs ??= this.#nowUs();
@@ -168,7 +186,8 @@ export class LockJudge {
 
   /** Who went on from a lock to write, and kept it all the time, has kept out every later writer. */
   #checkKept(known: Known): void {
-    const from = known.continues === undefined ? undefined : this.#grants.get(known.continues);
+    if (known.continues === undefined) return;
+    const from = this.#grants.get(known.continues);
     const { lastWriter } = this.#key(known.key);
     if (from === undefined || lastWriter === null || lastWriter.order <= from.order) return;
     this.#report(
@@ -186,7 +205,7 @@ export class LockJudge {
 
   /** The grants that anybody believes in now. */
   #believers(): readonly Known[] {
-    return [...this.#keys.values()].flatMap(({ believers }) => [...believers.values()]);
+    return [...this.#keys.values()].flatMap(({ believers }) => believers);
   }
 
   /** All that was held and written so far. */
@@ -260,7 +279,7 @@ export class LockJudge {
     let state = this.#keys.get(key);
     if (state === undefined) {
       state = {
-        believers: new Map(),
+        believers: [],
         grants: 0,
         lastToken: -1,
         writes: 0,
@@ -275,6 +294,10 @@ export class LockJudge {
   #name({ client }: Grant): string {
     return this.#nameOf(client);
   }
+}
+
+function placeOf(believers: readonly Known[], id: string): number {
+  return believers.findIndex((known) => known.id === id);
 }
 
 function tokenOf(token: number | null): string {

@@ -1,5 +1,6 @@
 import { TORN_RECORD } from '../../sim/engine/env.ts';
 import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
+import { Numbered } from '../../sim/engine/numbered.ts';
 import type { LockJudge } from './lock-judge.ts';
 import type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 
@@ -11,6 +12,13 @@ interface Cell {
 }
 
 type LogRecord = Pick<ResourceWrite, 'key' | 'value' | 'token' | 'grant'>;
+
+/** A reply that waits for a sync. */
+interface Answer {
+  readonly to: NodeId;
+  readonly replyTo: number;
+  readonly reply: ResourceReply;
+}
 
 const FILE = 'resource.log';
 
@@ -24,7 +32,7 @@ export class ResourceNode implements NodeProgram {
   protected readonly env: NodeEnv;
   readonly #checksTokens: boolean;
   readonly #judge: LockJudge | null;
-  readonly #answers = new Map<number, () => void>();
+  readonly #answers = new Numbered<Answer>();
   #nextSync = 1;
 
   constructor(env: NodeEnv, checksTokens: boolean, judge: LockJudge | null) {
@@ -71,10 +79,9 @@ export class ResourceNode implements NodeProgram {
   }
 
   onSynced(token: number, error: DiskError | null): void {
-    const answer = this.#answers.get(token);
-    this.#answers.delete(token);
+    const answer = this.#answers.take(token);
     if (error !== null) this.env.exit('a sync failed');
-    answer?.();
+    if (answer !== undefined) this.env.reply(answer.to, answer.replyTo, answer.reply);
   }
 
   /** The rule of fencing: nobody comes after somebody with a greater token. */
@@ -106,9 +113,7 @@ export class ResourceNode implements NodeProgram {
   #reply(to: NodeId, replyTo: number, status: ResourceReply['status'], value: number): void {
     const token = this.#nextSync;
     this.#nextSync += 1;
-    this.#answers.set(token, () => {
-      this.env.reply(to, replyTo, { type: 'ResourceReply', status, value });
-    });
+    this.#answers.set(token, { to, replyTo, reply: { type: 'ResourceReply', status, value } });
     this.env.disk.sync(token);
   }
 }

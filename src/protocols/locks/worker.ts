@@ -129,9 +129,9 @@ export class LockWorker<Lock extends HeldLock> {
     return yield* this.#write(lock, next);
   }
 
-  *#readUnder({ key, grant, token }: Lock): Task<CallResult<ResourceReply>> {
+  #readUnder({ key, grant, token }: Lock): Task<CallResult<ResourceReply>> {
     const question: ResourceRead = { type: 'ResourceRead', key, token, grant };
-    return yield* this.#env.call(this.#resource, question, this.#config.resourceTimeoutUs);
+    return this.#env.call(this.#resource, question, this.#config.resourceTimeoutUs);
   }
 
   /** The write within a second taking of the same lock; the answer to that comes at once. */
@@ -177,10 +177,14 @@ export class LockWorker<Lock extends HeldLock> {
   }
 
   /** Works for as long as a section lasts; whoever can be stopped looks up every now and then. */
-  *#hold(mustStop: (() => boolean) | null): Task {
+  #hold(mustStop: (() => boolean) | null): Task {
+    return mustStop === null ? this.#env.sleep(this.#holdUs()) : this.#holdUntil(mustStop);
+  }
+
+  *#holdUntil(mustStop: () => boolean): Task {
     const lookEveryUs = this.#config.lookEveryUs ?? LOOK_UP_US;
     let leftUs = this.#holdUs();
-    while (mustStop !== null && leftUs > lookEveryUs) {
+    while (leftUs > lookEveryUs) {
       yield* this.#env.sleep(lookEveryUs);
       leftUs -= lookEveryUs;
       if (mustStop()) return;
@@ -189,8 +193,7 @@ export class LockWorker<Lock extends HeldLock> {
   }
 
   #holdUs(): number {
-    const [shortestUs, longestUs] = this.#config.holdUs;
-    const ownUs = this.#config.holdsUs[this.#env.name];
-    return ownUs ?? this.#env.random('hold').between(shortestUs, longestUs);
+    const { holdUs, holdsUs } = this.#config;
+    return holdsUs[this.#env.name] ?? this.#env.random('hold').between(holdUs[0], holdUs[1]);
   }
 }
