@@ -16,6 +16,15 @@ interface HolderEnd {
   readonly released: boolean;
 }
 
+/** The end of the holder that was the last to end in a folder. */
+interface LastEnd {
+  readonly end: HolderEnd;
+  /** What each server's clock said then; null after a release, which no lock-delay follows. */
+  readonly clocks: ReadonlyMap<NodeId, number> | null;
+  /** Nobody took the lock since. */
+  free: boolean;
+}
+
 /** How a lock passes from one holder to the next, by the order of the log and in true time. */
 export class Handovers {
   /** The longest from the end of a holder, by its release or by its lease, to the grant of one who was waiting by then, µs. */
@@ -23,11 +32,9 @@ export class Handovers {
   readonly #lockDelayUs: number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
-  /** By folder: the end of the holder that was the last to end, and what each server's clock said then. */
-  readonly #ends = new Map<string, HolderEnd & { readonly clocks: ReadonlyMap<NodeId, number> }>();
+  /** By folder. */
+  readonly #ends = new Map<string, LastEnd>();
   readonly #clocks = new Map<NodeId, () => number>();
-  /** Folders whose last holder has ended, and that nobody took since. */
-  readonly #free = new Set<string>();
 
   constructor(lockDelayUs: number, nameOf: (id: NodeId) => string, report: ReportViolation) {
     this.#lockDelayUs = lockDelayUs;
@@ -41,31 +48,33 @@ export class Handovers {
   }
 
   ended(end: HolderEnd): void {
-    const clocks = new Map([...this.#clocks].map(([server, read]) => [server, read()]));
-    const folder = folderOf(end.key.key);
-    this.#ends.set(folder, { clocks, ...end });
-    this.#free.add(folder);
+    const clocks = end.released
+      ? null
+      : new Map([...this.#clocks].map(([server, read]) => [server, read()]));
+    this.#ends.set(folderOf(end.key.key), { end, clocks, free: true });
   }
 
   /** As {@link longestUs}, with those who still wait. `isWaitedFor`: somebody does, and did at this revision. */
   longestByUs(nowUs: number, isWaitedFor: (folder: string, revision: number) => boolean): number {
-    const open = [...this.#free].flatMap((folder) => {
-      const { atUs, revision } = this.#ends.get(folder)!;
-      return isWaitedFor(folder, revision) ? [nowUs - atUs] : [];
-    });
-    return open.reduce((longest, us) => Math.max(longest, us), this.longestUs);
+    let { longestUs } = this;
+    for (const [folder, { end, free }] of this.#ends)
+      if (free && isWaitedFor(folder, end.revision))
+        longestUs = Math.max(longestUs, nowUs - end.atUs);
+    return longestUs;
   }
 
   granted({ key, client }: Grant, path: string, revision: number, nowUs: number): void {
-    const folder = folderOf(path);
-    this.#free.delete(folder);
-    const end = this.#ends.get(folder);
+    const last = this.#ends.get(folderOf(path));
+    if (last === undefined) return;
+    last.free = false;
+    const { end, clocks } = last;
     // One that takes the lock with a key that has lapsed itself is no other: `grant-has-key` speaks of it.
-    if (end === undefined || end.key.key === path) return;
+    if (end.key.key === path) return;
     const passedUs = nowUs - end.atUs;
     if (revision <= end.revision) this.longestUs = Math.max(this.longestUs, passedUs);
-    const countedUs = [...end.clocks].map(([server, us]) => this.#clocks.get(server)!() - us);
-    if (!end.released && Math.max(...countedUs) < this.#lockDelayUs)
+    if (clocks === null) return;
+    const countedUs = [...clocks].map(([server, us]) => this.#clocks.get(server)!() - us);
+    if (Math.max(...countedUs) < this.#lockDelayUs)
       this.#report(
         broken(
           'lock-delay',

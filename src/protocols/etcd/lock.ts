@@ -4,7 +4,7 @@ import type { EtcdConfig } from './config.ts';
 import { leaseCount, type LeaseCount } from './lease-count.ts';
 import type { EtcdMonitor } from './monitor.ts';
 import { Requests, RETRY_US } from './requests.ts';
-import type { Change, Compare, KeyValue } from './store.ts';
+import type { Change, Compare, KeyValue, Operation } from './store.ts';
 
 export interface EtcdLock extends HeldLock {
   /** The contender's key in the store. */
@@ -159,62 +159,54 @@ export class LeaseLock implements LockService<EtcdLock> {
 
   *#acquire(key: string, then: (lock: EtcdLock | null) => void): Task {
     const deadlineUs = this.env.monotonicUs() + this.config.acquireTimeoutUs;
+    const prefix = this.prefix(key);
     // Asked for at least once, however short the time: `then` is never called before this returns.
     do {
       const lease = this.#lease;
-      if (lease === 0) {
-        yield* this.env.sleep(RETRY_US);
-        continue;
-      }
-      const prefix = this.prefix(key);
       const path = `${prefix}${lease.toString(16)}`;
-      const outcome = yield* this.#requests.propose({
-        op: 'txn',
-        compare: [{ key: path, createRevision: 0 }],
-        success: [
-          { op: 'put', key: path, value: '', lease },
-          { op: 'range', prefix },
-        ],
-        failure: [{ op: 'range', prefix }],
-      });
-      const queue = outcome?.results.at(-1) ?? [];
+      const outcome =
+        lease === 0 ? null : yield* this.#requests.propose(enqueue(prefix, path, lease));
+      const queue = outcome?.status === 'ok' ? outcome.results.at(-1)! : [];
       const own = queue.find((one) => one.key === path && one.lapsed !== true);
-      // The lease is over; or, after an answer that was lost, nobody knows: ask again.
-      if (outcome === null || outcome.status !== 'ok' || own === undefined) {
+      // There is no lease, or it is over; or, after an answer that was lost, nobody knows: ask again.
+      if (own === undefined) {
         yield* this.env.sleep(RETRY_US);
         continue;
       }
-      const token = this.config.fence === 'none' ? null : own.createRevision;
-      const grant = `${path}@${own.createRevision}`;
-      const ownRevision = own.createRevision;
-      const lock: EtcdLock = { key, grant, token, path, lease, ownRevision, phase: 'waiting' };
-      this.#locks.add(lock);
-      if (yield* this.#wait(lock, own.createRevision, queue, deadlineUs)) {
+      const lock = this.#queued(key, own, lease);
+      if (yield* this.#wait(lock, queue, deadlineUs)) {
         this.#granted(lock);
         then(lock);
-      } else {
-        lock.phase = 'over';
-        yield* this.#delete(lock, () => undefined);
-        then(null);
+        return;
       }
-      return;
+      lock.phase = 'over';
+      yield* this.#delete(lock, () => undefined);
+      break;
     } while (this.env.monotonicUs() < deadlineUs);
     then(null);
   }
 
+  #queued(
+    key: string,
+    { key: path, createRevision: ownRevision }: KeyValue,
+    lease: number,
+  ): EtcdLock {
+    const token = this.config.fence === 'none' ? null : ownRevision;
+    const grant = `${path}@${ownRevision}`;
+    const lock: EtcdLock = { key, grant, token, path, lease, ownRevision, phase: 'waiting' };
+    this.#locks.add(lock);
+    return lock;
+  }
+
   /** True when nobody is before us any more and our own key is still there. */
-  *#wait(
-    lock: EtcdLock,
-    ownRevision: number,
-    first: readonly KeyValue[],
-    deadlineUs: number,
-  ): Task<boolean> {
+  *#wait(lock: EtcdLock, first: readonly KeyValue[], deadlineUs: number): Task<boolean> {
     let queue = first;
     for (;;) {
-      const before = this.predecessor(queue, ownRevision);
+      const before = this.predecessor(queue, lock.ownRevision);
       if (before === null) break;
       if (this.env.monotonicUs() >= deadlineUs) return false;
-      const news = yield* this.#requests.call({ type: 'WatchDelete', key: before.key }, WATCH_US);
+      const news = yield* this.#requests.ask({ type: 'WatchDelete', key: before.key }, WATCH_US);
+      if (news === null) yield* this.env.sleep(RETRY_US);
       if (news?.status !== 'ok' && this.passesWithoutNews()) return true;
       const next = yield* this.#requests.propose(read(this.prefix(lock.key)));
       if (next !== null) queue = next.results[0]!;
@@ -224,8 +216,8 @@ export class LeaseLock implements LockService<EtcdLock> {
 
   #granted(lock: EtcdLock): void {
     lock.phase = 'holding';
-    const { key, grant, token, path } = lock;
-    this.#monitor?.granted({ id: grant, key, client: this.env.id, token }, path);
+    const { key, grant, token, path, ownRevision } = lock;
+    this.#monitor?.granted({ id: grant, key, client: this.env.id, token }, path, ownRevision);
     this.env.mark('acquired', { key, token });
   }
 
@@ -249,6 +241,17 @@ export class LeaseLock implements LockService<EtcdLock> {
     }
     then();
   }
+}
+
+/** Puts the contender's key unless it is there, and reads the queue. */
+function enqueue(prefix: string, path: string, lease: number): Change {
+  const range: Operation = { op: 'range', prefix };
+  return {
+    op: 'txn',
+    compare: [{ key: path, createRevision: 0 }],
+    success: [{ op: 'put', key: path, value: '', lease }, range],
+    failure: [range],
+  };
 }
 
 function read(prefix: string): Change {

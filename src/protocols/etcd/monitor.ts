@@ -9,7 +9,7 @@ import type { Entry } from '../raft/index.ts';
 import type { EtcdConfig } from './config.ts';
 import { Handovers } from './handovers.ts';
 import { EtcdStore } from './store.ts';
-import type { KeyValue, LoggedChange } from './store.ts';
+import type { KeyValue, LoggedChange, Operation } from './store.ts';
 
 /** Judges the service from the outside: a store of its own, fed by the first server that applies each change. */
 export class EtcdMonitor {
@@ -52,16 +52,18 @@ export class EtcdMonitor {
     if (entry.index <= this.#applied) return;
     this.#applied = entry.index;
     const store = this.#store;
-    const before = this.#endedBy(change).map((key) => ({ key, isHolder: store.isFirst(key) }));
+    const keys = this.#endedBy(change);
+    const holders = keys.filter((key) => store.isFirst(key));
     const { revision } = store.apply(change, entry);
-    const atUs = this.#nowUs();
-    for (const { key, isHolder } of before) {
+    const released = change.op === 'txn';
+    for (let at = 0; at < keys.length; at += 1) {
+      const key = keys[at]!;
       if (store.get(key.key) === key) continue;
-      const released = change.op === 'txn';
+      const atUs = this.#nowUs();
       // A key that had lapsed was nobody's any more; only its owner's release makes its lock free before its time.
       if (key.lapsed !== true) this.#goneUs.set(key.key, atUs);
       else if (!released) continue;
-      if (isHolder) this.handovers.ended({ key, atUs, revision, released });
+      if (holders.includes(key)) this.handovers.ended({ key, atUs, revision, released });
     }
   }
 
@@ -86,14 +88,14 @@ export class EtcdMonitor {
     );
   }
 
-  granted(grant: Grant, path: string): void {
-    const revision = Number(grant.id.slice(grant.id.lastIndexOf('@') + 1));
+  /** `path`: the holder's key; `revision`: the one that created it. */
+  granted(grant: Grant, path: string, revision: number): void {
     this.#grants.set(grant.id, { path, revision });
     this.handovers.granted(grant, path, revision, this.#nowUs());
     const stands = this.#stands(grant.id);
     const folder = `lock/${grant.key}/`;
-    const before = this.#store.range(folder).find((one) => one.createRevision < revision);
-    if (before !== undefined)
+    const before = this.#store.range(folder)[0];
+    if (before !== undefined && before.createRevision < revision)
       this.#report(
         broken(
           'mutual-exclusion-grant',
@@ -102,8 +104,8 @@ export class EtcdMonitor {
           [fact`The lock belongs to the key with the lowest create revision.`],
         ),
       );
-    const fate = this.#store.get(path)?.lapsed === true ? 'has lapsed' : 'is not there any more';
-    if (!stands)
+    if (!stands) {
+      const fate = this.#store.get(path)?.lapsed === true ? 'has lapsed' : 'is not there any more';
       this.#report(
         broken(
           'grant-has-key',
@@ -112,6 +114,7 @@ export class EtcdMonitor {
           [fact`Its lease had ended before the lock was granted.`],
         ),
       );
+    }
     this.judge.granted(grant, stands);
   }
 
@@ -124,11 +127,18 @@ export class EtcdMonitor {
       case 'expire':
         return this.#store.ownedBy(change.lease);
       case 'txn':
-        return [...change.success, ...change.failure].flatMap((operation) => {
-          const key = operation.op === 'delete' ? this.#store.get(operation.key) : null;
-          return key === null ? [] : [key];
-        });
+        return this.#deletedBy(change.failure, this.#deletedBy(change.success, []));
     }
+  }
+
+  /** Adds the keys that these operations would delete to `keys`. */
+  #deletedBy(operations: readonly Operation[], keys: KeyValue[]): KeyValue[] {
+    for (let at = 0; at < operations.length; at += 1) {
+      const operation = operations[at]!;
+      const key = operation.op === 'delete' ? this.#store.get(operation.key) : null;
+      if (key !== null) keys.push(key);
+    }
+    return keys;
   }
 
   /** When the service had ended a grant; null while it stands. */

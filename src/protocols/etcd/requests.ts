@@ -1,5 +1,5 @@
-import type { Message, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
-import type { EtcdReply } from './messages.ts';
+import type { CallResult, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
+import type { EtcdMessage, EtcdReply } from './messages.ts';
 import type { Change, Outcome } from './store.ts';
 
 /** How long a client pauses before it tries again, µs. */
@@ -19,23 +19,24 @@ export class Requests {
     this.#server = env.random('server').below(servers.length);
   }
 
-  /** Null: no answer, and nobody knows whether the change was made. */
+  /** Null: no answer, and nobody knows whether the change was made; it has paused then. */
   *propose(change: Change): Task<Outcome | null> {
-    const reply = yield* this.call({ type: 'Propose', change }, this.#timeoutUs);
+    const reply = this.#replyIn(yield* this.#send({ type: 'Propose', change }, this.#timeoutUs));
+    if (reply === null) yield* this.#env.sleep(RETRY_US);
     return reply?.outcome ?? null;
   }
 
-  /** As {@link ask}, with a pause when there was no answer. */
-  *call(message: object, patienceUs: number): Task<EtcdReply | null> {
-    const reply = yield* this.ask(message, patienceUs);
-    if (reply === null) yield* this.#env.sleep(RETRY_US);
-    return reply;
+  /** Null: no answer. */
+  *ask(message: EtcdMessage, patienceUs: number): Task<EtcdReply | null> {
+    return this.#replyIn(yield* this.#send(message, patienceUs));
   }
 
-  /** Null: no answer; the next request goes to the next server. */
-  *ask(message: object, patienceUs: number): Task<EtcdReply | null> {
-    const to = this.#servers[this.#server]!;
-    const result = yield* this.#env.call<EtcdReply>(to, message as Message, patienceUs);
+  #send(message: EtcdMessage, patienceUs: number): Task<CallResult<EtcdReply>> {
+    return this.#env.call<EtcdReply>(this.#servers[this.#server]!, message, patienceUs);
+  }
+
+  /** Null: there is none; the next request goes to the next server. */
+  #replyIn(result: CallResult<EtcdReply>): EtcdReply | null {
     if (result.ok && result.message.status !== 'refused') return result.message;
     this.#server = (this.#server + 1) % this.#servers.length;
     return null;

@@ -65,15 +65,13 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
-    this.#inTurn(() => {
-      this.#handle(from, message, replyTo);
-    });
+    if (this.#waitsForDisk()) this.#nextTurns.push(this.#handle.bind(this, from, message, replyTo));
+    else this.#handle(from, message, replyTo);
   }
 
   onTimer(name: string): void {
-    this.#inTurn(() => {
-      this.#timeout(name);
-    });
+    if (this.#waitsForDisk()) this.#nextTurns.push(this.#timeout.bind(this, name));
+    else this.#timeout(name);
   }
 
   onSynced(_token: number, error: DiskError | null): void {
@@ -85,11 +83,6 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
    * One loop sends, saves and applies, and a sync holds it up: while the disk hangs not even heartbeats leave, and the others
    * elect another leader (etcd 3.4, etcdserver/raft.go, raftNode.start; etcd-io/etcd#15247).
    */
-  #inTurn(act: () => void): void {
-    if (this.#waitsForDisk()) this.#nextTurns.push(act);
-    else act();
-  }
-
   #waitsForDisk(): boolean {
     return (
       this.holdsUpHeartbeats() && this.replica.role === 'leader' && this.replica.durability.syncing
@@ -157,11 +150,11 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   // --- the steps ---
 
   #endOverdue(times: Map<number, number>, op: 'expire' | 'revoke'): void {
-    for (const [lease, endUs] of times) {
-      if (this.env.monotonicUs() < endUs) continue;
+    times.forEach((endUs, lease) => {
+      if (this.env.monotonicUs() < endUs) return;
       times.delete(lease);
       this.replica.submit({ ticket: '', change: { op, lease } });
-    }
+    });
   }
 
   #propose(caller: Caller, change: Change): void {
@@ -183,10 +176,11 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     if (change.op === 'grant' && this.#leads()) this.#granted(entry, outcome.lease);
     if (change.op === 'revoke' || change.op === 'expire') this.#deadlines.delete(change.lease);
     if (change.op === 'expire' && this.#leads()) this.#delay(change.lease, this.config.lockDelayUs);
-    for (const key of outcome.deleted) this.#fire(key);
+    for (let at = 0; at < outcome.deleted.length; at += 1) this.#fire(outcome.deleted[at]!);
     const caller = this.#waiting.get(ticket);
+    if (caller === undefined) return;
     this.#waiting.delete(ticket);
-    if (caller !== undefined) this.answer(caller, outcome.status, outcome);
+    this.answer(caller, outcome.status, outcome);
   }
 
   replaced(): void {
@@ -217,14 +211,17 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
       this.answer(caller, 'refused', null);
       return;
     }
+    const callers = this.#watches.get(key);
     if (this.replica.state.get(key) === null) this.answer(caller, 'ok', null);
-    else this.#watches.set(key, [...(this.#watches.get(key) ?? []), caller]);
+    else if (callers === undefined) this.#watches.set(key, [caller]);
+    else callers.push(caller);
   }
 
   #fire(key: string): void {
-    const callers = this.#watches.get(key) ?? [];
+    const callers = this.#watches.get(key);
+    if (callers === undefined) return;
     this.#watches.delete(key);
-    for (const caller of callers) this.answer(caller, 'ok', null);
+    for (let at = 0; at < callers.length; at += 1) this.answer(callers[at]!, 'ok', null);
   }
 
   /** What an earlier leader granted and this one applies only now has been taken over too. */

@@ -87,6 +87,8 @@ export interface Outcome {
   readonly deleted: readonly string[];
 }
 
+const NONE: readonly never[] = [];
+
 /** etcd's store: keys with revisions, and leases; a deterministic function of the changes applied. */
 export class EtcdStore implements Service<LoggedChange, Outcome> {
   /** As in etcd, an empty store is at revision 1; each change that writes takes the next. */
@@ -103,11 +105,11 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
       case 'grant':
         this.leases.set(entry.index, change.ttlUs);
         this.#mix(leaseHash(entry.index));
-        return this.#outcome({ lease: entry.index });
+        return this.#outcome('ok', true, NONE, NONE, entry.index);
       case 'revoke':
-        return this.#end(change.lease, []);
+        return this.#end(change.lease, NONE);
       case 'expire': {
-        if (!this.leases.has(change.lease)) return this.#outcome({ status: 'LeaseNotFound' });
+        if (!this.leases.has(change.lease)) return this.#outcome('LeaseNotFound');
         const holders = this.ownedBy(change.lease).filter((one) => this.isFirst(one));
         return this.#end(change.lease, holders);
       }
@@ -122,14 +124,20 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
 
   /** By create revision. */
   range(prefix: string): readonly KeyValue[] {
-    return [...this.#keys.values()]
-      .filter(({ key }) => key.startsWith(prefix))
-      .sort((a, b) => a.createRevision - b.createRevision);
+    const found: KeyValue[] = [];
+    let inOrder = true;
+    for (const one of this.#keys.values()) {
+      if (!one.key.startsWith(prefix)) continue;
+      if (found.length > 0 && found.at(-1)!.createRevision > one.createRevision) inOrder = false;
+      found.push(one);
+    }
+    // Keys are kept in the order of their last puts, and most are put once.
+    return inOrder ? found : found.sort((a, b) => a.createRevision - b.createRevision);
   }
 
   /** Keys from `key` up to `end`, in their order; null: this key alone. */
   between(key: string, end: string | null): readonly KeyValue[] {
-    if (end === null) return [this.get(key)].filter((one) => one !== null);
+    if (end === null) return listOf(this.get(key));
     return [...this.#keys.values()]
       .filter((one) => one.key >= key && one.key < end)
       .sort((a, b) => (a.key < b.key ? -1 : 1));
@@ -181,59 +189,72 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
   #end(lease: number, kept: readonly KeyValue[]): Outcome {
     const gone = this.ownedBy(lease).filter((one) => !kept.includes(one));
     if (this.leases.delete(lease)) this.#mix(-leaseHash(lease));
-    else if (gone.length === 0) return this.#outcome({ status: 'LeaseNotFound' });
+    else if (gone.length === 0) return this.#outcome('LeaseNotFound');
     if (gone.length > 0) this.revision += 1;
-    for (const { key } of gone) this.#delete(key);
+    for (const one of gone) this.#delete(one);
     for (const one of kept) {
-      this.#remove(one.key);
+      this.#remove(one);
       this.#add({ ...one, lapsed: true });
     }
-    return this.#outcome({ deleted: gone.map(({ key }) => key) });
+    const deleted = gone.map(({ key }) => key);
+    return this.#outcome('ok', true, NONE, deleted);
   }
 
   #txn({ compare, success, failure }: Change & { op: 'txn' }): Outcome {
-    const succeeded = compare.every((one) => this.#holds(one));
+    let succeeded = true;
+    for (let at = 0; succeeded && at < compare.length; at += 1)
+      succeeded = this.#holds(compare[at]!);
     const operations = succeeded ? success : failure;
-    const lost = operations.some(
-      (one) =>
-        (one.op === 'put' || one.op === 'set') &&
-        (one.lease ?? 0) !== 0 &&
-        !this.leases.has(one.lease!),
-    );
-    if (lost) return this.#outcome({ status: 'LeaseNotFound' });
-    const isMissed = operations.some(
-      (one) =>
-        one.op === 'set' &&
-        (one.value === null || one.lease === null) &&
-        this.get(one.key) === null,
-    );
-    if (isMissed) return this.#outcome({ status: 'KeyNotFound' });
+    const status = this.#statusOf(operations);
+    if (status !== 'ok') return this.#outcome(status);
     const revision = this.revision + 1;
+    const results: (readonly KeyValue[])[] = [];
     const deleted: string[] = [];
-    const results = operations.map((operation): readonly KeyValue[] => {
-      if (operation.op === 'range') return this.range(operation.prefix);
-      if (operation.op === 'put') {
-        this.revision = revision;
-        this.#put(operation, revision);
-        return [];
-      }
-      if (operation.op === 'select') return this.between(operation.key, operation.end);
-      if (operation.op === 'set') {
+    for (let at = 0; at < operations.length; at += 1)
+      results.push(this.#perform(operations[at]!, revision, deleted));
+    return this.#outcome('ok', succeeded, results, deleted);
+  }
+
+  /** Whether all that these operations need is there; a missing lease is told before a missing key. */
+  #statusOf(operations: readonly Operation[]): Outcome['status'] {
+    let status: Outcome['status'] = 'ok';
+    for (let at = 0; at < operations.length; at += 1) {
+      const operation = operations[at]!;
+      if (operation.op !== 'put' && operation.op !== 'set') continue;
+      const { key, value, lease } = operation;
+      if (lease !== null && lease !== 0 && !this.leases.has(lease)) return 'LeaseNotFound';
+      if ((value === null || lease === null) && !this.#keys.has(key)) status = 'KeyNotFound';
+    }
+    return status;
+  }
+
+  /** What the operation finds. One that writes takes `revision`, and adds the keys that go to `deleted`. */
+  #perform(operation: Operation, revision: number, deleted: string[]): readonly KeyValue[] {
+    switch (operation.op) {
+      case 'range':
+        return this.range(operation.prefix);
+      case 'put':
+        this.#put(operation.key, operation.value, operation.lease, revision);
+        return NONE;
+      case 'select':
+        return this.between(operation.key, operation.end);
+      case 'set': {
         const { key, value, lease } = operation;
         const before = this.get(key);
-        this.revision = revision;
-        this.#put({ key, value: value ?? before!.value, lease: lease ?? before!.lease }, revision);
-        return before === null ? [] : [before];
+        this.#put(key, value ?? before!.value, lease ?? before!.lease, revision);
+        return listOf(before);
       }
-      const found = this.between(operation.key, operation.op === 'delete' ? null : operation.end);
-      if (found.length > 0) this.revision = revision;
-      for (const { key } of found) {
-        this.#delete(key);
-        deleted.push(key);
+      case 'delete':
+      case 'deleteRange': {
+        const found = this.between(operation.key, operation.op === 'delete' ? null : operation.end);
+        for (let at = 0; at < found.length; at += 1) {
+          this.revision = revision;
+          this.#delete(found[at]!);
+          deleted.push(found[at]!.key);
+        }
+        return found;
       }
-      return found;
-    });
-    return this.#outcome({ succeeded, results, deleted });
+    }
   }
 
   #holds(compare: Compare | FieldCompare): boolean {
@@ -251,7 +272,8 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     });
   }
 
-  #put({ key, value, lease }: Pick<KeyValue, 'key' | 'value' | 'lease'>, revision: number): void {
+  #put(key: string, value: string, lease: number, revision: number): void {
+    this.revision = revision;
     const before = this.get(key);
     const after = {
       key,
@@ -261,16 +283,15 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
       modRevision: revision,
       version: (before?.version ?? 0) + 1,
     };
-    this.#remove(key);
+    if (before !== null) this.#remove(before);
     this.#add(after);
     this.listener?.({ key, revision, before, after });
   }
 
   /** As a change of the store's present revision. */
-  #delete(key: string): void {
-    const before = this.get(key);
-    this.#remove(key);
-    this.listener?.({ key, revision: this.revision, before, after: null });
+  #delete(before: KeyValue): void {
+    this.#remove(before);
+    this.listener?.({ key: before.key, revision: this.revision, before, after: null });
   }
 
   #add(one: KeyValue): void {
@@ -278,28 +299,28 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     this.#mix(keyHash(one));
   }
 
-  #remove(key: string): void {
-    const one = this.#keys.get(key);
-    if (one === undefined) return;
-    this.#keys.delete(key);
+  #remove(one: KeyValue): void {
+    this.#keys.delete(one.key);
     this.#mix(-keyHash(one));
   }
 
-  #outcome(outcome: Partial<Outcome>): Outcome {
-    return {
-      status: 'ok',
-      succeeded: true,
-      revision: this.revision,
-      lease: 0,
-      results: [],
-      deleted: [],
-      ...outcome,
-    };
+  #outcome(
+    status: Outcome['status'],
+    succeeded = true,
+    results: Outcome['results'] = NONE,
+    deleted: Outcome['deleted'] = NONE,
+    lease = 0,
+  ): Outcome {
+    return { status, succeeded, revision: this.revision, lease, results, deleted };
   }
 
   #mix(change: number): void {
-    this.hash = (this.hash + change) >>> 0;
+    this.hash = (this.hash + change) | 0;
   }
+}
+
+function listOf(one: KeyValue | null): readonly KeyValue[] {
+  return one === null ? NONE : [one];
 }
 
 /** `lock/x/` of `lock/x/1a`: the contenders for one lock stand side by side. */
@@ -308,15 +329,17 @@ export function folderOf(key: string): string {
 }
 
 function leaseHash(lease: number): number {
-  return Math.imul(lease, 0x9e3779b1) >>> 0;
+  return Math.imul(lease, 0x9e3779b1);
 }
 
 function keyHash({ key, createRevision, modRevision, lease, lapsed }: KeyValue): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < key.length; at += 1)
-    hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
-  for (const number of [createRevision, modRevision, lease])
-    hash = Math.imul(hash ^ number, 0x01000193);
-  if (lapsed === true) hash = Math.imul(hash ^ 1, 0x01000193);
-  return hash >>> 0;
+  let hash = 0x811c9dc5 | 0;
+  for (let at = 0; at < key.length; at += 1) hash = mix(hash, key.charCodeAt(at));
+  hash = mix(mix(mix(hash, createRevision), modRevision), lease);
+  return lapsed === true ? mix(hash, 1) : hash;
+}
+
+/** A step of FNV-1a. */
+function mix(hash: number, number: number): number {
+  return Math.imul(hash ^ number, 0x01000193);
 }
