@@ -34,7 +34,7 @@ export class AppendOnlyFile {
   #lastSyncS: number;
   #nextToken = 1;
   /** With `always`: answers that wait, by the sync that frees them. */
-  #waiting: { readonly token: number; readonly answer: () => void }[] = [];
+  readonly #waiting: { readonly token: number; readonly answer: () => void }[] = [];
   /** A planned stop waits for this sync. */
   #end: { readonly token: number; readonly act: () => void } | null = null;
   /** With `everysec` no write is accepted after a failed sync, until a later one succeeds (MISCONF). */
@@ -104,9 +104,8 @@ export class AppendOnlyFile {
       return;
     }
     if (error !== null) this.#env.exit('a sync failed, and appendfsync is always');
-    const free = this.#waiting.filter((one) => one.token <= token);
-    this.#waiting = this.#waiting.filter((one) => one.token > token);
-    for (const { answer } of free) answer();
+    const waiting = this.#waiting;
+    while (waiting.length > 0 && waiting[0]!.token <= token) waiting.shift()!.answer();
   }
 
   /** Writes what is in memory, and begins a sync when the last was due in an earlier second. */

@@ -1,5 +1,5 @@
 import { NOT_INTEGER, invalidExpireTime } from './errors.ts';
-import { MAX_INTEGER, MIN_INTEGER, integerOf } from './integers.ts';
+import { MAX_INTEGER, MIN_INTEGER, integerOf, smallIntegerOf } from './integers.ts';
 import type { ErrorReply } from './reply.ts';
 
 /** How a time is named: in seconds or milliseconds, from now or since 1970. */
@@ -26,6 +26,8 @@ export function deadlineOf(
   nowMs: number,
   verb: string,
 ): number | ErrorReply {
+  const small = smallIntegerOf(text);
+  if (small !== null) return (seconds ? small * 1_000 : small) + (absolute ? 0 : nowMs);
   const amount = integerOf(text);
   if (amount === null) return NOT_INTEGER;
   const ms = seconds ? amount * 1_000n : amount;
@@ -41,7 +43,7 @@ export function deadlineAhead(
   nowMs: number,
   verb: string,
 ): number | ErrorReply {
-  const amount = integerOf(text);
-  if (amount !== null && amount <= 0n) return invalidExpireTime(verb);
+  const amount = smallIntegerOf(text) ?? integerOf(text);
+  if (amount !== null && amount <= 0) return invalidExpireTime(verb);
   return deadlineOf(text, unit, nowMs, verb);
 }

@@ -48,7 +48,8 @@ interface Candidate {
  * Redis 7.0 choose. Redis draws a few keys and takes the best of them and of those it drew before; here the run's seed draws.
  */
 export class Memory {
-  usedBytes = 0;
+  /** Counted only where there is a bound. */
+  #usedBytes = 0;
   readonly #options: MemoryOptions;
   readonly #ports: MemoryPorts;
   /** By key, the second of its last use: Redis' clock for this has whole seconds. */
@@ -67,17 +68,19 @@ export class Memory {
 
   /** The data set is another: read from disk, or taken over from a primary. */
   replaced(): void {
-    this.usedBytes = 0;
+    if (!this.isBounded) return;
+    this.#usedBytes = 0;
     for (const [key, { value }] of this.#ports.entries()) {
-      this.usedBytes += sizeOf(key, value);
+      this.#usedBytes += sizeOf(key, value);
       this.used(key);
     }
   }
 
   changed(key: string, before: Value | undefined, after: Value | undefined): void {
-    if (before !== undefined) this.usedBytes -= sizeOf(key, before);
+    if (!this.isBounded) return;
+    if (before !== undefined) this.#usedBytes -= sizeOf(key, before);
     if (after === undefined) this.#usedS.delete(key);
-    else this.usedBytes += sizeOf(key, after);
+    else this.#usedBytes += sizeOf(key, after);
   }
 
   /** A command has read or written the key. */
@@ -87,7 +90,7 @@ export class Memory {
 
   /** Removes keys until the rest fits; false: it does not, and no key may go. */
   makeRoom(): boolean {
-    while (this.isBounded && this.usedBytes > this.#options.maxBytes) {
+    while (this.isBounded && this.#usedBytes > this.#options.maxBytes) {
       const key = this.#next();
       if (key === null) return false;
       this.#ports.evict(key);

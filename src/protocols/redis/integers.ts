@@ -11,6 +11,18 @@ export function integerOf(text: string): bigint | null {
   return value > MAX_INTEGER || value < MIN_INTEGER ? null : value;
 }
 
+/** The usual case of {@link integerOf}, without a bigint: up to nine digits and no sign. Null: anything else. */
+export function smallIntegerOf(text: string): number | null {
+  if (text.length === 0 || text.length > 9 || (text.length > 1 && text[0] === '0')) return null;
+  let value = 0;
+  for (let at = 0; at < text.length; at += 1) {
+    const digit = text.charCodeAt(at) - 0x30;
+    if (digit < 0 || digit > 9) return null;
+    value = 10 * value + digit;
+  }
+  return value;
+}
+
 /** Whether Redis reads this text as an integer. */
 export function isInteger(text: string): boolean {
   return integerOf(text) !== null;

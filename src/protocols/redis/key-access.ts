@@ -10,7 +10,7 @@ export interface KeyAccess {
   /** Draws a number in [0, bound). */
   readonly below: (bound: number) => number;
   /** All keys, in the order in which they came. */
-  readonly names: () => readonly string[];
+  names(): readonly string[];
   get(key: string): Value | undefined;
   /** The value and its deadline. */
   live(key: string): StoredValue | undefined;

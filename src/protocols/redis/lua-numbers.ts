@@ -1,10 +1,11 @@
 import { strtod } from './floats.ts';
-import { MAX_INTEGER, MIN_INTEGER, integerReply } from './integers.ts';
+import { MAX_INTEGER, MIN_INTEGER, integerReply, smallIntegerOf } from './integers.ts';
 import type { Reply } from './reply.ts';
 
 /** A text as Lua's `tonumber` reads it: a double, with space around it. Null for what Lua has as nil. */
 export function luaNumber(text: string | undefined): number | null {
-  return text === undefined ? null : strtod(text.replace(/^[ \t-\r]+|[ \t-\r]+$/g, ''));
+  if (text === undefined) return null;
+  return smallIntegerOf(text) ?? strtod(text.replace(/^[ \t-\r]+|[ \t-\r]+$/g, ''));
 }
 
 /** What a script gets of a command's reply: Lua has doubles alone, and rounds an integer that is none. */

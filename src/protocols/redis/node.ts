@@ -38,6 +38,7 @@ export interface RedisOptions {
 
 const EXPIRY_TIMER = 'active-expiry';
 const OPEN_TIMER = 'open';
+const READ_ONLY = error("READONLY You can't write against a read only replica.");
 
 /** One Redis server. Time to live is judged on its wall clock, which may jump; that is Redis' own choice. What it promises is in the protected methods. */
 export class RedisNode implements NodeProgram {
@@ -112,28 +113,28 @@ export class RedisNode implements NodeProgram {
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
-    if (message.type === 'Replicate') {
-      this.#aof.write(this.replication?.receive(message as Replicate) ?? []);
-      this.#memory.replaced();
-      for (const { channel, text } of (message as Replicate).published) this.#tell(channel, text);
-      this.#tellListeners();
-      // Nobody waits for an answer, and `always` forces it all the same.
-      this.#aof.whenSafe(() => undefined);
-      for (const [key] of this.store.entries()) this.#tellStored(key, null);
-      return;
-    }
-    if (!this.#open) return;
-    const { command } = message as RedisRequest;
-    const answer = (reply: RedisReply['reply']): void => {
+    if (message.type === 'Replicate') this.#takeOver(message as Replicate);
+    else if (this.#open) {
+      const { command } = message as RedisRequest;
+      const reply = this.role === 'replica' ? READ_ONLY : this.#carryOut(command, from);
       this.whenSafe(() => {
         this.#observer?.answered(this.#env.id, command, reply);
         this.#env.reply(from, replyTo, { type: 'RedisReply', reply });
       });
-    };
-    if (this.role === 'replica') {
-      answer(error("READONLY You can't write against a read only replica."));
-      return;
     }
+  }
+
+  #takeOver(message: Replicate): void {
+    this.#aof.write(this.replication?.receive(message) ?? []);
+    this.#memory.replaced();
+    for (const { channel, text } of message.published) this.#tell(channel, text);
+    this.#tellListeners();
+    // Nobody waits for an answer, and `always` forces it all the same.
+    this.#aof.whenSafe(() => undefined);
+    for (const [key] of this.store.entries()) this.#tellStored(key, null);
+  }
+
+  #carryOut(command: readonly string[], from: NodeId): RedisReply['reply'] {
     this.#client = from;
     this.#observer?.asked(this.#env.id, command, from);
     this.#effects = [];
@@ -143,7 +144,7 @@ export class RedisNode implements NodeProgram {
     this.#effects = null;
     this.#client = null;
     this.#tellListeners();
-    answer(reply);
+    return reply;
   }
 
   onTimer(name: string): void {
@@ -264,7 +265,7 @@ export class RedisNode implements NodeProgram {
   }
 
   #changed(effect: Effect, before: StoredValue | undefined): void {
-    const isCommand = effect.op === 'set' || !['expired', 'evicted'].includes(effect.why);
+    const isCommand = effect.op === 'set' || (effect.why !== 'expired' && effect.why !== 'evicted');
     this.#snapshots?.changed(effect, before);
     this.#memory.changed(effect.key, before?.value, effect.op === 'set' ? effect.value : undefined);
     // An expiry is no part of the command that notices it, and an eviction none of the one that it makes room for.

@@ -1,5 +1,5 @@
 import { NOT_INTEGER, notModelled, wrongArity } from './errors.ts';
-import { integerOf } from './integers.ts';
+import { integerOf, smallIntegerOf } from './integers.ts';
 import { error } from './reply.ts';
 import type { ErrorReply, Reply } from './reply.ts';
 import { runScript, scripts } from './scripts.ts';
@@ -24,13 +24,14 @@ const NO_LUA = notModelled('Lua on a server that knows scripts by their name');
 
 /** What EVAL and EVALSHA are given. */
 export function evaluation(verb: string, words: readonly string[]): Evaluation | ErrorReply {
-  const [script, keyCount, ...rest] = words;
-  if (script === undefined || keyCount === undefined) return wrongArity(verb.toLowerCase());
-  const count = integerOf(keyCount);
+  if (words.length < 2) return wrongArity(verb.toLowerCase());
+  const count = smallIntegerOf(words[1]!) ?? integerOf(words[1]!);
   if (count === null) return NOT_INTEGER;
-  if (count > rest.length) return error("ERR Number of keys can't be greater than number of args");
-  if (count < 0n) return error("ERR Number of keys can't be negative");
-  return { script, keys: rest.slice(0, Number(count)), args: rest.slice(Number(count)) };
+  if (count > words.length - 2)
+    return error("ERR Number of keys can't be greater than number of args");
+  if (count < 0) return error("ERR Number of keys can't be negative");
+  const keysEnd = 2 + Number(count);
+  return { script: words[0]!, keys: words.slice(2, keysEnd), args: words.slice(keysEnd) };
 }
 
 /** Scripts that a server knows by their names. */
@@ -43,8 +44,8 @@ export class NamedScripts implements ScriptCommands {
     const asked = evaluation(verb, words);
     if ('error' in asked) return asked;
     if (script === undefined) return NO_LUA;
-    if (verb === 'EVALSHA' && !this.#loaded.has(asked.script)) return NO_SCRIPT;
-    this.#loaded.add(asked.script);
+    if (verb !== 'EVALSHA') this.#loaded.add(asked.script);
+    else if (!this.#loaded.has(asked.script)) return NO_SCRIPT;
     return runScript(script, call, asked.keys, asked.args);
   }
 

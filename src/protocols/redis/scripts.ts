@@ -28,16 +28,16 @@ const byName: Readonly<Record<string, Script>> = {
     return 1;
   },
   /** Raises the counter to at least this number, and answers what it is then. */
-  fence: (call, [key], [token]) => {
-    const current = luaNumber((call('GET', key!) as string | null) ?? '0');
-    const next = luaNumber(token);
-    for (const [at, number] of [current, next].entries())
-      if (number === null)
-        return error(
-          `ERR user_script:1: bad argument #${at + 1} to 'max' (number expected, got nil)`,
-        );
-    const greatest = next! > current! ? next! : current!;
-    call('SET', key!, floatText(greatest));
+  fence: (call, keys, args) => {
+    const key = keys[0]!;
+    const current = luaNumber((call('GET', key) as string | null) ?? '0');
+    const next = luaNumber(args[0]);
+    if (current === null || next === null)
+      return error(
+        `ERR user_script:1: bad argument #${current === null ? 1 : 2} to 'max' (number expected, got nil)`,
+      );
+    const greatest = next > current ? next : current;
+    call('SET', key, floatText(greatest));
     return greatest;
   },
   /** SET NX PX; one that finds the key answers how long that one has to live, ms. Args: value, ttl ms. */
@@ -57,8 +57,8 @@ const byName: Readonly<Record<string, Script>> = {
 export const scripts: ReadonlyMap<string, Script> = new Map(Object.entries(byName));
 
 /** Deletes the key if it holds this value: 1, else 0. */
-function release(call: Call, [key]: readonly string[], [value]: readonly string[]): Reply {
-  return call('GET', key!) === value ? call('DEL', key!) : 0;
+function release(call: Call, keys: readonly string[], args: readonly string[]): Reply {
+  return call('GET', keys[0]!) === args[0] ? call('DEL', keys[0]!) : 0;
 }
 
 /** An error reply within a script, on its way out of it. */

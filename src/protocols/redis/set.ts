@@ -35,30 +35,40 @@ export const setVerbs: Readonly<Record<string, Verb>> = {
   GETEX: { arity: [1, Infinity], needsFile: true, run: getex },
 };
 
+/** Options in capitals. Of each kind one may be given, and that one more than once. */
 interface Options {
-  /** The flags that were given, in capitals. */
-  readonly flags: ReadonlySet<string>;
-  readonly time: { readonly unit: TimeUnit; readonly text: string } | null;
+  /** NX or XX. */
+  condition: string | null;
+  /** What becomes of the time to live: KEEPTTL, PERSIST, or a unit of time. */
+  expiry: string | null;
+  time: { readonly unit: TimeUnit; readonly text: string } | null;
+  get: boolean;
 }
 
-/** Which of these options exclude which: of each group one may be given, and that one more than once. */
-const SET_GROUPS = [['NX', 'XX'], ['KEEPTTL', ...timeUnits.keys()], ['GET']];
-const GETEX_GROUPS = [['PERSIST', ...timeUnits.keys()]];
+const SET_OPTIONS: ReadonlySet<string> = new Set([
+  'NX',
+  'XX',
+  'GET',
+  'KEEPTTL',
+  ...timeUnits.keys(),
+]);
+const GETEX_OPTIONS: ReadonlySet<string> = new Set(['PERSIST', ...timeUnits.keys()]);
 
-function set([key, value, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const options = optionsOf(words, SET_GROUPS);
+function set(args: readonly string[], keys: KeyAccess): Reply {
+  const options = optionsOf(args, 2, SET_OPTIONS);
   if (options === null) return SYNTAX;
-  const { flags, time } = options;
+  const { condition, expiry, time, get } = options;
   const deadlineMs = time === null ? null : deadlineAhead(time.text, time.unit, keys.nowMs, 'set');
   if (typeof deadlineMs === 'object' && deadlineMs !== null) return deadlineMs;
-  const before = keys.live(key!);
-  const old = flags.has('GET') ? stringOf(keys, key!) : NIL;
+  const key = args[0]!;
+  const before = keys.live(key);
+  const old = get ? stringOf(keys, key) : NIL;
   if (isError(old)) return old;
-  const refused = flags.has('NX') ? before !== undefined : flags.has('XX') && before === undefined;
+  const refused = condition === (before === undefined ? 'XX' : 'NX');
   // A plain SET takes the time to live away with the value it replaces.
   if (!refused)
-    keys.store(key!, value!, flags.has('KEEPTTL') ? (before?.deadlineMs ?? null) : deadlineMs);
-  if (flags.has('GET')) return old;
+    keys.store(key, args[1]!, expiry === 'KEEPTTL' ? (before?.deadlineMs ?? null) : deadlineMs);
+  if (get) return old;
   return refused ? NIL : OK;
 }
 
@@ -82,40 +92,45 @@ function getset([key, value]: readonly string[], keys: KeyAccess): Reply {
 
 /** A missing key answers before the time is read, as in Redis. */
 function getex([key, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const options = optionsOf(words, GETEX_GROUPS);
+  const options = optionsOf(words, 0, GETEX_OPTIONS);
   if (options === null) return SYNTAX;
   const text = stringOf(keys, key!);
   if (typeof text !== 'string') return text;
-  const { flags, time } = options;
+  const { expiry, time } = options;
   if (time !== null) {
     const deadlineMs = deadlineAhead(time.text, time.unit, keys.nowMs, 'getex');
     if (typeof deadlineMs !== 'number') return deadlineMs;
     if (deadlineMs <= keys.nowMs) keys.put(key!, null);
     else keys.store(key!, text, deadlineMs);
-  } else if (flags.has('PERSIST') && keys.live(key!)!.deadlineMs !== null)
+  } else if (expiry === 'PERSIST' && keys.live(key!)!.deadlineMs !== null)
     keys.store(key!, text, null);
   return text;
 }
 
-/** The options among these words, or null when one is unknown, lacks its time, or is excluded by one before it. */
+/** The options among the words from `first` on, or null when one is unknown, lacks its time, or is excluded by one before it. */
 function optionsOf(
   words: readonly string[],
-  groups: readonly (readonly string[])[],
+  first: number,
+  known: ReadonlySet<string>,
 ): Options | null {
-  const flags = new Set<string>();
-  let time: Options['time'] = null;
-  for (let at = 0; at < words.length; at += 1) {
-    const option = words[at]!.toUpperCase();
-    const group = groups.find((names) => names.includes(option));
-    if (group === undefined || group.some((name) => name !== option && flags.has(name)))
-      return null;
-    flags.add(option);
-    const unit = timeUnits.get(option);
-    if (unit === undefined) continue;
-    at += 1;
-    const text = words[at];
-    if (text === undefined) return null;
-    time = { unit, text };
+  const options: Options = { condition: null, expiry: null, time: null, get: false };
+  for (let at = first; at < words.length; at += 1) {
+    let option = words[at]!;
+    if (!known.has(option)) {
+      option = option.toUpperCase();
+      if (!known.has(option)) return null;
+    }
+    if (option === 'GET') options.get = true;
+    else if (option === 'NX' || option === 'XX') {
+      if ((options.condition ??= option) !== option) return null;
+    } else {
+      if ((options.expiry ??= option) !== option) return null;
+      const unit = timeUnits.get(option);
+      if (unit === undefined) continue;
+      at += 1;
+      if (at === words.length) return null;
+      options.time = { unit, text: words[at]! };
+    }
   }
-  return { flags, time };
+  return options;
 }

@@ -143,10 +143,13 @@ export class RedisStore {
 
   /** One command, a client's or a script's. */
   #run(command: readonly string[], nowMs: number): Reply {
-    const [verb = '', ...args] = command;
-    const known = verbs.get(verb) ?? verbs.get(verb.toUpperCase());
+    const verb = command[0] ?? '';
+    const args = command.slice(1);
+    const known =
+      verbs.get(verb) ?? (ON_SERVER.has(verb) ? undefined : verbs.get(verb.toUpperCase()));
     if (known === undefined) return this.#onServer(verb, args, nowMs);
-    const [least, greatest] = known.arity;
+    const least = known.arity[0];
+    const greatest = known.arity[1];
     const tooMany = args.length > greatest;
     // Redis knows one number of arguments, or the least: a greatest number is the command's own affair, after the file.
     if (args.length < least || (tooMany && least === greatest))
@@ -156,14 +159,17 @@ export class RedisStore {
     if (refusal !== null) return refusal;
     if (known.needsFile) this.#isFull = false;
     if (tooMany) return wrongArity(verb.toLowerCase());
-    return known.run(args, this.#accessAt(nowMs, known.peeks !== true));
+    return known.run(
+      args,
+      new CommandKeys(this, this.#parts, nowMs, known.peeks === true ? NO_LIMITS : this.#limits),
+    );
   }
 
   /** The key as every command sees it now; expired keys are removed on the way. */
   live(key: string, nowMs: number): StoredValue | undefined {
     const stored = this.#keys.get(key);
     if (stored === undefined || !isOver(stored, nowMs)) return stored;
-    this.#remove(key, 'expired');
+    this.remove(key, 'expired');
     return undefined;
   }
 
@@ -174,8 +180,11 @@ export class RedisStore {
 
   /** One round of the active expiry cycle: removes every key whose deadline has come. */
   expire(nowMs: number): void {
-    for (const [key, stored] of [...this.#keys])
-      if (isOver(stored, nowMs)) this.#remove(key, 'expired');
+    const overdue: string[] = [];
+    this.#keys.forEach((stored, key) => {
+      if (isOver(stored, nowMs)) overdue.push(key);
+    });
+    for (let at = 0; at < overdue.length; at += 1) this.remove(overdue[at]!, 'expired');
   }
 
   /** Takes over a change from the append-only file or from the primary, without telling anybody. */
@@ -203,46 +212,20 @@ export class RedisStore {
     return effects;
   }
 
-  #accessAt(nowMs: number, touches: boolean): KeyAccess {
-    const look = (key: string): StoredValue | undefined => {
-      const stored = this.live(key, nowMs);
-      if (touches && stored !== undefined) this.#limits.used(key);
-      return stored;
-    };
-    return {
-      nowMs,
-      lengthOf: this.#parts.lengthOf,
-      below: this.#parts.below,
-      names: () => this.#namesAt(nowMs),
-      get: (key) => look(key)?.value,
-      live: look,
-      put: (key, value) => {
-        if (value === null) this.#remove(key, 'deleted');
-        else this.#store(key, value, this.#keys.get(key)?.deadlineMs ?? null);
-      },
-      store: (key, value, deadlineMs) => {
-        this.#store(key, value, deadlineMs);
-      },
-      flush: () => {
-        for (const key of [...this.#keys.keys()]) this.#remove(key, 'deleted');
-      },
-    };
-  }
-
-  #namesAt(nowMs: number): readonly string[] {
+  /** The keys that are not overdue. */
+  namesAt(nowMs: number): readonly string[] {
     return [...this.#keys].flatMap(([key, stored]) => (isOver(stored, nowMs) ? [] : [key]));
   }
 
   /** The commands that need more of the server than its keys. */
   #onServer(verb: string, args: readonly string[], nowMs: number): Reply {
-    switch (verb.toUpperCase()) {
+    const name = ON_SERVER.has(verb) ? verb : verb.toUpperCase();
+    switch (name) {
       case 'PUBLISH':
         return args.length === 2 ? this.#publish(args[0]!, args[1]!) : wrongArity('publish');
       case 'EVAL':
       case 'EVALSHA':
-        return this.#parts.scripts.evaluate(verb.toUpperCase(), args, (...command) =>
-          this.#run(command, nowMs),
-        );
+        return this.#parts.scripts.evaluate(name, args, (...command) => this.#run(command, nowMs));
       case 'SCRIPT':
         return this.#parts.scripts.manage(args);
       default:
@@ -252,20 +235,66 @@ export class RedisStore {
 
   /** The memory is full. */
   evict(key: string): void {
-    this.#remove(key, 'evicted');
+    this.remove(key, 'evicted');
   }
 
-  #store(key: string, value: Value, deadlineMs: number | null): void {
+  /** A command stores this. */
+  store(key: string, value: Value, deadlineMs: number | null): void {
     const before = this.#keys.get(key);
     this.#keys.set(key, { value, deadlineMs });
     this.#limits.used(key);
     this.#onEffect({ op: 'set', key, value, deadlineMs }, before);
   }
 
-  #remove(key: string, why: Removal): void {
+  remove(key: string, why: Removal): void {
     const before = this.#keys.get(key);
     this.#keys.delete(key);
     this.#onEffect({ op: 'del', key, why }, before);
+  }
+}
+
+/** The data set as one command sees it. */
+class CommandKeys implements KeyAccess {
+  readonly nowMs: number;
+  readonly lengthOf: StoreParts['lengthOf'];
+  readonly below: StoreParts['below'];
+  readonly #store: RedisStore;
+  /** Told of the keys that the command looks at. */
+  readonly #limits: Limits;
+
+  constructor(store: RedisStore, { lengthOf, below }: StoreParts, nowMs: number, limits: Limits) {
+    this.nowMs = nowMs;
+    this.lengthOf = lengthOf;
+    this.below = below;
+    this.#store = store;
+    this.#limits = limits;
+  }
+
+  names(): readonly string[] {
+    return this.#store.namesAt(this.nowMs);
+  }
+
+  get(key: string): Value | undefined {
+    return this.live(key)?.value;
+  }
+
+  live(key: string): StoredValue | undefined {
+    const stored = this.#store.live(key, this.nowMs);
+    if (stored !== undefined) this.#limits.used(key);
+    return stored;
+  }
+
+  put(key: string, value: Value | null): void {
+    if (value === null) this.#store.remove(key, 'deleted');
+    else this.store(key, value, this.#store.stored(key)?.deadlineMs ?? null);
+  }
+
+  store(key: string, value: Value, deadlineMs: number | null): void {
+    this.#store.store(key, value, deadlineMs);
+  }
+
+  flush(): void {
+    for (const [key] of this.#store.entries()) this.#store.remove(key, 'deleted');
   }
 }
 

@@ -6,7 +6,7 @@ import type { Reply } from './reply.ts';
 
 /** The verbs on one string, those with a time to live aside: these keep it. */
 export const stringVerbs: Readonly<Record<string, Verb>> = {
-  GET: { arity: [1, 1], needsFile: false, run: ([key], keys) => stringOf(keys, key!) },
+  GET: { arity: [1, 1], needsFile: false, run: (args, keys) => stringOf(keys, args[0]!) },
   GETDEL: { arity: [1, 1], needsFile: true, run: getdel },
   STRLEN: {
     arity: [1, 1],
@@ -22,7 +22,8 @@ export const stringVerbs: Readonly<Record<string, Verb>> = {
 
 /** The string, nil, or the error of another type. */
 export function stringOf(keys: KeyAccess, key: string): Reply {
-  return onString(keys, key, (text) => text ?? NIL);
+  const value = keys.get(key);
+  return typeof value === 'object' ? WRONG_TYPE : (value ?? NIL);
 }
 
 function getdel([key]: readonly string[], keys: KeyAccess): Reply {

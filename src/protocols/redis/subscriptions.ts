@@ -11,9 +11,13 @@ export class Subscriptions {
   readonly #listeners = new Map<string, Set<NodeId>>();
 
   /** The answer to SUBSCRIBE and UNSUBSCRIBE; undefined for any other command. */
-  execute([verb = '', channel, ...more]: readonly string[], client: NodeId): Reply | undefined {
+  execute(command: readonly string[], client: NodeId): Reply | undefined {
+    const verb = command[0] ?? '';
+    // Every command comes here, and most are short.
+    if (verb.length < 'subscribe'.length) return undefined;
     const word = verb.toLowerCase();
     if (word !== 'subscribe' && word !== 'unsubscribe') return undefined;
+    const [, channel, ...more] = command;
     if (channel === undefined)
       return word === 'subscribe' ? wrongArity(word) : notModelled('UNSUBSCRIBE from all channels');
     if (more.length > 0) return notModelled(`${word.toUpperCase()} with more than one channel`);
