@@ -35,7 +35,7 @@ export class FairLock extends RedLock {
 
   /** A lock that is free and not ours is the first waiter's, who has been told; we are told after it. */
   protected override freeUs({ replies }: Ballot): number {
-    const [reply] = replies.values();
+    const [reply] = replies;
     if (!Array.isArray(reply)) return 0;
     const [, leftMs] = reply as [place: number, leftMs: number];
     return leftMs > 0 ? 1_000 * leftMs : this.config.fairWaitUs;

@@ -77,6 +77,7 @@ export class FairOrder {
 
   /** The answer to a question: a place in the queue from 1, or 0 for the lock. */
   answered(command: readonly string[], reply: Reply): void {
+    if (this.#waiters.size === 0) return;
     const question = this.#asking.get(command);
     const place = placeIn(reply);
     if (question === undefined || place === null || place === 0) return;
@@ -116,6 +117,8 @@ export class FairOrder {
 
   /** The server's queue, by its own key. */
   queued(queue: string, values: readonly string[]): void {
+    // Told of every key that goes, and most never were a queue.
+    if (values.length === 0 && !this.#queues.has(queue)) return;
     for (const value of this.#queues.get(queue) ?? []) {
       const goneUs = this.#goneUs(value);
       if (goneUs !== null && !values.includes(value))
@@ -187,8 +190,7 @@ function newcomer(value: string, key: string, client: NodeId, cameAt: number): W
 
 /** The lock and the value of a request for a fair lock; null for any other command. */
 function questionOf(command: readonly string[]): { key: string; value: string } | null {
-  const [, script, , key, , , value] = command;
-  return isFairQuestion(script) ? { key: key!, value: value! } : null;
+  return isFairQuestion(command[1]) ? { key: command[3]!, value: command[6]! } : null;
 }
 
 export function isFairQuestion(script: string | undefined): boolean {

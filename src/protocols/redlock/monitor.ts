@@ -8,7 +8,7 @@ import type { ReportViolation } from '../protocol.ts';
 import type { Copy, RedisObserver, Reply } from '../redis/index.ts';
 import { driftOf, quorumOf, type RedlockConfig } from './config.ts';
 import { ClientTime } from './client-time.ts';
-import { Copies } from './copies.ts';
+import { Copies, reachedBy } from './copies.ts';
 import { ExpiryWindow } from './expiry-window.ts';
 import { FairOrder } from './fair-order.ts';
 import { LockSets } from './lock-sets.ts';
@@ -29,9 +29,10 @@ interface AttemptRecord {
   ended: Moment | null;
   /** When its client died with it. */
   died: Moment | null;
-  readonly releasedOn: Set<NodeId>;
+  /** By node: whether a release is known to be on its way there. */
+  readonly releasedOn: boolean[];
   /** By node: until when it promised to keep the key, by true time and less the drift margin. */
-  readonly promisesUs: Map<NodeId, number>;
+  readonly promisesUs: (number | undefined)[];
 }
 
 interface Promised {
@@ -39,7 +40,7 @@ interface Promised {
   readonly untilUs: number;
 }
 
-interface GrantRecord extends Grant {
+interface GrantRecord extends Pick<Grant, 'id' | 'key' | 'client'> {
   /** On the nodes. */
   readonly value: string;
   readonly needed: number;
@@ -75,8 +76,11 @@ export class RedlockMonitor implements RedisObserver {
   readonly #attempts = new Map<string, AttemptRecord>();
   /** The command that a server is at. */
   #command: readonly string[] = [];
-  /** By command, as an object: what its answer will promise. One that a power loss takes away is never given. */
-  readonly #promising = new WeakMap<readonly string[], Promised>();
+  /**
+   * By command, as an object, and by node (a pair has one place): what its answer will promise. One that a power loss takes away is
+   * never given. Not a weak map, whose values outlive collections of the young.
+   */
+  readonly #promising = new Map<readonly string[], (Promised | undefined)[]>();
   #grants: GrantRecord[] = [];
 
   constructor(
@@ -136,8 +140,8 @@ export class RedlockMonitor implements RedisObserver {
       extensions: 0,
       ended: null,
       died: null,
-      releasedOn: new Set(),
-      promisesUs: earlier?.promisesUs ?? new Map<NodeId, number>(),
+      releasedOn: new Array<boolean>(this.#nodes.length).fill(false),
+      promisesUs: earlier?.promisesUs ?? [],
     });
   }
 
@@ -174,15 +178,12 @@ export class RedlockMonitor implements RedisObserver {
   /** A grant of several locks counts as one of each. */
   granted(grant: Grant, votes: number, validityUs: number): void {
     const value = grant.id;
-    for (const key of this.#keysOf(value)) {
-      const own = key === grant.key;
-      const token = own ? grant.token : null;
-      this.#grantedOne(
-        { ...grant, key, token, id: idOf(value, key, own) },
-        value,
-        votes,
-        validityUs,
-      );
+    const keys = this.#keysOf(value);
+    for (let at = 0; at < keys.length; at += 1) {
+      const key = keys[at]!;
+      const one =
+        key === grant.key ? grant : { ...grant, key, token: null, id: idOf(value, key, false) };
+      this.#grantedOne(one, value, votes, validityUs);
     }
   }
 
@@ -198,24 +199,30 @@ export class RedlockMonitor implements RedisObserver {
         ),
       );
     this.#grants = this.#grants.filter((one) => this.#standsUntilUs(one) > this.#nowUs());
-    const other = this.#grants.find(({ key, id }) => key === grant.key && id !== grant.id);
+    const other = this.#grants.find((one) => one.key === grant.key && one.id !== grant.id);
     if (other !== undefined) this.#reportOverlap(other, grant);
-    this.#grants.push({ value, needed: Math.min(this.#quorum, votes), ...grant });
+    const { id, key, client } = grant;
+    this.#grants.push({ id, key, client, value, needed: Math.min(this.#quorum, votes) });
     this.judge.granted(grant);
   }
 
   releaseSent(value: string, node: NodeId): void {
-    this.#attempts.get(value)?.releasedOn.add(node);
+    this.#noteRelease(value, node, true);
   }
 
   /** The client heard of a copy that it no longer wants: what it sent before does not count. */
   lateVote(value: string, node: NodeId): void {
-    this.#attempts.get(value)?.releasedOn.delete(node);
+    this.#noteRelease(value, node, false);
   }
 
   /** The client learned that the node did not carry the release out. */
   releaseRefused(value: string, node: NodeId): void {
-    this.#attempts.get(value)?.releasedOn.delete(node);
+    this.#noteRelease(value, node, false);
+  }
+
+  #noteRelease(value: string, node: NodeId, isSent: boolean): void {
+    const attempt = this.#attempts.get(value);
+    if (attempt !== undefined) attempt.releasedOn[node] = isSent;
   }
 
   /** The attempt failed, or its lock is being released. */
@@ -226,8 +233,9 @@ export class RedlockMonitor implements RedisObserver {
   }
 
   beliefEnded(value: string): void {
-    for (const [at, key] of this.#keysOf(value).entries())
-      this.judge.beliefEnded(idOf(value, key, at === 0));
+    const keys = this.#keysOf(value);
+    for (let at = 0; at < keys.length; at += 1)
+      this.judge.beliefEnded(idOf(value, keys[at]!, at === 0));
   }
 
   /** When the nodes had ended a grant; null while enough of them keep it. */
@@ -260,7 +268,7 @@ export class RedlockMonitor implements RedisObserver {
     this.fairOrder.restarted();
     this.expiryWindow.awake(node);
     this.#copies.started(node, peek);
-    for (const value of this.#copies.heldBy(node)) this.#copies.ended(node, value, 0);
+    this.#copies.restarted(node);
   }
 
   stored(node: NodeId, key: string, copy: Copy, by: NodeId | null): void {
@@ -286,10 +294,9 @@ export class RedlockMonitor implements RedisObserver {
           [fact`If it dies now, everybody waits for longer than was agreed.`],
         ),
       );
-    this.#promising.set(this.#command, {
-      value: copy.value,
-      untilUs: this.#nowUs() + this.#promiseUs,
-    });
+    let promises = this.#promising.get(this.#command);
+    if (promises === undefined) this.#promising.set(this.#command, (promises = []));
+    promises[this.#placeOf(node)] = { value: copy.value, untilUs: this.#nowUs() + this.#promiseUs };
   }
 
   removed(
@@ -305,7 +312,7 @@ export class RedlockMonitor implements RedisObserver {
     const attempt = this.#attempts.get(value);
     if (attempt === undefined) return;
     if (why !== 'expired') {
-      if (by === attempt.client) attempt.promisesUs.delete(node);
+      if (by === attempt.client) attempt.promisesUs[node] = undefined;
       else if (by !== null) this.#reportForeign(node, key, attempt.client, by);
       return;
     }
@@ -322,7 +329,7 @@ export class RedlockMonitor implements RedisObserver {
 
   /** A release to either of a pair counts: what becomes of it at a fail-over is the pair's affair. */
   #wasTold({ releasedOn }: AttemptRecord, node: NodeId): boolean {
-    return this.#failover ? releasedOn.size > 0 : releasedOn.has(node);
+    return this.#failover ? releasedOn.includes(true) : releasedOn[node] === true;
   }
 
   /** Whoever is done with a lock tells every node so, unless it dies first. */
@@ -352,19 +359,22 @@ export class RedlockMonitor implements RedisObserver {
   }
 
   answered(node: NodeId, command: readonly string[], reply: Reply): void {
-    const promise = this.#promising.get(command);
-    if (promise !== undefined)
-      this.#attempts.get(promise.value)?.promisesUs.set(node, promise.untilUs);
+    const promise = this.#promising.get(command)?.[this.#placeOf(node)];
+    if (promise !== undefined) {
+      const attempt = this.#attempts.get(promise.value);
+      if (attempt !== undefined) attempt.promisesUs[node] = promise.untilUs;
+    }
     this.fairOrder.answered(command, reply);
     this.#lockSets?.answered(node, command);
   }
 
   /** Until when enough nodes have promised to keep this grant. */
   #standsUntilUs({ value, needed }: GrantRecord): number {
-    const promises = [...(this.#attempts.get(value)?.promisesUs.values() ?? [])].sort(
-      (a, b) => b - a,
-    );
-    return promises[needed - 1] ?? 0;
+    return reachedBy(needed, this.#attempts.get(value)?.promisesUs ?? []);
+  }
+
+  #placeOf(node: NodeId): number {
+    return this.#failover ? 0 : node;
   }
 
   /** When whoever made the attempt gave it up, released its lock or died. */
@@ -415,5 +425,6 @@ function idOf(value: string, key: string, first: boolean): string {
 }
 
 function valueOf(id: string): string {
-  return id.split(' ', 1)[0]!;
+  const end = id.indexOf(' ');
+  return end < 0 ? id : id.slice(0, end);
 }

@@ -1,76 +1,121 @@
 import type { NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
-import { andThen } from '../and-then.ts';
-import type { Reply } from '../redis/index.ts';
+import type { RedisRequest, Reply } from '../redis/index.ts';
+import type { Errand, RedisCaller } from './redis-caller.ts';
 
 /** How the nodes answered so far. */
 export interface Ballot {
   readonly yes: NodeId[];
   readonly no: NodeId[];
   readonly silent: NodeId[];
-  /** Replies of those that answered in time. */
-  readonly replies: Map<NodeId, Reply>;
+  /** By node: replies of those that answered in time. */
+  readonly replies: (Reply | undefined)[];
 }
 
-export interface QuorumCallOptions {
-  readonly nodes: readonly NodeId[];
-  readonly sequential: boolean;
-  readonly nodeTimeoutUs: number;
-  /** Asks one node; undefined when it stayed silent for longer than anybody cares (null is Redis' nil). */
-  readonly ask: (node: NodeId) => Task<Reply | undefined>;
+/** What to ask of every node, and what to do with the answers. Nodes that are asked at once get the same message. */
+export interface Question extends Errand {
+  /** Default: all. */
+  readonly nodes?: readonly NodeId[];
   readonly isYes: (reply: Reply) => boolean;
-  /** Whether the outcome is known, perhaps before all nodes have been heard. */
-  readonly isSettled: (ballot: Ballot) => boolean;
-  /** In turn: whether the next node is asked when it is. */
-  readonly asksOn: (ballot: Ballot) => boolean;
+  /** In turn: whether the next node is asked when the outcome is known. Default: in any case. */
+  readonly asksOn?: (ballot: Ballot) => boolean;
   readonly then: (ballot: Ballot) => void;
   /** An answer after its node's timeout, or after `then`. */
-  readonly late: (node: NodeId, yes: boolean) => void;
+  readonly late?: (node: NodeId, yes: boolean) => void;
+}
+
+/** What all calls of one client have in common. */
+export interface CallPorts {
+  readonly env: NodeEnv;
+  readonly caller: RedisCaller;
+  readonly sequential: boolean;
+  readonly nodeTimeoutUs: number;
+  /** Whether the outcome is known, perhaps before all `asked` nodes have been heard. */
+  readonly isSettled: (ballot: Ballot, asked: number) => boolean;
+}
+
+/** One node that was asked. */
+interface Contact {
+  readonly node: NodeId;
+  /** It has answered, or was given up. */
+  counted: boolean;
 }
 
 /** Asks nodes, at once or in turn, each given up after a timeout of its own, and says once how it ended. */
-export function quorumCall(env: NodeEnv, options: QuorumCallOptions): void {
-  const { nodes, sequential, nodeTimeoutUs } = options;
-  const ballot: Ballot = { yes: [], no: [], silent: [], replies: new Map() };
-  let over = false;
-  if (nodes.length === 0) settle(0);
-  else if (sequential) contact(0);
-  else
-    nodes.forEach((_, index) => {
-      contact(index);
-    });
+export class QuorumCall implements Errand {
+  readonly #ports: CallPorts;
+  readonly #nodes: readonly NodeId[];
+  /** Not the question itself: questions have many shapes. */
+  readonly request: Question['request'];
+  readonly sending: Question['sending'];
+  readonly #isYes: Question['isYes'];
+  readonly #asksOn: Question['asksOn'];
+  readonly #then: Question['then'];
+  readonly #late: Question['late'];
+  readonly #ballot: Ballot = { yes: [], no: [], silent: [], replies: [] };
+  #contacted = 0;
+  #over = false;
 
-  function settle(next: number): void {
-    if (!over && options.isSettled(ballot)) {
-      over = true;
-      options.then(ballot);
-    }
-    if (sequential && next < nodes.length && (!over || options.asksOn(ballot))) contact(next);
+  constructor(ports: CallPorts, nodes: readonly NodeId[], question: Question) {
+    this.#ports = ports;
+    this.#nodes = nodes;
+    this.request = question.request;
+    this.sending = question.sending;
+    this.#isYes = question.isYes;
+    this.#asksOn = question.asksOn;
+    this.#then = question.then;
+    this.#late = question.late;
   }
 
-  function contact(index: number): void {
-    const node = nodes[index]!;
-    let counted = false;
-    env.spawn(andThen(options.ask(node), answered));
-    env.spawn(andThen(env.sleep(nodeTimeoutUs), giveUp));
-
-    function answered(reply: Reply | undefined): void {
-      if (reply === undefined) return;
-      const yes = options.isYes(reply);
-      const late = counted || over;
-      if (!counted) {
-        counted = true;
-        ballot.replies.set(node, reply);
-        (yes ? ballot.yes : ballot.no).push(node);
-        settle(index + 1);
-      }
-      if (late) options.late(node, yes);
+  start(): void {
+    if (this.#nodes.length === 0) {
+      this.#settle();
+      return;
     }
+    const request = this.request();
+    const count = this.#ports.sequential ? 1 : this.#nodes.length;
+    while (this.#contacted < count) this.#contactNext(request);
+  }
 
-    function giveUp(): void {
-      if (counted) return;
-      counted = true;
-      ballot.silent.push(node);
-      settle(index + 1);
+  #contactNext(request: RedisRequest): void {
+    const { env, caller } = this.#ports;
+    const contact: Contact = { node: this.#nodes[this.#contacted]!, counted: false };
+    this.#contacted += 1;
+    env.spawn(
+      caller.ask(contact.node, request, this, (reply) => {
+        this.#answered(contact, reply);
+      }),
+    );
+    env.spawn(this.#giveUp(contact));
+  }
+
+  #answered(contact: Contact, reply: Reply): void {
+    const { node, counted } = contact;
+    const yes = this.#isYes(reply);
+    const late = counted || this.#over;
+    if (!counted) {
+      contact.counted = true;
+      this.#ballot.replies[node] = reply;
+      (yes ? this.#ballot.yes : this.#ballot.no).push(node);
+      this.#settle();
     }
+    if (late) this.#late?.(node, yes);
+  }
+
+  *#giveUp(contact: Contact): Task {
+    yield* this.#ports.env.sleep(this.#ports.nodeTimeoutUs);
+    if (contact.counted) return;
+    contact.counted = true;
+    this.#ballot.silent.push(contact.node);
+    this.#settle();
+  }
+
+  #settle(): void {
+    const ballot = this.#ballot;
+    if (!this.#over && this.#ports.isSettled(ballot, this.#nodes.length)) {
+      this.#over = true;
+      this.#then(ballot);
+    }
+    if (this.#contacted === this.#nodes.length) return;
+    if (!this.#over || (this.#asksOn?.(ballot) ?? true)) this.#contactNext(this.request());
   }
 }

@@ -1,7 +1,15 @@
-import type { NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
+import type { CallResult, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import { isNoScript } from '../redis/index.ts';
 import type { RedisReply, RedisRequest, Reply } from '../redis/index.ts';
 import type { RedlockConfig } from './config.ts';
+
+/** What is asked of nodes. */
+export interface Errand {
+  /** The request as it is at this moment. */
+  readonly request: () => RedisRequest;
+  /** Told each time that it leaves for a node. */
+  readonly sending?: ((node: NodeId) => void) | undefined;
+}
 
 /** Talks to Redis servers: sends a script again that a restart has forgotten, and finds the primary of a pair. */
 export class RedisCaller {
@@ -23,15 +31,24 @@ export class RedisCaller {
     this.#onNoScript = onNoScript;
   }
 
-  /** One node's answer, however late, up to the time to live; undefined after that (null is Redis' nil). */
-  *ask(node: NodeId, request: () => RedisRequest): Task<Reply | undefined> {
-    const first = request();
-    const reply = yield* this.#insist(node, first);
-    if (reply === undefined || !isNoScript(reply)) return reply;
-    this.#onNoScript(node, first);
-    if (!this.#retriesNoScript()) return reply;
+  /** Sends `request`, which the errand has just made. `then` gets the answer, however late, up to the time to live. */
+  *ask(node: NodeId, request: RedisRequest, errand: Errand, then: (reply: Reply) => void): Task {
+    errand.sending?.(node);
+    const { failover, ttlUs } = this.#config;
+    let reply = failover
+      ? yield* this.#insist(node, request)
+      : replyIn(yield* this.#env.call<RedisReply>(node, request, ttlUs));
+    if (reply !== undefined && isNoScript(reply)) {
+      this.#onNoScript(node, request);
+      if (this.#retriesNoScript()) reply = yield* this.#sendScript(node, request, errand);
+    }
+    if (reply !== undefined) then(reply);
+  }
+
+  #sendScript(node: NodeId, first: RedisRequest, errand: Errand): Task<Reply | undefined> {
+    errand.sending?.(node);
     const command = ['EVAL', ...first.command.slice(1)];
-    return yield* this.#call(node, { ...request(), command });
+    return this.#call(node, { type: errand.request().type, command });
   }
 
   /**
@@ -39,10 +56,10 @@ export class RedisCaller {
    * can live. (Redisson tries a command several times, for some seconds.)
    */
   *#insist(node: NodeId, request: RedisRequest): Task<Reply | undefined> {
-    const { failover, nodeTimeoutUs, ttlUs } = this.#config;
+    const { nodeTimeoutUs, ttlUs } = this.#config;
     const untilUs = this.#env.monotonicUs() + ttlUs;
     let reply = yield* this.#call(node, request);
-    if (!failover || request.type !== 'Release') return reply;
+    if (request.type !== 'Release') return reply;
     while ((reply === undefined || isReadOnly(reply)) && this.#env.monotonicUs() < untilUs) {
       if (reply !== undefined) yield* this.#env.sleep(nodeTimeoutUs);
       reply = yield* this.#call(node, request);
@@ -67,8 +84,13 @@ export class RedisCaller {
     // The other one of the pair may have taken over.
     if (failover && (!result.ok || refused) && address === this.#primary)
       this.#primary = 1 - address;
-    return result.ok ? result.message.reply : undefined;
+    return replyIn(result);
   }
+}
+
+/** Undefined: there was none in time (null is Redis' nil). */
+function replyIn(result: CallResult<RedisReply>): Reply | undefined {
+  return result.ok ? result.message.reply : undefined;
 }
 
 function isReadOnly(reply: Reply): boolean {

@@ -2,30 +2,18 @@ import type { NodeEnv, NodeId } from '../../sim/engine/env.ts';
 import { andThen } from '../and-then.ts';
 import type { LockService } from '../locks/index.ts';
 import { isOk, releaseChannel } from '../redis/index.ts';
-import type { Published, RedisRequest, Reply } from '../redis/index.ts';
+import type { Published, RedisRequest } from '../redis/index.ts';
 import type { Attempt } from './attempt.ts';
 import type { RedlockConfig } from './config.ts';
 import { Keeper } from './keeper.ts';
 import type { Lock } from './lock.ts';
 import { LossSignal, type LossReason } from './loss-signal.ts';
 import type { RedlockMonitor } from './monitor.ts';
-import { quorumCall, type Ballot } from './quorum-call.ts';
-import { RedisCaller } from './redis-caller.ts';
+import { QuorumCall, type Ballot, type CallPorts, type Question } from './quorum-call.ts';
+import { RedisCaller, type Errand } from './redis-caller.ts';
 import { RedLockRules } from './rules.ts';
 import { quorumToken, singleNodeToken, type TokenPorts } from './tokens.ts';
 import { Notified, Polling, type Waiting } from './waiting.ts';
-
-/** What to ask of every node, and what to do with the answers. */
-export interface Question {
-  /** Default: all. */
-  readonly nodes?: readonly NodeId[];
-  readonly request: (node: NodeId) => RedisRequest;
-  readonly isYes: (reply: Reply) => boolean;
-  /** Default: the nodes not asked yet are asked in any case. */
-  readonly asksOn?: (ballot: Ballot) => boolean;
-  readonly then: (ballot: Ballot) => void;
-  readonly late?: (node: NodeId, yes: boolean) => void;
-}
 
 export type ThenLock = (lock: Lock | null) => void;
 
@@ -34,8 +22,10 @@ export type ThenLock = (lock: Lock | null) => void;
  * with a majority and time left after the time spent and the drift margin; otherwise release on all nodes.
  */
 export class RedLock extends RedLockRules implements LockService<Lock> {
+  /** Those that have not failed, by their values. */
   readonly #attempts = new Map<string, Attempt>();
   readonly #caller: RedisCaller;
+  readonly #calls: CallPorts;
   readonly #keeper: Keeper;
   readonly #tokens: TokenPorts;
   protected readonly waiting: Waiting;
@@ -50,6 +40,13 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
         if (type === 'Release') monitor?.releaseRefused(firstArgument(command), node);
       },
     );
+    this.#calls = {
+      env,
+      caller: this.#caller,
+      sequential: config.contact === 'sequential',
+      nodeTimeoutUs: config.nodeTimeoutUs,
+      isSettled: (ballot, asked) => this.isSettled(ballot, asked),
+    };
     this.#keeper = new Keeper(env, config, {
       clockUs: () => this.clockUs(),
       ttlUs: () => this.ttlUs(),
@@ -229,6 +226,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   }
 
   protected fail(attempt: Attempt, then: ThenLock): void {
+    this.#attempts.delete(attempt.value);
     if (this.releasesOnFailure()) this.#releaseAll(attempt, () => undefined);
     else {
       attempt.ended = true;
@@ -254,38 +252,30 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   #releaseAll(attempt: Attempt, then: () => void): void {
     attempt.ended = true;
     this.monitor?.attemptEnded(attempt.value);
-    this.askAll({
-      nodes: this.releaseTargets(attempt),
-      request: (node) => this.#releaseFor(attempt, node),
-      isYes: () => true,
-      then,
-    });
+    const { request, sending } = this.#releasing(attempt);
+    this.askAll({ nodes: this.releaseTargets(attempt), request, sending, isYes: () => true, then });
   }
 
   #releaseOne(attempt: Attempt, node: NodeId): void {
-    this.env.spawn(this.#caller.ask(node, () => this.#releaseFor(attempt, node)));
+    const errand = this.#releasing(attempt);
+    this.env.spawn(this.#caller.ask(node, errand.request(), errand, () => undefined));
   }
 
-  #releaseFor(attempt: Attempt, node: NodeId): RedisRequest {
+  #releasing(attempt: Attempt): Errand {
+    return {
+      request: () => this.#releaseOf(attempt),
+      sending: (node) => this.monitor?.releaseSent(attempt.value, node),
+    };
+  }
+
+  #releaseOf(attempt: Attempt): RedisRequest {
     const { key, value, released } = attempt;
-    this.monitor?.releaseSent(value, node);
     const keptUs = released ? this.keptUs(attempt) : 0;
     return keptUs > 0 ? this.keepRequest(key, value, keptUs) : this.releaseRequest(key, value);
   }
 
   protected askAll(question: Question): void {
-    const { nodes = this.nodes } = question;
-    quorumCall(this.env, {
-      nodes,
-      sequential: this.config.contact === 'sequential',
-      nodeTimeoutUs: this.config.nodeTimeoutUs,
-      ask: (node) => this.#caller.ask(node, () => question.request(node)),
-      isYes: question.isYes,
-      isSettled: (ballot) => this.isSettled(ballot, nodes.length),
-      asksOn: question.asksOn ?? (() => true),
-      then: question.then,
-      late: question.late ?? (() => undefined),
-    });
+    new QuorumCall(this.#calls, question.nodes ?? this.nodes, question).start();
   }
 
   protected after(delayUs: number, act: () => void): void {

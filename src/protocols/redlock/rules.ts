@@ -1,4 +1,5 @@
 import type { NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { hexOf } from '../hex.ts';
 import { isOk, releaseChannel } from '../redis/index.ts';
 import type { RedisRequest, Reply } from '../redis/index.ts';
 import type { Attempt } from './attempt.ts';
@@ -63,7 +64,7 @@ export class RedLockRules {
   /** The keys that refused us are gone after their time to live: of a majority, then. A node that did not refuse is free now. */
   protected freeUs({ replies }: Ballot): number {
     const left = this.nodes.map((node) => {
-      const reply = replies.get(node);
+      const reply = replies[node];
       return typeof reply === 'number' ? reply : 0;
     });
     return 1_000 * left.sort((a, b) => a - b)[this.quorum() - 1]!;
@@ -120,13 +121,15 @@ export class RedLockRules {
   /** Unique to the attempt, so that a release hits nothing else (RD, correct implementation). */
   protected newValue(): string {
     const stream = this.env.random('lock-value');
-    const word = (): string => stream.below(0x1_0000_0000).toString(16).padStart(8, '0');
-    return word() + word() + word() + word();
+    let value = '';
+    for (let words = 0; words < 4; words += 1) value += hexOf(stream.below(0x1_0000_0000));
+    return value;
   }
 
   /** Every lock of a section on this key: taken, extended and released as one. */
   protected keysOf(key: string): readonly string[] {
-    return [key, ...(this.config.alsoLocks[key] ?? [])];
+    const others = this.config.alsoLocks[key];
+    return others === undefined ? [key] : [key, ...others];
   }
 
   protected setRequest(key: string, value: string): RedisRequest {
@@ -186,7 +189,7 @@ export class RedLockRules {
 
   /** All nodes (RD step 5), those that surely hold the key first: one whose answer was lost may have set it all the same. */
   protected releaseTargets({ acked }: Attempt): readonly NodeId[] {
-    return [...acked, ...this.nodes.filter((node) => !acked.includes(node))];
+    return acked.concat(this.nodes.filter((node) => !acked.includes(node)));
   }
 
   /** Whether a failed attempt releases what it may have set. */

@@ -1,6 +1,5 @@
 import type { RedisRequest } from '../redis/index.ts';
-import type { Ballot } from './quorum-call.ts';
-import type { Question } from './redlock.ts';
+import type { Ballot, Question } from './quorum-call.ts';
 
 /** What a source of tokens needs of the lock it serves. */
 export interface TokenPorts {
@@ -27,7 +26,9 @@ export function quorumToken(ports: TokenPorts, key: string, then: Then): void {
     request: () => ({ type: 'Get', command: ['GET', fenceKey(key)] }),
     isYes: () => true,
     then: (ballot) => {
-      const token = 1 + Math.max(...[...ballot.replies.values()].map(Number));
+      const token =
+        1 +
+        ballot.yes.reduce((most, node) => Math.max(most, Number(ballot.replies[node])), -Infinity);
       if (!ports.isWon(ballot)) then(null);
       else if (!ports.writesBack()) then(token);
       else writeBack(ports, key, token, then);

@@ -1,6 +1,5 @@
 import type { Published } from '../redis/index.ts';
-import type { Ballot } from './quorum-call.ts';
-import type { Question } from './redlock.ts';
+import type { Ballot, Question } from './quorum-call.ts';
 
 /** What waiting for a lock needs of the lock service. Times in µs of the client's clock. */
 export interface WaitingPorts {

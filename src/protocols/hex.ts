@@ -1,0 +1,9 @@
+const BYTES: readonly string[] = Array.from({ length: 256 }, (_, byte) =>
+  byte.toString(16).padStart(2, '0'),
+);
+
+/** The eight hexadecimal digits of 32 bits. `toString(16)` is slow for numbers beyond 31 bits. */
+export function hexOf(word: number): string {
+  const high = BYTES[word >>> 24]! + BYTES[(word >>> 16) & 0xff]!;
+  return high + BYTES[(word >>> 8) & 0xff]! + BYTES[word & 0xff]!;
+}
