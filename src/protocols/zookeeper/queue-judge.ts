@@ -87,7 +87,8 @@ export class QueueJudge {
   #allowWaiters(zxid: number, path: string): void {
     const folder = parentOf(path);
     const queue = this.#queue(folder);
-    const blocked = queue.filter((_, place) => blockerOf(queue, place) === nameOf(path)).length;
+    const name = nameOf(path);
+    const blocked = queue.filter((_, place) => blockerOf(queue, place) === name).length;
     this.#wake(zxid, folder).allowed += blocked;
   }
 

@@ -20,9 +20,10 @@ export class QueueOrder {
 
   /** A create is about to change `tree`. */
   creating(txn: Txn & { readonly op: 'create' }, zxid: number, tree: ZnodeTree): void {
+    if (txn.sequential) return;
     const folder = parentOf(txn.path);
     const own = nameOf(txn.path);
-    if (txn.sequential || kindOf(own) !== 'read' || !isQueue(folder)) return;
+    if (kindOf(own) !== 'read' || !isQueue(folder)) return;
     const writer = (tree.children(folder) ?? [])
       .filter((name) => kindOf(name) === 'writ' && areOne(name, own))
       .map((name) => tree.stat(`${folder}/${name}`)!)
@@ -36,19 +37,14 @@ export class QueueOrder {
   }
 
   /** The nodes below a folder that stand in its queue; of `names`, when only those are asked for. */
-  of(
-    tree: ZnodeTree,
-    folder: string,
-    names: readonly string[] = tree.children(folder) ?? [],
-  ): readonly string[] {
-    return names
-      .filter((name) => STANDS.test(name))
-      .map((name) => {
-        const czxid = tree.czxid(`${folder}/${name}`)!;
-        return { name, czxid, rank: this.rankOf(czxid) };
-      })
-      .sort((a, b) => a.rank - b.rank || a.czxid - b.czxid)
-      .map(({ name }) => name);
+  of(tree: ZnodeTree, folder: string, names: readonly string[] | null = null): readonly string[] {
+    const below = tree.below(folder);
+    if (below === null) return [];
+    const nodes = names === null ? [...below.values()] : names.map((name) => below.get(name)!);
+    const queue = nodes.filter(({ name }) => STANDS.test(name));
+    if (queue.length > 1)
+      queue.sort((a, b) => this.rankOf(a.czxid) - this.rankOf(b.czxid) || a.czxid - b.czxid);
+    return queue.map(({ name }) => name);
   }
 
   /** Where a session stands in the queue of a folder. */

@@ -1,4 +1,5 @@
 import type { NodeEnv, Task } from '../../sim/engine/env.ts';
+import { hexOf } from '../hex.ts';
 import type { HeldLock, LockService } from '../locks/index.ts';
 import type { ZookeeperConfig } from './config.ts';
 import { grantIdOf } from './grant-id.ts';
@@ -125,14 +126,21 @@ export abstract class Recipe implements LockService<Contender> {
   protected newWish(
     folder: string,
     kind: string,
-    wish: Pick<Wish, 'key' | 'shared' | 'then'> & Partial<Pick<Wish, 'from'>>,
+    {
+      key,
+      shared,
+      then,
+      from = null,
+    }: Pick<Wish, 'key' | 'shared' | 'then'> & Partial<Pick<Wish, 'from'>>,
   ): Wish {
     this.#wishes += 1;
-    const random = this.env.random('guid').below(0x1_0000_0000).toString(16).padStart(8, '0');
+    const random = hexOf(this.env.random('guid').below(0x1_0000_0000));
     const guid = `${random}-${this.env.name}-${this.env.incarnation}-${this.#wishes}`;
     return {
-      from: null,
-      ...wish,
+      from,
+      key,
+      shared,
+      then,
       prefix: `${folder}/${this.config.guid ? guid : ''}-${kind}-`,
       deadlineUs: this.env.monotonicUs() + this.config.acquireTimeoutUs,
     };
@@ -249,8 +257,8 @@ export abstract class Recipe implements LockService<Contender> {
     if (contender.phase !== 'waiting') return;
     contender.phase = 'holding';
     const { key, grant, token, shared, wish } = contender;
-    const continues = wish.from === null ? {} : { continues: wish.from.grant };
-    this.monitor?.granted({ id: grant, key, client: this.env.id, token, shared, ...continues });
+    const continues = wish.from?.grant;
+    this.monitor?.granted({ id: grant, key, client: this.env.id, token, shared, continues });
     this.env.mark('acquired', { key, token });
     wish.then(contender);
   }

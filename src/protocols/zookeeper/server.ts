@@ -35,9 +35,9 @@ interface Caller {
   readonly from: NodeId;
   readonly replyTo: number;
   /** Of a client that opens a session: the number of its connection. */
-  readonly opens?: number;
+  readonly opens: number | null;
   /** The connection that the request came over: its answer goes there or nowhere. */
-  readonly on?: Connection;
+  readonly on: Connection | null;
 }
 
 const TICK = 'session-tick';
@@ -102,34 +102,19 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
-    const caller: Caller = { from, replyTo };
+    const caller: Caller = { from, replyTo, opens: null, on: null };
     const request = message as ZkMessage;
     switch (request.type) {
       case 'Connect':
         this.#connect(caller, request);
         break;
       case 'Write':
-        this.#serve(caller, request, (on) => {
-          this.#write({ on, ...caller }, request.txn);
-        });
-        break;
       case 'Exists':
       case 'GetData':
       case 'GetChildren':
-        this.#serve(caller, request, (on) => {
-          this.#read({ on, ...caller }, request);
-        });
-        break;
       case 'Ping':
-        this.#serve(caller, request, (on) => {
-          on.sayAgain();
-          this.#answer(caller, 'ok');
-        });
-        break;
       case 'SetWatches':
-        this.#serve(caller, request, (on) => {
-          this.#setWatches({ on, ...caller }, request);
-        });
+        this.#serve(caller, request);
         break;
       case 'Forward':
         if (this.isInTurn(request)) this.#submit(from, request);
@@ -211,7 +196,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       return;
     }
     if (session !== 0) this.env.spawn(this.#resume(caller, session, connection));
-    else this.#write({ opens: connection, ...caller }, { op: 'createSession', timeoutUs });
+    else this.#write({ ...caller, opens: connection }, { op: 'createSession', timeoutUs });
   }
 
   /** Only the leader knows whether a session is still alive; this server's state may be old. */
@@ -242,20 +227,24 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   }
 
   /** A server without a leader sends its clients away, and so does one that does not know the session. */
-  #serve(
-    caller: Caller,
-    { type, session, received }: Ping | Read | SetWatches | Write,
-    then: (on: Connection) => void,
-  ): void {
+  #serve(caller: Caller, request: Ping | Read | SetWatches | Write): void {
+    const { session, received } = request;
     const connection = this.#connections.get(session);
     if (this.replica.leaderId === null || connection === undefined) {
       this.#answer(caller, 'refused');
       return;
     }
-    if (type !== 'Ping' && !this.isNew(connection, caller.replyTo)) return;
+    if (request.type !== 'Ping' && !this.isNew(connection, caller.replyTo)) return;
     connection.received(received);
     this.#touch(session);
-    then(connection);
+    const on: Caller = { from: caller.from, replyTo: caller.replyTo, opens: null, on: connection };
+    if (request.type === 'Write') this.#write(on, request.txn);
+    else if (request.type === 'SetWatches') this.#setWatches(on, request);
+    else if (request.type !== 'Ping') this.#read(on, request);
+    else {
+      connection.sayAgain();
+      this.#answer(caller, 'ok');
+    }
   }
 
   /** A snapshot says nothing of what changed: clients must come again and have their watches compared. */
@@ -298,10 +287,10 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       }
     if (txn.op === 'createSession' && this.sessions.lead()) this.sessions.revive(zxid);
     const caller = this.#waiting.get(ticket);
-    this.#waiting.delete(ticket);
     if (caller !== undefined) {
+      this.#waiting.delete(ticket);
       const { status, value, stat } = outcome;
-      if (caller.opens !== undefined) this.#open(zxid, caller, caller.opens);
+      if (caller.opens !== null) this.#open(zxid, caller, caller.opens);
       this.#answer(caller, status, value, stat);
     }
     if (txn.op === 'closeSession') {
@@ -399,7 +388,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       const reply: ZkReply = { type: 'ZkReply', status, value, stat, zxid, number };
       this.answer(from, replyTo, reply);
     };
-    if (on === undefined) say(0);
+    if (on === null) say(0);
     else if (this.#connections.get(on.session) === on) on.say(say);
   }
 }

@@ -35,9 +35,10 @@ export class SessionTracker {
 
   /** Sessions whose deadline has come, once each. */
   takeExpired(nowUs: number): readonly number[] {
-    const expired = [...this.#deadlines]
-      .filter(([, deadlineUs]) => nowUs >= deadlineUs)
-      .map(([session]) => session);
+    const expired: number[] = [];
+    this.#deadlines.forEach((deadlineUs, session) => {
+      if (nowUs >= deadlineUs) expired.push(session);
+    });
     for (const session of expired) {
       this.#deadlines.delete(session);
       this.#closing.add(session);

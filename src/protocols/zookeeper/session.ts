@@ -90,17 +90,16 @@ export class ZkSession {
     this.env.spawn(this.#reconnect());
   }
 
-  *write(txn: Txn): Task<ZkResult> {
-    return yield* this.request({ type: 'Write', session: this.id, txn });
+  write(txn: Txn): Task<ZkResult> {
+    return this.request({ type: 'Write', session: this.id, txn });
   }
 
   /** `onEvent` is called at most once, for the first event; the read itself may find the node gone. */
-  *read(type: Read['type'], path: string, onEvent: OnEvent | null = null): Task<ZkResult> {
+  read(type: Read['type'], path: string, onEvent: OnEvent | null = null): Task<ZkResult> {
     const watch = onEvent !== null;
-    const result = yield* this.request({ type, session: this.id, path, watch }, (answer) => {
+    return this.request({ type, session: this.id, path, watch }, (answer) => {
       if (onEvent !== null) this.watches.add(type, path, answer, onEvent);
     });
-    return result;
   }
 
   /**
@@ -269,14 +268,15 @@ export class ZkSession {
       this.#lost();
       return CONNECTION_LOSS;
     }
-    if (!(yield* this.#inTurn(result.message.number))) return CONNECTION_LOSS;
+    const { number } = result.message;
+    if (number > this.#received + 1 && !(yield* this.#inTurn(number))) return CONNECTION_LOSS;
     // The server answers in the order of the requests: it has never got the one that came first, and TCP would not go on.
     if (this.#restoring === connection && request.type !== 'SetWatches') {
       this.#lost();
       return CONNECTION_LOSS;
     }
     this.#answered(sentUs);
-    this.#received = Math.max(this.#received, result.message.number);
+    this.#received = Math.max(this.#received, number);
     this.#saw(result.message.zxid);
     onAnswer?.(result.message);
     this.#takeEvents();

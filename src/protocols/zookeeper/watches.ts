@@ -42,11 +42,11 @@ export class Watches {
       event: DATA_EVENTS[kind],
       path,
     }));
-    if (kind === 'changed') return told;
+    if (kind === 'changed' || this.#children.size === 0) return told;
     if (kind === 'deleted') {
-      const already = new Set(told.map(({ session }) => session));
       for (const session of take(this.#children, path))
-        if (!already.has(session)) told.push({ session, event: 'NodeDeleted', path });
+        if (!told.some((notice) => notice.session === session))
+          told.push({ session, event: 'NodeDeleted', path });
     }
     const parent = parentOf(path);
     for (const session of take(this.#children, parent))
@@ -95,6 +95,7 @@ export function missedSince(
 
 function take(watches: Map<string, Set<number>>, path: string): number[] {
   const sessions = watches.get(path);
+  if (sessions === undefined) return [];
   watches.delete(path);
-  return sessions === undefined ? [] : [...sessions];
+  return [...sessions];
 }

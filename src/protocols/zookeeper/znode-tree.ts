@@ -1,27 +1,21 @@
 import type { Entry, Service } from '../raft/index.ts';
-import { nameOf, parentOf, sequenceSuffix } from './paths.ts';
+import { parentOf, sequenceSuffix } from './paths.ts';
 import type { Change, Operation, OperationResult, Stat, Status, Txn, TxnOutcome } from './txn.ts';
-import { Znode } from './znode.ts';
-
-/** When and under which number a transaction is applied. */
-export interface Stamp {
-  readonly zxid: number;
-  /** The leader's wall clock, ms. */
-  readonly timeMs: number;
-}
+import { Znode, newFields, type Fields, type Stamp } from './znode.ts';
 
 /** As in ZooKeeper: the epoch in the upper bits, a counter in the lower 32. */
 export function zxidOf(entry: Pick<Entry, 'term' | 'index'>): number {
   return entry.term * 0x1_0000_0000 + entry.index;
 }
 
-type Undo = () => void;
+/** The ways back from what a multi has done so far; null: nothing can fail after it. */
+type Undo = (() => void)[] | null;
 
 /** ZooKeeper's data: a tree of nodes and the sessions; a deterministic function of the transactions applied. */
 export class ZnodeTree implements Service<Txn, TxnOutcome> {
   /** Session timeouts by session, µs. */
   readonly sessions = new Map<number, number>();
-  /** Sum of a hash per node and session. Unsigned 32 bit. */
+  /** Sum of a hash per node and session. 32 bit. */
   hash = 0;
   /** Where the counters that name sequential children begin. */
   readonly #firstSequence: number;
@@ -30,7 +24,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
 
   constructor(firstSequence = 0) {
     this.#firstSequence = firstSequence;
-    this.#add('/', new Znode({ zxid: 0, timeMs: 0 }, null, 0, firstSequence));
+    this.#add(new Znode('/', '/', newFields({ zxid: 0, timeMs: 0 }, null, 0, firstSequence)));
   }
 
   apply(txn: Txn, entry: Entry): TxnOutcome {
@@ -73,7 +67,12 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
   /** Names, without the path, in no order that anybody may rely on; null: no such node. */
   children(path: string): readonly string[] | null {
     const node = this.#nodes.get(path);
-    return node === undefined ? null : [...node.children];
+    return node === undefined ? null : [...(node.children?.keys() ?? [])];
+  }
+
+  /** The nodes right below a path, by name; null: there are none. */
+  below(path: string): ReadonlyMap<string, Pick<Znode, 'name' | 'czxid'>> | null {
+    return this.#nodes.get(path)?.children ?? null;
   }
 
   ephemeralsOf(session: number): readonly string[] {
@@ -102,12 +101,12 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
         this.#mix(sessionHash(key as number));
         continue;
       }
-      const node = Znode.restore(value);
-      this.#add(key as string, node);
-      this.#own(key as string, this.ownerOf(node));
+      const path = key as string;
+      const node = new Znode(path, parentOf(path), value as Fields);
+      this.#add(node);
+      this.#own(path, this.ownerOf(node));
     }
-    for (const [path] of this.#nodes)
-      if (path !== '/') this.#nodes.get(parentOf(path))!.children.add(nameOf(path));
+    for (const node of this.#nodes.values()) if (node.path !== '/') this.#link(node);
   }
 
   /** A node out of a snapshot belongs to its session as before. */
@@ -119,20 +118,20 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     if (!this.sessions.delete(session)) return refused('SessionExpired');
     this.#mix(-sessionHash(session));
     const owned = this.ephemeralsOf(session);
-    for (const path of owned) this.#remove(path, stamp);
+    for (const path of owned) this.#remove(this.#nodes.get(path)!, stamp, null);
     return { ...NOTHING, changes: owned.map((path) => ({ kind: 'deleted', path })) };
   }
 
   #single(session: number, operation: Operation, stamp: Stamp): TxnOutcome {
     const changes: Change[] = [];
-    const { status, path, stat } = this.#perform(session, operation, stamp, changes, []);
+    const { status, path, stat } = this.#perform(session, operation, stamp, changes, null);
     return { status, value: path, stat, changes };
   }
 
   /** The first operation that fails takes back what those before it did. */
   #multi(session: number, ops: readonly Operation[], stamp: Stamp): TxnOutcome {
     const changes: Change[] = [];
-    const undo: Undo[] = [];
+    const undo: Undo = [];
     const results: OperationResult[] = [];
     for (const [at, operation] of ops.entries()) {
       const result = this.#perform(session, operation, stamp, changes, undo);
@@ -153,7 +152,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     operation: Operation,
     stamp: Stamp,
     changes: Change[],
-    undo: Undo[],
+    undo: Undo,
   ): OperationResult {
     if (!this.sessions.has(session)) return failed('SessionExpired');
     if (operation.op === 'create') return this.#create(session, operation, stamp, changes, undo);
@@ -166,14 +165,12 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
       case 'check':
         return { status: 'ok', path: null, stat: null };
       case 'setData':
-        this.#change(path, node, undo, () => {
-          node.setData(operation.data, stamp);
-        });
+        this.#change(node, node.withData(operation.data, stamp), undo);
         changes.push({ kind: 'changed', path });
         return { status: 'ok', path: null, stat: node.stat() };
       case 'delete':
-        if (node.children.size > 0) return failed('NotEmpty');
-        undo.push(this.#remove(path, stamp));
+        if (node.childCount > 0) return failed('NotEmpty');
+        this.#remove(node, stamp, undo);
         changes.push({ kind: 'deleted', path });
         return { status: 'ok', path: null, stat: null };
     }
@@ -184,83 +181,81 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     operation: Operation & { op: 'create' },
     stamp: Stamp,
     changes: Change[],
-    undo: Undo[],
+    undo: Undo,
   ): OperationResult {
     const { data, ephemeral, sequential } = operation;
     if (operation.path === '/') return failed('NodeExists');
-    const parentPath = parentOf(operation.path);
-    const parent = this.#nodes.get(parentPath);
+    const parent = this.#nodes.get(parentOf(operation.path));
     if (parent === undefined) return failed('NoNode');
     const path = sequential ? operation.path + sequenceSuffix(parent.creates) : operation.path;
     if (this.#nodes.has(path)) return failed('NodeExists');
     if (parent.ephemeralOwner !== 0) return failed('NoChildrenForEphemerals');
-    const node = new Znode(stamp, data, ephemeral ? session : 0, this.#firstSequence);
-    this.#change(parentPath, parent, undo, () => {
-      parent.childCreated(nameOf(path), stamp.zxid);
-    });
-    this.#add(path, node);
-    this.#own(path, node.ephemeralOwner);
-    undo.push(() => {
-      this.#drop(path, node);
-      parent.children.delete(nameOf(path));
+    const fields = newFields(stamp, data, ephemeral ? session : 0, this.#firstSequence);
+    const node = new Znode(path, parent.path, fields);
+    this.#change(parent, parent.withChild('created', stamp.zxid), undo);
+    this.#attach(node);
+    undo?.push(() => {
+      this.#detach(node);
     });
     changes.push({ kind: 'created', path });
     return { status: 'ok', path, stat: node.stat() };
   }
 
-  /** Takes the node out; the answer puts it back. */
-  #remove(path: string, stamp: Stamp): Undo {
-    const node = this.#nodes.get(path)!;
-    const parentPath = parentOf(path);
-    const parent = this.#nodes.get(parentPath)!;
-    const undo: Undo[] = [];
-    this.#drop(path, node);
-    this.#change(parentPath, parent, undo, () => {
-      parent.childDeleted(nameOf(path), stamp.zxid);
+  #remove(node: Znode, stamp: Stamp, undo: Undo): void {
+    const parent = this.#parentOf(node);
+    this.#change(parent, parent.withChild('deleted', stamp.zxid), undo);
+    this.#detach(node);
+    undo?.push(() => {
+      this.#attach(node);
     });
-    return () => {
-      for (const back of undo) back();
-      parent.children.add(nameOf(path));
-      this.#add(path, node);
-      this.#own(path, node.ephemeralOwner);
-    };
   }
 
-  /** Changes a node's fields, with a way back, and keeps the hash. */
-  #change(path: string, node: Znode, undo: Undo[], change: () => void): void {
+  /** Gives a node other fields, and keeps the hash. */
+  #change(node: Znode, fields: Fields, undo: Undo): void {
     const before = node.fields;
-    const swap = (act: () => void): void => {
-      this.#mix(-node.hashAt(path));
-      act();
-      this.#mix(node.hashAt(path));
-    };
-    swap(change);
-    undo.push(() => {
-      swap(() => {
-        node.fields = before;
-      });
+    this.#mix(-node.hash);
+    node.fields = fields;
+    this.#mix(node.hash);
+    undo?.push(() => {
+      this.#change(node, before, null);
     });
   }
 
-  #add(path: string, node: Znode): void {
-    this.#nodes.set(path, node);
-    this.#mix(node.hashAt(path));
+  #attach(node: Znode): void {
+    this.#add(node);
+    this.#link(node);
+    this.#own(node.path, node.ephemeralOwner);
   }
 
-  #drop(path: string, node: Znode): void {
-    this.#nodes.delete(path);
-    this.#ephemerals.get(node.ephemeralOwner)?.delete(path);
-    this.#mix(-node.hashAt(path));
+  #detach(node: Znode): void {
+    this.#nodes.delete(node.path);
+    this.#parentOf(node).children?.delete(node.name);
+    this.#ephemerals.get(node.ephemeralOwner)?.delete(node.path);
+    this.#mix(-node.hash);
+  }
+
+  #add(node: Znode): void {
+    this.#nodes.set(node.path, node);
+    this.#mix(node.hash);
+  }
+
+  #link(node: Znode): void {
+    (this.#parentOf(node).children ??= new Map()).set(node.name, node);
+  }
+
+  #parentOf({ folder }: Znode): Znode {
+    return this.#nodes.get(folder)!;
   }
 
   #own(path: string, session: number): void {
     if (session === 0) return;
-    const owned = this.#ephemerals.get(session) ?? new Set();
-    this.#ephemerals.set(session, owned.add(path));
+    const owned = this.#ephemerals.get(session);
+    if (owned === undefined) this.#ephemerals.set(session, new Set([path]));
+    else owned.add(path);
   }
 
   #mix(change: number): void {
-    this.hash = (this.hash + change) >>> 0;
+    this.hash = (this.hash + change) | 0;
   }
 }
 
@@ -275,5 +270,5 @@ function failed(status: Status): OperationResult {
 }
 
 function sessionHash(session: number): number {
-  return Math.imul(session % 0x1_0000_0000, 0x9e3779b1) >>> 0;
+  return Math.imul(session % 0x1_0000_0000, 0x9e3779b1);
 }

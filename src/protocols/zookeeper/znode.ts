@@ -1,7 +1,9 @@
 import { byteLength } from '../utf8.ts';
+import { nameOf } from './paths.ts';
 import type { Stat } from './txn.ts';
 
-interface Fields {
+/** What a snapshot keeps of a node and an undone transaction restores; never changed in place. */
+export interface Fields {
   readonly data: string | null;
   readonly czxid: number;
   readonly mzxid: number;
@@ -15,59 +17,81 @@ interface Fields {
   readonly pzxid: number;
 }
 
-/** One node of the tree. Its children's names are kept beside its fields: a snapshot makes them anew. */
-export class Znode {
-  readonly children = new Set<string>();
-  #fields: Fields;
+/** When and under which number a transaction is applied. */
+export interface Stamp {
+  readonly zxid: number;
+  /** The leader's wall clock, ms. */
+  readonly timeMs: number;
+}
 
-  constructor(
-    { zxid, timeMs }: { readonly zxid: number; readonly timeMs: number },
-    data: string | null,
-    ephemeralOwner: number,
-    creates: number,
-  ) {
-    this.#fields = {
-      data,
-      czxid: zxid,
-      mzxid: zxid,
-      ctime: timeMs,
-      mtime: timeMs,
-      version: 0,
-      cversion: 0,
-      creates,
-      ephemeralOwner,
-      pzxid: zxid,
-    };
+/** The fields of a new node; `creates`: where its counter begins. */
+export function newFields(
+  { zxid, timeMs }: Stamp,
+  data: string | null,
+  ephemeralOwner: number,
+  creates: number,
+): Fields {
+  return {
+    data,
+    czxid: zxid,
+    mzxid: zxid,
+    ctime: timeMs,
+    mtime: timeMs,
+    version: 0,
+    cversion: 0,
+    creates,
+    ephemeralOwner,
+    pzxid: zxid,
+  };
+}
+
+/** One node of the tree. Its children are kept beside its fields: a snapshot makes them anew. */
+export class Znode {
+  readonly path: string;
+  /** The parent's path, and the rest. */
+  readonly folder: string;
+  readonly name: string;
+  /** By name; null: it never had one. */
+  children: Map<string, Znode> | null = null;
+  fields: Fields;
+  readonly #pathHash: number;
+
+  constructor(path: string, folder: string, fields: Fields) {
+    this.path = path;
+    this.folder = folder;
+    this.name = nameOf(path);
+    this.fields = fields;
+    let hash = 0x811c9dc5 | 0;
+    for (let at = 0; at < path.length; at += 1) hash = mix(hash, path.charCodeAt(at));
+    this.#pathHash = hash;
   }
 
-  static restore(fields: unknown): Znode {
-    const node = new Znode({ zxid: 0, timeMs: 0 }, null, 0, 0);
-    node.fields = fields as Fields;
-    return node;
+  get childCount(): number {
+    return this.children?.size ?? 0;
   }
 
   get data(): string | null {
-    return this.#fields.data;
+    return this.fields.data;
   }
 
   get czxid(): number {
-    return this.#fields.czxid;
+    return this.fields.czxid;
   }
 
   get version(): number {
-    return this.#fields.version;
+    return this.fields.version;
   }
 
   get creates(): number {
-    return this.#fields.creates;
+    return this.fields.creates;
   }
 
   get ephemeralOwner(): number {
-    return this.#fields.ephemeralOwner;
+    return this.fields.ephemeralOwner;
   }
 
   stat(): Stat {
-    const fields = this.#fields;
+    const { fields } = this;
     return {
       czxid: fields.czxid,
       mzxid: fields.mzxid,
@@ -78,33 +102,24 @@ export class Znode {
       aversion: 0,
       ephemeralOwner: fields.ephemeralOwner,
       dataLength: fields.data === null ? 0 : byteLength(fields.data),
-      numChildren: this.children.size,
+      numChildren: this.childCount,
       pzxid: fields.pzxid,
     };
   }
 
-  setData(
-    data: string | null,
-    { zxid, timeMs }: { readonly zxid: number; readonly timeMs: number },
-  ): void {
-    const version = (this.version + 1) | 0;
-    this.#fields = { ...this.#fields, data, version, mzxid: zxid, mtime: timeMs };
+  /** Its fields after a change of its data. */
+  withData(data: string | null, { zxid, timeMs }: Stamp): Fields {
+    return { ...this.fields, data, version: (this.version + 1) | 0, mzxid: zxid, mtime: timeMs };
   }
 
-  childCreated(name: string, zxid: number): void {
-    this.children.add(name);
-    this.#childrenChanged((this.creates + 1) | 0, zxid);
-  }
-
-  childDeleted(name: string, zxid: number): void {
-    this.children.delete(name);
-    this.#childrenChanged(this.creates, zxid);
-  }
-
-  /** Field by field: every lock that is taken comes here on every server, and a spread of large numbers is slow. */
-  #childrenChanged(creates: number, pzxid: number): void {
-    const { data, czxid, mzxid, ctime, mtime, version, cversion, ephemeralOwner } = this.#fields;
-    this.#fields = {
+  /**
+   * Its fields after a child came or went. Field by field: every lock that is taken comes here on every server, and a spread of
+   * large numbers is slow.
+   */
+  withChild(change: 'created' | 'deleted', pzxid: number): Fields {
+    const { data, czxid, mzxid, ctime, mtime, version, cversion, creates, ephemeralOwner } =
+      this.fields;
+    return {
       data,
       czxid,
       mzxid,
@@ -112,28 +127,17 @@ export class Znode {
       mtime,
       version,
       cversion: (cversion + 1) | 0,
-      creates,
+      creates: change === 'created' ? (creates + 1) | 0 : creates,
       ephemeralOwner,
       pzxid,
     };
   }
 
-  /** What a snapshot keeps and an undone transaction restores; never changed in place. */
-  get fields(): Fields {
-    return this.#fields;
-  }
-
-  set fields(fields: Fields) {
-    this.#fields = fields;
-  }
-
-  /** Unsigned 32 bit; covers what clients can see of the node. */
-  hashAt(path: string): number {
-    const { czxid, mzxid, pzxid, version, creates, ephemeralOwner } = this.#fields;
-    let hash = 0x811c9dc5;
-    for (let at = 0; at < path.length; at += 1) hash = mix(hash, path.charCodeAt(at));
-    hash = mix(mix(mix(hash, czxid), mzxid), pzxid);
-    return mix(mix(mix(hash, version), creates), ephemeralOwner) >>> 0;
+  /** 32 bit; covers what clients can see of the node. */
+  get hash(): number {
+    const { czxid, mzxid, pzxid, version, creates, ephemeralOwner } = this.fields;
+    const hash = mix(mix(mix(this.#pathHash, czxid), mzxid), pzxid);
+    return mix(mix(mix(hash, version), creates), ephemeralOwner);
   }
 }
 
