@@ -4,8 +4,8 @@ import type { NodeId } from '../sim/engine/env.ts';
 export class RequestPartners {
   /** By node: whom it last sent something to, or heard from. */
   readonly #partner: NodeId[] = [];
-  /** By node: the operation that it has under way. */
-  readonly #open = new Map<NodeId, number>();
+  /** By node: the operation that it has under way; -1 or absent: none. */
+  readonly #open: number[] = [];
   /** By operation, of those that have ended. */
   readonly #ended: NodeId[] = [];
 
@@ -14,20 +14,23 @@ export class RequestPartners {
   }
 
   begins(node: NodeId, operation: number): void {
-    this.#open.set(node, operation);
+    this.#open[node] = operation;
   }
 
   ends(node: NodeId): void {
-    const operation = this.#open.get(node);
-    if (operation === undefined) return;
+    const operation = this.#open[node] ?? -1;
+    if (operation < 0) return;
     this.#ended[operation] = this.#partner[node] ?? -1;
-    this.#open.delete(node);
+    this.#open[node] = -1;
   }
 
   /** By operation; -1 or absent: nobody. */
   all(): readonly NodeId[] {
     const all = [...this.#ended];
-    for (const [node, operation] of this.#open) all[operation] = this.#partner[node] ?? -1;
+    for (let node = 0; node < this.#open.length; node += 1) {
+      const operation = this.#open[node] ?? -1;
+      if (operation >= 0) all[operation] = this.#partner[node] ?? -1;
+    }
     return all;
   }
 }

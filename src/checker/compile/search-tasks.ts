@@ -37,9 +37,10 @@ export function registerTasks(
   for (const [number, list] of ops) {
     if (list.length === 0) continue;
     const action = new Int32Array(list.length);
-    list.forEach((i, at) => {
+    for (let at = 0; at < list.length; at++) {
+      const i = list[at]!;
       action[at] = machine.action(kind[i]!, columns.from[i]!, columns.to[i]!);
-    });
+    }
     tasks.push({
       name: number === 0 ? undefined : nameOf(history.columns.keys[number - 1]),
       op: new Int32Array(list),
@@ -149,10 +150,12 @@ function timesOf(
 ): Pick<SearchTask, 'op' | 'invoke' | 'complete' | 'optional'> {
   const op = new Int32Array(list);
   const { invoke, complete } = history.columns;
-  return {
-    op,
-    invoke: op.map((i) => invoke[i]!),
-    complete: op.map((i) => complete[i]!),
-    optional: undefined,
-  };
+  return { op, invoke: picked(invoke, op), complete: picked(complete, op), optional: undefined };
+}
+
+/** A loop: `map` of a typed array is several times slower, and every run of a campaign comes here. */
+function picked(column: Int32Array, indices: Int32Array): Int32Array {
+  const values = new Int32Array(indices.length);
+  for (let at = 0; at < indices.length; at++) values[at] = column[indices[at]!]!;
+  return values;
 }
