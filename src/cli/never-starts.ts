@@ -4,11 +4,10 @@ import type { Scenario } from '../scenario/scenario.ts';
 
 /**
  * Starts the services of a scenario once, with no fault: the run, where one of them ends at that with an exception. Then no seed tells
- * anything more. Null: all start, or there are none.
+ * anything more. Null: all start.
  */
 export async function neverStarts(scenario: Scenario): Promise<RunResult | null> {
-  const { protocol, servers, clients, defaultSeed } = scenario;
-  if (protocol.asksForCauses !== true) return null;
+  const { servers, clients, defaultSeed } = scenario;
   const untilEvent = servers.length + clients.length;
   const options = { seed: defaultSeed, schedule: [], untilEvent };
   const result = await runScenarioInTurns(scenario, options, () => true);

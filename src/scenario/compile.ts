@@ -42,7 +42,26 @@ export function compileScenario(
   protocols: Readonly<Record<string, ProtocolDefinition>>,
   hasLines: boolean = !PROGRAM.test(file),
 ): Scenario {
+  return compileSource(new YamlSource(text, file), file, protocols, hasLines);
+}
+
+/** What a scenario's text says, as data. @throws ScenarioError as {@link compileScenario} does. */
+export function checkedDocument(
+  text: string,
+  file: string,
+  protocols: Readonly<Record<string, ProtocolDefinition>>,
+): ScenarioFile {
   const source = new YamlSource(text, file);
+  compileSource(source, file, protocols, !PROGRAM.test(file));
+  return source.value as ScenarioFile;
+}
+
+function compileSource(
+  source: YamlSource,
+  file: string,
+  protocols: Readonly<Record<string, ProtocolDefinition>>,
+  hasLines: boolean,
+): Scenario {
   const problems = new Problems(file, source, { hasLines });
   refuseWhatIsNoMapping(source.value, problems);
   const parsed = scenarioSchema.safeParse(source.value, OWN_WORDS);

@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 
 import type { ProtocolDefinition } from '../../protocols/protocol.ts';
-import { compileScenario } from '../../scenario/compile.ts';
+import { checkedDocument, compileScenario } from '../../scenario/compile.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ScenarioFile } from '../../scenario/schema.ts';
@@ -43,8 +43,7 @@ export interface RecordedSubject {
  * @throws ScenarioError listing everything that is wrong, each with line and column.
  */
 export function readSubject(text: string, file: string, protocols: Protocols = PROTOCOLS): Subject {
-  compileScenario(text, file, protocols);
-  return { document: written(text) as ScenarioDocument, file, protocols };
+  return { document: checkedDocument(text, file, protocols), file, protocols };
 }
 
 /** What a file's YAML text says, unchecked. */

@@ -88,7 +88,8 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   const entries = withChanges(selectScenarios(namesOrOwn(names)), options.set);
   const subjects = entries.map(({ file }) => readSubject(readText(file), file));
   if (options.json !== true)
-    for (const { file } of entries) {
+    for (const { document, file, protocols } of subjects) {
+      if (protocols[document.protocol]?.asksForCauses !== true) continue;
       const dead = await neverStarts(loadScenario(file));
       if (dead === null) continue;
       printRun(dead, options, `npx splitbrain run ${shellWord(sharedPath(file))}`);
