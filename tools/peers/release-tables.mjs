@@ -4,7 +4,8 @@ import { basename, join } from 'node:path';
 
 import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
 
-const SEEDS = 500;
+/** In the short campaign the start and the compiler take half of the time. */
+const [FEW_SEEDS, MANY_SEEDS] = [500, 2500];
 const CAMPAIGNS = [
   ...['default-faults', '2pc-nemesis', '3pc-crashes', 'paxos-commit-nemesis', 'percolator-nemesis'],
   ...['tcc-nemesis', 'saga-nemesis', 'mq-nemesis', 'notify-nemesis'],
@@ -70,15 +71,23 @@ const sideBySide = ({ root, release, folder }, args, codes) =>
 
 export const campaigns = {
   needs: 'release',
-  heads: ['scenario', 'seeds a second, of those of the first release', 'its memory', "today's"],
+  heads: [
+    'seeds a second, of those of the first release',
+    ...[FEW_SEEDS, MANY_SEEDS].map((seeds) => `${seeds.toLocaleString('en')} seeds`),
+    ...['its memory', "today's"],
+  ],
   async rows(places) {
     const rows = [];
     for (const name of CAMPAIGNS) {
-      const file = fileOf(places, name);
-      const args = ['fuzz', file, '--seeds', String(SEEDS), '--workers', '1', '--no-state'];
-      const [then, now] = await sideBySide(places, args, [0]);
-      const faster = ratio(then.seconds / now.seconds);
-      rows.push([`\`${name}\``, faster, memory(then.mebibytes), memory(now.mebibytes)]);
+      const args = ['fuzz', fileOf(places, name), '--workers', '1', '--no-state'];
+      const pair = (seeds) => sideBySide(places, [...args, '--seeds', String(seeds)], [0]);
+      const many = await pair(MANY_SEEDS);
+      const few = await pair(FEW_SEEDS);
+      rows.push([
+        `\`${name}\``,
+        ...[few, many].map(([then, now]) => ratio(then.seconds / now.seconds)),
+        ...many.map(({ mebibytes }) => memory(mebibytes)),
+      ]);
     }
     return rows;
   },
