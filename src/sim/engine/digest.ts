@@ -38,7 +38,8 @@ export class Digester {
     if (value === null) return 0x4e554c4c;
     if (Array.isArray(value)) {
       let hash = 0x5b ^ value.length;
-      for (let index = 0; index < value.length; index += 1) hash = mix(hash, this.#of(value[index]));
+      for (let index = 0; index < value.length; index += 1)
+        hash = mix(hash, this.#of(value[index]));
       return hash;
     }
     let hash = 0x7b;
