@@ -96,6 +96,7 @@ export class Coordinator extends Decisions {
     this.observer?.began(gid, request, work);
     for (let at = 0; at < work.length; at += 1) {
       const { node, changes, reads } = work[at]!;
+      transaction.work.set(node, work[at]!);
       this.transmit(node, { type: 'Work', gid, request, changes, reads });
     }
     this.env.setTimer(`work:${gid}`, this.config.txTimeoutUs);

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import type { Vote } from './messages.ts';
+import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
 /** A client's call that waits for its answer. */
@@ -25,6 +26,8 @@ export class Transaction {
   readonly request: string;
   askers: Asker[] = [];
   readonly participants: readonly NodeId[];
+  /** For those who look at the coordinator, as exports do; after a crash nothing is left of it. */
+  readonly work = new Map<NodeId, BranchWork>();
   state: TransactionState = 'working';
   /** Who has done the work, and then who has voted what. */
   readonly worked: NodeId[] = [];

@@ -3,7 +3,7 @@ import { mapped } from '../../sim/engine/mapped.ts';
 import { type Share, sharesOf } from '../bank.ts';
 import { LoggedNode } from '../logged-node.ts';
 import { RequestDesk } from '../request-desk.ts';
-import { exclude, ofNode } from '../short-lists.ts';
+import { exclude } from '../short-lists.ts';
 import type { TccConfig } from './config.ts';
 import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
 import type { TccObserver } from './observer.ts';
@@ -13,7 +13,9 @@ import type { CoordinatorRecord, TccOutcome } from './records.ts';
 export interface Global {
   readonly gid: string;
   readonly request: string;
-  readonly work: readonly Share[];
+  readonly work: ReadonlyMap<NodeId, Share['changes']>;
+  /** The keys of `work`. */
+  readonly services: readonly NodeId[];
   /** Leaves `trying` once, by {@link TccCoordinator.decide}. */
   status: 'registering' | 'trying' | TccOutcome;
   /** The decision is on disk. */
@@ -69,15 +71,24 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     }
   }
 
-  #global(gid: string, request: string, work: readonly Share[], status: Global['status']): Global {
+  #global(
+    gid: string,
+    request: string,
+    shares: readonly Share[],
+    status: Global['status'],
+  ): Global {
+    const work = new Map<NodeId, Share['changes']>();
+    for (const { node, changes } of shares) work.set(node, changes);
+    const services = mapped(shares, ({ node }) => node);
     return {
       gid,
       request,
       work,
+      services,
       status,
       settled: false,
       tried: [],
-      pending: servicesOf(work),
+      pending: services.slice(),
       attempts: 0,
       retryUs: this.config.retryUs,
       tryTimer: `try:${gid}`,
@@ -134,10 +145,11 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   }
 
   #first(global: Global): void {
-    const { gid, work } = global;
+    const { gid, work, services } = global;
     global.status = 'trying';
     this.env.mark('trying', { gid });
-    for (const { node, changes } of work) this.transmit(node, { type: 'Try', gid, changes });
+    for (const service of services)
+      this.transmit(service, { type: 'Try', gid, changes: work.get(service)! });
     this.env.setTimer(global.tryTimer, this.config.tryTimeoutUs);
   }
 
@@ -149,13 +161,13 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   #tried(from: NodeId, { gid, ok }: TryReply): void {
     const global = this.globals.get(gid);
     // Who was never registered has no say.
-    if (global?.status !== 'trying' || ofNode(global.work, from) === undefined) return;
+    if (global?.status !== 'trying' || !global.work.has(from)) return;
     if (!ok) {
       this.decide(global, 'cancel', `${this.env.nameOf(from)} could not reserve`);
       return;
     }
     if (!global.tried.includes(from)) global.tried.push(from);
-    if (global.tried.length === global.work.length) this.decide(global, 'confirm', '');
+    if (global.tried.length === global.services.length) this.decide(global, 'confirm', '');
   }
 
   /** Silence may mean anything; a cancel is right in every case. */
@@ -172,7 +184,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   protected settle(global: Global, outcome: TccOutcome, reason: string): void {
     const { gid } = global;
     global.status = outcome;
-    global.pending = outcome === 'cancel' ? this.toCancel(global) : servicesOf(global.work);
+    global.pending = outcome === 'cancel' ? this.toCancel(global) : global.services.slice();
     this.env.cancelTimer(global.tryTimer);
     this.log.append({ kind: outcome, gid });
     this.log.force(() => {
@@ -186,14 +198,14 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
 
   /** Every registered branch, in reverse order: one whose answer was lost may have reserved. */
   protected toCancel(global: Global): NodeId[] {
-    return servicesOf(global.work).reverse();
+    return global.services.toReversed();
   }
 
   protected second(global: Global): void {
     const { gid, work, pending } = global;
     const type = global.status === 'confirm' ? 'Confirm' : 'Cancel';
     for (const service of pending)
-      this.transmit(service, { type, gid, changes: ofNode(work, service)!.changes });
+      this.transmit(service, { type, gid, changes: work.get(service)! });
     if (pending.length === 0) {
       this.#finish(global);
       return;
@@ -228,10 +240,4 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     this.observer?.sending(this.env.id, to, message);
     this.env.send(to, message);
   }
-}
-
-function servicesOf(work: readonly Share[]): NodeId[] {
-  const services: NodeId[] = [];
-  for (const { node } of work) services.push(node);
-  return services;
 }
