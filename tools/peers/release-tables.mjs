@@ -1,5 +1,6 @@
 // Today's product beside the first release, on the same scenario files.
 import { readdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 
 import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
@@ -13,6 +14,8 @@ const CAMPAIGNS = [
 ];
 /** Today's file says `aof: always`, which the release took for granted. */
 const TODAYS_FILE = 'redlock-faults';
+
+const LIMIT_S = 1800;
 
 const STATES = 30_000;
 const FEW = ['--bounds', 'timeouts=2,requests=1'];
@@ -65,9 +68,13 @@ export const start = {
   },
 };
 
-/** Both at the same time: a machine whose speed changes then changes it for both. */
-const sideBySide = ({ root, release, folder }, args, codes) =>
-  Promise.all([release, root].map((of) => cost(commandOf(of, ...args), { cwd: folder, codes })));
+/** Both at the same time: a machine whose speed changes then changes it for both. `before`: what starts each command. */
+const sideBySide = ({ root, release, folder }, args, codes, before = []) =>
+  Promise.all(
+    [release, root].map((of) =>
+      cost([...before, ...commandOf(of, ...args)], { cwd: folder, codes, limitS: LIMIT_S }),
+    ),
+  );
 
 export const campaigns = {
   needs: 'release',
@@ -77,21 +84,30 @@ export const campaigns = {
     ...['its memory', "today's"],
   ],
   async rows(places) {
-    const rows = [];
-    for (const name of CAMPAIGNS) {
-      const args = ['fuzz', fileOf(places, name), '--workers', '1', '--no-state'];
-      const pair = (seeds) => sideBySide(places, [...args, '--seeds', String(seeds)], [0]);
-      const many = await pair(MANY_SEEDS);
-      const few = await pair(FEW_SEEDS);
-      rows.push([
-        `\`${name}\``,
-        ...[few, many].map(([then, now]) => ratio(then.seconds / now.seconds)),
-        ...many.map(({ mebibytes }) => memory(mebibytes)),
-      ]);
-    }
-    return rows;
+    const rows = new Map();
+    // The longest first.
+    const left = [...CAMPAIGNS];
+    const work = async (processor) => {
+      for (let name = left.pop(); name !== undefined; name = left.pop())
+        rows.set(name, await campaignRow(places, name, processor));
+    };
+    await Promise.all([0, 1].slice(0, availableParallelism()).map(work));
+    return CAMPAIGNS.map((name) => rows.get(name));
   },
 };
+
+/** Both on one processor: two processors of one machine may differ by a fifth for minutes. */
+async function campaignRow(places, name, processor) {
+  const args = ['fuzz', fileOf(places, name), '--workers', '1', '--no-state', '--seeds'];
+  const pinned = ['taskset', '-c', String(processor)];
+  const many = await sideBySide(places, [...args, String(MANY_SEEDS)], [0], pinned);
+  const few = await sideBySide(places, [...args, String(FEW_SEEDS)], [0], pinned);
+  return [
+    `\`${name}\``,
+    ...[few, many].map(([then, now]) => ratio(then.seconds / now.seconds)),
+    ...many.map(({ mebibytes }) => memory(mebibytes)),
+  ];
+}
 
 export const explore = {
   needs: 'release',
