@@ -40,7 +40,7 @@ const BACKSLASH = 0x5c;
 
 const FEW_KEYS = 12;
 
-/** Most objects have few: to insert each at its place takes a tenth of the time of the host's sorting. */
+/** Most objects have few: to insert each at its place takes less time than the host's sorting. */
 function sortedKeys(value: object): string[] {
   const keys = Object.keys(value);
   if (keys.length > FEW_KEYS) return keys.sort(byText);

@@ -1,7 +1,6 @@
 import type { CallResult, NodeId, Task } from '../sim/engine/env.ts';
-import { mapped } from '../sim/engine/mapped.ts';
 import { askAgain, type Patience } from './ask-again.ts';
-import { changesOf, ownerOf } from './bank.ts';
+import { auditedAccounts, changesOf, ownerOf } from './bank.ts';
 import type { Begin, BeginReply, Read, ReadReply } from './bank-messages.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from './protocol.ts';
 
@@ -32,8 +31,7 @@ export class BankClient implements ClientProgram {
     const { env } = this.#context;
     const account = key ?? 'x';
     if (f === 'read') env.spawn(this.#read(account, token));
-    else if (f === 'audit')
-      env.spawn(this.#audit(Array.isArray(value) ? mapped(value, String) : [account], token));
+    else if (f === 'audit') env.spawn(this.#audit(auditedAccounts(account, value), token));
     else env.spawn(this.#transact(f, account, value, token));
   }
 

@@ -1,6 +1,7 @@
 import type { NodeId } from '../sim/engine/env.ts';
+import { mapped } from '../sim/engine/mapped.ts';
 import type { RandomStream } from '../sim/engine/random.ts';
-import { ofNode } from './short-lists.ts';
+import { ofNode } from '../sim/engine/short-lists.ts';
 
 /** One row changed: the account (money) or store (goods) and by how much. Units: coins or pieces, whole numbers. */
 export interface Change {
@@ -45,6 +46,11 @@ export function ownerOf(account: string, owners: readonly NodeId[]): NodeId {
   let sum = 0;
   for (let at = 0; at < account.length; at += 1) sum += account.charCodeAt(at);
   return owners[sum % owners.length]!;
+}
+
+/** What an audit reads: the accounts of its list, or without one that of its key. */
+export function auditedAccounts(key: string, value: unknown): string[] {
+  return Array.isArray(value) ? mapped(value, String) : [key];
 }
 
 /** The changes to the rows of one owner. */

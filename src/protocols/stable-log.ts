@@ -1,5 +1,5 @@
 import { TORN_RECORD, type Disk, type DiskError } from '../sim/engine/env.ts';
-import { removeAt } from './short-lists.ts';
+import { removeAt } from '../sim/engine/short-lists.ts';
 
 /** What a monitor is told of a node's log. Positions count records from 1 within one incarnation. */
 export interface LogObserver<R> {

@@ -1,3 +1,4 @@
+import { removeAt } from '../../sim/engine/short-lists.ts';
 import { action, argOf, kindOf, timerAction, timerOf, type Action } from './action.ts';
 import type { Bounds } from './bounds.ts';
 import type { Fingerprints, Given } from './causality.ts';
@@ -141,7 +142,7 @@ export class ClusterState {
       case 'duplicate': {
         const index = this.#placeOf(arg);
         const message = this.#underWay[index]!;
-        if (kind === 'deliver') this.#remove(index);
+        if (kind === 'deliver') removeAt(this.#underWay, index);
         else this.#count('duplicates');
         const { to } = message.message;
         this.#takes(to, message.message, learned);
@@ -150,7 +151,7 @@ export class ClusterState {
       }
       case 'drop':
         this.#count('drops');
-        this.#remove(this.#placeOf(arg));
+        removeAt(this.#underWay, this.#placeOf(arg));
         return;
       case 'request': {
         this.#count('requests');
@@ -233,13 +234,6 @@ export class ClusterState {
   #givenTo(node: number): Lanes {
     const { fingerprints } = this.#given[node]!;
     return { a: fingerprints[0]!, b: fingerprints[1]! };
-  }
-
-  /** Without the list that `splice` would make of it. */
-  #remove(place: number): void {
-    const underWay = this.#underWay;
-    for (let at = place + 1; at < underWay.length; at += 1) underWay[at - 1] = underWay[at]!;
-    underWay.pop();
   }
 
   #placeOf(sequence: number): number {

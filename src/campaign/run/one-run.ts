@@ -1,11 +1,6 @@
 import type { Figure } from '../../protocols/protocol.ts';
 import { isShipped } from '../../scenario/registry.ts';
-import {
-  isFailure,
-  outcomeOf,
-  type RunOutcome,
-  type RunResult,
-} from '../../scenario/run-result.ts';
+import { outcomeOf, type RunOutcome, type RunResult } from '../../scenario/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { ANSWERED } from '../../scenario/service-watch.ts';
 import type { World } from '../../scenario/world.ts';
@@ -120,9 +115,10 @@ export class SeedRunner {
       );
     const isHashed = isDrawn || this.#hashesNext(scenario);
     let result = yield* run(isHashed);
-    if (hasViolation(result)) {
-      this.#hashedRunsLeft = HASHED_AFTER_FAILURE;
-      const hashed = isHashed ? result : yield* run(true);
+    const hasFailed = hasViolation(result);
+    if (hasFailed) this.#hashedRunsLeft = HASHED_AFTER_FAILURE;
+    if (hasFailed && !isHashed) {
+      const hashed = yield* run(true);
       // A failure that does not come again must not get lost: it is told as two runs that differ.
       if (hashed.events === result.events && hasViolation(hashed)) result = hashed;
     }
@@ -130,7 +126,7 @@ export class SeedRunner {
     if (scenario.protocol.asksItself === true && isUnanswered(result)) marks.add(UNANSWERED);
     const outcome = outcomeOf(result.properties);
     const failures = failuresOf(result);
-    const verified = isVerified(result);
+    const verified = isDrawn || hasFailed;
     return {
       seed,
       hash: result.hash,
@@ -178,8 +174,8 @@ function collectMarks({ simulation }: World, marks: Set<string>): void {
   observer.onMark = collect;
 }
 
-function hasViolation({ properties }: RunResult): boolean {
-  return properties.some((property) => property.verdict === 'violated' && isFailure(property));
+function hasViolation(result: RunResult): boolean {
+  return failuresOf(result).some(({ violated }) => violated);
 }
 
 /** A mark of runs in which no service answered anybody: each of them passes. */

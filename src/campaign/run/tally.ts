@@ -133,7 +133,8 @@ export function addReport(
   tally.events += result.events;
   tally.virtualUs += result.virtualUs;
   if (report.verified) tally.verified += 1;
-  for (const [f, counts] of result.operations) addOperation(tally.operations, f, counts);
+  for (const [f, counts] of result.operations)
+    addCounts((tally.operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 }), counts);
   addFaults(tally.faults, result.faults);
   addMarks(tally.marks, report.marks);
   addVerdicts(tally.verdicts, scenario, result.properties);
@@ -236,18 +237,6 @@ function addBucket(buckets: Record<string, Bucket>, added: Bucket): void {
     return;
   const { seed, events, hash, sentence } = added;
   Object.assign(bucket, { seed, events, hash, sentence });
-}
-
-function addOperation(
-  operations: Tally['operations'],
-  f: string,
-  { ok, fail, info, okDuringFaults }: OperationTally,
-): void {
-  const sum = (operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 });
-  sum.ok += ok;
-  sum.fail += fail;
-  sum.info += info;
-  sum.okDuringFaults += okDuringFaults;
 }
 
 function addFaults(faults: Tally['faults'], reports: RunResult['faults']): void {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/engine/env.ts';
-import { removeAt } from '../short-lists.ts';
+import { removeAt } from '../../sim/engine/short-lists.ts';
 import { EndedSpans, type SpanMeasures } from '../spans.ts';
 
 interface OpenSpan {

@@ -1,6 +1,6 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { exclude, removeAt } from '../../sim/engine/short-lists.ts';
 import { LoggedNode } from '../logged-node.ts';
-import { exclude, removeAt } from '../short-lists.ts';
 import { BranchTimers } from './branch-timers.ts';
 import type { CommitConfig } from './config.ts';
 import type { CommitMessage, Read, Work, WorkReply } from './messages.ts';

@@ -1,7 +1,7 @@
 import type { NodeId, Task } from '../../sim/engine/env.ts';
 import { askAgain } from '../ask-again.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
-import { changesOf, ownerOf } from '../bank.ts';
+import { auditedAccounts, changesOf, ownerOf } from '../bank.ts';
 import type { CommitConfig } from './config.ts';
 import type { Begin, BeginReply, Read, ReadReply } from './messages.ts';
 
@@ -37,7 +37,7 @@ export class CommitClient implements ClientProgram {
 
   *#transact(f: string, key: string, value: unknown, token: number): Task {
     const { env, config } = this.context;
-    const reads = f === 'audit' ? accountsOf(value, key) : [];
+    const reads = f === 'audit' ? auditedAccounts(key, value) : [];
     const changes = f === 'audit' ? [] : changesOf(f, key, value);
     if (changes === null) {
       const error = `${f} of ${JSON.stringify(value)} is no such thing`;
@@ -71,10 +71,6 @@ export class CommitClient implements ClientProgram {
   protected requestName(token: number): string {
     return `${this.context.env.name}/${token}`;
   }
-}
-
-function accountsOf(value: unknown, key: string): readonly string[] {
-  return Array.isArray(value) ? value.map(String) : [key];
 }
 
 function outcomeOf(reply: BeginReply | null, f: string, value: unknown): Outcome {

@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '../../sim/engine/env.ts';
-import { include } from '../short-lists.ts';
+import { include } from '../../sim/engine/short-lists.ts';
 import { Decisions } from './decisions.ts';
 import { isNameFrom, transactionName } from './transaction-name.ts';
 import type { Begin, ToCoordinator, Vote, WorkReply } from './messages.ts';

@@ -1,6 +1,6 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { exclude } from '../../sim/engine/short-lists.ts';
 import { LoggedNode } from '../logged-node.ts';
-import { exclude } from '../short-lists.ts';
 import type { CommitConfig } from './config.ts';
 import type { Ack, CommitMessage } from './messages.ts';
 import type { CommitObserver } from './observer.ts';

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { removeAt } from '../../sim/engine/short-lists.ts';
 import { fact } from '../../verdict/fact.ts';
 import { AuditWatch } from '../audit-watch.ts';
 import type { Judge } from '../judge.ts';
 import { type Kind, initialAmount, kindOf } from '../bank.ts';
-import { removeAt } from '../short-lists.ts';
 import type { CommitConfig } from './config.ts';
 import type { Branch, ResourceManager } from './resource-manager.ts';
 import type { BranchWork } from './work.ts';

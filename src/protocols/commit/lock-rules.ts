@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { removeAt } from '../../sim/engine/short-lists.ts';
 import { fact } from '../../verdict/fact.ts';
 import type { Judge } from '../judge.ts';
-import { removeAt } from '../short-lists.ts';
 import type { ParticipantRecord } from './records.ts';
 import type { ResourceManager } from './resource-manager.ts';
 

@@ -1,9 +1,9 @@
 import type { Message, NodeId } from '../../sim/engine/env.ts';
+import { exclude, include } from '../../sim/engine/short-lists.ts';
 import { fact } from '../../verdict/fact.ts';
 import { broken, Judge } from '../judge.ts';
 import type { Figure, InvariantViolation, NotJudged, ReportViolation } from '../protocol.ts';
 import { type RecordName, ShadowLog } from '../shadow-log.ts';
-import { exclude, include } from '../short-lists.ts';
 import type { CommitConfig } from './config.ts';
 import { CostMeter } from './cost-meter.ts';
 import { Ghost } from './ghost.ts';

@@ -1,4 +1,4 @@
-import { removeAt } from '../short-lists.ts';
+import { removeAt } from '../../sim/engine/short-lists.ts';
 
 interface Lock {
   readonly row: string;

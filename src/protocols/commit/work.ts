@@ -1,11 +1,9 @@
 import type { NodeId } from '../../sim/engine/env.ts';
-import { type Change, ownerOf } from '../bank.ts';
+import { type Change, ownerOf, type Share } from '../bank.ts';
 import type { Begin } from './messages.ts';
 
 /** What one manager shall do for a transaction. */
-export interface BranchWork {
-  readonly node: NodeId;
-  readonly changes: readonly Change[];
+export interface BranchWork extends Share {
   readonly reads: readonly string[];
 }
 
@@ -15,19 +13,19 @@ export interface SplitWork {
   readonly work: readonly BranchWork[];
 }
 
-interface Share extends BranchWork {
+interface GrowingWork extends BranchWork {
   readonly changes: Change[];
   readonly reads: string[];
 }
 
 export function splitWork({ changes, reads }: Begin, managers: readonly NodeId[]): SplitWork {
   const participants: NodeId[] = [];
-  const work: Share[] = [];
-  const shareOf = (account: string): Share => {
+  const work: GrowingWork[] = [];
+  const shareOf = (account: string): GrowingWork => {
     const node = ownerOf(account, managers);
     const at = participants.indexOf(node);
     if (at >= 0) return work[at]!;
-    const share: Share = { node, changes: [], reads: [] };
+    const share: GrowingWork = { node, changes: [], reads: [] };
     participants.push(node);
     work.push(share);
     return share;

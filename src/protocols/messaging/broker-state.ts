@@ -1,4 +1,4 @@
-import { listOf } from '../short-lists.ts';
+import { listOf } from '../../sim/engine/short-lists.ts';
 import type { BrokerRecord, Content, HalfEnd } from './records.ts';
 
 export interface Half {

@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
-import { exclude, listOf, ofNode } from '../short-lists.ts';
+import { exclude, listOf, ofNode } from '../../sim/engine/short-lists.ts';
 import { waitingKey } from './broker-state.ts';
 import { deliveriesFor } from './deliveries.ts';
 import { HalfStore } from './half-store.ts';

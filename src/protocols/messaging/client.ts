@@ -1,7 +1,6 @@
 import type { CallResult, NodeId, Task } from '../../sim/engine/env.ts';
-import { mapped } from '../../sim/engine/mapped.ts';
 import { askAgain } from '../ask-again.ts';
-import { type Change, changesOf, kindOf } from '../bank.ts';
+import { auditedAccounts, type Change, changesOf, kindOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
 import type { MessagingConfig } from './config.ts';
 import type { Read, ReadReply, Transfer, TransferReply } from './messages.ts';
@@ -35,8 +34,7 @@ export class MessagingClient implements ClientProgram {
     const { env } = this.#context;
     const account = key ?? 'x';
     if (f === 'read') env.spawn(this.#read(account, token));
-    else if (f === 'audit')
-      env.spawn(this.#audit(Array.isArray(value) ? mapped(value, String) : [account], token));
+    else if (f === 'audit') env.spawn(this.#audit(auditedAccounts(account, value), token));
     else env.spawn(this.#transfer(f, account, value, token));
   }
 

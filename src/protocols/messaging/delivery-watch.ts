@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { listOf } from '../../sim/engine/short-lists.ts';
 import { fact } from '../../verdict/fact.ts';
 import type { Judge } from '../judge.ts';
-import { listOf } from '../short-lists.ts';
 import { BrokerState, waitingKey } from './broker-state.ts';
 import type { MessagingConfig } from './config.ts';
 import type { Delivery, Result, SendBack } from './messages.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/engine/env.ts';
-import { ofNode, removeAt } from '../short-lists.ts';
+import { ofNode, removeAt } from '../../sim/engine/short-lists.ts';
 
 interface Member {
   readonly node: NodeId;

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { listOf } from '../../sim/engine/short-lists.ts';
 import { fact, type Fact } from '../../verdict/fact.ts';
 import { addTo, type Kind, type Sums } from '../bank.ts';
 import { broken, type Judge } from '../judge.ts';
 import type { InvariantViolation } from '../protocol.ts';
-import { listOf } from '../short-lists.ts';
 import type { Credit } from './messages.ts';
 import type { Drift } from './observer.ts';
 import type { ProducerRecord } from './records.ts';

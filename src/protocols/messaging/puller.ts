@@ -1,5 +1,5 @@
 import type { NodeEnv, NodeId } from '../../sim/engine/env.ts';
-import { exclude, removeAt } from '../short-lists.ts';
+import { exclude, removeAt } from '../../sim/engine/short-lists.ts';
 import type { MessagingConfig } from './config.ts';
 import type {
   Delivery,

@@ -1,7 +1,6 @@
 import type { Task } from '../../sim/engine/env.ts';
-import { mapped } from '../../sim/engine/mapped.ts';
 import { askAgain } from '../ask-again.ts';
-import { type Change as BankChange, changesOf, kindOf } from '../bank.ts';
+import { auditedAccounts, type Change as BankChange, changesOf, kindOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
 import type { NotificationConfig } from './config.ts';
 import type { Balance, BalanceReply, Change, ChangeReply, Read, ReadReply } from './messages.ts';
@@ -29,8 +28,7 @@ export class NotificationClient implements ClientProgram {
     const { env } = this.#context;
     const name = key ?? 'x';
     if (f === 'read') env.spawn(this.#read(name, token));
-    else if (f === 'audit')
-      env.spawn(this.#audit(Array.isArray(value) ? mapped(value, String) : [name], token));
+    else if (f === 'audit') env.spawn(this.#audit(auditedAccounts(name, value), token));
     else if (f === 'change') env.spawn(this.#change(name, token, [], []));
     else env.spawn(this.#business(f, name, value, token));
   }

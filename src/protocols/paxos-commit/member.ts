@@ -1,4 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { include } from '../../sim/engine/short-lists.ts';
 import {
   type AcceptorRecord,
   type CommitObserver,
@@ -8,7 +9,6 @@ import {
   type Outcome,
   type Transaction,
 } from '../commit/index.ts';
-import { include } from '../short-lists.ts';
 import { Acceptor } from './acceptor.ts';
 import { BallotRace } from './ballot-race.ts';
 import { groupSize, type PaxosConfig } from './config.ts';

@@ -1,4 +1,5 @@
 import type { Message, NodeId } from '../../sim/engine/env.ts';
+import { include } from '../../sim/engine/short-lists.ts';
 import { fact } from '../../verdict/fact.ts';
 import {
   CommitMonitor,
@@ -10,7 +11,6 @@ import {
   subjectOf,
 } from '../commit/index.ts';
 import type { ReportViolation } from '../protocol.ts';
-import { include } from '../short-lists.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
 import { countOf, type PaxosMessage } from './messages.ts';
 

@@ -1,5 +1,5 @@
 import type { Task } from '../../sim/engine/env.ts';
-import { changesOf } from '../bank.ts';
+import { auditedAccounts, changesOf } from '../bank.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
 import type { PercolatorConfig } from './config.ts';
 import type { PercolatorObserver } from './observer.ts';
@@ -23,7 +23,7 @@ export class PercolatorClient implements ClientProgram {
     const account = key ?? 'x';
     const transaction = new this.#kind(env, config, servers);
     if (f === 'read' || f === 'audit') {
-      const rows = f === 'audit' && Array.isArray(value) ? value.map(String) : [account];
+      const rows = f === 'audit' ? auditedAccounts(account, value) : [account];
       env.spawn(this.#read(transaction, rows, f === 'audit', token));
     } else env.spawn(this.#change(transaction, f, account, value, token));
   }

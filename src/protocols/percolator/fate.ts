@@ -1,4 +1,4 @@
-import { exclude, include, removeAt } from '../short-lists.ts';
+import { exclude, include, removeAt } from '../../sim/engine/short-lists.ts';
 import type { Lock } from './messages.ts';
 
 interface Commit {

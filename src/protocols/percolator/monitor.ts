@@ -1,4 +1,5 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { removeAt } from '../../sim/engine/short-lists.ts';
 import { fact, type Fact } from '../../verdict/fact.ts';
 import { AuditWatch } from '../audit-watch.ts';
 import { type Change, initialAmount, type Kind, kindOf } from '../bank.ts';
@@ -6,7 +7,6 @@ import { AUDITS, FORCED_WRITES, TORN_AUDITS, figuresOf, figureTable } from '../f
 import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { type RecordName, ShadowLog } from '../shadow-log.ts';
-import { removeAt } from '../short-lists.ts';
 import type { PercolatorConfig } from './config.ts';
 import { Fate } from './fate.ts';
 import type { PercolatorMessage } from './messages.ts';

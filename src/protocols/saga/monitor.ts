@@ -1,4 +1,5 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { ofNode } from '../../sim/engine/short-lists.ts';
 import { fact } from '../../verdict/fact.ts';
 import { AuditWatch } from '../audit-watch.ts';
 import { addTo, type Kind, type Sums, sumsOf } from '../bank.ts';
@@ -13,7 +14,6 @@ import {
 import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { ShadowLog } from '../shadow-log.ts';
-import { ofNode } from '../short-lists.ts';
 import type { SagaConfig } from './config.ts';
 import type { ActionReply, CompensateReply, SagaMessage } from './messages.ts';
 import type { SagaObserver } from './observer.ts';

@@ -1,9 +1,9 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
 import { mapped } from '../../sim/engine/mapped.ts';
+import { exclude } from '../../sim/engine/short-lists.ts';
 import { type Share, sharesOf } from '../bank.ts';
 import { LoggedNode } from '../logged-node.ts';
 import { RequestDesk } from '../request-desk.ts';
-import { exclude } from '../short-lists.ts';
 import type { TccConfig } from './config.ts';
 import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
 import type { TccObserver } from './observer.ts';

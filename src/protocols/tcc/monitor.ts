@@ -1,4 +1,5 @@
 import type { NodeId } from '../../sim/engine/env.ts';
+import { exclude, ofNode } from '../../sim/engine/short-lists.ts';
 import { fact } from '../../verdict/fact.ts';
 import { AuditWatch } from '../audit-watch.ts';
 import { type Kind, type Share, type Sums, sumsOf } from '../bank.ts';
@@ -14,7 +15,6 @@ import { broken, Judge } from '../judge.ts';
 import type { Figure, FigureDefinition, InvariantViolation, ReportViolation } from '../protocol.ts';
 import { Spans } from '../spans.ts';
 import { type RecordName, ShadowLog } from '../shadow-log.ts';
-import { exclude, ofNode } from '../short-lists.ts';
 import type { TccConfig } from './config.ts';
 import type { TccMessage, Try } from './messages.ts';
 import type { TccObserver } from './observer.ts';

@@ -1,4 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
+import { include } from '../../sim/engine/short-lists.ts';
 import {
   type CommitObserver,
   Coordinator,
@@ -7,7 +8,6 @@ import {
   outcomeOf,
   type Transaction,
 } from '../commit/index.ts';
-import { include } from '../short-lists.ts';
 import type { ThreePhaseConfig } from './config.ts';
 import type { ThreePhaseMessage, ToCoordinator } from './messages.ts';
 import { Poll, type Standing } from './termination.ts';

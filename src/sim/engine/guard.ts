@@ -76,8 +76,8 @@ export class AmbientGuard {
   static #hook: ReturnType<typeof hostWorkHook> | undefined;
 
   /**
-   * `needsModules` false: the code of the run imports none of Node's modules, and so can hand no work to the host. To load them all, so as to guard them, takes as long as Node's
-   * own start; those that are guarded already stay so.
+   * `needsModules` false: the code of the run imports none of Node's modules, and so can hand no work to the host. To load them all, so
+   * as to guard them, takes a tenth of a short command; those that are guarded already stay so.
    */
   constructor(needsModules = true) {
     this.#needsModules = needsModules;

@@ -89,7 +89,6 @@ export class TriggerHub implements SimulationObserver {
   }
 
   onFault(id: string, edge: 'start' | 'end'): void {
-    if (this.#faults.length === 0) return;
     this.#notify(
       this.#faults,
       (trigger) => trigger.kind === 'fault' && trigger.id === id && trigger.edge === edge,
@@ -104,6 +103,7 @@ export class TriggerHub implements SimulationObserver {
   }
 
   #notify(list: Waiting[], matches: (trigger: Trigger) => boolean): void {
+    if (list.length === 0) return;
     for (const waiting of [...list]) {
       if (!matches(waiting.trigger)) continue;
       waiting.left -= 1;

@@ -9,6 +9,7 @@ import {
   type DropReason,
 } from '../engine/event-kind.ts';
 import type { Transport } from '../engine/ports.ts';
+import { exclude } from '../engine/short-lists.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { freezeDeep } from './freeze.ts';
 import {
@@ -319,7 +320,7 @@ export class Network implements Transport {
   uncut(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.cuts?.push({ timeUs: this.#simulation.nowUs, from, to, isCut: false });
     this.#change(from, to, (link) => {
-      removeFrom(link.cuts, effect);
+      exclude(link.cuts, effect);
     });
   }
 
@@ -329,7 +330,7 @@ export class Network implements Transport {
 
   removeRule(from: NodeId, to: NodeId, rule: LinkRule): void {
     this.#change(from, to, (link) => {
-      removeFrom(link.rules, rule);
+      exclude(link.rules, rule);
     });
   }
 
@@ -339,7 +340,7 @@ export class Network implements Transport {
 
   removeJourney(from: NodeId, to: NodeId, journey: Journey): void {
     this.#change(from, to, (link) => {
-      removeFrom(link.journeys, journey);
+      exclude(link.journeys, journey);
     });
   }
 
@@ -351,7 +352,7 @@ export class Network implements Transport {
   /** The pile arrives at once, in the order it came. */
   unclog(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.#change(from, to, (link) => {
-      removeFrom(link.clogs, effect);
+      exclude(link.clogs, effect);
     });
     const { clogs, pile } = this.link(from, to);
     if (clogs.length > 0) return;
@@ -364,9 +365,4 @@ export class Network implements Transport {
     link.refresh();
     this.changes += 1;
   }
-}
-
-function removeFrom<T>(list: T[], item: T): void {
-  const index = list.indexOf(item);
-  if (index >= 0) list.splice(index, 1);
 }

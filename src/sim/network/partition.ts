@@ -57,7 +57,7 @@ export function onlyLinks(
   return oneWay(nodes, nodes).filter(([from, to]) => from !== to && !works(from, to));
 }
 
-/** Loops: `flatMap` takes twenty times as long, and every run has several partitions. */
+/** Loops: `flatMap` is slow, and every run has several partitions. */
 function addProduct(cuts: Cut[], from: readonly NodeId[], to: readonly NodeId[]): Cut[] {
   for (let sender = 0; sender < from.length; sender += 1)
     for (let receiver = 0; receiver < to.length; receiver += 1)

@@ -1,5 +1,5 @@
 // Sets of a few items that come and go, as lists in the order of their coming: a `Set` builds its table anew every few changes.
-import type { NodeId } from '../sim/engine/env.ts';
+import type { NodeId } from './env.ts';
 
 /** Adds `item`, unless it is there. */
 export function include<T>(list: T[], item: T): void {
