@@ -89,7 +89,11 @@ export abstract class RealCopies implements Copies {
   async end(signal?: NodeJS.Signals): Promise<void> {
     this.disconnect();
     await Promise.all(this.#processes.map((server) => this.stop(server, signal)));
-    rmSync(this.folder, { recursive: true, force: true });
+    // A child that a killed server had forked, as Redis does to rewrite its log, may still write there.
+    await until('the folder is gone', () => {
+      rmSync(this.folder, { recursive: true, force: true });
+      return Promise.resolve(true);
+    });
   }
 
   // What only some stories ask for.
