@@ -4,6 +4,7 @@ import type { Step } from './computing.ts';
 import { BUSY, CONTROL, DELIVER, HANDOVER, START, TIMER, WAKE } from './event-kind.ts';
 import { EventQueue } from './event-queue.ts';
 import { AmbientGuard } from './guard.ts';
+import { SimulatorLimits } from './limits.ts';
 import { NodeHost } from './node-host.ts';
 
 import {
@@ -65,6 +66,7 @@ export class Simulation {
   observer: SimulationObserver | null = null;
   /** Exceptions that left node code, in order. */
   readonly failures: NodeFailure[] = [];
+  readonly limits: SimulatorLimits = new SimulatorLimits();
   /** An event settled a promise of an async task: its continuation must run before the next event. */
   asyncWoken = false;
   /** Who was the first to need {@link runAsync}. */
