@@ -2,7 +2,7 @@ import { performance as hostPerformance } from 'node:perf_hooks';
 
 import { EPOCH_MS } from '../sim/engine/epoch.ts';
 import { ProcessExit } from '../sim/engine/ports.ts';
-import { HostDate } from './host.ts';
+import { HostDate } from '../node-internals/host/originals.ts';
 import type { Site } from './site.ts';
 
 /** Who looks at the clock more often than this within one event waits for the time to pass. */

@@ -1,4 +1,4 @@
-import { hostNextTick } from './host.ts';
+import { hostNextTick } from '../node-internals/host/originals.ts';
 
 interface Warning extends Error {
   code?: string;

@@ -4,7 +4,7 @@ import type { Simulation } from '../sim/engine/simulation.ts';
 import { SimulatedFiles } from '../sim/files/simulated-files.ts';
 import { DiskArray } from '../sim/storage/disk-array.ts';
 import { SimulatedTcp } from '../sim/tcp/simulated-tcp.ts';
-import { hostProject } from './fs/host-project.ts';
+import { hostProject } from '../node-internals/fs/host-project.ts';
 import { AskingLines } from './asking-lines.ts';
 import { SharedRealm } from './shared-realm.ts';
 import type { KeptProcesses } from './kept-processes.ts';

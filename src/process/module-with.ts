@@ -10,8 +10,3 @@ export function moduleWith<T extends object>(host: T, own: Readonly<Record<strin
     ...(Object.fromEntries(replaced) as PropertyDescriptorMap),
   }) as T;
 }
-
-/** A module that is loaded when something of it is first read. */
-export function lazily(load: () => object): Readonly<Record<string, unknown>> {
-  return new Proxy({}, { get: (_, key) => Reflect.get(load(), key) as unknown });
-}

@@ -7,7 +7,7 @@ import { inspect } from 'node:util';
 
 import type { Clocks } from './clocks.ts';
 import { emitWarningOf } from './emit-warning.ts';
-import { hostNextTick } from './host.ts';
+import { hostNextTick } from '../node-internals/host/originals.ts';
 import { OF_NODE, processFacts } from './process-facts.ts';
 
 /** How the process was started. */

@@ -1,7 +1,7 @@
 import { AmbientGuard } from '../sim/engine/guard.ts';
 import { FileError } from '../sim/files/file-error.ts';
 import type { Inode } from '../sim/files/inode.ts';
-import { systemError } from './fs/system-error.ts';
+import { systemError } from '../node-internals/fs/system-error.ts';
 import { HostFiles, type ModuleFiles } from './modules/module-files.ts';
 import type { Site } from './site.ts';
 

@@ -5,7 +5,7 @@ import type * as nodeNet from 'node:net';
 import type { Duplex } from 'node:stream';
 import hostTls from 'node:tls';
 
-import type { StreamSocketClass } from './library/stream-socket.ts';
+import type { StreamSocketClass } from '../node-internals/library/stream-socket.ts';
 import { moduleWith } from './module-with.ts';
 
 type Pem = string | Buffer;

@@ -2,7 +2,7 @@ import type { Server } from '../../src/servers/server.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { SimulatedFiles } from '../../src/sim/files/simulated-files.ts';
 import { SimulatedTcp } from '../../src/sim/tcp/simulated-tcp.ts';
-import { hostProject } from '../../src/process/fs/host-project.ts';
+import { hostProject } from '../../src/node-internals/fs/host-project.ts';
 import type { AskingLines } from '../../src/process/asking-lines.ts';
 import type { Machines } from '../../src/process/machines.ts';
 import { SharedRealm } from '../../src/process/shared-realm.ts';

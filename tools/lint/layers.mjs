@@ -9,7 +9,9 @@ const allowed = {
   start: [],
   text: [],
   wire: [],
-  'sim/engine': [],
+  // The host's private functions that the engine needs.
+  'node-internals/host': [],
+  'sim/engine': ['node-internals/host'],
   'sim/network': ['sim/engine'],
   // Latency distributions are the network's; a sync takes time as a message does.
   'sim/storage': ['sim/engine', 'sim/network'],
@@ -24,7 +26,11 @@ const allowed = {
   // Unmodified Node services in the simulated world.
   // Threads of the host that a run waits for.
   threads: ['sim/engine'],
+  // Node's own library on simulated bindings.
+  'node-internals': ['node-internals/host', 'wire', 'sim/engine', 'sim/tcp', 'sim/files'],
   process: [
+    'node-internals/host',
+    'node-internals',
     'text',
     'wire',
     'threads',
@@ -94,6 +100,7 @@ allowed.public = [...below, 'campaign', 'report'];
 const roomOf = (file) => {
   const parts = file.split(sep);
   if (parts.length === 1) return 'public';
+  if (parts[0] === 'node-internals' && parts[1] === 'host') return 'node-internals/host';
   return parts[0] === 'sim' ? `sim/${parts[1]}` : parts[0];
 };
 const list = (dir) =>

@@ -1,10 +1,8 @@
-/** What a host has that runs promise jobs when asked: Node's own turn between two events of its loop, or Bun's. */
+import { findQueueRunner } from '../../node-internals/host/tick-queue.ts';
+
 type OnRejection = (reason: unknown, promise: unknown) => void;
 
 interface HostProcess {
-  readonly _tickCallback?: () => void;
-  readonly versions: { readonly bun?: string };
-  getBuiltinModule?(name: string): { readonly drainMicrotasks: () => void } | undefined;
   on(event: 'unhandledRejection', listener: OnRejection): void;
   off(event: 'unhandledRejection', listener: OnRejection): void;
   listeners(event: 'unhandledRejection'): OnRejection[];
@@ -19,11 +17,7 @@ function hostProcess(): HostProcess | undefined {
  * (after an `await`), where Node lets nobody go ahead of the others, and in browsers.
  */
 export function runPromiseJobs(): boolean {
-  const host = hostProcess();
-  const run =
-    host?.versions.bun === undefined
-      ? host?._tickCallback
-      : host.getBuiltinModule?.('bun:jsc')?.drainMicrotasks;
+  const run = findQueueRunner();
   if (run === undefined) return false;
   let ran = false;
   void Promise.resolve().then(() => {

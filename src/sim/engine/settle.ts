@@ -1,20 +1,10 @@
 // eslint-disable-next-line no-restricted-imports
 import { executionAsyncId } from 'node:async_hooks';
 
+import { unwindAsyncContexts } from '../../node-internals/host/async-contexts.ts';
 import { AmbientGuard } from './guard.ts';
 import type { NodeHost } from './node-host.ts';
 import { runPromiseJobs } from './promise-jobs.ts';
-
-type PopContext = (asyncId: number) => unknown;
-
-interface HostProcess {
-  noDeprecation?: boolean;
-  binding?(name: 'async_wrap'): { readonly popAsyncContext?: PopContext };
-  /** What Node calls for an uncaught exception: it goes on as if that had been caught, and leaves all contexts. */
-  _fatalException?(error: unknown): boolean;
-  hasUncaughtExceptionCaptureCallback?(): boolean;
-  setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null): void;
-}
 
 /**
  * Lets ticks and promise jobs of a node run before the next event, as Node does; what they throw is the node's crash, and those that
@@ -35,42 +25,7 @@ export function settle(host: NodeHost): boolean {
   return jobs.ran;
 }
 
-/**
- * A tick that throws leaves Node in the tick's async context; Node ends the whole process when it finds that out. Nothing public puts
- * it right but an uncaught exception, which would be a test runner's.
- */
+/** Returns to the async context `outside` after a tick has thrown or was interrupted. */
 export function leaveContexts(outside: number): void {
-  if (executionAsyncId() === outside) return;
-  // eslint-disable-next-line no-restricted-globals
-  const host = process as unknown as HostProcess;
-  const pop = popContextOf(host);
-  if (pop === undefined) leaveAllContexts(host);
-  else while (executionAsyncId() !== outside) if (pop(executionAsyncId()) !== true) return;
-}
-
-/** Up to Node 22. */
-function popContextOf(host: HostProcess): PopContext | undefined {
-  const { noDeprecation } = host;
-  host.noDeprecation = true;
-  try {
-    return host.binding?.('async_wrap').popAsyncContext;
-  } catch {
-    return undefined;
-  } finally {
-    if (noDeprecation === undefined) delete host.noDeprecation;
-    else host.noDeprecation = noDeprecation;
-  }
-}
-
-/** `AsyncLocalStorage` does not depend on them where this is needed. */
-function leaveAllContexts(host: HostProcess): void {
-  if (host._fatalException === undefined || host.hasUncaughtExceptionCaptureCallback?.() === true)
-    return;
-  host.setUncaughtExceptionCaptureCallback(() => undefined);
-  try {
-    // It asks for a turn of the host's event loop.
-    AmbientGuard.asTool(() => host._fatalException!(new Error('a tick has thrown')));
-  } finally {
-    host.setUncaughtExceptionCaptureCallback(null);
-  }
+  unwindAsyncContexts(outside, (work) => AmbientGuard.asTool(work));
 }

@@ -1,7 +1,7 @@
 import type { EndOwner, TcpEnd, TcpFailure } from '../../sim/tcp/tcp-end.ts';
 import type { TcpListener } from '../../sim/tcp/tcp-listener.ts';
 import { ANY_ADDRESS } from '../../sim/tcp/tcp-machine.ts';
-import type { Site } from '../site.ts';
+import type { BindingSite } from './binding-site.ts';
 import type { EventLoop } from './event-loop.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
 import { errorNumber } from './uv.ts';
@@ -38,7 +38,7 @@ function addressOf4(address: string): string | null {
  * What Node's own `net` stands on (its C++ and libuv), made of simulated TCP. The order and meaning of the arguments are those of
  * Node 20, 22 and 24.
  */
-export function tcpBindings(site: Site, loop: EventLoop): Readonly<Record<string, object>> {
+export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record<string, object>> {
   const state = new Int32Array(Object.keys(STATE).length);
 
   class Tcp extends StreamWrites implements EndOwner {

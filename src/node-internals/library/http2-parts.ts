@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import type * as nodeNet from 'node:net';
 import type { Duplex } from 'node:stream';
 
-import { lazily } from '../module-with.ts';
+import { lazily } from './lazily.ts';
 import type { EventLoop } from './event-loop.ts';
 import { http2Binding, type StreamWrap } from './http2-binding.ts';
 import { fileBindings } from './http2-file.ts';

@@ -1,6 +1,6 @@
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import { settle } from '../../sim/engine/settle.ts';
-import type { Site } from '../site.ts';
+import type { BindingSite } from './binding-site.ts';
 
 /** What `getTimerCallbacks` of Node's own timers gives. */
 interface Callbacks {
@@ -31,13 +31,13 @@ export class TimersBinding {
   readonly timeoutInfo = new Int32Array(1);
   readonly timerInfo = this.timeoutInfo;
   readonly immediateInfo = new Uint32Array(3);
-  readonly #site: Site;
+  readonly #site: BindingSite;
   #library: TimersLibrary | null = null;
   #callbacks: Callbacks | null = null;
   /** While timers run, whose process it is: what a callback throws is that one's affair, and the others still run. */
   #host: NodeHost | null = null;
 
-  constructor(site: Site) {
+  constructor(site: BindingSite) {
     this.#site = site;
     site.onMove(() => {
       this.#forget();

@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { METHODS } from 'node:http';
 
-import { Forgotten, weakly } from '../host.ts';
+import { Forgotten, weakly } from '../host/originals.ts';
 import type { Scope } from './context-hooks.ts';
 import type { EventLoop } from './event-loop.ts';
 import { hostModule } from './node-library.ts';

@@ -9,7 +9,7 @@ import { fileURLToPath, urlToHttpOptions } from 'node:url';
 import { format, inspect, types } from 'node:util';
 import { constants as zlibConstants } from 'node:zlib';
 
-import { hostNextTick, hostQueueMicrotask } from '../host.ts';
+import { hostNextTick, hostQueueMicrotask } from '../host/originals.ts';
 import { hostBinding, NodeLibrary } from './node-library.ts';
 
 /** Of Node's own files those that know nothing of a process: all processes share them. */

@@ -1,5 +1,5 @@
 import { settle } from '../../sim/engine/settle.ts';
-import type { Site } from '../site.ts';
+import type { BindingSite } from './binding-site.ts';
 import type { Scope } from './context-hooks.ts';
 
 /** Something for which the process stays alive, unless it was told not to. */
@@ -13,14 +13,14 @@ export interface LoopTask {
 
 /** What the parts of Node's ground need of the one process that they belong to. */
 export class EventLoop {
-  readonly #site: Site;
+  readonly #site: BindingSite;
   /** For what is asked for now and comes later. */
   readonly scope: () => Scope;
   #alive = 0;
   /** How often the process has moved to another run: what packages keep from an earlier one is of no account. */
   moves = 0;
 
-  constructor(site: Site, scope: () => Scope) {
+  constructor(site: BindingSite, scope: () => Scope) {
     this.#site = site;
     this.scope = scope;
     site.onMove(() => {

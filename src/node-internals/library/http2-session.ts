@@ -4,7 +4,7 @@ import { Http2Connection, type HeadersFacts } from '../../wire/http2/connection.
 import { FRAME, words, type Frame } from '../../wire/http2/frames.ts';
 import type { DecodedHeaders } from '../../wire/http2/header-codec.ts';
 import type { Stream } from '../../wire/http2/stream.ts';
-import { hostNextTick } from '../host.ts';
+import { hostNextTick } from '../host/originals.ts';
 import type { Http2Ground, HeaderList } from './http2-ground.ts';
 import { readSettings, writeSettings } from './http2-settings.ts';
 import { headersOf, Http2StreamHandle } from './http2-stream.ts';

@@ -1,0 +1,53 @@
+import { executionAsyncId } from 'node:async_hooks';
+
+/** Runs `work` with access to the host's timers. */
+type Unguarded = (work: () => unknown) => unknown;
+type PopContext = (asyncId: number) => unknown;
+
+interface HostProcess {
+  noDeprecation?: boolean;
+  binding?(name: 'async_wrap'): { readonly popAsyncContext?: PopContext };
+  /** What Node calls for an uncaught exception: it goes on as if that had been caught, and leaves all contexts. */
+  _fatalException?(error: unknown): boolean;
+  hasUncaughtExceptionCaptureCallback?(): boolean;
+  setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null): void;
+}
+
+/**
+ * A tick that throws leaves Node in the tick's async context; Node ends the whole process when it finds that out. Nothing public puts
+ * it right but an uncaught exception, which would be a test runner's.
+ */
+export function unwindAsyncContexts(outside: number, unguarded: Unguarded): void {
+  if (executionAsyncId() === outside) return;
+  const host = process as unknown as HostProcess;
+  const pop = popContextOf(host);
+  if (pop === undefined) leaveAllContexts(host, unguarded);
+  else while (executionAsyncId() !== outside) if (pop(executionAsyncId()) !== true) return;
+}
+
+/** Up to Node 22. */
+function popContextOf(host: HostProcess): PopContext | undefined {
+  const { noDeprecation } = host;
+  host.noDeprecation = true;
+  try {
+    return host.binding?.('async_wrap').popAsyncContext;
+  } catch {
+    return undefined;
+  } finally {
+    if (noDeprecation === undefined) delete host.noDeprecation;
+    else host.noDeprecation = noDeprecation;
+  }
+}
+
+/** `AsyncLocalStorage` does not depend on them where this is needed. */
+function leaveAllContexts(host: HostProcess, unguarded: Unguarded): void {
+  if (host._fatalException === undefined || host.hasUncaughtExceptionCaptureCallback?.() === true)
+    return;
+  host.setUncaughtExceptionCaptureCallback(() => undefined);
+  try {
+    // It asks for a turn of the host's event loop.
+    unguarded(() => host._fatalException!(new Error('a tick has thrown')));
+  } finally {
+    host.setUncaughtExceptionCaptureCallback(null);
+  }
+}

@@ -1,0 +1,13 @@
+interface HostProcess {
+  readonly _tickCallback?: () => void;
+  readonly versions: { readonly bun?: string };
+  getBuiltinModule?(name: string): { readonly drainMicrotasks: () => void } | undefined;
+}
+
+/** Returns the host's function that runs all pending ticks and promise jobs. Browsers have none. */
+export function findQueueRunner(): (() => void) | undefined {
+  const host = (globalThis as unknown as { readonly process?: HostProcess }).process;
+  return host?.versions.bun === undefined
+    ? host?._tickCallback
+    : host.getBuiltinModule?.('bun:jsc')?.drainMicrotasks;
+}

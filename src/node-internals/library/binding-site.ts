@@ -1,0 +1,20 @@
+import type { NodeEnv } from '../../sim/engine/env.ts';
+import type { NodeHost } from '../../sim/engine/node-host.ts';
+import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
+import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
+
+/** What the bindings need from the machine that a process runs on. `Site` in src/process implements it. */
+export interface BindingSite {
+  readonly env: NodeEnv;
+  readonly host: NodeHost;
+  readonly network: SimulatedTcp;
+  readonly tcp: TcpMachine;
+  /** Finds the line of user code that started the current operation. Null when lines are not recorded. */
+  readonly lines: { now(): string | null } | null;
+  /** True once the process has ended. */
+  readonly isLeft: boolean;
+  /** Reports a host name or an address that no node has. */
+  onUnknown(host: string): void;
+  /** Registers a reset for when the process is reused in another run. */
+  onMove(reset: () => void): void;
+}
