@@ -20,7 +20,7 @@ import { subTask } from './monitors/sub-task.ts';
 import { DEFAULT_BUDGET } from './search/budget.ts';
 import type { Budget } from './search/budget.ts';
 import { portfolioSearch } from './search/portfolio.ts';
-import { whyUntested } from './untested.ts';
+import { findUntested } from './untested.ts';
 import type { Verdict } from './verdict.ts';
 import { VerdictMaker } from './verdict-maker.ts';
 import { frontierSearch } from './search/frontier-search.ts';
@@ -34,10 +34,8 @@ const FIRST_FAILURE_BUDGET: Budget = { configurations: 200_000, bytes: 64 * 1024
 /** Routes each object to the cheapest exact procedure and puts their answers together. */
 export function checkLinearizable(history: History, asked: Model, options: CheckOptions): Verdict {
   const verdict = judged(history, asked, options);
-  if (verdict.verdict === 'holds') {
-    const vacuous = whyUntested(history, variantFor(asked, history.columns.functions));
-    return vacuous === undefined ? verdict : { ...verdict, vacuous };
-  }
+  if (verdict.verdict === 'holds')
+    return { ...verdict, ...findUntested(history, resolveVariant(history, asked)) };
   if (asked !== mutex || verdict.verdict !== 'violated' || verdict.core.length <= 2) return verdict;
   // Which releases are missing is a matter of counting; that two clients held it at once is the plain fact.
   const owned = judged(history, lock, options);
@@ -55,9 +53,13 @@ export function checkLinearizable(history: History, asked: Model, options: Check
   };
 }
 
-function judged(history: History, asked: Model, options: CheckOptions): Verdict {
+function resolveVariant(history: History, asked: Model): Model {
   const variant = variantFor(asked, history.columns.functions);
-  const model = variant === appendStore && onlyCounts(history) ? counter : variant;
+  return variant === appendStore && onlyCounts(history) ? counter : variant;
+}
+
+function judged(history: History, asked: Model, options: CheckOptions): Verdict {
+  const model = resolveVariant(history, asked);
   refuseUnknownFunctions(history, model);
   const budget: Budget = { ...DEFAULT_BUDGET, ...options.budget };
   const maker = new VerdictMaker(history, model, budget);

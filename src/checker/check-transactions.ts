@@ -1,7 +1,7 @@
 import type { History } from '../history/history.ts';
 import { TransactionVerdicts } from './lattice/transaction-verdicts.ts';
 import { analyseTransactions } from './transactions/analysis.ts';
-import { whyUntested } from './untested.ts';
+import { findUntested } from './untested.ts';
 import type { Verdict } from './verdict.ts';
 
 /** Whether transactions are serializable, in the form that every `check` answers; `checkAll` judges the other levels. */
@@ -33,7 +33,6 @@ export function checkTransactions(history: History, work?: number): Verdict {
   const judged = new TransactionVerdicts(history, analysis, work).judge('serializable');
   const { verdict, model, procedure, core, coreIsMinimal, explanation, summary } = judged;
   const { anomaly, reasons } = judged;
-  const vacuous = verdict === 'holds' ? whyUntested(history, 'transactions') : undefined;
   return {
     ...blank,
     verdict: verdict === 'not judged' ? 'inconclusive' : verdict,
@@ -42,7 +41,7 @@ export function checkTransactions(history: History, work?: number): Verdict {
     core,
     coreIsMinimal,
     ...(anomaly === undefined ? {} : { anomaly, reasons }),
-    ...(vacuous === undefined ? {} : { vacuous }),
+    ...(verdict === 'holds' ? findUntested(history, 'transactions') : {}),
     explanation,
     summary,
   };

@@ -1,4 +1,5 @@
 import type { Anomaly, Fact } from '../verdict/fact.ts';
+import type { VacuousCause } from './untested.ts';
 import type { Finding } from './workloads/workload.ts';
 import type { ZoneViolation } from './zones/zone-check.ts';
 
@@ -69,6 +70,8 @@ export interface Verdict {
   readonly zone: ZoneViolation | undefined;
   /** Of `holds`: why it says nothing, since no answer could have been wrong. Absent: something was put to the test. */
   readonly vacuous?: string;
+  /** Present with `vacuous`: the reason as a value that programs can compare. */
+  readonly vacuousCause?: VacuousCause;
   /** How the model was told when none was named: one sentence each. */
   readonly evidence?: readonly string[];
   /** Of a workload with rules of its own: everything found, the first {@link MOST_FINDINGS}. */

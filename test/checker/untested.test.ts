@@ -1,12 +1,14 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 
 import { check } from '../../src/checker/check.ts';
 import { checkAll } from '../../src/checker/lattice/check-all.ts';
 import { historyMatchers } from '../../src/checker/matchers/history-matchers.ts';
 import type { Model } from '../../src/checker/models/model.ts';
+import { NO_READ_NOTE } from '../../src/checker/untested.ts';
 import { History } from '../../src/history/history.ts';
 import { parseHistory } from '../../src/history/read-history.ts';
 import { judge } from '../../src/scenario/judged.ts';
+import { sequence } from './workloads/sequence.ts';
 
 type Step = readonly [f: string, input: unknown, output?: unknown];
 
@@ -50,8 +52,78 @@ it.each([
   ['counter', 'add'],
   ['log', 'append'],
 ])('%s: changes alone are in some order', (model, f) => {
-  const { verdict, vacuous } = check(historyOf([[f, 1]]), { model });
-  expect([verdict, vacuous]).toEqual(['holds', undefined]);
+  const { verdict, vacuous, notes } = check(historyOf([[f, 1]]), { model });
+  expect([verdict, vacuous, notes]).toEqual(['holds', undefined, [NO_READ_NOTE]]);
+});
+
+/** By model: a write, a read that sees it, and what that read returns in the initial state. */
+const PAIRS: readonly (readonly [model: string, write: string[], read: string[], empty: string])[] =
+  [
+    ['register', ['write', '1'], ['read', 'nil', '1'], 'nil'],
+    ['cas-register', ['write', '1'], ['read', 'nil', '1'], 'nil'],
+    ['kv', ['append', '"a"'], ['get', 'nil', '"a"'], 'nil'],
+    ['counter', ['add', '1'], ['read', 'nil', '1'], '0'],
+    ['log', ['append', '1'], ['read', 'nil', '[1]'], '[]'],
+    ['set', ['add', '1'], ['contains', '1', 'true'], 'false'],
+    ['queue', ['enqueue', '1'], ['dequeue', 'nil', '1'], 'nil'],
+    ['stack', ['push', '1'], ['pop', 'nil', '1'], 'nil'],
+    [
+      'multi-register',
+      ['txn', '[[:w 0 1]]'],
+      ['txn', '[[:r 0 nil]]', '[[:r 0 1]]'],
+      '[[:r 0 nil]]',
+    ],
+    [
+      'transactions',
+      ['txn', '[[:append 0 1]]'],
+      ['txn', '[[:r 0 nil]]', '[[:r 0 [1]]]'],
+      '[[:r 0 []]]',
+    ],
+  ];
+
+describe.each(PAIRS)('%s', (model, [write, value], [read, input, output], empty) => {
+  type End = 'ok' | 'fail' | 'info';
+  const build = (writeEnd: End, readEnd: End, result = output): History =>
+    sequence(
+      [0, write!, value!, value!, writeEnd],
+      [1, read!, input!, readEnd === 'ok' ? result! : input!, readEnd],
+    ).withDialect({ nilRead: 'value' });
+
+  it.each(['fail', 'info'] as const)('is vacuous when every read ends with %s', (end) => {
+    const expected = { vacuous: 'no read succeeded (1 attempted)', vacuousCause: 'reads-failed' };
+    expect(check(build('ok', end), { model })).toMatchObject(expected);
+    const levels = checkAll(build('ok', end), { model }).verdicts;
+    expect(levels.find(({ verdict }) => verdict === 'holds')).toMatchObject(expected);
+  });
+
+  it.each(['fail', 'info'] as const)('is vacuous when every write ends with %s', (end) => {
+    expect(check(build(end, 'ok', empty), { model })).toMatchObject({
+      vacuous: 'no write succeeded (1 attempted)',
+      vacuousCause: 'writes-failed',
+    });
+  });
+
+  it.each(['ok', 'info'] as const)('holds when a read sees a write that ended with %s', (end) => {
+    const { verdict, vacuous, notes } = check(build(end, 'ok'), { model });
+    expect([verdict, vacuous, notes]).toEqual(['holds', undefined, undefined]);
+  });
+});
+
+it('a custom model is vacuous when all its reads or all its writes failed', () => {
+  const model: Model<number> = {
+    name: 'meter',
+    functions: ['turn', 'look'],
+    init: () => 0,
+    isPure: ({ f }) => f === 'look',
+    step: (state, { f, output }) =>
+      f === 'turn' ? state + 1 : output === state ? state : undefined,
+  };
+  const findCause = (turn: 'ok' | 'fail', look: 'ok' | 'fail', seen: string): unknown =>
+    check(sequence([0, 'turn', 'nil', 'nil', turn], [0, 'look', 'nil', seen, look]), { model })
+      .vacuousCause;
+  expect(findCause('ok', 'fail', 'nil')).toBe('reads-failed');
+  expect(findCause('fail', 'ok', '0')).toBe('writes-failed');
+  expect(findCause('ok', 'ok', '1')).toBeUndefined();
 });
 
 it.each(Object.entries(CASES))(

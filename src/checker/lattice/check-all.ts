@@ -20,7 +20,7 @@ import type { Budget } from '../search/budget.ts';
 import { analyseTransactions } from '../transactions/analysis.ts';
 import type { Anomaly } from '../transactions/anomaly.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../transactions/isolation.ts';
-import { whyUntested } from '../untested.ts';
+import { findUntested, type Untested } from '../untested.ts';
 import type { Verdict } from '../verdict.ts';
 import { dataTypeOf } from '../workloads/catalogue.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
@@ -99,13 +99,13 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
     ? 'transactions'
     : modelFor(read, options.model, reading?.transactions ?? false);
   // Asked when something holds: by then every value is known to have the right shape.
-  let untested: string | undefined;
+  let untested: Untested | undefined;
   const complete = (verdict: ModelVerdict): ModelVerdict => {
     if (verdict.verdict === 'not judged') return verdict;
     const told = evidence.length === 0 ? verdict : { ...verdict, evidence };
     if (verdict.verdict !== 'holds') return told;
-    untested ??= whyUntested(read, model as Model | 'transactions') ?? '';
-    return untested === '' ? told : { ...told, vacuous: untested };
+    untested ??= findUntested(read, model as Model | 'transactions');
+    return { ...told, ...untested };
   };
   const known: Known = (verdict) => {
     options.onVerdict?.(complete(verdict));

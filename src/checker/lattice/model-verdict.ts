@@ -1,5 +1,6 @@
 import type { Anomaly as StatedAnomaly, Fact } from '../../verdict/fact.ts';
 import type { Anomaly } from '../transactions/anomaly.ts';
+import type { VacuousCause } from '../untested.ts';
 import type { Consistency } from './consistency.ts';
 
 /**
@@ -35,6 +36,10 @@ export interface ModelVerdict {
   readonly order: readonly number[] | undefined;
   /** Of `holds`: why it says nothing, since no answer could have been wrong. Absent: something was put to the test. */
   readonly vacuous?: string;
+  /** Present with `vacuous`: the reason as a value that programs can compare. */
+  readonly vacuousCause?: VacuousCause;
+  /** Caveats that do not change the verdict. */
+  readonly notes?: readonly string[];
   /** What was taken for granted to read the history; absent: nothing. */
   readonly evidence?: readonly string[];
 }

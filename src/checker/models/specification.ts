@@ -93,6 +93,18 @@ export class Specification implements Model {
     return canonicalJson(state);
   }
 
+  /** Whether the call is possible in the initial state and leaves it unchanged. */
+  keepsInitialState(call: Call, initial: unknown): boolean {
+    const state = this.init(initial);
+    try {
+      const after = this.#model.step(state, call);
+      return after !== undefined && this.identity(after) === this.identity(state);
+    } catch {
+      // A model may throw for a call that cannot come first.
+      return false;
+    }
+  }
+
   isPure(call: Call): boolean {
     return this.#ask('isPure', () => this.#model.isPure?.(call) ?? false, call);
   }
