@@ -5,8 +5,9 @@ import { fileURLToPath } from 'node:url';
 /** Node's own frames and those of packages lie between a socket and who asked for it. */
 const STACK_FRAMES = 60;
 /** Where this package's code lies, as sources or built; its examples are no part of that. */
-const [OWN_CODE = '', PACKAGE = ''] =
-  /^(.*[\\/])(?:src|dist)[\\/]/.exec(fileURLToPath(import.meta.url)) ?? [];
+const LOCATION = /^(.*[\\/])(?:src|dist)[\\/]/.exec(fileURLToPath(import.meta.url));
+export const OWN_CODE: string = LOCATION?.[0] ?? '';
+const PACKAGE = LOCATION?.[1] ?? '';
 
 /**
  * Which line of people's own files asked for what a process does: the innermost of its stack, or else of the stack on which the tick, the

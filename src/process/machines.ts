@@ -6,6 +6,7 @@ import { DiskArray } from '../sim/storage/disk-array.ts';
 import { SimulatedTcp } from '../sim/tcp/simulated-tcp.ts';
 import { hostProject } from '../node-internals/fs/host-project.ts';
 import { AskingLines } from './asking-lines.ts';
+import { PortableStacks } from './portable-stacks.ts';
 import { SharedRealm } from './shared-realm.ts';
 import type { KeptProcesses } from './kept-processes.ts';
 
@@ -48,7 +49,11 @@ export function machinesOf(env: NodeEnv): Machines {
   };
   machines.set(simulation, made);
   const realm = made.kept?.realm ?? new SharedRealm();
-  simulation.realm = made.lines === null ? realm : realmWith(realm, made.lines);
+  simulation.realm = realmWith(
+    new PortableStacks(),
+    realm,
+    ...(made.lines === null ? [] : [made.lines]),
+  );
   simulation.realm!.enter();
   return made;
 }
@@ -59,7 +64,7 @@ function realmWith(...parts: readonly NonNullable<Simulation['realm']>[]): Simul
       for (const part of parts) part.enter();
     },
     leave: () => {
-      for (const part of parts) part.leave();
+      for (const part of parts.toReversed()) part.leave();
     },
   };
 }

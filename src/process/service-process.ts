@@ -3,6 +3,7 @@ import { PRINT } from '../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../sim/engine/guard.ts';
 import { OwnAdditions } from '../sim/engine/own-additions.ts';
 import { settle } from '../sim/engine/settle.ts';
+import { Trace } from '../sim/engine/trace.ts';
 import { BuiltIns } from './built-ins.ts';
 import { Chance } from './chance.ts';
 import { Clocks } from './clocks.ts';
@@ -11,6 +12,7 @@ import type { Machines } from './machines.ts';
 import { ModuleGraph } from './modules/module-graph.ts';
 import { adviceOnOutside } from './outside-names.ts';
 import { PackageTraces } from './package-traces.ts';
+import { PortableStacks } from './portable-stacks.ts';
 import { processGlobals } from './process-globals.ts';
 import { ProcessSources } from './process-sources.ts';
 import { ProcessLife } from './process-life.ts';
@@ -101,6 +103,7 @@ export class ServiceProcess implements NodeProgram {
       assign: (name, value) => this.#graph.assign(name, value),
     });
     this.#globals = globals['globalThis'] as object;
+    if (main === undefined) PortableStacks.register(this.#globals, entry);
     this.#packages = new PackageTraces(entry, own, this.#globals, chance);
     this.#graph = new ModuleGraph({
       globals,
@@ -145,7 +148,9 @@ export class ServiceProcess implements NodeProgram {
     this.#advice.clear();
     host.onUncaught = (error, origin, promise) => {
       this.#explain(error);
-      return life.uncaught(error, origin, promise);
+      const isHandled = life.uncaught(error, origin, promise);
+      if (!isHandled) PortableStacks.restore(error);
+      return isHandled;
     };
     host.onQuiet = () => {
       life.quiet();
@@ -173,7 +178,13 @@ export class ServiceProcess implements NodeProgram {
     host.whenThere(() => {
       env.log(() => line);
       const { simulation } = host;
-      simulation.record(PRINT, env.id, -1, 0, simulation.digester.ofString(line), line);
+      Trace.recordUnhashed(simulation.trace, {
+        timeUs: simulation.nowUs,
+        kind: PRINT,
+        node: env.id,
+        digest: simulation.digester.ofString(line),
+        payload: line,
+      });
     });
   }
 

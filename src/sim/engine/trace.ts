@@ -247,6 +247,28 @@ export class Trace {
     trace.#forgotten = Math.max(trace.#forgotten, before);
   }
 
+  /**
+   * Adds a row that the hash does not cover, such as a log line, which may hold a path or a stack. Static for the same reason as
+   * {@link forgetPayloads}.
+   */
+  static recordUnhashed(
+    trace: Trace,
+    row: Pick<TraceRow, 'timeUs' | 'kind' | 'node' | 'digest' | 'payload'>,
+  ): void {
+    trace.rows += 1;
+    if (trace.#keeps)
+      trace.#keep(
+        row.timeUs,
+        row.kind,
+        row.node,
+        -1,
+        0,
+        row.digest,
+        trace.#tally.draws,
+        row.payload,
+      );
+  }
+
   /** Rows kept: 0 when the level is `off`. */
   keptRows(): number {
     return this.#keeps ? this.rows : 0;

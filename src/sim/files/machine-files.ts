@@ -72,7 +72,7 @@ export class MachineFiles {
       return;
     }
     this.#lastChange = new FileChange(change, nowUs);
-    const digest = simulation.digester.ofString(change);
+    const digest = simulation.digester.ofString(withoutDirectories(change));
     simulation.record(FILE_CHANGE, this.host.id, -1, 0, digest, this.#lastChange);
   }
 
@@ -122,4 +122,13 @@ export class MachineFiles {
     this.system.endSync(this.system.beginSync(inode), fails);
     return fails;
   }
+}
+
+/** `rename a/x -> b/y` becomes `rename x -> y`: directories depend on where the project is, and the trace hash must not. */
+function withoutDirectories(change: string): string {
+  if (!change.includes('/')) return change;
+  const pathsAt = change.indexOf(' ') + 1;
+  const paths = change.slice(pathsAt).split(' -> ');
+  const names = paths.map((path) => path.slice(path.lastIndexOf('/') + 1));
+  return change.slice(0, pathsAt) + names.join(' -> ');
 }
