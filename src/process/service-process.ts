@@ -1,3 +1,4 @@
+import { reportMissingPartsTo } from '../node-internals/library/missing-parts.ts';
 import type { NodeEnv, NodeProgram } from '../sim/engine/env.ts';
 import { PRINT } from '../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../sim/engine/guard.ts';
@@ -143,6 +144,7 @@ export class ServiceProcess implements NodeProgram {
     });
     this.#life = life;
     host.ownGlobals = this.#globals;
+    reportMissingPartsTo(host, this.#globals);
     AmbientGuard.nameProgram(this.#globals, host.name);
     host.additions = this.#additions;
     this.#advice.clear();

@@ -3,6 +3,7 @@ import { register } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { withoutDeprecationWarnings } from '../../node-internals/host/deprecations.ts';
 import { AmbientGuard } from '../../sim/engine/guard.ts';
 import { isProgramFile } from './program-file.ts';
 import { userFrames } from '../testing/user-frames.ts';
@@ -36,19 +37,7 @@ export async function importFile(path: string): Promise<Exported> {
       path,
       `this is a program, and no simulation of one: \`npx splitbrain init ${/^[./]/.test(path) ? path : `./${path}`}\` writes a scenario for it, which run and fuzz take`,
     );
-  if (asked.size === 0)
-    register(new URL('./module-hooks.js', import.meta.url), {
-      data: {
-        splitbrain: new URL('../../index.js', import.meta.url).href,
-        ...Object.fromEntries(
-          FACES.map((face) => [
-            `splitbrain/${face}`,
-            new URL(`../../${face}.js`, import.meta.url).href,
-          ]),
-        ),
-        'stand-ins': new URL('./runner-stand-ins.js', import.meta.url).href,
-      },
-    });
+  if (asked.size === 0) registerModuleHooks();
   asked.add(file);
   AmbientGuard.prepare();
   try {
@@ -61,6 +50,27 @@ export async function importFile(path: string): Promise<Exported> {
       [`it could not be loaded. ${name}: ${message}`, ...frames].join('\n'),
     );
   }
+}
+
+/**
+ * Node.js 26 deprecates `register` (DEP0205) in favor of `registerHooks`, which Node.js 20 lacks and which would also intercept
+ * every `require` in the thread.
+ */
+function registerModuleHooks(): void {
+  withoutDeprecationWarnings(() => {
+    register(new URL('./module-hooks.js', import.meta.url), {
+      data: {
+        splitbrain: new URL('../../index.js', import.meta.url).href,
+        ...Object.fromEntries(
+          FACES.map((face) => [
+            `splitbrain/${face}`,
+            new URL(`../../${face}.js`, import.meta.url).href,
+          ]),
+        ),
+        'stand-ins': new URL('./runner-stand-ins.js', import.meta.url).href,
+      },
+    });
+  });
 }
 
 /** Named exports, the default one, and what a CommonJS file exports as a whole. */

@@ -4,6 +4,7 @@ import { AmbientGuard } from '../../sim/engine/guard.ts';
 import { ProcessExit } from '../../sim/engine/ports.ts';
 import { FileError } from '../../sim/files/file-error.ts';
 import type { Inode } from '../../sim/files/inode.ts';
+import { createFileJobs } from './file-jobs.ts';
 import { openFlagsOf } from './open-flags.ts';
 import { askedBy, FSReqCallback, usePromises, type Answer } from './requests.ts';
 import { statArray, statFields } from './stat-fields.ts';
@@ -342,6 +343,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
   return {
     fs: {
       ...binding,
+      ...createFileJobs(binding),
       FSReqCallback,
       FileHandle,
       kUsePromises: usePromises,

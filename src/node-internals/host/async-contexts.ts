@@ -1,11 +1,12 @@
 import { executionAsyncId } from 'node:async_hooks';
 
+import { withoutDeprecationWarnings } from './deprecations.ts';
+
 /** Runs `work` with access to the host's timers. */
 type Unguarded = (work: () => unknown) => unknown;
 type PopContext = (asyncId: number) => unknown;
 
 interface HostProcess {
-  noDeprecation?: boolean;
   binding?(name: 'async_wrap'): { readonly popAsyncContext?: PopContext };
   /** What Node calls for an uncaught exception: it goes on as if that had been caught, and leaves all contexts. */
   _fatalException?(error: unknown): boolean;
@@ -27,15 +28,10 @@ export function unwindAsyncContexts(outside: number, unguarded: Unguarded): void
 
 /** Up to Node 22. */
 function popContextOf(host: HostProcess): PopContext | undefined {
-  const { noDeprecation } = host;
-  host.noDeprecation = true;
   try {
-    return host.binding?.('async_wrap').popAsyncContext;
+    return withoutDeprecationWarnings(() => host.binding?.('async_wrap').popAsyncContext);
   } catch {
     return undefined;
-  } finally {
-    if (noDeprecation === undefined) delete host.noDeprecation;
-    else host.noDeprecation = noDeprecation;
   }
 }
 

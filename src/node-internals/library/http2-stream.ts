@@ -131,6 +131,11 @@ export class Http2StreamHandle extends StreamWrites {
     return 0;
   }
 
+  /** Node.js reports how many received bytes are still queued. Here `readStart` and `readStop` alone control the window. */
+  consumeInbound(): void {
+    // Nothing to update.
+  }
+
   readStop(): number {
     this.#isReading = false;
     return 0;

@@ -1,4 +1,5 @@
 import type { EventLoop } from './event-loop.ts';
+import { parseIpv6 } from './ipv6.ts';
 import { errorNumber } from './uv.ts';
 
 type Answer = { oncomplete(error: unknown, ...answer: unknown[]): void };
@@ -71,6 +72,6 @@ export function namesBinding(loop: EventLoop): object {
       }),
     getnameinfo: (request: Answer, address: string, port: number) =>
       later(request, () => [null, loop.nameOf(address) ?? address, String(port)]),
-    convertIpv6StringToBuffer: () => undefined,
+    convertIpv6StringToBuffer: parseIpv6,
   };
 }

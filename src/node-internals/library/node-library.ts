@@ -1,6 +1,9 @@
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
 
+import { withoutDeprecationWarnings } from '../host/deprecations.ts';
+import { rejectMissingPart, withMissingFunctions } from './missing-parts.ts';
+
 type Exports = Record<string, unknown>;
 type Require = (id: string) => unknown;
 type File = (
@@ -15,45 +18,35 @@ type File = (
 const PARAMETERS = ['exports', 'require', 'module', 'process', 'internalBinding', 'primordials'];
 
 interface HostProcess {
-  noDeprecation?: boolean;
   binding(name: string): Exports;
 }
 
 const hostRequire = createRequire(import.meta.url);
 
-/** Node warns on some versions of who looks into it, which would be on the user's terminal. */
-function withoutWarnings<T>(look: (host: HostProcess) => T): T {
-  const host = process as unknown as HostProcess;
-  const { noDeprecation } = host;
-  host.noDeprecation = true;
-  try {
-    return look(host);
-  } finally {
-    if (noDeprecation === undefined) delete host.noDeprecation;
-    else host.noDeprecation = noDeprecation;
-  }
-}
-
 /** What Node lets everybody have of its inside. */
 export function hostBinding(name: string): Exports {
-  return withoutWarnings((host) => host.binding(name));
+  return withoutDeprecationWarnings(() => (process as unknown as HostProcess).binding(name));
 }
 
 /** A module of the host's that nobody is meant to use, as `_http_common`. */
 export function hostModule(name: string): Exports {
-  return withoutWarnings(() => hostRequire(name) as Exports);
+  return withoutDeprecationWarnings(() => hostRequire(name) as Exports);
 }
 
 const compiled = new Map<string, File>();
 let sources: Exports | null = null;
 let primordials: Exports | null = null;
 
-/** Compiled once; the name makes its frames in a stack look as they do in a real process. */
-function compile(id: string, parameters: readonly string[]): (...given: unknown[]) => unknown {
+/** Returns the source of a file of Node's library, such as `net` or `internal/errors`. */
+export function readLibraryFile(id: string): string {
   sources ??= hostBinding('natives');
   const source = sources[id];
-  if (typeof source !== 'string') throw new Error(`this Node has no library file ${id}`);
-  return compileFunction(source, parameters, { filename: `node:${id}` }) as never;
+  return typeof source === 'string' ? source : rejectMissingPart(`require('${id}')`);
+}
+
+/** Compiled once; the name makes its frames in a stack look as they do in a real process. */
+function compile(id: string, parameters: readonly string[]): (...given: unknown[]) => unknown {
+  return compileFunction(readLibraryFile(id), parameters, { filename: `node:${id}` }) as never;
 }
 
 /** The functions of the language as Node's own files take them, safe from changes by programs. */
@@ -96,18 +89,51 @@ export class NodeLibrary {
     ) as object;
   }
 
+  /** Tells where a module comes from. An internal file without a replacement is run: a new release may add such files. */
+  resolve(id: string): { readonly replacement: unknown } | 'run' | 'host' {
+    if (this.#isOwn(id)) return 'run';
+    const replacement = this.#modules(id);
+    if (replacement !== undefined) return { replacement };
+    return id.startsWith('internal/') ? 'run' : 'host';
+  }
+
+  /** Returns undefined for a binding that splitbrain does not have. */
+  findBinding(name: string): object | undefined {
+    return this.#bindings(name) as object | undefined;
+  }
+
   readonly require: Require = (id) => {
-    if (!this.#isOwn(id)) return this.#modules(id) ?? hostRequire(`node:${id}`);
-    const there = this.#loaded.get(id);
-    if (there !== undefined) return there.exports;
-    const module = { exports: {} };
-    this.#loaded.set(id, module);
+    const loaded = this.#loaded.get(id);
+    if (loaded !== undefined) return loaded.exports;
+    const origin = this.resolve(id);
+    if (origin === 'run') return this.#run(id);
+    return origin === 'host' ? (hostRequire(`node:${id}`) as unknown) : origin.replacement;
+  };
+
+  #run(id: string): unknown {
+    const source = readLibraryFile(id);
     let file = compiled.get(id);
     if (file === undefined) {
       file = compile(id, PARAMETERS);
       compiled.set(id, file);
     }
-    file(module.exports, this.require, module, this.#process, this.#bindings, this.#language);
+    const require: Require = (wanted) => {
+      const exports = this.require(wanted);
+      const isReplaced = wanted.startsWith('internal/') && !this.#loaded.has(wanted);
+      return isReplaced && typeof exports === 'object' && exports !== null
+        ? withMissingFunctions(exports, `require('${wanted}')`, source)
+        : exports;
+    };
+    const binding = (name: string): object =>
+      withMissingFunctions(this.findBinding(name) ?? {}, `internalBinding('${name}')`, source);
+    const module = { exports: {} };
+    this.#loaded.set(id, module);
+    try {
+      file(module.exports, require, module, this.#process, binding, this.#language);
+    } catch (error) {
+      this.#loaded.delete(id);
+      throw error;
+    }
     return module.exports;
-  };
+  }
 }

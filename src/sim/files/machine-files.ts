@@ -1,4 +1,5 @@
 import type { NodeEnv } from '../engine/env.ts';
+import { EPOCH_MS } from '../engine/epoch.ts';
 import { FILE_CHANGE } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import type { Notices } from '../engine/notice.ts';
@@ -35,7 +36,8 @@ export class MachineFiles {
     this.host = host;
     this.#latency = world.simulation.streams.get(`files/${host.name}/latency`);
     const trueUs = (): number => host.nowUs;
-    this.system = new FileSystem(options, { wallUs: () => host.clock.wallUs(trueUs()), trueUs });
+    const wallUs = (): number => EPOCH_MS * 1_000 + host.clock.wallUs(trueUs());
+    this.system = new FileSystem(options, { wallUs, trueUs });
     world.disks.mount(host.id, {
       losePower: (survival) => this.system.losePower(survival),
       wipe: () => {
