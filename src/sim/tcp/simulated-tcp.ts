@@ -11,7 +11,14 @@ import { TCP_DEFAULTS, type TcpOptions } from './tcp-options.ts';
 /** What one machine's kernel needs of the world. */
 export type TcpDoors = Pick<
   SimulatedTcp,
-  'simulation' | 'options' | 'addressOf' | 'nodeAt' | 'nextConnection' | 'notify' | 'setTimer'
+  | 'simulation'
+  | 'options'
+  | 'addressOf'
+  | 'nodeAt'
+  | 'askerOf'
+  | 'nextConnection'
+  | 'notify'
+  | 'setTimer'
 >;
 
 /**

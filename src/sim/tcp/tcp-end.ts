@@ -1,5 +1,6 @@
 import type { Notice } from '../engine/notice.ts';
 import { ByteQueue } from './byte-queue.ts';
+import type { ConnectionObserver } from './connection-observer.ts';
 import { RetryTimeout } from './retry-timeout.ts';
 import { Segment, type Route, type SegmentType } from './segment.ts';
 import type { TcpMachine } from './tcp-machine.ts';
@@ -38,6 +39,7 @@ export class TcpEnd implements Notice {
   readonly route: Route;
   readonly peer: number;
   owner: EndOwner | null = null;
+  observer: ConnectionObserver | null = null;
   bytesRead = 0;
   bytesWritten = 0;
   /** What was written since the other end said something last; null: nothing. */
@@ -114,6 +116,7 @@ export class TcpEnd implements Notice {
     const written = bytes.slice(0, taken);
     if (line !== null) this.#note(line);
     this.#unacknowledged.push(written);
+    if (taken > 0) this.observer?.sent(written);
     if (taken > 0 && this.unanswered === null) {
       this.unanswered = { bytes: written, sinceUs: this.#machine.nowUs };
       if (this.route.fromClient)
@@ -448,6 +451,7 @@ export class TcpEnd implements Notice {
     const owner = this.owner!;
     if (this.#tellsConnected) {
       this.#tellsConnected = false;
+      this.observer?.connected(this.#failure === null);
       owner.connected(this.#failure);
     } else if (this.#hasNews()) {
       this.#tellNews(owner);
@@ -463,6 +467,7 @@ export class TcpEnd implements Notice {
       const bytes = this.#unread.take(READ_BYTES);
       this.bytesRead += bytes.length;
       this.#reopenWindow();
+      this.observer?.received(bytes);
       owner.received(bytes);
     } else if (this.#peerShut) {
       this.#toldEnd = true;

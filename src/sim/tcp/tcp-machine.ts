@@ -4,6 +4,7 @@ import type { Notice } from '../engine/notice.ts';
 import type { SocketFaults } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
+import type { ConnectionObserver } from './connection-observer.ts';
 import { Segment, type Route, type SegmentNumbers } from './segment.ts';
 import type { TcpDoors } from './simulated-tcp.ts';
 import { TcpEnd, type EndOwner } from './tcp-end.ts';
@@ -33,6 +34,10 @@ export class TcpMachine implements SocketFaults {
     null;
   /** Requests of its process that got an answer, in any protocol. */
   answers = 0;
+  /** Connections that its ports have accepted. */
+  acceptedConnections = 0;
+  /** Creates the observer of each connection that its process opens. */
+  createObserver: ((end: TcpEnd) => ConnectionObserver) | null = null;
   readonly #nameFailures = new Set<EffectCounter>();
   /** It is off from a power loss until the next incarnation, and before the first. */
   #offSince = 0;
@@ -111,6 +116,7 @@ export class TcpMachine implements SocketFaults {
     };
     const end = new TcpEnd(this, peer, route);
     end.owner = owner;
+    end.observer = this.createObserver?.(end) ?? null;
     this.#ends.set(keyOf(route), end);
     end.connect();
     return end;
@@ -181,7 +187,8 @@ export class TcpMachine implements SocketFaults {
   }
 
   accepted(end: TcpEnd): void {
-    if (!this.#listeners.some((listener) => listener.accepted(end))) end.reset();
+    if (this.#listeners.some((listener) => listener.accepted(end))) this.acceptedConnections += 1;
+    else end.reset();
   }
 
   unlisten(listener: TcpListener): void {
@@ -191,6 +198,11 @@ export class TcpMachine implements SocketFaults {
   forget(end: TcpEnd): void {
     this.#ends.delete(keyOf(end.route));
     for (const listener of this.#listeners) listener.forget(end);
+    this.#reportLoss(end);
+  }
+
+  #reportLoss(end: TcpEnd): void {
+    if (!end.route.fromClient) this.#doors.askerOf(end)?.observer?.peerLost();
   }
 
   waitOut(end: TcpEnd): void {
@@ -235,6 +247,7 @@ export class TcpMachine implements SocketFaults {
   losePower(): void {
     this.#offSince = this.host.incarnation;
     this.#listeners.length = 0;
+    for (const end of this.#ends.values()) this.#reportLoss(end);
     this.#ends.clear();
     this.#waitingOut.clear();
   }

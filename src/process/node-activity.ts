@@ -1,0 +1,103 @@
+import type { ConnectionObserver } from '../sim/tcp/connection-observer.ts';
+import type { TcpEnd } from '../sim/tcp/tcp-end.ts';
+import type { TcpMachine } from '../sim/tcp/tcp-machine.ts';
+import { ConnectionReader } from '../wire/exchanges/connection-reader.ts';
+import type { Exchange } from '../wire/exchanges/exchange.ts';
+
+/** How long a client waits on a dead connection before its first TCP keep-alive probe. */
+const PROBE_DELAY_US = 1_000_000;
+
+/** A process that ended by itself, not because a fault killed or stopped it. */
+export interface ProcessExitRecord {
+  readonly incarnation: number;
+  readonly code: number;
+  readonly atUs: number;
+  readonly lastLogLine: string | null;
+}
+
+/** A connection that a process opened, or tried to open. */
+export class OutboundConnection implements ConnectionObserver {
+  /** The node that it leads to. */
+  readonly peer: number;
+  readonly port: number;
+  readonly localPort: number;
+  readonly exchanges: Exchange[] = [];
+  isOpen = false;
+  #reader: ConnectionReader | null;
+  readonly #onStall: () => void;
+
+  constructor({ peer, route }: TcpEnd, readsRequests: boolean, onStall: () => void) {
+    this.peer = peer;
+    this.port = route.toPort;
+    this.localPort = route.fromPort;
+    this.#onStall = onStall;
+    this.#reader = readsRequests ? new ConnectionReader((one) => this.exchanges.push(one)) : null;
+  }
+
+  /** Whether it has carried data in a protocol other than HTTP. */
+  get isOtherProtocol(): boolean {
+    return this.#reader?.isOtherProtocol ?? false;
+  }
+
+  /** The client has given up: a response that arrives later is not a success. */
+  abandon(): void {
+    this.#reader = null;
+  }
+
+  connected(isOpen: boolean): void {
+    this.isOpen = isOpen;
+  }
+
+  sent(bytes: Uint8Array): void {
+    this.#reader?.sent(bytes);
+  }
+
+  received(bytes: Uint8Array): void {
+    this.#reader?.received(bytes);
+  }
+
+  peerLost(): void {
+    if (this.#reader?.isWaiting === true) this.#onStall();
+  }
+}
+
+/** What the processes of one node did in a run. Verdicts and summaries are based on it. */
+export class NodeActivity {
+  readonly machine: TcpMachine;
+  readonly connections: OutboundConnection[] = [];
+  /** Requests of the built-in client that failed before they had a connection. */
+  readonly unsent: (Exchange & { readonly peer: number })[] = [];
+  /** Names and addresses that it tried and that are not part of the simulation. */
+  readonly unknownHosts = new Set<string>();
+  readonly exits: ProcessExitRecord[] = [];
+  /** Of a client: its function has returned or thrown. */
+  hasFinished = false;
+
+  constructor(machine: TcpMachine) {
+    this.machine = machine;
+  }
+
+  /** Records the node's connections from now on, and with `readsRequests` what they carry. */
+  observe(role: 'client' | 'service', readsRequests: boolean): void {
+    this.machine.createObserver = (end) => {
+      // A response from a machine that lost power never arrives. Keep-alive probes turn that into
+      // an error, whichever HTTP library the client uses. A service has to set its own timeouts.
+      const connection = new OutboundConnection(end, readsRequests, () => {
+        if (role === 'client') end.keepAlive(PROBE_DELAY_US);
+      });
+      this.connections.push(connection);
+      return connection;
+    };
+  }
+}
+
+const activities = new WeakMap<TcpMachine, NodeActivity>();
+
+export function getActivity(machine: TcpMachine): NodeActivity {
+  let activity = activities.get(machine);
+  if (activity === undefined) {
+    activity = new NodeActivity(machine);
+    activities.set(machine, activity);
+  }
+  return activity;
+}

@@ -1,0 +1,90 @@
+import { PREFACE } from '../http2/frames.ts';
+import type { Exchange, ExchangeReader } from './exchange.ts';
+import { Http1Exchanges } from './http1-exchanges.ts';
+import { Http2Exchanges } from './http2-exchanges.ts';
+
+/** A simulated TLS connection starts with one handshake record each way. Plain text follows. */
+const TLS_HANDSHAKE = Buffer.from([0x16, 3, 3]);
+const TLS_HEADER_BYTES = 5;
+const HTTP1_START = /^[A-Z-]+ \S+ HTTP\/1\.[01]\r\n/;
+const INCOMPLETE_HTTP1_START = /^[A-Z-]*(?: \S*(?: [HTP/1.0]*\r?)?)?$/;
+const MAX_START_BYTES = 65_536;
+
+/** Recognizes the protocol of a client's connection and, for HTTP, reports each request. */
+export class ConnectionReader {
+  readonly #onRequest: (exchange: Exchange) => void;
+  /** Null: the first bytes have not decided it yet. */
+  #http: ExchangeReader | 'no' | null = null;
+  #start: Buffer = Buffer.alloc(0);
+  /** Received before that: an HTTP/2 server may send its settings first. */
+  #early: Buffer = Buffer.alloc(0);
+  #hasData = false;
+  /** What has arrived of the server's TLS handshake. Null: none is expected. */
+  #handshake: Buffer | null = null;
+
+  constructor(onRequest: (exchange: Exchange) => void) {
+    this.#onRequest = onRequest;
+  }
+
+  /** Whether the connection has carried data in a protocol other than HTTP. */
+  get isOtherProtocol(): boolean {
+    return this.#hasData && (this.#http === null || this.#http === 'no');
+  }
+
+  /** Whether an HTTP response is outstanding. */
+  get isWaiting(): boolean {
+    return this.#http !== null && this.#http !== 'no' && this.#http.isWaiting;
+  }
+
+  sent(bytes: Uint8Array): void {
+    if (this.#http === null) this.#recognize(Buffer.concat([this.#start, bytes]));
+    else if (this.#http !== 'no') this.#http.sent(asBuffer(bytes));
+  }
+
+  received(bytes: Uint8Array): void {
+    if (this.#http === 'no') return;
+    const data = this.#skipHandshake(asBuffer(bytes));
+    if (data.length === 0) return;
+    this.#hasData = true;
+    if (this.#http !== null) this.#http.received(data);
+    else if (this.#early.length > MAX_START_BYTES) this.#http = 'no';
+    else this.#early = Buffer.concat([this.#early, data]);
+  }
+
+  #recognize(start: Buffer): void {
+    if (start.subarray(0, TLS_HANDSHAKE.length).equals(TLS_HANDSHAKE)) {
+      this.#handshake = Buffer.alloc(0);
+      return;
+    }
+    this.#hasData = true;
+    const text = start.toString('latin1', 0, MAX_START_BYTES);
+    const preface = PREFACE.toString('latin1');
+    if (text.startsWith(preface))
+      this.#begin(new Http2Exchanges(this.#onRequest), start.subarray(PREFACE.length));
+    else if (HTTP1_START.test(text)) this.#begin(new Http1Exchanges(this.#onRequest), start);
+    else if (
+      start.length < MAX_START_BYTES &&
+      (preface.startsWith(text) || INCOMPLETE_HTTP1_START.test(text))
+    )
+      this.#start = start;
+    else this.#http = 'no';
+  }
+
+  #begin(reader: ExchangeReader, start: Buffer): void {
+    this.#http = reader;
+    reader.sent(start);
+    reader.received(this.#early);
+  }
+
+  #skipHandshake(bytes: Buffer): Buffer {
+    if (this.#handshake === null) return bytes;
+    const all = Buffer.concat([this.#handshake, bytes]);
+    const end = all.length < TLS_HEADER_BYTES ? Infinity : TLS_HEADER_BYTES + all.readUInt16BE(3);
+    this.#handshake = all.length < end ? all : null;
+    return all.subarray(Math.min(end, all.length));
+  }
+}
+
+function asBuffer({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
+  return Buffer.from(buffer, byteOffset, byteLength);
+}

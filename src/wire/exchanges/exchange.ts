@@ -1,0 +1,17 @@
+/** One HTTP request and what is known of its response. */
+export interface Exchange {
+  readonly method: string;
+  readonly path: string;
+  /** Null: no response has arrived. */
+  status: number | null;
+  /** Present on gRPC calls that have ended. 0 means OK. */
+  grpcStatus?: number;
+}
+
+/** Extracts the exchanges from the bytes of one connection, as its client sees them. */
+export interface ExchangeReader {
+  /** Whether a response, or the rest of one, is outstanding. */
+  readonly isWaiting: boolean;
+  sent(bytes: Buffer): void;
+  received(bytes: Buffer): void;
+}

@@ -1,0 +1,108 @@
+import type { Exchange, ExchangeReader } from './exchange.ts';
+
+const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]\r\n/;
+const STATUS_LINE = /^HTTP\/1\.[01] (\d{3})/;
+const CONTENT_LENGTH = /\r\ncontent-length:\s*(\d+)/i;
+const CHUNKED = /\r\ntransfer-encoding:[^\r]*chunked/i;
+const MAX_HEAD_BYTES = 1 << 20;
+
+/** The length of a body in bytes. Infinity: it takes the rest of the connection. */
+type BodyLength = number | 'chunked';
+
+/** Pairs HTTP/1 requests with their responses. */
+export class Http1Exchanges implements ExchangeReader {
+  readonly #onRequest: (exchange: Exchange) => void;
+  readonly #pending: Exchange[] = [];
+  readonly #requests = new MessageSplitter((head) => this.#readRequest(head));
+  readonly #responses = new MessageSplitter((head) => this.#readResponse(head));
+  #isUpgraded = false;
+
+  constructor(onRequest: (exchange: Exchange) => void) {
+    this.#onRequest = onRequest;
+  }
+
+  get isWaiting(): boolean {
+    return !this.#isUpgraded && (this.#pending.length > 0 || this.#responses.isInBody);
+  }
+
+  sent(bytes: Buffer): void {
+    if (!this.#isUpgraded) this.#requests.push(bytes);
+  }
+
+  received(bytes: Buffer): void {
+    if (!this.#isUpgraded) this.#responses.push(bytes);
+  }
+
+  #readRequest(head: string): BodyLength {
+    const [, method, path] = REQUEST_LINE.exec(head) ?? [];
+    if (method === undefined || path === undefined) return Infinity;
+    const exchange = { method, path, status: null };
+    this.#pending.push(exchange);
+    this.#onRequest(exchange);
+    return parseBodyLength(head) ?? 0;
+  }
+
+  #readResponse(head: string): BodyLength {
+    const status = Number(STATUS_LINE.exec(head)?.[1]);
+    if (Number.isNaN(status)) return Infinity;
+    if (status < 200 && status !== 101) return 0;
+    const exchange = this.#pending.shift();
+    if (exchange === undefined) return Infinity;
+    exchange.status = status;
+    this.#isUpgraded = status === 101 || (exchange.method === 'CONNECT' && status < 300);
+    if (this.#isUpgraded) return Infinity;
+    if (exchange.method === 'HEAD' || status === 204 || status === 304) return 0;
+    return parseBodyLength(head) ?? Infinity;
+  }
+}
+
+function parseBodyLength(head: string): BodyLength | null {
+  if (CHUNKED.test(head)) return 'chunked';
+  const length = CONTENT_LENGTH.exec(head)?.[1];
+  return length === undefined ? null : Number(length);
+}
+
+/** Finds the heads in one direction of a connection. It skips bodies, which may look like heads. */
+class MessageSplitter {
+  readonly #onHead: (head: string) => BodyLength;
+  #expects: 'head' | 'chunk-size' | 'trailer' = 'head';
+  #skipBytes = 0;
+  #rest: Buffer = Buffer.alloc(0);
+
+  constructor(onHead: (head: string) => BodyLength) {
+    this.#onHead = onHead;
+  }
+
+  get isInBody(): boolean {
+    return this.#skipBytes > 0 || this.#expects !== 'head';
+  }
+
+  push(bytes: Buffer): void {
+    let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
+    for (;;) {
+      const skipped = Math.min(this.#skipBytes, rest.length);
+      this.#skipBytes -= skipped;
+      rest = rest.subarray(skipped);
+      const delimiter = this.#expects === 'head' ? '\r\n\r\n' : '\r\n';
+      const end = rest.indexOf(delimiter);
+      if (end < 0) break;
+      this.#read(rest.toString('latin1', 0, end + delimiter.length));
+      rest = rest.subarray(end + delimiter.length);
+    }
+    if (rest.length > MAX_HEAD_BYTES) this.#skipBytes = Infinity;
+    // A copy, because the process may reuse its buffer.
+    this.#rest = Buffer.from(rest);
+  }
+
+  #read(text: string): void {
+    if (this.#expects === 'head') {
+      const length = this.#onHead(text);
+      if (length === 'chunked') this.#expects = 'chunk-size';
+      else this.#skipBytes = length;
+    } else if (this.#expects === 'chunk-size') {
+      const size = Number.parseInt(text, 16);
+      if (size === 0) this.#expects = 'trailer';
+      else this.#skipBytes = size > 0 ? size + '\r\n'.length : Infinity;
+    } else if (text === '\r\n') this.#expects = 'head';
+  }
+}

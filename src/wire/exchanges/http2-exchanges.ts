@@ -1,0 +1,96 @@
+import { FLAG, FRAME, FrameReader, unpadded, type Frame } from '../http2/frames.ts';
+import { CompressionError, HeaderDecoder } from '../http2/header-codec.ts';
+import type { Exchange, ExchangeReader } from './exchange.ts';
+
+const PRIORITY_BYTES = 5;
+const PROMISED_STREAM_BYTES = 4;
+
+type Headers = ReadonlyMap<string, string>;
+
+/** Pairs HTTP/2 requests, including gRPC calls, with their responses. It starts after the preface. */
+export class Http2Exchanges implements ExchangeReader {
+  readonly #open = new Map<number, Exchange>();
+  readonly #requests: HeaderStream;
+  readonly #responses: HeaderStream;
+
+  constructor(onRequest: (exchange: Exchange) => void) {
+    this.#requests = new HeaderStream((stream, headers) => {
+      const method = headers.get(':method');
+      if (method === undefined) return;
+      const exchange = { method, path: headers.get(':path') ?? '', status: null };
+      this.#open.set(stream, exchange);
+      onRequest(exchange);
+    });
+    this.#responses = new HeaderStream((stream, headers) => {
+      const exchange = this.#open.get(stream);
+      if (exchange === undefined) return;
+      const status = Number(headers.get(':status'));
+      if (status >= 200) exchange.status = status;
+      if (headers.has('grpc-status')) exchange.grpcStatus = Number(headers.get('grpc-status'));
+    });
+  }
+
+  get isWaiting(): boolean {
+    return this.#open.size > 0;
+  }
+
+  sent(bytes: Buffer): void {
+    for (const { type, stream } of this.#requests.push(bytes))
+      if (type === FRAME.reset) this.#open.delete(stream);
+  }
+
+  received(bytes: Buffer): void {
+    for (const { type, flags, stream } of this.#responses.push(bytes)) {
+      const canEnd = type === FRAME.data || type === FRAME.headers;
+      if (type === FRAME.reset || (canEnd && (flags & FLAG.endStream) !== 0))
+        this.#open.delete(stream);
+    }
+  }
+}
+
+/** Decodes the header blocks in one direction of a connection. */
+class HeaderStream {
+  readonly #frames = new FrameReader();
+  readonly #decoder = new HeaderDecoder();
+  readonly #onHeaders: (stream: number, headers: Headers) => void;
+  #block: Buffer[] = [];
+
+  constructor(onHeaders: (stream: number, headers: Headers) => void) {
+    this.#onHeaders = onHeaders;
+    // The real receiver enforces the table size.
+    this.#decoder.limit = Infinity;
+  }
+
+  /** Returns the frames that these bytes complete. */
+  push(bytes: Buffer): Frame[] {
+    this.#frames.push(Buffer.from(bytes));
+    const frames: Frame[] = [];
+    for (let frame = this.#frames.next(); frame !== null; frame = this.#frames.next()) {
+      frames.push(frame);
+      const fragment = extractFragment(frame);
+      if (fragment === null) continue;
+      this.#block.push(fragment);
+      if ((frame.flags & FLAG.endHeaders) !== 0) this.#decode(frame.stream);
+    }
+    return frames;
+  }
+
+  #decode(stream: number): void {
+    const block = Buffer.concat(this.#block);
+    this.#block = [];
+    try {
+      this.#onHeaders(stream, new Map(this.#decoder.decode(block).headers));
+    } catch (error) {
+      // The real receiver closes the connection for it.
+      if (!(error instanceof CompressionError)) throw error;
+    }
+  }
+}
+
+function extractFragment(frame: Frame): Buffer | null {
+  const { type, flags, payload } = frame;
+  if (type === FRAME.continuation) return payload;
+  if (type === FRAME.pushPromise) return unpadded(frame)?.subarray(PROMISED_STREAM_BYTES) ?? null;
+  if (type !== FRAME.headers) return null;
+  return unpadded(frame)?.subarray((flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES) ?? null;
+}
