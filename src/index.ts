@@ -24,6 +24,8 @@ export type {
   NodeProgram,
   Task,
 } from './sim/engine/env.ts';
+export { UnsupportedFeatureError } from './scenario/unsupported-feature-error.ts';
+export type { RunNote, UnsupportedFeature } from './sim/engine/limits.ts';
 export { AmbientAccessError } from './sim/engine/guard.ts';
 export { firstDivergence } from './sim/engine/divergence.ts';
 export type { Divergence } from './sim/engine/divergence.ts';

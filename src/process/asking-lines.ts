@@ -52,9 +52,13 @@ export class AskingLines {
   }
 }
 
+export function isSimulatorFile(path: string): boolean {
+  return path.startsWith(OWN_CODE);
+}
+
 /** As people name it; null: it is of a package. */
-function ownFile(path: string): string | null {
-  if (path.startsWith(OWN_CODE) || !path.includes(sep)) return null;
+export function ownFile(path: string): string | null {
+  if (isSimulatorFile(path) || !path.includes(sep)) return null;
   const below = path.startsWith(PACKAGE) ? path.slice(PACKAGE.length) : path;
   if (below.includes(`node_modules${sep}`)) return null;
   const named = relative(process.cwd(), path);
@@ -64,7 +68,7 @@ function ownFile(path: string): string | null {
   );
 }
 
-function framesNow(): readonly NodeJS.CallSite[] {
+export function framesNow(): readonly NodeJS.CallSite[] {
   const { stackTraceLimit } = Error;
   const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');
   let frames: readonly NodeJS.CallSite[] = [];

@@ -22,7 +22,7 @@ import { osOf } from './os.ts';
 import { consoleOf, heapFacts, noInspector } from './host-facts.ts';
 import { clusterOf } from './cluster.ts';
 import { perfHooksOf } from './perf-hooks.ts';
-import { refusalsOf } from './refusals.ts';
+import { Refusals } from './refusals.ts';
 import { tlsOf } from './tls.ts';
 import type { Site } from './site.ts';
 import { childProcesses } from './missing-programs.ts';
@@ -121,7 +121,7 @@ export class BuiltIns {
     const later = (name: string, tell: () => void): void => {
       loop.later(name, tell);
     };
-    const refused = refusalsOf(site.env.name);
+    const refusals = new Refusals(site);
     this.#makers = {
       fs,
       'fs/promises': () => this.load('fs')['promises'],
@@ -133,18 +133,21 @@ export class BuiltIns {
       crypto: () => cryptoOf(chance, later),
       perf_hooks: () => perfHooksOf(performanceOf(clocks)),
       os: () => osOf(site.env.name, clocks),
-      child_process: () =>
-        moduleWith(childProcesses(later), { fork: refused('child_process.fork') }),
+      child_process: () => childProcesses(later, refusals),
       worker_threads: () =>
         hostWith('worker_threads', {
           ...messagePorts(loop),
           BroadcastChannel: broadcastChannelOf(loop, (begin) => {
             site.onMove(begin);
           }),
-          Worker: refused('worker_threads.Worker'),
+          Worker: refusals.replace('worker_threads.Worker'),
         }),
-      cluster: () => clusterOf(process, refused('cluster.fork')),
-      dgram: () => hostWith('dgram', { createSocket: refused('dgram.createSocket') }),
+      cluster: () => clusterOf(process, refusals.replace('cluster.fork')),
+      dgram: () =>
+        hostWith('dgram', {
+          createSocket: refusals.replace('dgram.createSocket'),
+          Socket: refusals.replace('dgram.Socket'),
+        }),
       tls: () => {
         const net = this.load('net') as never;
         return tlsOf(net, streamSocketOf(net, sockets['stream_wrap'] as never));

@@ -4,6 +4,7 @@ import { PassThrough } from 'node:stream';
 import { promisify } from 'node:util';
 
 import { moduleWith } from './module-with.ts';
+import type { Refusals } from './refusals.ts';
 
 type Later = (name: string, tell: () => void) => void;
 type Answer = (error: Error, stdout: string, stderr: string) => void;
@@ -16,10 +17,22 @@ function missing(syscall: string, path: string, spawnargs: readonly unknown[]): 
   return Object.assign(new Error(message), told);
 }
 
+function toArguments(given: unknown): readonly unknown[] {
+  return Array.isArray(given) ? given : [];
+}
+
 /** Node's `child_process` on a machine that has no program but the one that runs. */
-export function childProcesses(later: Later): typeof hostChildProcess {
-  const spawn = (file: string, ...rest: unknown[]): EventEmitter => {
-    const given = Array.isArray(rest[0]) ? (rest[0] as unknown[]) : [];
+export function childProcesses(later: Later, refusals: Refusals): typeof hostChildProcess {
+  const report = (api: string, file: string, args: readonly unknown[]): Error => {
+    const error = missing(api.endsWith('Sync') ? 'spawnSync' : 'spawn', file, args);
+    // Arguments are left out: they may differ in every call, and may hold secrets.
+    const program = args[0] === '-c' ? String(args[1]).trim().split(/\s/)[0]! : file;
+    refusals.reportProgram(api, program, error);
+    return error;
+  };
+  const start = (api: string, file: string, ...rest: unknown[]): EventEmitter => {
+    const given = toArguments(rest[0]);
+    const error = report(api, file, given);
     const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
     const child = Object.assign(new EventEmitter(), {
       ...{ stdin, stdout, stderr, stdio: [stdin, stdout, stderr] },
@@ -32,18 +45,20 @@ export function childProcesses(later: Later): typeof hostChildProcess {
     later('spawn', () => {
       stdin.destroy();
       for (const output of [stdout, stderr]) output.resume().end();
-      child.emit('error', missing('spawn', file, given));
+      child.emit('error', error);
       child.emit('close', ENOENT, null);
     });
     return child;
   };
-  const execFile = (file: string, ...rest: unknown[]): EventEmitter => {
+  const run = (api: string, file: string, ...rest: unknown[]): EventEmitter => {
     const answer = rest.findLast((one) => typeof one === 'function') as Answer | undefined;
-    const child = spawn(file, ...rest);
+    const child = start(api, file, ...rest);
     return child.on('error', (error: Error) => answer?.(error, '', ''));
   };
+  const execFile = (file: string, ...rest: unknown[]): EventEmitter =>
+    run('execFile', file, ...rest);
   const exec = (command: string, ...rest: unknown[]): EventEmitter =>
-    execFile('/bin/sh', ['-c', command], ...rest);
+    run('exec', '/bin/sh', ['-c', command], ...rest);
   for (const call of [exec, execFile])
     Object.defineProperty(call, promisify.custom, {
       value: (...given: [string, ...unknown[]]) =>
@@ -52,18 +67,20 @@ export function childProcesses(later: Later): typeof hostChildProcess {
         }),
     });
   const spawnSync = (file: string, given: unknown = []): object => ({
-    ...{ error: missing('spawnSync', file, Array.isArray(given) ? given : []) },
+    ...{ error: report('spawnSync', file, toArguments(given)) },
     ...{ status: null, signal: null, output: null, pid: 0, stdout: null, stderr: null },
   });
-  const throwing = (file: string, given?: unknown): never => {
-    throw missing('spawnSync', file, Array.isArray(given) ? given : []);
-  };
   return moduleWith(hostChildProcess, {
-    spawn,
+    spawn: (file: string, ...rest: unknown[]) => start('spawn', file, ...rest),
+    fork: refusals.replace('child_process.fork'),
     execFile,
     exec,
     spawnSync,
-    execFileSync: throwing,
-    execSync: (command: string) => throwing('/bin/sh', ['-c', command]),
+    execFileSync: (file: string, given?: unknown) => {
+      throw report('execFileSync', file, toArguments(given));
+    },
+    execSync: (command: string) => {
+      throw report('execSync', '/bin/sh', ['-c', command]);
+    },
   });
 }

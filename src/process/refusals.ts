@@ -1,3 +1,6 @@
+import { findCaller } from './caller.ts';
+import type { Site } from './site.ts';
+
 /** What a simulated process cannot do, and what helps instead. */
 const ADVICE = {
   'worker_threads.Worker': 'Do the work in the same thread, or start it as a node of its own.',
@@ -5,21 +8,80 @@ const ADVICE = {
   'cluster.fork':
     'Start the service as several nodes, each with NODE_UNIQUE_ID in its `env`: then it is a worker.',
   'dgram.createSocket': 'Only TCP is simulated: use net or http.',
+  'dgram.Socket': 'Only TCP is simulated: use net or http.',
 } as const;
 
 export type Refused = keyof typeof ADVICE;
 
-/** Functions that throw a sentence with the node, and the line that called them; to be called with or without `new`. */
-export function refusalsOf(node: string): (api: Refused) => () => never {
-  return (api) =>
-    function refused(): never {
-      const error = new Error();
-      Error.captureStackTrace(error, refused);
-      const caller = /^ +at (?:.*\()?((?!node:)[^()]+:\d+:\d+)\)?$/m.exec(error.stack ?? '')?.[1];
-      const place = caller === undefined ? '' : ` at ${caller}`;
-      error.message = `${node} calls ${api}${place}: that is not simulated. ${ADVICE[api]}`;
-      // A stack begins with the message of the time when it is taken.
-      Error.captureStackTrace(error, refused);
-      throw Object.assign(error, { code: 'ERR_NOT_SIMULATED' });
+/**
+ * Records that the process used an unsupported feature, which makes the run inconclusive, and returns
+ * the `ERR_NOT_SIMULATED` error to throw. The message names the user's calling line.
+ * @param feature The API as the user would search for it: `node:sqlite`.
+ * @param advice Full sentences that say what to do instead.
+ */
+export function rejectFeature(site: Site, feature: string, advice: string): Error {
+  const node = site.env.name;
+  const message = describeCall(node, feature, advice);
+  if (!site.isLeft) site.host.simulation.limits.reject({ node, feature, message });
+  return createError(message);
+}
+
+/** Reports calls that one process makes to unsupported APIs for which it may have a fallback. */
+export class Refusals {
+  readonly #site: Site;
+  #startUs: number;
+
+  constructor(site: Site) {
+    this.#site = site;
+    this.#startUs = site.host.simulation.nowUs;
+    site.onMove(() => {
+      this.#startUs = site.host.simulation.nowUs;
+    });
+  }
+
+  /** Returns a replacement for the API that throws, with or without `new`. */
+  replace(api: Refused): () => never {
+    const refuse = (): Error => {
+      // A package may only be testing for the feature. The user's own call is meant to work.
+      if (findCaller().packageName === null) return rejectFeature(this.#site, api, ADVICE[api]);
+      const error = createError(describeCall(this.#site.env.name, api, ADVICE[api]));
+      this.#tolerate(api, error.message, error);
+      return error;
     };
+    return function refused(): never {
+      const error = refuse();
+      Error.captureStackTrace(error, refused);
+      throw error;
+    };
+  }
+
+  /** Reports an attempt to start another program, which fails with `error` as if it were not installed. */
+  reportProgram(api: string, program: string, error: Error): void {
+    const feature = `child_process.${api}`;
+    const advice =
+      'The call failed with ENOENT. Start the program as a node of its own, or skip the call in simulations.';
+    this.#tolerate(
+      feature,
+      describeCall(this.#site.env.name, `${feature} (${program})`, advice),
+      error,
+    );
+  }
+
+  #tolerate(feature: string, message: string, error: Error): void {
+    const { env, host, isLeft } = this.#site;
+    if (isLeft) return;
+    const isProbe = host.simulation.nowUs === this.#startUs;
+    host.simulation.limits.tolerate({ node: env.name, feature, message, error, isProbe });
+  }
+}
+
+function describeCall(node: string, feature: string, advice: string): string {
+  const { line, packageName } = findCaller();
+  const place = line === null ? '' : ` at ${line}`;
+  const through = packageName === null ? '' : ` through the package ${packageName}`;
+  return `${node} uses ${feature}${place}${through}, which is not simulated. ${advice}`;
+}
+
+function createError(message: string): Error {
+  return Object.assign(new Error(message), { code: 'ERR_NOT_SIMULATED' });
 }

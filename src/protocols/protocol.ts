@@ -1,6 +1,7 @@
 import type { Consistency } from '../checker/lattice/consistency.ts';
 import type { Model } from '../checker/models/model.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram } from '../sim/engine/env.ts';
+import type { RunNote, UnsupportedFeature } from '../sim/engine/limits.ts';
 import type { History } from '../history/history.ts';
 import type { NodeChange, NodeFailure, Watchdog } from '../sim/engine/ports.ts';
 import type { RandomStream } from '../sim/engine/random.ts';
@@ -99,6 +100,10 @@ export interface EndedRun {
   readonly failures: readonly NodeFailure[];
   readonly faults: readonly FaultReport[];
   readonly trace: Trace;
+  /** Features that the run used and that are not simulated. Any entry makes it inconclusive. */
+  readonly unsupported: readonly UnsupportedFeature[];
+  /** Caveats about what the run tested. */
+  readonly notes: readonly RunNote[];
 }
 
 /** Told where and when by the runner; protocols only say what. */

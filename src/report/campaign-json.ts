@@ -50,6 +50,8 @@ export function campaignJson(
     strategy: plan.strategy,
     verdict,
     reasons,
+    unsupported: tally.unsupported ?? [],
+    notes: tally.notes ?? [],
     ended: result.ended,
     seeds: tally.runs,
     ...outcomeCounts(result),

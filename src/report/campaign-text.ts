@@ -7,6 +7,7 @@ import { NO_EXCEPTIONS } from '../scenario/property-names.ts';
 import { SERVICE_INVARIANTS } from '../scenario/service-watch.ts';
 import { figureTallyLines } from './figure-tally-lines.ts';
 import { formatDuration, paint, verdictSign, wrap, type Style } from './format.ts';
+import { formatNotes, listCampaignNotes } from './note-lines.ts';
 import { protocolOption, scenarioWord, wholePath, type PathStyle } from './reproduce.ts';
 import { shellWord } from './reproduce-words.ts';
 import { SHORT_HASH_DIGITS } from './short-hash.ts';
@@ -32,6 +33,7 @@ export function campaignText(
     for (const goal of judgement.missed) lines.push(`    ${goal}`);
   }
   lines.push(...knownText(result));
+  if (tally.notes !== undefined) lines.push('', ...formatNotes(listCampaignNotes(tally), style));
   if (judgement.reasons.length > 0) {
     lines.push('');
     for (const reason of judgement.reasons)

@@ -2,6 +2,7 @@ import type { CampaignResult } from '../campaign/run/campaign.ts';
 import { bucketsOf } from '../campaign/run/tally.ts';
 import { judgeCampaign } from '../campaign/run/verdict.ts';
 import { campaignSummary, reproduceBucket } from './campaign-text.ts';
+import { listCampaignNotes } from './note-lines.ts';
 import { sharedPath } from './reproduce.ts';
 import {
   markdownCode,
@@ -66,6 +67,7 @@ export function githubSummary(result: CampaignResult, requireCoverage: boolean):
         ]),
     '',
     ...reasons.map((reason) => `- ${markdownText(reason)}`),
+    ...listCampaignNotes(tally).map((note) => `- Note: ${markdownText(note)}`),
     '',
   ].join('\n');
 }

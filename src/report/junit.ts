@@ -2,6 +2,7 @@ import type { CampaignResult } from '../campaign/run/campaign.ts';
 import { bucketsOf, type VerdictCounts } from '../campaign/run/tally.ts';
 import { judgeCampaign } from '../campaign/run/verdict.ts';
 import { reproduceBucket } from './campaign-text.ts';
+import { listCampaignNotes } from './note-lines.ts';
 import { sharedPath } from './reproduce.ts';
 
 /**
@@ -13,13 +14,16 @@ export function junitXml(result: CampaignResult, requireCoverage: boolean): stri
   const suites = header.scenarios.map((scenario) => suiteXml(result, scenario));
   const { own } = judgeCampaign(result, requireCoverage);
   const bad = own.length > 0;
+  const notes = listCampaignNotes(tally).map((note) => `Note: ${note}`);
   suites.push(
     `  <testsuite name="campaign" tests="1" failures="${bad ? 1 : 0}" errors="0" skipped="0" time="0.000">\n` +
       `    <testcase classname="campaign" name="deterministic, judged and covered" time="0.000">` +
       (bad
         ? `\n      <failure message="${attribute(own[0]!)}">${text(own.join('\n'))}</failure>\n    `
         : '') +
-      `</testcase>\n  </testsuite>`,
+      '</testcase>\n' +
+      (notes.length === 0 ? '' : `    <system-out>${text(notes.join('\n'))}</system-out>\n`) +
+      '  </testsuite>',
   );
   return (
     `<?xml version="1.0" encoding="UTF-8"?>\n` +

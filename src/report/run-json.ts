@@ -44,6 +44,8 @@ export function runJson(
       message: error.message,
       stack: error.stack,
     })),
+    unsupported: result.unsupported,
+    notes: result.notes,
     reproduce,
   };
 }

@@ -1,3 +1,4 @@
+import { FULLY_SIMULATED } from '../scenario/property-names.ts';
 import {
   isFailure,
   outcomeOf,
@@ -21,6 +22,7 @@ import {
 } from './format.ts';
 import { measureLines } from './measure-lines.ts';
 import { momentLines } from './moment-lines.ts';
+import { formatNotes } from './note-lines.ts';
 import { propertyTable } from './property-table.ts';
 import { propertyText, propertyLine } from './property-text.ts';
 import { reproduceCommand } from './reproduce.ts';
@@ -66,6 +68,12 @@ export function runStory(
   if (outcome === 'passed')
     lines.push(...evidenceLines(result, style, verbose), ...momentLines(result, style, verbose));
   if (!verbose) lines.push(...excusedLines(properties, style));
+  lines.push(
+    ...formatNotes(
+      result.notes.map(({ message }) => message),
+      style,
+    ),
+  );
   const measured = measureLines(result, outcome === 'passed');
   if (outcome === 'passed') lines.push(...measured);
   const figures = figureLines(result, verbose);
@@ -103,6 +111,8 @@ export function toldProperties(
   outcome: RunOutcome,
 ): readonly PropertyResult[] {
   if (outcome === 'passed') return properties.filter(({ verdict }) => verdict === 'violated');
+  const limit = properties.find(({ name }) => name === FULLY_SIMULATED);
+  if (limit !== undefined) return [...properties.filter((property) => isFailure(property)), limit];
   const told = properties.filter(
     (property) => isFailure(property) || !['holds', 'violated'].includes(property.verdict),
   );
@@ -119,7 +129,7 @@ function headlines(result: RunResult, outcome: RunOutcome, style: Style): string
   const width = textWidth(style, WIDTH);
   const { sign, color } = OUTCOMES[outcome];
   const separator = style.ascii ? '>' : '›';
-  const what = `${verdictSign(style, sign)} ${result.scenario.name} ${separator} ${outcomeWords(result.properties, outcome)}`;
+  const what = `${verdictSign(style, sign)} ${result.scenario.name} ${separator} ${outcomeWords(result, outcome)}`;
   const trace = `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}`;
   const facts = [`seed ${visible(result.seed)}`, `${formatDuration(result.virtualUs)} virtual`];
   const line = (all: readonly string[]): string => [what, ...all].join('   ');
@@ -133,7 +143,7 @@ function headlines(result: RunResult, outcome: RunOutcome, style: Style): string
   ];
 }
 
-function outcomeWords(properties: readonly PropertyResult[], outcome: RunOutcome): string {
+function outcomeWords({ properties, unsupported }: RunResult, outcome: RunOutcome): string {
   if (outcome === 'failed')
     return toldProperties(properties, outcome)
       .filter((property) => isFailure(property))
@@ -141,6 +151,8 @@ function outcomeWords(properties: readonly PropertyResult[], outcome: RunOutcome
         declared === 'holds' ? name : `${name} (declared violated, but holds)`,
       )
       .join(', ');
+  if (unsupported.length > 0)
+    return `not simulated: ${unsupported.map(({ feature }) => visible(feature)).join(', ')}`;
   if (outcome === 'inconclusive')
     return properties
       .filter(({ verdict }) => verdict === 'inconclusive' || verdict === 'vacuous')

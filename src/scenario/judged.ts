@@ -2,6 +2,7 @@ import { check } from '../checker/check.ts';
 import type { CheckOptions } from '../checker/check-options.ts';
 import { History } from '../history/history.ts';
 import { fact, tell } from '../verdict/fact.ts';
+import { createLimitProperty } from './judge-limits.ts';
 import { judgeExceptions, judgementOf, propertyOf, unanswered } from './judgement.ts';
 import { NO_EXCEPTIONS } from './property-names.ts';
 import { outcomeOf, type PropertyResult, type RunOutcome, type RunResult } from './run-result.ts';
@@ -30,6 +31,7 @@ function propertiesOf(
   if (what instanceof History) return [judgeHistory(what, options)];
   if ('properties' in what) return what.properties;
   return [
+    ...(what.unsupported.length === 0 ? [] : [createLimitProperty(what.unsupported, null)]),
     ...judgeNodes(what),
     ...(options === undefined ? [] : [judgeHistory(what.history, options)]),
   ];

@@ -27,6 +27,9 @@ export const BUG_ACTS = 'bug-acts';
 /** Operations ended, events happened and servers stood as `require:` tells. */
 export const AS_TOLD = 'as-told';
 
+/** Present, and inconclusive, only in a run that used an unsupported feature. It cannot be declared. */
+export const FULLY_SIMULATED = 'fully-simulated';
+
 /** What each property of every run says of it, for lists and pages. */
 export const BUILT_IN_MEANINGS: Readonly<Record<string, string>> = {
   [LINEARIZABLE]:

@@ -1,5 +1,6 @@
 import type { History } from '../history/history.ts';
 import type { Figure } from '../protocols/protocol.ts';
+import type { RunNote, UnsupportedFeature } from '../sim/engine/limits.ts';
 import type { NodeFailure } from '../sim/engine/ports.ts';
 import type { Checkpoint, Trace } from '../sim/engine/trace.ts';
 import type { FaultReport, Fault } from '../sim/faults/fault.ts';
@@ -64,6 +65,10 @@ export interface RunResult {
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly history: History;
   readonly failures: readonly NodeFailure[];
+  /** Features that the run used and that are not simulated. Any entry makes it inconclusive. */
+  readonly unsupported: readonly UnsupportedFeature[];
+  /** Caveats about what the run tested. */
+  readonly notes: readonly RunNote[];
   readonly trace: Trace;
   readonly world: World;
   readonly timings: RunTimings;

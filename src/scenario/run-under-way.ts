@@ -1,6 +1,7 @@
 import { EndlessEventError } from '../sim/engine/endless-event.ts';
 import { AmbientAccessError } from '../sim/engine/guard.ts';
 import type { Trace } from '../sim/engine/trace.ts';
+import { applyLimits } from './judge-limits.ts';
 import { judgeRun } from './judge.ts';
 import { LivenessPhase } from './liveness.ts';
 import { MeasuredRun } from './run-figures.ts';
@@ -88,6 +89,7 @@ export class RunUnderWay {
       schedule: world.schedule,
       core: world.core,
       properties,
+      ...applyLimits(simulation.limits, ended, properties),
       operations: world.operations,
       messages: {
         sent: world.network.sent,

@@ -9,9 +9,10 @@ import type { DiskOptions } from '../sim/storage/disk-array.ts';
 import type { NodeBuilder } from './node-source.ts';
 import { nodesScenario } from './nodes-scenario.ts';
 import { nodesProtocol, type Rule } from './own-simulation.ts';
-import type { RunResult } from './run-result.ts';
+import { outcomeOf, type RunResult } from './run-result.ts';
 import { runScenario, runScenarioInTurns, type RunOptions } from './run.ts';
 import type { Scenario } from './scenario.ts';
+import { UnsupportedFeatureError } from './unsupported-feature-error.ts';
 
 export interface SimulateOptions {
   readonly seed: string;
@@ -61,6 +62,7 @@ export interface SimulatedRun extends EndedRun {
 /**
  * Runs people's own nodes in a simulated world; the library's short way in.
  * @throws AmbientAccessError when a node touches ambient time, chance, timers, files or sockets.
+ * @throws UnsupportedFeatureError when the run used a feature that is not simulated.
  */
 export function simulate(options: SimulateOptions): SimulatedRun {
   return simulatedRun(runScenario(scenarioOf(options), runOptions(options)));
@@ -89,7 +91,14 @@ function scenarioOf(options: SimulateOptions): Scenario {
 /** What {@link simulate} returns of a run. */
 export function simulatedRun(result: RunResult): SimulatedRun {
   const { scenario, hash, events, virtualUs, history, failures, faults, trace, world } = result;
-  const [violation] = world.violations;
+  const { properties, unsupported, notes } = result;
+  if (unsupported.length > 0 && outcomeOf(properties) !== 'failed')
+    throw new UnsupportedFeatureError(unsupported);
+  const violation = world.violations.find(
+    ({ invariant }) =>
+      unsupported.length === 0 ||
+      properties.some(({ name, verdict }) => name === invariant && verdict === 'violated'),
+  );
   return {
     nodes: [...scenario.servers, ...scenario.clients],
     always: scenario.protocol.invariants.flatMap(({ name, atEnd }) => (atEnd ? [] : [name])),
@@ -110,5 +119,7 @@ export function simulatedRun(result: RunResult): SimulatedRun {
     failures,
     faults,
     trace,
+    unsupported,
+    notes,
   };
 }

@@ -131,6 +131,7 @@ export class World {
       trace: options.trace === 'off' && causes ? 'events' : options.trace,
     });
     this.simulation = simulation;
+    simulation.limits.onReject = simulation.stop.bind(simulation);
     this.servers = [...scenario.servers.keys()];
     const monitor = options.invariants ? this.#createMonitor() : null;
     this.monitor = monitor;
@@ -269,6 +270,8 @@ export class World {
       failures,
       faults: faults.reports(),
       trace,
+      unsupported: simulation.limits.unsupported,
+      notes: simulation.limits.notes,
     };
   }
 

@@ -71,12 +71,12 @@ test('what is not simulated is refused with the node, the line and a way out', a
     services: { api: { entry: join(project, 'refused.cjs') } },
   });
   await simulation.runAsync({ untilUs: 1_000_000 });
-  expect(log.map((line) => line.replace(project, ''))).toEqual([
-    '0 api ERR_NOT_SIMULATED api calls worker_threads.Worker at /refused.cjs:4:9: that is not simulated. ' +
+  expect(log).toEqual([
+    '0 api ERR_NOT_SIMULATED api uses worker_threads.Worker at test/process/programs/refused.cjs:4, which is not simulated. ' +
       'Do the work in the same thread, or start it as a node of its own.',
-    '0 api ERR_NOT_SIMULATED api calls dgram.createSocket at /refused.cjs:5:31: that is not simulated. ' +
+    '0 api ERR_NOT_SIMULATED api uses dgram.createSocket at test/process/programs/refused.cjs:5, which is not simulated. ' +
       'Only TCP is simulated: use net or http.',
-    '0 api ERR_NOT_SIMULATED api calls child_process.fork at /refused.cjs:6:39: that is not simulated. ' +
+    '0 api ERR_NOT_SIMULATED api uses child_process.fork at test/process/programs/refused.cjs:6, which is not simulated. ' +
       'Start that file as a node of its own.',
   ]);
 });

@@ -1,6 +1,7 @@
 import type { PropertyVerdict, RunResult } from '../../scenario/run-result.ts';
 import { addFigures, mergeFigures, type FigureTallies } from './figure-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
+import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import type { RunReport } from './one-run.ts';
 import type { Failure } from './signature.ts';
 
@@ -47,7 +48,7 @@ export interface RunError {
  * What any number of runs add up to; plain data of bounded size that goes between threads and into files. Adding is
  * commutative and associative, so that workers, shards and resumed parts give one and the same sum.
  */
-export interface Tally {
+export interface Tally extends LimitTally {
   runs: number;
   passed: number;
   failed: number;
@@ -137,6 +138,7 @@ export function addReport(
     addCounts((tally.operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 }), counts);
   addFaults(tally.faults, result.faults);
   addMarks(tally.marks, report.marks);
+  addLimits(tally, scenario, report.seed, result);
   addVerdicts(tally.verdicts, scenario, result.properties);
   if (report.figures !== undefined)
     addFigures((tally.figures ??= {}), scenario, report.seed, report.figures);
@@ -196,6 +198,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   for (const bucket of Object.values(part.known ?? {})) addBucket((total.known ??= {}), bucket);
   keep(total.errors, part.errors, runName);
   keep(total.undecided, part.undecided, runName);
+  mergeLimits(total, part);
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeFigures((total.figures ??= {}), part.figures);
   keep(total.divergences, part.divergences, (text) => text);

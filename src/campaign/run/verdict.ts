@@ -1,5 +1,5 @@
 import { ANY_WORD } from '../../protocols/protocol.ts';
-import { propertyNamed } from '../../scenario/property-names.ts';
+import { FULLY_SIMULATED, propertyNamed } from '../../scenario/property-names.ts';
 import type { Subject } from '../documents/document.ts';
 import type { CampaignResult } from './campaign.ts';
 import { UNANSWERED } from './one-run.ts';
@@ -36,8 +36,13 @@ export function judgeCampaign(
   const rest: string[] = [];
   for (const { scenario, seed, name, message } of tally.errors)
     rest.push(`${scenario} seed ${seed} could not be judged: ${name}: ${message}`);
-  if (tally.inconclusive > 0) {
-    const [open] = tally.undecided;
+  const { unsupported = [] } = tally;
+  for (const { feature, runs, scenario, seed, message } of unsupported)
+    rest.push(
+      `${runs} of ${tally.runs} runs used ${feature}, which is a limit of splitbrain. First in ${scenario} seed ${seed}: ${message}`,
+    );
+  const open = tally.undecided.find(({ name }) => name !== FULLY_SIMULATED);
+  if (tally.inconclusive > 0 && (open !== undefined || unsupported.length === 0)) {
     const example =
       open === undefined
         ? 'raise maxEvents, or make the history easier to check (fewer clients, more keys)'
@@ -73,6 +78,8 @@ function declaredNotFound({
       .filter(
         ([property, declared]) =>
           declared === 'violated' &&
+          // A run that stopped at a simulator limit might have shown the violation.
+          tally.verdicts[`${name}/${FULLY_SIMULATED}`] === undefined &&
           (tally.verdicts[`${name}/${propertyNamed(property)}`]?.violated ?? 0) === 0,
       )
       .map(([property]) => ({ scenario: name, property })),
@@ -133,6 +140,7 @@ function vacuousEverywhere({
     ([name, runs]) => `${name} was never put to the test in ${runs} runs`,
   );
   const silent =
+    tally.unsupported === undefined &&
     tally.runs > tally.errorCount &&
     Object.keys(tally.operations).length === 0 &&
     subjects.some((subject) => !asksItself(subject));
@@ -149,7 +157,7 @@ export function missedGoals({
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
   const goals: string[] = [];
-  if (tally.runs > 0 && tally.marks[UNANSWERED] === tally.runs)
+  if (tally.runs > 0 && tally.marks[UNANSWERED] === tally.runs && tally.unsupported === undefined)
     goals.push('no service ever answered a request: `run` it once, and `show last` tells why');
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
     if (bit === 0) goals.push(`no ${kind} fault (of ${drawn}) ever had an effect`);

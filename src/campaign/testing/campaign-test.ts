@@ -27,6 +27,7 @@ import {
   declaredAt,
   errorAt,
   isCi,
+  printNote,
   SEED_SHARE,
   SHRINK_SHARE,
   seedsFor,
@@ -83,6 +84,7 @@ export function createCampaignTest(
     const body = async (): Promise<void> => {
       const subject = await subjectOf(scenario, options);
       const result = await runTestCampaign(subject, options, env);
+      for (const { message } of result.tally.notes ?? []) printNote(name, message);
       const problem =
         (await inHostTurn(() => failureText(name, result, subject, options, tell))) ??
         shortfallOf(name, result.tally.runs, seedsFor(options, env).count, timeoutMs, env);

@@ -1,3 +1,4 @@
+import { visible } from '../../text/visible.ts';
 import { endlessSeeds, listedSeeds, parseSeeds, type SeedList } from '../run/seeds.ts';
 import { userFrames } from './user-frames.ts';
 
@@ -81,6 +82,11 @@ export function shortfallOf(
   if (isCi(env) && ran < asked / 2) return `? INCOMPLETE  ${text}`;
   console.warn(text);
   return null;
+}
+
+/** Shows a caveat of a run in the test runner's output. */
+export function printNote(testName: string, message: string): void {
+  console.warn(`${testName}: note: ${visible(message)}`);
 }
 
 /** Where a test is declared: the caller of `callee`. */

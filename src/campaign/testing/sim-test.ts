@@ -16,6 +16,7 @@ import {
   declaredAt,
   errorAt,
   isCi,
+  printNote,
   SEED_SHARE,
   SHRINK_SHARE,
   seedsFor,
@@ -70,6 +71,7 @@ export function createSimTest(
       const seeds = seedsFor(given, env);
       const reached = new Map<string, boolean>();
       const packages = new KeptPackages();
+      const printedNotes = new Set<string>();
       let ran = 0;
       for (; ran < seeds.count; ran += 1) {
         if (ran > 0 && performance.now() > untilMs) break;
@@ -77,6 +79,7 @@ export function createSimTest(
           always: isCi(env),
           reached,
           packages,
+          printedNotes,
         });
         if (problem !== null) throw errorAt(problem.text, declared, problem.thrown);
       }
@@ -108,6 +111,7 @@ async function runSeed(
     readonly always: boolean;
     readonly reached: Map<string, boolean>;
     readonly packages: KeptPackages;
+    readonly printedNotes: Set<string>;
   },
 ): Promise<Problem | null> {
   const { name, options } = test;
@@ -115,6 +119,13 @@ async function runSeed(
   let told = await attempt(test, seed, packages.prepare);
   // Every further run would take as long, and end as this one.
   if (told.error instanceof EndlessEventError) return { text: told.error.message, thrown: null };
+  const { limit } = told.world;
+  if (limit !== null)
+    return { text: `? INCONCLUSIVE  ${name}, seed ${seed}: ${limit.message}`, thrown: null };
+  for (const { message } of told.world.result?.notes ?? []) {
+    if (!verify.printedNotes.has(message)) printNote(name, message);
+    verify.printedNotes.add(message);
+  }
   let divergence: string | null = null;
   if (told.error !== null || verify.always || packages.areUnproved) {
     let again = await attempt(test, seed);

@@ -7,6 +7,7 @@ import { programsNamed, type NodeSources } from '../../scenario/node-source.ts';
 import type { Rule, RunningSimulation } from '../../scenario/own-simulation.ts';
 import type { SimulatedRun } from '../../scenario/simulate.ts';
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../../scenario/units.ts';
+import type { UnsupportedFeatureError } from '../../scenario/unsupported-feature-error.ts';
 import type { NodeProgram } from '../../sim/engine/env.ts';
 import type { Fault, FaultAction, Moment, Trigger } from '../../sim/faults/fault.ts';
 import type { Watched } from '../../scenario/service-watch.ts';
@@ -238,6 +239,8 @@ export class SimWorld implements RunningSimulation {
     return this.#watch?.running ?? new Map();
   }
 
+  /** Set if the run used an unsupported feature, so that a body that catches the error cannot pass. */
+  limit: UnsupportedFeatureError | null = null;
   /** What a rule threw, as an `expect` in it does. */
   thrown: unknown = null;
   /** What the model says is wrong with the answers of the run; null: nothing, or there is no model. */

@@ -7,6 +7,7 @@ import { clientNamesOf, nodeNamesOf } from '../../scenario/node-source.ts';
 import { nodesScenario } from '../../scenario/nodes-scenario.ts';
 import { runScenarioInTurns, type RunOptions } from '../../scenario/run.ts';
 import { simulatedRun, type SimulatedRun } from '../../scenario/simulate.ts';
+import { UnsupportedFeatureError } from '../../scenario/unsupported-feature-error.ts';
 import { runPromiseJobs } from '../../sim/engine/promise-jobs.ts';
 import { because, fact, tell } from '../../verdict/fact.ts';
 import type { DeclaredTest } from './declared-test.ts';
@@ -72,7 +73,12 @@ async function simulateFor(
     ({ name, verdict }) => isConsistencyLevel(name) && verdict === 'violated',
   );
   if (wrong !== undefined) world.wrongAnswers = { rule: wrong.name, message: wrong.sentence };
-  return simulatedRun(result);
+  try {
+    return simulatedRun(result);
+  } catch (error) {
+    if (error instanceof UnsupportedFeatureError) world.limit = error;
+    throw error;
+  }
 }
 
 /**
@@ -104,7 +110,7 @@ export class CarriedBody implements TestRun {
 
   end(run: EndedRun): readonly InvariantViolation[] {
     // There `sim.run` throws, and the verdict is known.
-    if (run.failures.length > 0) return [];
+    if (run.failures.length > 0 || run.unsupported.length > 0) return [];
     this.#goOn({ ...run, nodes: this.#nodes, always: Object.keys(this.world.rules), broken: null });
     runPromiseJobs();
     return this.#error === null ? [] : [unmet(this.#error)];

@@ -1,5 +1,6 @@
 import type { Tally } from '../../campaign/run/tally.ts';
 import type { CampaignData, RunData } from '../../report/html/report-data.ts';
+import { listCampaignNotes } from '../../report/note-lines.ts';
 import { writeScenario } from '../../campaign/documents/write-scenario.ts';
 import type { ScenarioDocument } from '../../campaign/documents/document.ts';
 import { codeMissing, codeOfSubject, scenarioFileNow, type CodeOfSubject } from '../code-behind.ts';
@@ -76,7 +77,7 @@ export function campaignReport(file: string): ReportParts {
       title: `campaign: ${fuzz.failed} of ${fuzz.seeds} failed - splitbrain`,
       runs,
       campaign: {
-        text: fuzz.reasons,
+        text: [...fuzz.reasons, ...listCampaignNotes(tally).map((note) => `Note: ${note}`)],
         seeds: fuzz.seeds,
         passed: fuzz.passed,
         failed: fuzz.failed,

@@ -66,7 +66,10 @@ export class Simulation {
   observer: SimulationObserver | null = null;
   /** Exceptions that left node code, in order. */
   readonly failures: NodeFailure[] = [];
-  readonly limits: SimulatorLimits = new SimulatorLimits();
+  readonly limits: SimulatorLimits = new SimulatorLimits(() => ({
+    event: this.trace.events,
+    timeUs: this.nowUs,
+  }));
   /** An event settled a promise of an async task: its continuation must run before the next event. */
   asyncWoken = false;
   /** Who was the first to need {@link runAsync}. */

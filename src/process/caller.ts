@@ -1,0 +1,27 @@
+import { fileURLToPath } from 'node:url';
+
+import { framesNow, isSimulatorFile, ownFile } from './asking-lines.ts';
+
+export interface Caller {
+  /** The innermost line of the user's own code, such as `src/jobs.js:12`. */
+  readonly line: string | null;
+  /** The package that made the call. Null if the user's code made it directly. */
+  readonly packageName: string | null;
+}
+
+const PACKAGE_NAME = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
+
+/** Finds the code that called into the simulator. */
+export function findCaller(): Caller {
+  let packageName: string | null = null;
+  for (const frame of framesNow()) {
+    const name = frame.getFileName();
+    if (name == null || name.startsWith('node:')) continue;
+    const path = name.startsWith('file:') ? fileURLToPath(name) : name;
+    if (isSimulatorFile(path)) continue;
+    const file = ownFile(path);
+    if (file !== null) return { line: `${file}:${frame.getLineNumber() ?? 1}`, packageName };
+    packageName ??= PACKAGE_NAME.exec(path.replaceAll('\\', '/'))?.[1] ?? null;
+  }
+  return { line: null, packageName };
+}
