@@ -1,5 +1,6 @@
-import { closeSync, openSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, openSync, renameSync, writeSync } from 'node:fs';
 
+import { removeTemporary, temporaryPath } from '../campaign/run/atomic-write.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
 import { fileProblem } from './file-error.ts';
 
@@ -7,7 +8,7 @@ const MAX_BUFFERED = 1 << 16;
 
 /** Writes a file piece by piece; it appears whole under its name, or not at all. Returns how many bytes it has. */
 export function writePieces(path: string, pieces: Iterable<string>): number {
-  const temporary = `${path}.part`;
+  const temporary = temporaryPath(path);
   const file = opened(temporary, path);
   let sizeBytes = 0;
   let text = '';
@@ -26,7 +27,7 @@ export function writePieces(path: string, pieces: Iterable<string>): number {
     closeSync(file);
     renameSync(temporary, path);
   } catch (error) {
-    rmSync(temporary, { force: true });
+    removeTemporary(temporary);
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
     throw cannotWrite(path, error);
   }

@@ -14,7 +14,7 @@ import { TextError } from '../text/text-error.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
 import { fileProblem } from './file-error.ts';
 import { namePattern } from './name-pattern.ts';
-import { allOwnScenarios, ownScenarios, ownScenarioText } from './own-code.ts';
+import { allOwnScenarios, ownScenarios, ownScenarioText, throwLoadFailure } from './own-code.ts';
 import { refuseResults } from './result-file.ts';
 import { OWN_SCENARIOS, yamlFiles } from './service-files.ts';
 
@@ -152,6 +152,7 @@ export function loadScenario(file: string): Scenario {
 
 /** The text of any file that a command reads. @throws CommandError when it cannot be read, or is no text. */
 export function readText(file: string): string {
+  throwLoadFailure(file);
   const own = ownScenarioText(file);
   if (own !== null) return own;
   try {

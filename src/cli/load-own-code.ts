@@ -3,14 +3,16 @@ import { join } from 'node:path';
 
 import { ModuleError } from '../campaign/modules/import-file.ts';
 import { loadOwnModule } from '../campaign/modules/own-modules.ts';
+import { loadProtocolFile } from '../campaign/modules/protocol-file.ts';
 import { ScenarioError } from '../scenario/scenario-error.ts';
 import { readTextFile } from '../text/decode-text.ts';
 import { codeFile } from './code-word.ts';
 import { campaignCode, codeMissing } from './code-behind.ts';
 import { CommandError } from './exit-codes.ts';
+import { ownScenarios, recordLoadFailure } from './own-code.ts';
 import { resultKind } from './result-file.ts';
 import { recordedPath, resolveRunFolder } from './run-folder.ts';
-import { OWN_SCENARIOS, serviceFiles } from './service-files.ts';
+import { OWN_SCENARIOS, scenariosWithProtocolFile, serviceFiles } from './service-files.ts';
 
 /** Loads the modules that a command's words mean, and those behind a run folder, before the command reads any scenario. */
 export async function loadOwnCode(
@@ -19,21 +21,36 @@ export async function loadOwnCode(
 ): Promise<void> {
   const behind = words.flatMap((word) => modulesBehind(word, protocols));
   const named = words.flatMap((word) => codeFile(word) ?? []);
-  for (const file of [...protocols, ...behind, ...named]) await loadOwnModule(file);
-  for (const word of [...words, OWN_SCENARIOS])
+  const overrides = protocols.map((word) => codeFile(word) ?? word);
+  for (const file of [...overrides, ...behind, ...named]) await loadOwnModule(file);
+  // Rejects `--protocol file:export` with an export that does not exist.
+  for (const word of protocols) if (!overrides.includes(word)) ownScenarios(word);
+  for (const word of [...words, OWN_SCENARIOS]) {
+    for (const file of scenariosWithProtocolFile(word))
+      try {
+        await loadProtocolFile(file, overrides);
+      } catch (error) {
+        if (!isFileError(error)) throw error;
+        recordLoadFailure(file, error);
+      }
     for (const file of serviceFiles(word))
       try {
         await loadOwnModule(file);
       } catch (error) {
         // Whoever reads the file says so; others beside it can be run.
-        const isTold = error instanceof ScenarioError || error instanceof ModuleError;
-        if (!isTold || file === word) throw error;
+        if (!isFileError(error) || file === word) throw error;
       }
+  }
+}
+
+function isFileError(error: unknown): error is Error {
+  return error instanceof ScenarioError || error instanceof ModuleError;
 }
 
 /** What a recorded run, or a campaign, was made with. @throws CommandError when a run's code is not here. */
 function modulesBehind(word: string, protocols: readonly string[]): readonly string[] {
-  if (resultKind(word) === 'campaign') return campaignCode(word).filter((file) => existsSync(file));
+  if (resultKind(word) === 'campaign')
+    return campaignCode(word).flatMap((code) => codeFile(code) ?? serviceFiles(code));
   const folder = resolveRunFolder(word);
   let modules: readonly string[];
   try {

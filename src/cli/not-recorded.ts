@@ -1,4 +1,6 @@
 import { packageVersion } from '../report/package-version.ts';
+import { projectPath, protocolOption, scenarioWord } from '../report/reproduce.ts';
+import { shellWord } from '../report/reproduce-words.ts';
 import { runScenario } from '../scenario/run.ts';
 import type { RunResult } from '../scenario/run-result.ts';
 import type { OpenedRun } from './open-run.ts';
@@ -20,7 +22,18 @@ export function notRecordedText(
     `this is not the recorded run.${parting === '' ? '' : ` ${parting}`}`;
   return again === hash
     ? `! CHANGED SINCE THE RECORDING  ${run} ${whatChanged(opened)} \`splitbrain run\` records it anew.`
-    : `! NON-DETERMINISTIC  ${run} A second run has ${again}: \`splitbrain doctor\` looks for the leak.`;
+    : `! NON-DETERMINISTIC  ${run} A second run has ${again}. ${divergenceAdvice(opened)}`;
+}
+
+/** Names the command that runs the seed twice and shows where the two runs diverge. */
+export function divergenceAdvice({ scenario, seed, keptOnlyIn }: OpenedRun): string {
+  const { name, file, protocol } = scenario;
+  const command =
+    keptOnlyIn === null
+      ? [scenarioWord(name, file), '--seed', seed, '--other-seed', seed].map(shellWord).join(' ') +
+        protocolOption(protocol.name, file)
+      : [keptOnlyIn, keptOnlyIn].map((folder) => shellWord(projectPath(folder))).join(' ');
+  return `To find the first event that differs, run: npx splitbrain diff ${command}`;
 }
 
 function whatChanged({ scenario, otherVersion }: OpenedRun): string {

@@ -1,10 +1,17 @@
-import { relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 
-import { ownFiles, ownModule, type OwnModule } from '../campaign/modules/loaded-modules.ts';
+import {
+  describeUnknownScenario,
+  ownFiles,
+  ownModule,
+  resolveScenarioName,
+  type OwnModule,
+} from '../campaign/modules/loaded-modules.ts';
 import { fileOfProtocol } from '../scenario/registry.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { CODE_WORD } from './code-word.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
+import { tell } from './output.ts';
 import { RESOLVED } from './service-files.ts';
 
 /** A scenario inside a module of people's own. */
@@ -38,14 +45,21 @@ export function ownScenarios(word: string): readonly OwnScenario[] | null {
     );
   if (wanted === undefined)
     return names.map((name) => ({ file: names.length === 1 ? file : `${file}:${name}`, name }));
-  const known = [...names, ...own.planted.keys()];
-  if (!known.includes(wanted))
-    throw new CommandError(
-      `${file} has no scenario "${wanted}": it has ${known.join(', ')}`,
-      EXIT.nothingSelected,
+  const name = resolveScenarioName(own, wanted);
+  if (name === undefined)
+    throw new CommandError(describeUnknownScenario(own, file, wanted), EXIT.nothingSelected);
+  const exported = own.exports.get(wanted) ?? name;
+  if (exported !== name && !warned.has(word)) {
+    warned.add(word);
+    tell(
+      `note: ${word} selects the scenario named "${name}". For the export ${wanted}, use ${file}:${exported}`,
     );
-  return [{ file: `${file}:${wanted}`, name: wanted }];
+  }
+  return [{ file: `${file}:${name}`, name }];
 }
+
+/** A command resolves a word several times, and warns about it once. */
+const warned = new Set<string>();
 
 /** Those of all modules that were loaded, without what `--set` made of them. */
 export function allOwnScenarios(): readonly OwnScenario[] {
@@ -61,8 +75,9 @@ export function ownScenarioText(file: string): string | null {
   if (meant === null) return null;
   const { own, wanted } = meant;
   const [only] = own.scenarios.values();
-  const text = wanted === undefined ? only : (own.scenarios.get(wanted) ?? own.planted.get(wanted));
-  return text ?? null;
+  if (wanted === undefined) return only ?? null;
+  const name = resolveScenarioName(own, wanted) ?? wanted;
+  return own.scenarios.get(name) ?? own.planted.get(name) ?? null;
 }
 
 /** The protocols of a module that a word means; the word itself where it means none. */
@@ -74,4 +89,17 @@ export function ownProtocols(word: string): readonly string[] {
 export function modulesOf({ protocol }: Scenario): readonly string[] {
   const file = fileOfProtocol(protocol.name);
   return file === null ? [] : [relative(process.cwd(), file)];
+}
+
+/** Why the `protocolFile` of a scenario file could not be loaded, by the scenario file's absolute path. */
+const loadFailures = new Map<string, Error>();
+
+/** Defers the error until the file is read, so that the other files of its folder still run. */
+export function recordLoadFailure(scenarioFile: string, error: Error): void {
+  loadFailures.set(resolve(scenarioFile), error);
+}
+
+export function throwLoadFailure(scenarioFile: string): void {
+  const error = loadFailures.get(resolve(scenarioFile));
+  if (error !== undefined) throw error;
 }

@@ -26,7 +26,7 @@ import { addReplay } from './registration/replay.ts';
 import { addReport } from './registration/report.ts';
 import { addSeeingCommands } from './registration/seeing.ts';
 import { packageVersion } from '../report/package-version.ts';
-import { OWN_SCENARIOS, serviceFiles } from './service-files.ts';
+import { needsCode, OWN_SCENARIOS } from './service-files.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function runProgram(args: readonly string[]): Promise<number> {
@@ -75,11 +75,12 @@ export function createProgram(setExit: SetExit): Command {
       if (command.name() === 'init') return;
       // It adds up what was run elsewhere, and runs nothing.
       if (command.name() === 'merge') return;
-      const { args } = command;
+      const runsCorpus = ['verify', 'prune'].includes(command.name());
+      const args = runsCorpus ? [command.opts<{ readonly dir: string }>().dir] : command.args;
       const { protocol } = program.opts<{ readonly protocol: readonly string[] }>();
       // It judges recorded histories: no scenario of one's own has a say in that.
       if (command.name() === 'check' && protocol.length === 0) return;
-      const here = serviceFiles(OWN_SCENARIOS).length > 0;
+      const here = needsCode(OWN_SCENARIOS);
       if (protocol.length === 0 && !here && !args.some(mayMeanCode)) return;
       const { loadOwnCode } = await import('./load-own-code.ts');
       await loadOwnCode(args, protocol);

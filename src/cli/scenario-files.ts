@@ -1,8 +1,11 @@
-import { appendFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 
 import type { ScenarioDocument } from '../campaign/documents/document.ts';
 import { writeScenario, type ScenarioNotes } from '../campaign/documents/write-scenario.ts';
+import { withProtocolFile } from '../campaign/modules/protocol-file.ts';
+import { writeAtomically } from '../campaign/run/atomic-write.ts';
+import { markSelfContained } from '../scenario/registry.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
 import { fileProblem } from './file-error.ts';
 import { readText } from './find-scenarios.ts';
@@ -18,13 +21,14 @@ export function writeResolved(document: ScenarioDocument): string {
   return file;
 }
 
-/** Writes a scenario file, whole or not at all. */
+/** Writes a scenario file, whole or not at all, with the path of the user's code if it runs any. */
 export function writeScenarioFile(
   file: string,
   document: Partial<ScenarioDocument>,
   notes: ScenarioNotes,
 ): void {
-  writeWhole(file, writeScenario(document, notes));
+  writeWhole(file, writeScenario(withProtocolFile(document, file), notes));
+  markSelfContained(resolve(file));
 }
 
 /** Writes a file, whole or not at all. @throws CommandError (exit 70) that names the file. */
@@ -35,8 +39,7 @@ export function writeWhole(file: string, text: string): void {
       writeFileSync(file, text);
       return;
     }
-    writeFileSync(`${file}.part`, text);
-    renameSync(`${file}.part`, file);
+    writeAtomically(file, text);
   } catch (error) {
     throw new CommandError(
       `cannot write ${file}: ${fileProblem(file, error)}. Free some space or name another place.`,

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { hasServices } from '../scenario/has-services.ts';
+import { hasProtocolFile, hasServices } from '../scenario/has-services.ts';
 import { isFolder } from './file-error.ts';
 
 /** Where people's own scenario files lie. */
@@ -27,9 +27,23 @@ function yamlFilesBelow(folder: string): string[] {
 
 /** The scenario files with services that a word may mean: it is one, or a folder of such; these bring code, as a module does. */
 export function serviceFiles(word: string): string[] {
+  return scenarioFilesWhere(word, hasServices);
+}
+
+/** The scenario files at a path that name their code under `protocolFile`. */
+export function scenariosWithProtocolFile(word: string): string[] {
+  return scenarioFilesWhere(word, hasProtocolFile);
+}
+
+/** Whether a scenario file at a path needs code to be loaded. */
+export function needsCode(word: string): boolean {
+  return scenarioFilesWhere(word, (text) => hasServices(text) || hasProtocolFile(text)).length > 0;
+}
+
+function scenarioFilesWhere(word: string, matches: (text: string) => boolean): string[] {
   const stats = statSync(word, { throwIfNoEntry: false });
   const files = stats?.isDirectory() === true ? yamlFiles(word) : [word];
   return files.filter(
-    (file) => /\.ya?ml$/.test(file) && existsSync(file) && hasServices(readFileSync(file, 'utf8')),
+    (file) => /\.ya?ml$/.test(file) && existsSync(file) && matches(readFileSync(file, 'utf8')),
   );
 }

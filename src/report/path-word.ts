@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 /** Words for a recorded run: files of these names beside the runs' folders name one of them. */
 export const POINTERS = ['last', 'last-failed'] as const;
 
-/** Longer names are cut for paths: with a seed, an ending and `.part` behind them, file systems take 255 bytes. */
+/** Longer names are cut for paths: with a seed, an ending and a temporary suffix behind them, file systems take 255 bytes. */
 const LONGEST = 100;
 const DIGEST_DIGITS = 12;
 

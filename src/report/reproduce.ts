@@ -1,15 +1,16 @@
-import { fileOfProtocol } from '../scenario/registry.ts';
+import { fileOfProtocol, isSelfContained } from '../scenario/registry.ts';
 import type { RunResult } from '../scenario/run-result.ts';
+import { isInside, nodePath, realPath } from '../text/paths.ts';
 import { reproduceWords, shellWord } from './reproduce-words.ts';
 
 /**
- * How to get this very run again, from any directory: printed with every failure, always on one line. `without`: the
+ * How to get this very run again from the working directory: printed with every failure, always on one line. `without`: the
  * faults that were left out of it.
  */
 export function reproduceCommand(
   result: RunResult,
   without: readonly string[] = [],
-  written: PathStyle = wholePath,
+  written: PathStyle = projectPath,
 ): string {
   const { name, file, protocol } = result.scenario;
   const word = scenarioWord(name, file, written);
@@ -26,36 +27,39 @@ export function sharedReproduceCommand(result: RunResult): string {
 
 /**
  * What a command needs besides the scenario when its protocol is people's own: where that is. Empty for shipped protocols, and
- * for a scenario that stands in the same file.
+ * for a scenario that is in that file or names it under `protocolFile`.
  */
 export function protocolOption(
   protocol: string,
   file: string | null,
-  written: PathStyle = wholePath,
+  written: PathStyle = projectPath,
 ): string {
   const code = fileOfProtocol(protocol);
-  if (code === null || (file !== null && isInFile(code, file))) return '';
+  if (code === null) return '';
+  if (file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file))))
+    return '';
   return ` --protocol ${shellWord(written(code))}`;
 }
 
 /** Whether a scenario stands in the file of its protocol's code: `seats.sim.ts:full` stands in `seats.sim.ts`. */
 export function isInFile(code: string, scenarioFile: string): boolean {
-  return path().resolve(scenarioFile).startsWith(code);
+  const file = nodePath().resolve(scenarioFile);
+  return file === code || file.startsWith(`${code}:`);
 }
 
 /** How to get a run again whose schedule stands in its folder. */
 export function reproduceFolderCommand(folder: string): string {
-  return `npx splitbrain replay ${shellWord(path().resolve(folder))}`;
+  return `npx splitbrain replay ${shellWord(projectPath(folder))}`;
 }
 
 /** How a command names a scenario: those of the package by their name, others by their path. */
 export function scenarioWord(
   name: string,
   file: string | null,
-  written: PathStyle = wholePath,
+  written: PathStyle = projectPath,
 ): string {
   if (file === null) return name;
-  const paths = path();
+  const paths = nodePath();
   const whole = paths.resolve(file);
   const bundled = bundledFolder();
   if (!whole.startsWith(bundled)) return written(whole);
@@ -74,30 +78,22 @@ export function sharedScenarioWord(name: string, file: string | null): string {
 /** How a line writes the path of a file, given whole. */
 export type PathStyle = (path: string) => string;
 
-/** For who reads the line on this machine, in any directory. */
-export const wholePath: PathStyle = (path) => path;
-
-/** For programs, here and in other checkouts of the project: relative to the working directory; whole for what lies elsewhere. */
-export const projectPath: PathStyle = (file) => {
-  const relative = path().relative(process.cwd(), file);
-  return isBelow(relative) ? relative.split(path().sep).join('/') : file;
-};
-
-function isBelow(relative: string): boolean {
-  return relative !== '' && !relative.startsWith('..') && !path().isAbsolute(relative);
+/** Relative to the working directory, so that a command works in every checkout of the project. */
+export function projectPath(file: string): string {
+  const { relative, sep } = nodePath();
+  const path = relative(process.cwd(), realPath(file)).split(sep).join('/');
+  return path.startsWith('-') ? `./${path}` : path;
 }
 
-/** Relative to the working directory, usually the repository's root; the name alone for what lies elsewhere. */
+export const wholePath: PathStyle = projectPath;
+
+/** As {@link projectPath}, but only the name where the path would climb to the root and so reveal this machine's directories. */
 export function sharedPath(file: string): string {
-  const paths = path();
-  const relative = paths.relative(process.cwd(), paths.resolve(file));
-  if (!isBelow(relative)) return paths.basename(file);
-  return relative.split(paths.sep).join('/');
-}
-
-/** Asked for when needed: a page that runs scenarios bundles this file, and a browser has no paths. */
-function path(): typeof import('node:path') {
-  return process.getBuiltinModule('node:path');
+  const { basename, join, parse, sep } = nodePath();
+  const cwd = process.cwd();
+  const { root } = parse(cwd);
+  const top = join(root, cwd.slice(root.length).split(sep)[0]!);
+  return isInside(top, realPath(file)) ? projectPath(file) : basename(file);
 }
 
 /** The scenarios that come with the package: they have the same name wherever it is installed. */

@@ -1,13 +1,16 @@
 import { createHash } from 'node:crypto';
-import { renameSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { renameSync, statSync } from 'node:fs';
+import { isAbsolute, join } from 'node:path';
 
+import { writeAtomically } from '../campaign/run/atomic-write.ts';
 import { makeFolder } from '../campaign/run/make-folder.ts';
 import { writeJsonl } from '../history/write-jsonl.ts';
 import { askersOf } from '../scenario/client-names.ts';
 import { outcomeOf, type RunResult } from '../scenario/run-result.ts';
+import { isInside, realPath } from '../text/paths.ts';
 import { packageVersion } from './package-version.ts';
 import { pathWord, POINTERS } from './path-word.ts';
+import { projectPath } from './reproduce.ts';
 import { runJson } from './run-json.ts';
 
 /** Where runs are kept, below the working directory. */
@@ -48,24 +51,24 @@ export function writeRunFiles(
   const record: RunRecord = {
     splitbrain: packageVersion(),
     node: process.version,
-    scenarioFile: scenario.file,
+    scenarioFile: scenario.file === null ? null : storedPath(scenario.file),
     scenarioText,
     seed,
     hash,
     scheduleDigest: digestOf(result.schedule),
     outcome: outcomeOf(result.properties),
-    modules,
+    modules: modules.map(storedPath),
     clients: askersOf(scenario),
     checkpoints: result.checkpoints,
     run: runJson(result),
   };
   freePointers();
   makeFolder(folder);
-  writeWhole(join(folder, 'schedule.json'), `${JSON.stringify(result.schedule, null, 2)}\n`);
-  writeWhole(join(folder, 'history.jsonl'), writeJsonl(result.history));
-  writeWhole(join(folder, 'run.json'), `${JSON.stringify(record, null, 2)}\n`);
-  writeWhole(join(RUNS, 'last'), `${folder}\n`);
-  if (record.outcome !== 'passed') writeWhole(join(RUNS, 'last-failed'), `${folder}\n`);
+  writeAtomically(join(folder, 'schedule.json'), `${JSON.stringify(result.schedule, null, 2)}\n`);
+  writeAtomically(join(folder, 'history.jsonl'), writeJsonl(result.history));
+  writeAtomically(join(folder, 'run.json'), `${JSON.stringify(record, null, 2)}\n`);
+  writeAtomically(join(RUNS, 'last'), `${folder}\n`);
+  if (record.outcome !== 'passed') writeAtomically(join(RUNS, 'last-failed'), `${folder}\n`);
   return folder;
 }
 
@@ -91,8 +94,7 @@ export function digestOf(data: unknown): string {
   return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 16);
 }
 
-function writeWhole(path: string, text: string): void {
-  const temporary = `${path}.part`;
-  writeFileSync(temporary, text);
-  renameSync(temporary, path);
+/** Files of the project are stored with relative paths, so that the run still opens after the project has moved. */
+function storedPath(file: string): string {
+  return isAbsolute(file) && isInside(process.cwd(), realPath(file)) ? projectPath(file) : file;
 }

@@ -5,7 +5,6 @@ import { compileDocument, withDocument } from '../campaign/documents/document.ts
 import type { Fault } from '../sim/faults/fault.ts';
 import { describeFault } from './describe-fault.ts';
 import { formatDuration, paint, verdictSign, wrap, type Style } from './format.ts';
-import { protocolOption, sharedPath } from './reproduce.ts';
 
 const WIDTH = 100;
 
@@ -105,7 +104,6 @@ function slackText({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): s
 /** Comments for the shrunk scenario file. */
 export function shrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
   const { subject, seed, failure, before, after, twin } = shrunk;
-  const needed = protocolOption(subject.document.protocol, null, sharedPath);
   return {
     head: [
       `The smallest run found that shows: ${failure.signature}`,
@@ -122,7 +120,6 @@ export function shrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
             'mayMiss: a fault may go without effect here; whether the failure is still there tells enough.',
           ]
         : []),
-      ...(needed === '' ? [] : [`Commands find its protocol with${needed}`]),
     ],
     faults: new Map(shrunk.necessity.map((fault) => [fault.id, necessityText(fault)])),
   };

@@ -56,3 +56,15 @@ export function isShipped(protocol: ProtocolDefinition): boolean {
 export function fileOfProtocol(name: string): string | null {
   return files.get(name) ?? null;
 }
+
+/** Absolute paths of the scenario files whose `protocolFile` leads to the code that is loaded. */
+const selfContained = new Set<string>();
+
+export function markSelfContained(scenarioFile: string): void {
+  selfContained.add(scenarioFile);
+}
+
+/** Whether a command finds the scenario file's protocol without `--protocol`. */
+export function isSelfContained(scenarioFile: string): boolean {
+  return selfContained.has(scenarioFile);
+}

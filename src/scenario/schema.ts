@@ -306,6 +306,13 @@ export const scenarioSchema = z
       .describe("what decides all chance, any text in quotes; default: '1'")
       .optional(),
     protocol: z.string().describe('what runs: see splitbrain list --protocols'),
+    protocolFile: z
+      .string()
+      .min(1)
+      .describe(
+        'the program or services file that defines the protocol; looked up beside this file, above it, then in the working directory',
+      )
+      .optional(),
     bug: z
       .union(
         [z.string(), z.array(z.string()).min(1)],

@@ -17,6 +17,7 @@ const ORDER: readonly string[] = [
   'tags',
   'seed',
   'protocol',
+  'protocolFile',
   'bug',
   'topology',
   'services',

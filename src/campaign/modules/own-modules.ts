@@ -48,6 +48,7 @@ export async function loadOwnModule(path: string): Promise<OwnModule> {
     protocols: protocols.map(({ name }) => name),
     scenarios: scenariosIn(path, exported, simulations),
     planted: plantedIn(simulations),
+    exports: exportedSimulations(exported),
   };
   if (own.protocols.length === 0)
     throw new ModuleError(
@@ -73,6 +74,16 @@ async function importTests(
     }
   });
   return { exported, tests };
+}
+
+/** The properties of the default export count too: that is where a CommonJS file has its exports. */
+function exportedSimulations(exported: Exported): ReadonlyMap<string, string> {
+  const entries = [...Object.entries(exported['default'] ?? {}), ...Object.entries(exported)];
+  return new Map(
+    entries.flatMap(([name, value]) =>
+      isSimulation(value) ? [[name, value.scenario.name] as const] : [],
+    ),
+  );
 }
 
 function plantedIn(simulations: readonly OwnSimulation[]): ReadonlyMap<string, string> {

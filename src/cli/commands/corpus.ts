@@ -8,12 +8,13 @@ import type { Strategy } from '../../campaign/run/strategy.ts';
 import { Background } from '../background/background.ts';
 import { subjectData, type VerifiedEntry } from '../background/jobs.ts';
 import { corpusFiles, readPinned, type CorpusFile } from '../corpus-files.ts';
+import { writeCorpusScenario } from '../corpus-scenario.ts';
 import { CommandError, EXIT } from '../exit-codes.ts';
 import { readText } from '../find-scenarios.ts';
 import { print, printLines, tell } from '../output.ts';
 import { ProgressPrinter } from '../progress.ts';
 import { readEach } from '../read-each.ts';
-import { writeScenarioFile, writeWhole } from '../scenario-files.ts';
+import { writeWhole } from '../scenario-files.ts';
 import { catchSignals } from '../signals.ts';
 import { packageVersion } from '../../report/package-version.ts';
 import { openFailure } from './shrink.ts';
@@ -56,11 +57,14 @@ function pin(arg: string, options: CorpusAddOptions): Expectation & { readonly a
   const scenarioFile = join(options.dir, `${name}.yaml`);
   const expectFile = join(options.dir, `${name}.expect.json`);
   const before = existsSync(expectFile) ? readPinned({ expectFile }) : null;
-  const isFile = arg.endsWith('.yaml') && existsSync(arg) && options.swarm !== true;
-  const text = isFile ? readText(arg) : null;
-  if (text !== null && subject.document.seed === opened.subject.document.seed)
-    writeWhole(scenarioFile, text);
-  else writeScenarioFile(scenarioFile, { ...subject.document, name }, {});
+  const isDrawn = options.swarm === true || options.strategy !== 'random';
+  const keepsText =
+    arg.endsWith('.yaml') && existsSync(arg) && !isDrawn && seed === opened.subject.document.seed;
+  writeCorpusScenario(
+    scenarioFile,
+    { ...subject.document, name },
+    keepsText ? readText(arg) : null,
+  );
   writeWhole(expectFile, `${JSON.stringify(pinned, null, 2)}\n`);
   if (options.json !== true)
     print(`added ${scenarioFile}: ${pinned.signature}, expected ${pinned.expected}`);

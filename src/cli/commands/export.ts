@@ -1,6 +1,3 @@
-import { readSubject } from '../../campaign/documents/document.ts';
-import { withExplicitFaults } from '../../campaign/documents/explicit.ts';
-import { writeScenario } from '../../campaign/documents/write-scenario.ts';
 import { EXPORT_FORMATS } from '../../report/export/formats.ts';
 import type { Exporter, ExportOptions, RowExporter } from '../../report/export/exporter.ts';
 import { FollowedRun } from '../../report/trace/followed-run.ts';
@@ -12,6 +9,7 @@ import { EXIT } from '../exit-codes.ts';
 import { writePieces } from '../file-output.ts';
 import { openRun, type OpenedRun } from '../open-run.ts';
 import { BufferedOutput, isStdoutClosed, tell } from '../output.ts';
+import { describeReproduction } from '../reproduction.ts';
 import { scheduleWithout } from '../schedule-without.ts';
 import { isRecorded, recordVerified } from '../verified-run.ts';
 
@@ -94,7 +92,7 @@ function* piecesOfWhole(
     table: options.table,
     row: options.event === undefined ? violationRow(run) : rowOfPlace(run, options.event),
     other: options.twinWithout === undefined ? null : twinOf(run, options.twinWithout),
-    scenarioText: repeatingScenario(opened, run),
+    ...describeReproduction(opened, run.result),
     note: (text) => {
       tell(`note: ${text}`);
     },
@@ -103,16 +101,6 @@ function* piecesOfWhole(
 
 function mustBeRecorded(isSo: boolean): void {
   if (!isSo) throw new AnotherRunError();
-}
-
-/** The file that gives this very run: with an edited schedule, the one that has it written out. */
-function repeatingScenario(
-  { keptOnlyIn, scenarioText, scenario }: OpenedRun,
-  { result }: RecordedRun,
-): string {
-  if (keptOnlyIn === null) return scenarioText;
-  const { document } = readSubject(scenarioText, scenario.file ?? scenario.name);
-  return writeScenario(withExplicitFaults(document, result.schedule));
 }
 
 function twinOf({ result }: RecordedRun, without: readonly string[]): RecordedRun {

@@ -1,16 +1,11 @@
 import type { Strategy } from '../../campaign/run/strategy.ts';
-import {
-  projectPath,
-  reproduceCommand,
-  reproduceFolderCommand,
-  wholePath,
-} from '../../report/reproduce.ts';
+import { reproduceCommand, reproduceFolderCommand } from '../../report/reproduce.ts';
 import { runJson } from '../../report/run-json.ts';
 import { runScenario } from '../../scenario/run.ts';
 import { outcomeOf, type RunResult } from '../../scenario/run-result.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { CommandError, EXIT, exitFor, summaryLine } from '../exit-codes.ts';
-import { notRecordedText } from '../not-recorded.ts';
+import { divergenceAdvice, notRecordedText } from '../not-recorded.ts';
 import { openRun, type OpenedRun } from '../open-run.ts';
 import { print, printLines, stdoutStyle, stdoutWidth, tell } from '../output.ts';
 import { scheduleWithout } from '../schedule-without.ts';
@@ -45,7 +40,7 @@ export function replay(arg: string, options: ReplayOptions): number {
   const without = options.without ?? [];
   const reproduce =
     opened.keptOnlyIn === null
-      ? reproduceCommand(result, without, options.json === true ? projectPath : wholePath)
+      ? reproduceCommand(result, without)
       : reproduceFolderCommand(opened.keptOnlyIn);
   if (options.json === true)
     print(
@@ -64,7 +59,7 @@ export function replay(arg: string, options: ReplayOptions): number {
         options.expect !== undefined && once().hash === result.hash
           ? `! ANOTHER RUN  ${run}, twice: this run repeats itself, and is not the expected one. If the code, the scenario or ` +
               'splitbrain changed since, this is what it does now: leave out --expect. Else look for a slip in the hash, the seed or the file.'
-          : `! NON-DETERMINISTIC  ${run}. Two runs of the same seed differ: \`splitbrain doctor\` looks for the leak.`,
+          : `! NON-DETERMINISTIC  ${run}. Two runs of the same seed differ. ${divergenceAdvice(opened)}`,
       );
     return EXIT.nondeterministic;
   }

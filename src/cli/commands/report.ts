@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
@@ -16,6 +16,7 @@ import { print, tell } from '../output.ts';
 import { refuseResults, resultKind } from '../result-file.ts';
 import { resolveRunFolder } from '../run-folder.ts';
 import { packageVersion } from '../../report/package-version.ts';
+import { writeAtomically } from '../../campaign/run/atomic-write.ts';
 import { makeFolder } from '../../campaign/run/make-folder.ts';
 
 export interface ReportOptions {
@@ -101,11 +102,9 @@ function render(data: ReportData): string {
 }
 
 function writeWhole(file: string, html: string): void {
-  const temporary = `${file}.part`;
   try {
     makeFolder(dirname(resolve(file)));
-    writeFileSync(temporary, html);
-    renameSync(temporary, file);
+    writeAtomically(file, html);
   } catch (error) {
     throw new CommandError(
       `cannot write the report to ${file}: ${fileProblem(file, error)}. Choose another place with -o.`,

@@ -1,12 +1,12 @@
 import { existsSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 
 import { readSubject, withDocument, type Subject } from '../../campaign/documents/document.ts';
 import type { ScenarioDocument } from '../../campaign/documents/document.ts';
 import { DEFAULT_PLAN, planDocument } from '../../campaign/run/one-run.ts';
 import type { Strategy } from '../../campaign/run/strategy.ts';
 import type { ShrunkRun } from '../../campaign/shrink/shrink.ts';
-import { protocolOption } from '../../report/reproduce.ts';
+import { projectPath, protocolOption } from '../../report/reproduce.ts';
 import { shellWord } from '../../report/reproduce-words.ts';
 import { shrinkJson, shrinkNotes, shrinkText } from '../../report/shrink-text.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
@@ -86,9 +86,9 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   return interrupted ? signals.exitCode() : EXIT.violated;
 }
 
-/** What a command takes to run it again, from any directory. */
+/** What a command takes to run it again. */
 export function shrunkWords({ document }: ShrunkRun, file: string): string {
-  return shellWord(resolve(file)) + protocolOption(document.protocol, file);
+  return shellWord(projectPath(file)) + protocolOption(document.protocol, file);
 }
 
 /** Writes the shrunk scenario under its own name and returns the file. */

@@ -9,6 +9,7 @@ import { workloadNamed } from '../../checker/workloads/catalogue.ts';
 import type { History } from '../../history/history.ts';
 import { readHistory } from '../../history/read-history.ts';
 import { collectHistory, type HistoryVerdict } from '../../report/html/collect-history.ts';
+import { sharedPath } from '../../report/reproduce.ts';
 import { judgementOf } from '../../scenario/judgement.ts';
 import { CommandError } from '../exit-codes.ts';
 import type { ReportParts } from './run-report.ts';
@@ -21,7 +22,7 @@ export async function historyReport(file: string): Promise<ReportParts> {
   return {
     data: {
       title: `${basename(file)} - splitbrain`,
-      runs: [collectHistory(history, basename(file), verdictOf(history))],
+      runs: [collectHistory(history, basename(file), verdictOf(history), sharedPath(file))],
     },
     file: `${file}.html`,
     nondeterministic: false,

@@ -1,6 +1,7 @@
 import { readSubject } from '../../campaign/documents/document.ts';
 import { compileDocument, withDocument } from '../../campaign/documents/document.ts';
 import { writeScenario } from '../../campaign/documents/write-scenario.ts';
+import { withProtocolFile } from '../../campaign/modules/protocol-file.ts';
 import { shrink } from '../../campaign/shrink/shrink.ts';
 import { describeFault } from '../../report/describe-fault.ts';
 import type { ScheduleData } from '../../report/html/report-data.ts';
@@ -32,7 +33,7 @@ export function shrunkSchedule({
   const { before, after, minimal, twin, document, necessity } = shrunk;
   const faults = compileDocument(withDocument(subject, document)).faults;
   return {
-    yaml: writeScenario(document, shrinkNotes(shrunk)),
+    yaml: writeScenario(withProtocolFile(document, 'shrunk.yaml'), shrinkNotes(shrunk)),
     sizes:
       `Faults ${before.faults} -> ${after.faults}, operations ${before.operations} -> ${after.operations}, ` +
       `clients ${before.clients} -> ${after.clients}, servers ${before.servers} -> ${after.servers}, events ${before.events} -> ${after.events}.`,

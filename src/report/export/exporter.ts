@@ -1,5 +1,17 @@
 import type { RecordedRun, RunRows } from '../trace/recorded-run.ts';
 
+/** The file of the user's project that defines a run's protocol. */
+export interface ProjectCode {
+  /** Relative to the working directory. */
+  readonly file: string;
+  /** The text of a services file; null for a program. */
+  readonly servicesText: string | null;
+  /** Whether `--set` generated the services file, so that a checkout does not have it. */
+  readonly isGenerated: boolean;
+  /** Whether the services file alone reproduces the run. */
+  readonly isScenario: boolean;
+}
+
 /** What a person may ask of an export; a format takes what concerns it. */
 export interface ExportOptions {
   /** At most so many events (ShiViz), messages (Mermaid) or nodes (DOT); null: as many as the format stands. */
@@ -14,6 +26,8 @@ export interface ExportOptions {
   readonly other: RecordedRun | null;
   /** The scenario file that repeats the run; null: its protocol and nodes are people's own, no file has them. */
   readonly scenarioText: string | null;
+  /** The user's code that the run needs; absent for a built-in protocol. */
+  readonly project?: ProjectCode | undefined;
   /** Told, for stderr, what was left out. */
   readonly note: (text: string) => void;
 }

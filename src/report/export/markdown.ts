@@ -4,7 +4,7 @@ import { reproduceWords } from '../reproduce-words.ts';
 import { sharedReproduceCommand } from '../reproduce.ts';
 import { runText } from '../run-text.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import type { ExportOptions } from './exporter.ts';
+import type { ExportOptions, ProjectCode } from './exporter.ts';
 import { mermaid } from './mermaid.ts';
 
 /**
@@ -13,9 +13,10 @@ import { mermaid } from './mermaid.ts';
  */
 export function* markdown(run: RecordedRun, options: ExportOptions): Generator<string> {
   const { result } = run;
-  const file = `${result.scenario.name}.yaml`;
+  const { scenarioText, project } = options;
+  const file = scenarioFileName(result.scenario.name, project);
   const command =
-    options.scenarioText === null
+    scenarioText === null
       ? sharedReproduceCommand(result)
       : reproduceWords(file, result.seed, [], result.hash);
   yield `# ${markdownText(result.scenario.name)}: ${markdownText(result.scenario.title)}\n\n`;
@@ -27,13 +28,38 @@ export function* markdown(run: RecordedRun, options: ExportOptions): Generator<s
     ? 'None.\n'
     : [...fenced('json', `${JSON.stringify(result.schedule, null, 2)}\n`)].join('');
   yield '\n## Reproduce\n\n';
-  if (options.scenarioText !== null) {
-    yield `Save this as ${markdownCode(file)}:\n\n`;
-    yield* fenced('yaml', `${options.scenarioText.trimEnd()}\n`);
-    yield '\nThen run it, with Node 20.19 or newer:\n\n';
+  if (scenarioText !== null) {
+    if (project !== undefined) yield projectNote(project);
+    if (project?.isScenario !== true) yield* yamlFile('Save this as', file, scenarioText);
+    if (project?.servicesText != null)
+      yield* yamlFile(
+        project.isGenerated ? 'Save this as' : 'The project defines the services in',
+        project.file,
+        project.servicesText,
+      );
+    yield 'Then run it, with Node 20.19 or newer:\n\n';
   }
   yield* fenced('sh', `${command}\n`);
   yield `\nseed ${markdownCode(result.seed)}, trace \`${result.hash}\`, ${result.events} events\n`;
+}
+
+function scenarioFileName(name: string, project: ProjectCode | undefined): string {
+  if (project === undefined) return `${name}.yaml`;
+  // `<name>.yaml` is often the user's own services file.
+  return project.isScenario ? project.file : `${name}.repro.yaml`;
+}
+
+function projectNote({ file, isGenerated }: ProjectCode): string {
+  const where = isGenerated
+    ? ''
+    : `, in the directory where the path ${markdownCode(file)} is valid`;
+  return `This run needs the project's code. Use a checkout of the same revision with its dependencies installed${where}.\n\n`;
+}
+
+function* yamlFile(introduction: string, file: string, text: string): Generator<string> {
+  yield `${introduction} ${markdownCode(file)}:\n\n`;
+  yield* fenced('yaml', `${text.trimEnd()}\n`);
+  yield '\n';
 }
 
 /** A fence longer than any run of backticks inside it. */

@@ -2,6 +2,7 @@ import type { History } from '../../history/history.ts';
 import { isStoreModel } from '../../measures/by-operation.ts';
 import { PLAIN, verdictSign, wrap } from '../format.ts';
 import { operationLines } from '../operation-lines.ts';
+import { shellWord } from '../reproduce-words.ts';
 import { collectOperations } from './operation-data.ts';
 import { collectOrders, leftOut, modelData } from './order-data.ts';
 import type { NodeData, RunData } from './report-data.ts';
@@ -24,7 +25,12 @@ const WIDTH = 100;
 const MAX_OPERATIONS = 8;
 
 /** A history without a run as a report's data: every process is a lane, and nothing travels between them. */
-export function collectHistory(history: History, name: string, judged: HistoryVerdict): RunData {
+export function collectHistory(
+  history: History,
+  name: string,
+  judged: HistoryVerdict,
+  path: string = name,
+): RunData {
   const { processes } = history.columns;
   const nodes = processes.map((process): NodeData => ({ name: String(process), kind: 'client' }));
   const operations = collectOperations(
@@ -56,7 +62,7 @@ export function collectHistory(history: History, name: string, judged: HistoryVe
       healUs: null,
       nodes,
       text: textOf(history, name, judged, core),
-      reproduce: `npx splitbrain check ${name}${model === null ? '' : ` --model ${model}`}`,
+      reproduce: `npx splitbrain check ${shellWord(path)}${model === null ? '' : ` --model ${model}`}`,
       properties: [
         {
           name: judged.consistency,

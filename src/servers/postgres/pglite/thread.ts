@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { threadId } from 'node:worker_threads';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
 import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
@@ -95,7 +96,7 @@ async function initialise(
   await fresh.close();
   mkdirSync(dirname(cache), { recursive: true });
   // Others may do the same at this moment.
-  const unfinished = `${cache}.${process.pid}`;
+  const unfinished = `${cache}.${process.pid}.${threadId}`;
   writeFileSync(unfinished, gzipSync(bytes, { level: 1 }));
   renameSync(unfinished, cache);
 }
