@@ -170,6 +170,12 @@ export class TcpEnd implements Notice {
     this.#end();
   }
 
+  /** The machine has lost its power: no segment is sent, and no timer or notice follows. */
+  vanish(): void {
+    this.owner = null;
+    this.#end();
+  }
+
   // What the network brings.
 
   accept(): void {

@@ -247,8 +247,10 @@ export class TcpMachine implements SocketFaults {
   losePower(): void {
     this.#offSince = this.host.incarnation;
     this.#listeners.length = 0;
-    for (const end of this.#ends.values()) this.#reportLoss(end);
-    this.#ends.clear();
+    for (const end of [...this.#ends.values()]) {
+      this.#reportLoss(end);
+      end.vanish();
+    }
     this.#waitingOut.clear();
   }
 }
