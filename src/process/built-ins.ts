@@ -7,6 +7,7 @@ import { dateOf, performanceOf, type Clocks } from './clocks.ts';
 import { fsOf } from '../node-internals/fs/fs.ts';
 import { hostNextTick, hostQueueMicrotask } from '../node-internals/host/originals.ts';
 import { contextHooks } from '../node-internals/library/context-hooks.ts';
+import { createDiagnosticsChannels } from '../node-internals/library/diagnostics-channels.ts';
 import { EventLoop } from '../node-internals/library/event-loop.ts';
 import { processLibrary } from '../node-internals/library/ground.ts';
 import { httpBinding } from '../node-internals/library/http-binding.ts';
@@ -19,7 +20,7 @@ import { TimersBinding } from '../node-internals/library/timers-binding.ts';
 import { zlibBinding } from '../node-internals/library/zlib-binding.ts';
 import { messagePorts } from './message-ports.ts';
 import { osOf } from './os.ts';
-import { consoleOf, heapFacts, noInspector } from './host-facts.ts';
+import { consoleOf } from './console.ts';
 import { clusterOf } from './cluster.ts';
 import { perfHooksOf } from './perf-hooks.ts';
 import { Refusals } from './refusals.ts';
@@ -39,6 +40,8 @@ interface ProcessParts {
   readonly print: (descriptor: number, bytes: Uint8Array) => void;
   /** An exception that nobody caught. */
   readonly fail: (error: unknown) => void;
+  /** Creates a module that is neither simulated nor run from Node's library. */
+  readonly createModule: (name: string) => unknown;
   /** Runs a file of Node's with the globals of the process. */
   readonly undici: (source: string, file: string) => Exports;
 }
@@ -51,7 +54,7 @@ interface Dispatching {
 
 const UNDICI = 'internal/deps/undici/undici';
 /** Node's own JavaScript, run once more on simulated ground. */
-const LIBRARY = /^(?:timers|zlib|net|dns|http|https|_http_\w+)(?:\/promises)?$/;
+const LIBRARY = /^(?:diagnostics_channel|timers|zlib|net|dns|http|https|_http_\w+)(?:\/promises)?$/;
 /** What Node lets programs have of its inside, and what is the same in all processes. */
 const HARMLESS = ['uv', 'constants', 'natives', 'util', 'config'];
 const hostRequire = createRequire(import.meta.url);
@@ -61,6 +64,8 @@ export class BuiltIns {
   readonly timers: TimersBinding;
   readonly loop: EventLoop;
   readonly queueMicrotask: typeof queueMicrotask;
+  /** Whether any diagnostics channel of the process has a subscriber. */
+  readonly hasSubscribers: () => boolean;
   readonly #library: NodeLibrary;
   readonly #loaded = new Map<string, unknown>();
   readonly #makers: Readonly<Record<string, () => unknown>>;
@@ -91,8 +96,10 @@ export class BuiltIns {
       ...http2.bindings,
     };
     const OwnDate = dateOf(clocks);
+    const channels = createDiagnosticsChannels(parts.fail);
+    this.hasSubscribers = channels.hasSubscribers;
     this.#library = processLibrary({
-      bindings: { ...this.#bindings, timers: this.timers },
+      bindings: { ...this.#bindings, ...channels.bindings, timers: this.timers },
       modules: {
         'internal/async_hooks': hooks.module,
         'internal/process/task_queues': {
@@ -104,7 +111,8 @@ export class BuiltIns {
         ...http2.modules,
       },
       process,
-      language: { Date: OwnDate },
+      utilities: channels.utilities,
+      language: { ...channels.language, Date: OwnDate },
     });
     this.timers.use(this.#library.require('internal/timers') as never);
     // Node's own keeps the text for a second of a timer: a process that starts again would begin with an old one.
@@ -127,8 +135,6 @@ export class BuiltIns {
       'fs/promises': () => this.load('fs')['promises'],
       process: () => process,
       console: () => consoleOf(process),
-      v8: () => hostWith('v8', heapFacts),
-      inspector: () => hostWith('inspector', noInspector),
       buffer: () => hostWith('buffer', blobs),
       crypto: () => cryptoOf(chance, later),
       perf_hooks: () => perfHooksOf(performanceOf(clocks)),
@@ -155,7 +161,7 @@ export class BuiltIns {
       http2: () => http2.whenUsed(() => this.#library.require('http2') as Exports),
       async_hooks: () => {
         hooks.track();
-        return hostRequire('node:async_hooks') as unknown;
+        return parts.createModule('async_hooks');
       },
     };
   }
@@ -183,7 +189,7 @@ export class BuiltIns {
     const make = this.#makers[name];
     if (make !== undefined) return make();
     if (LIBRARY.test(name)) return this.#library.require(name);
-    return hostRequire(`node:${name}`) as unknown;
+    return this.#parts.createModule(name);
   }
 
   /** `process.binding`, which old packages look for sockets in. */

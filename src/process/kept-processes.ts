@@ -18,7 +18,8 @@ export class KeptProcesses {
 
   /** The next run begins; what the last one left is free. */
   beginRun(): void {
-    for (const [key, process] of this.#running) this.#idle.set(key, process);
+    for (const [key, process] of this.#running)
+      if (process.isReusable) this.#idle.set(key, process);
     this.#running = new Map();
     this.isReused = false;
   }

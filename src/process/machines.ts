@@ -1,5 +1,6 @@
 import type { NodeEnv } from '../sim/engine/env.ts';
 import { IncarnationEnv } from '../sim/engine/node-env.ts';
+import type { Realm } from '../sim/engine/run-guard.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import { SimulatedFiles } from '../sim/files/simulated-files.ts';
 import { DiskArray } from '../sim/storage/disk-array.ts';
@@ -54,17 +55,20 @@ export function machinesOf(env: NodeEnv): Machines {
     realm,
     ...(made.lines === null ? [] : [made.lines]),
   );
-  simulation.realm!.enter();
+  simulation.guard.adopt(simulation.realm);
   return made;
 }
 
-function realmWith(...parts: readonly NonNullable<Simulation['realm']>[]): Simulation['realm'] {
+function realmWith(...parts: readonly Realm[]): Realm {
   return {
     enter: () => {
       for (const part of parts) part.enter();
     },
     leave: () => {
       for (const part of parts.toReversed()) part.leave();
+    },
+    switchTo: (globals) => {
+      for (const part of parts) part.switchTo?.(globals);
     },
   };
 }

@@ -1,14 +1,28 @@
-import { AmbientGuard } from '../sim/engine/guard.ts';
+import { serviceGlobal } from './isolation/service-global.ts';
+import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
 
 type Names = Record<PropertyKey, unknown>;
 
-/**
- * `globalThis` of one process. What is assigned to it is seen by the bare name, too: `assign` tells the files that have the name from
- * their loader; for others the host's global object leads to that of the process that acts.
- */
+/** What the active process has put on the host's global object, as `Function('x = 1')()` does. */
+function findAddition(key: PropertyKey): PropertyDescriptor | undefined {
+  if (SHARED_OBJECTS.get(serviceGlobal)!.hasInBaseline(key)) return undefined;
+  const property = Reflect.getOwnPropertyDescriptor(serviceGlobal, key);
+  return property?.writable === true ? property : undefined;
+}
+
+const ADDITIONS: object = new Proxy(
+  {},
+  {
+    has: (plain, key) => key in plain || findAddition(key) !== undefined,
+    get: (plain, key, receiver) =>
+      (findAddition(key)?.value ?? Reflect.get(plain, key, receiver)) as unknown,
+  },
+);
+
+/** `globalThis` of one process. `onAssign` makes an assigned value visible under its bare name. */
 export function ownGlobalObject(
   names: object,
-  assign: (name: string, value: unknown) => boolean,
+  onAssign: (name: string, value: unknown) => void,
 ): object {
   const defineProperty = (
     target: object,
@@ -16,31 +30,9 @@ export function ownGlobalObject(
     property: PropertyDescriptor,
   ): boolean => {
     const isDone = Reflect.defineProperty(target, key, property);
-    if (!isDone || typeof key !== 'string') return isDone;
-    if (!assign(key, (target as Names)[key])) leadToProcess(key);
-    return true;
+    if (isDone && typeof key === 'string') onAssign(key, (target as Names)[key]);
+    return isDone;
   };
+  Object.setPrototypeOf(names, ADDITIONS);
   return new Proxy(names, { defineProperty });
-}
-
-const LEADING = Symbol('leads to the process that acts');
-
-function leadToProcess(name: string): void {
-  const host = Reflect.getOwnPropertyDescriptor(globalThis, name);
-  if (host?.configurable === false || (host?.get !== undefined && LEADING in host.get)) return;
-  const get = (): unknown => {
-    const own = AmbientGuard.ownGlobals as Names | null;
-    if (own !== null && name in own) return own[name];
-    return host?.get === undefined ? host?.value : Reflect.apply(host.get, globalThis, []);
-  };
-  const set = (value: unknown): void => {
-    const own = AmbientGuard.ownGlobals as Names | null;
-    if (own !== null) own[name] = value;
-  };
-  Object.defineProperty(globalThis, name, {
-    get: Object.assign(get, { [LEADING]: true }),
-    set,
-    configurable: true,
-    enumerable: host?.enumerable ?? true,
-  });
 }

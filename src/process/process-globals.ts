@@ -1,33 +1,13 @@
-import { createContext, runInContext } from 'node:vm';
-
 import { atomicsOf, dateOf, type Clocks } from './clocks.ts';
 import { blobs } from './blobs.ts';
 import { compressionStreams } from './compression-streams.ts';
 import { webAssembly } from './web-assembly.ts';
 import { mathOf, type Chance } from './chance.ts';
+import { SHARED_GLOBALS } from './isolation/shared-globals.ts';
+import { moduleWith } from './module-with.ts';
 import { ownGlobalObject } from './own-global-object.ts';
 
 type Values = Record<string, unknown>;
-
-/** Names that every realm of JavaScript has. */
-const LANGUAGE: readonly string[] = runInContext(
-  'Object.getOwnPropertyNames(globalThis)',
-  createContext(),
-) as string[];
-
-/** What Node adds, and what has neither time, chance nor I/O in it. */
-const WEB = [
-  ...['AbortController', 'Buffer', 'ByteLengthQueuingStrategy'],
-  ...['CountQueuingStrategy', 'CryptoKey', 'CustomEvent', 'DOMException'],
-  ...['Event', 'EventTarget', 'MessageEvent', 'PerformanceEntry', 'PerformanceMark'],
-  ...['PerformanceMeasure', 'ReadableByteStreamController'],
-  ...['ReadableStream', 'ReadableStreamBYOBReader', 'ReadableStreamBYOBRequest'],
-  ...['ReadableStreamDefaultController', 'ReadableStreamDefaultReader', 'TextDecoder'],
-  ...['TextDecoderStream', 'TextEncoder', 'TextEncoderStream', 'TransformStream'],
-  ...['TransformStreamDefaultController', 'URL', 'URLPattern', 'URLSearchParams'],
-  ...['WritableStream', 'WritableStreamDefaultController', 'WritableStreamDefaultWriter'],
-  ...['atob', 'btoa', 'structuredClone'],
-] as const;
 
 /** What Node makes of its own `undici`. */
 const FETCHING = [
@@ -50,8 +30,8 @@ export interface GlobalParts {
   readonly queueMicrotask: typeof queueMicrotask;
   readonly workerThreads: Values;
   readonly zlib: () => Values;
-  /** A global gets another value. False: no file has it from its loader. */
-  readonly assign: (name: string, value: unknown) => boolean;
+  /** Called when the process assigns a global. */
+  readonly assign: (name: string, value: unknown) => void;
 }
 
 /**
@@ -65,6 +45,8 @@ export function processGlobals(parts: GlobalParts): Values {
     Date: dateOf(clocks),
     Math: mathOf(parts.chance),
     Atomics: atomicsOf(clocks),
+    // reflect-metadata adds a dozen properties here, too many to swap at every event.
+    Reflect: moduleWith(Reflect, {}),
     performance: parts.performance,
     PerformanceObserver: parts.observer,
     console: parts.console,
@@ -87,7 +69,7 @@ export function processGlobals(parts: GlobalParts): Values {
   const names = Object.create(Object.prototype) as Values;
   const world = ownGlobalObject(names, parts.assign);
   const host = globalThis as unknown as Values;
-  for (const name of [...LANGUAGE, ...WEB])
+  for (const name of SHARED_GLOBALS)
     if (name in host && !(name in own)) define(names, name, host[name]);
   for (const [name, value] of Object.entries(own)) define(names, name, value);
   for (const name of ['globalThis', 'global']) define(names, name, world);

@@ -2,12 +2,12 @@ import { reportMissingPartsTo } from '../node-internals/library/missing-parts.ts
 import type { NodeEnv, NodeProgram } from '../sim/engine/env.ts';
 import { PRINT } from '../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../sim/engine/guard.ts';
-import { OwnAdditions } from '../sim/engine/own-additions.ts';
 import { settle } from '../sim/engine/settle.ts';
 import { Trace } from '../sim/engine/trace.ts';
 import { BuiltIns } from './built-ins.ts';
 import { Chance } from './chance.ts';
 import { Clocks } from './clocks.ts';
+import { ProcessIsolation } from './isolation/process-isolation.ts';
 import { LogLines } from './log-lines.ts';
 import type { Machines } from './machines.ts';
 import { ModuleGraph } from './modules/module-graph.ts';
@@ -18,6 +18,7 @@ import { processGlobals } from './process-globals.ts';
 import { ProcessSources } from './process-sources.ts';
 import { ProcessLife } from './process-life.ts';
 import { processObject, type ProcessStart } from './process-object.ts';
+import { SharedRealm } from './shared-realm.ts';
 import { Site } from './site.ts';
 
 /** A program of Node's and how it is started. */
@@ -39,7 +40,7 @@ export class ServiceProcess implements NodeProgram {
   readonly #packages: PackageTraces;
   readonly #graph: ModuleGraph;
   readonly #lines: LogLines;
-  readonly #additions = new OwnAdditions();
+  readonly #isolation: ProcessIsolation;
   /** By the names and addresses that it wanted in vain. */
   readonly #advice = new Map<string, string>();
   #main: ServiceStart['main'];
@@ -48,6 +49,12 @@ export class ServiceProcess implements NodeProgram {
   constructor(machines: Machines, env: NodeEnv, { entry, main, ...start }: ServiceStart) {
     const site = new Site(machines, env);
     this.#site = site;
+    const isolation = new ProcessIsolation(site, {
+      process: () => this.process,
+      globals: () => this.#globals,
+      load: (name) => this.#builtIns.load(name),
+    });
+    this.#isolation = isolation;
     this.#entry = entry;
     this.#main = main;
     this.#lines = new LogLines((line) => {
@@ -83,6 +90,7 @@ export class ServiceProcess implements NodeProgram {
       clocks,
       chance,
       print: this.#lines.print,
+      createModule: (name) => isolation.createModule(name),
       undici: (source, file) => this.#evaluate(source, file),
       fail: (error) => {
         site.host.fail(error);
@@ -101,7 +109,9 @@ export class ServiceProcess implements NodeProgram {
       queueMicrotask: this.#builtIns.queueMicrotask,
       workerThreads: this.#builtIns.load('worker_threads'),
       zlib: () => this.#builtIns.load('zlib'),
-      assign: (name, value) => this.#graph.assign(name, value),
+      assign: (name, value) => {
+        if (!this.#graph.assign(name, value)) SharedRealm.current?.exposeGlobal(name);
+      },
     });
     this.#globals = globals['globalThis'] as object;
     if (main === undefined) PortableStacks.register(this.#globals, entry);
@@ -111,8 +121,15 @@ export class ServiceProcess implements NodeProgram {
       builtin: (name) => this.#builtIns.load(name),
       files: new ProcessSources(site),
       packages: this.#packages,
+      addOns: isolation.addOns,
+      onLoad: isolation.beforeLoad,
     });
     this.#moveIn();
+  }
+
+  /** False if what this start has left behind would run in, or leak into, the next one. */
+  get isReusable(): boolean {
+    return this.#isolation.isReusable && !this.#builtIns.hasSubscribers();
   }
 
   /** Starts once more, in another run: the installed packages stay loaded, all else is as it was before the first start. */
@@ -146,10 +163,10 @@ export class ServiceProcess implements NodeProgram {
     host.ownGlobals = this.#globals;
     reportMissingPartsTo(host, this.#globals);
     AmbientGuard.nameProgram(this.#globals, host.name);
-    host.additions = this.#additions;
     this.#advice.clear();
     host.onUncaught = (error, origin, promise) => {
       this.#explain(error);
+      this.#isolation.explainCrash(error);
       const isHandled = life.uncaught(error, origin, promise);
       if (!isHandled) PortableStacks.restore(error);
       return isHandled;

@@ -1,93 +1,81 @@
-import { EventEmitter } from 'node:events';
-import stream from 'node:stream';
+// All processes of a thread run in one JavaScript realm, because values made by Node.js would fail
+// `instanceof` in a separate `vm` context. So they share prototypes, and polyfills change those.
+// Whenever another process becomes active, the realm removes the changes of the last one and applies
+// those of the next one. Invariant: shared objects = baseline + patches of the active process.
 
-type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>;
-type Changes = readonly (readonly [object, PropertyKey, PropertyDescriptor | undefined])[];
+import type { Realm } from '../sim/engine/run-guard.ts';
+import { pinDefaultLocale } from './isolation/default-locale.ts';
+import { redirectAssigned, redirectHost } from './isolation/host-redirects.ts';
+import { RealmPatches } from './isolation/realm-patches.ts';
+import { Replacements } from './isolation/replacements.ts';
+import { keepChangesReversible } from './isolation/reversible-changes.ts';
+import { serviceGlobal } from './isolation/service-global.ts';
+import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
 
-const isObject = (value: unknown): value is object =>
-  (typeof value === 'object' && value !== null) || typeof value === 'function';
-
-/** A run's guard changes them while it goes on. */
-const GUARDED: readonly unknown[] = [Date, Intl];
-
-/** The language's objects and Node's streams: there is one of each for all programs of this thread. */
-const SHARED: ReadonlySet<object> = new Set(
-  [
-    ...Object.getOwnPropertyNames(globalThis).map(
-      (name) => Object.getOwnPropertyDescriptor(globalThis, name)?.value as unknown,
-    ),
-    EventEmitter,
-    ...Object.values<unknown>(stream as never),
-  ]
-    .filter((value) => isObject(value) && ![...GUARDED, globalThis, process].includes(value))
-    .flatMap((value) => [value as object, (value as { readonly prototype?: unknown }).prototype])
-    .filter(isObject)
-    .concat(globalThis),
-);
-
-const propertiesOf = (owner: object): Properties =>
-  new Map(
-    Reflect.ownKeys(owner).map((key) => [key, Reflect.getOwnPropertyDescriptor(owner, key)!]),
-  );
-
-const isSame = (one: PropertyDescriptor | undefined, other: PropertyDescriptor): boolean =>
-  one !== undefined &&
-  Object.is(one.value, other.value) &&
-  one.get === other.get &&
-  one.set === other.set;
-
-/**
- * Whether an object is as it was, which most are at the end of most runs: to read its values takes a fraction of what descriptors do. Of
- * the global object these count, since what leads to a process is a getter there.
- */
-function isUnchanged(owner: object, before: Properties): boolean {
-  const keys = Reflect.ownKeys(owner);
-  let at = 0;
-  for (const [key, property] of before) {
-    if (key !== keys[at]) return false;
-    at += 1;
-    const isRead = owner !== globalThis && 'value' in property;
-    const isKept = isRead
-      ? Object.is(Reflect.get(owner, key), property.value)
-      : isSame(Reflect.getOwnPropertyDescriptor(owner, key), property);
-    if (!isKept) return false;
-  }
-  return at === keys.length;
-}
-
-function put(owner: object, key: PropertyKey, property: PropertyDescriptor | undefined): void {
-  if (property === undefined) Reflect.deleteProperty(owner, key);
-  else Reflect.defineProperty(owner, key, property);
-}
-
-/**
- * What the programs of one run change in objects that all share, as polyfills do: it is there while the run goes on, and neither the
- * next run nor the host sees it.
- */
-export class SharedRealm {
-  /** What the host has there. Runs follow each other, and it seldom changes between two. */
-  static readonly #host = new Map<object, Properties>();
-  #changes: Changes = [];
+/** The realm as one run sees it. */
+export class SharedRealm implements Realm {
+  /** Null between runs. */
+  static current: SharedRealm | null = null;
+  readonly #replacements = new Replacements();
+  readonly #patchesByGlobals = new WeakMap<object, RealmPatches>();
+  readonly #assignedNames = new Set<string>();
+  /** Of servers, and of functions written in a test. These changes stay after the run. */
+  #host = new RealmPatches();
+  #active = this.#host;
 
   enter(): void {
-    const host = SharedRealm.#host;
-    for (const owner of SHARED) {
-      const known = host.get(owner);
-      if (known === undefined || !isUnchanged(owner, known)) host.set(owner, propertiesOf(owner));
-    }
-    for (const [owner, key, property] of this.#changes) put(owner, key, property);
+    SharedRealm.current = this;
+    // The guard switches to UTC on the first use of local time, which must not look like a patch.
+    new Date(0).getTimezoneOffset();
+    const replacements = this.#replacements;
+    redirectHost(replacements);
+    for (const name of this.#assignedNames) redirectAssigned(replacements, name);
+    pinDefaultLocale(replacements, serviceGlobal);
+    keepChangesReversible(replacements, (api) => {
+      this.#active.owner.onLock?.(api);
+    });
+    // The accessors of the redirects are new.
+    for (const object of [serviceGlobal, serviceGlobal.Event.prototype])
+      SHARED_OBJECTS.get(object)!.isSuspect = true;
+    RealmPatches.resetBaseline();
+    this.#host = new RealmPatches();
+    this.#active = this.#host;
   }
 
   leave(): void {
-    const changes: (readonly [object, PropertyKey, PropertyDescriptor | undefined])[] = [];
-    for (const [owner, before] of SharedRealm.#host) {
-      if (isUnchanged(owner, before)) continue;
-      const now = propertiesOf(owner);
-      for (const [key, property] of now)
-        if (!isSame(before.get(key), property)) changes.push([owner, key, property]);
-      for (const key of before.keys()) if (!now.has(key)) changes.push([owner, key, undefined]);
-    }
-    for (const [owner, key] of changes) put(owner, key, SharedRealm.#host.get(owner)!.get(key));
-    this.#changes = changes;
+    this.#active.needsThoroughCheck = true;
+    this.activate(this.#host);
+    this.#replacements.undo();
+    SharedRealm.current = null;
+  }
+
+  /** From now on `patches` are in place whenever the process with these globals runs. */
+  register(globals: object, patches: RealmPatches): void {
+    this.#patchesByGlobals.set(globals, patches);
+    this.activate(patches);
+  }
+
+  switchTo(globals: object | null): void {
+    this.activate((globals && this.#patchesByGlobals.get(globals)) ?? this.#host);
+  }
+
+  activate(next: RealmPatches): void {
+    if (next === this.#active) return;
+    this.#active.takeOff();
+    this.#active = next;
+    next.putOn();
+  }
+
+  /** Makes the bare name lead to the global object of whichever process is active. */
+  exposeGlobal(name: string): void {
+    if (this.#assignedNames.has(name)) return;
+    this.#assignedNames.add(name);
+    const watched = SHARED_OBJECTS.get(serviceGlobal)!;
+    this.#active.takeOff();
+    this.#active.drop(watched, name);
+    redirectAssigned(this.#replacements, name);
+    watched.isSuspect = true;
+    watched.resetBaseline();
+    this.#active.putOn();
   }
 }

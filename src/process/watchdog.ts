@@ -4,7 +4,6 @@ import { Script } from 'node:vm';
 import { EndlessEventError } from '../sim/engine/endless-event.ts';
 import { START, TIMER } from '../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../sim/engine/guard.ts';
-import { OwnAdditions } from '../sim/engine/own-additions.ts';
 import type { Watchdog } from '../sim/engine/ports.ts';
 import { runPromiseJobs } from '../sim/engine/promise-jobs.ts';
 import { leaveContexts } from '../sim/engine/settle.ts';
@@ -45,7 +44,7 @@ export class ServiceWatchdog implements Watchdog {
 
   watch(simulation: Simulation, part: () => boolean): boolean {
     const outside = executionAsyncId();
-    const putBack = [AmbientGuard.remember(), OwnAdditions.remember()];
+    const putBack = AmbientGuard.remember();
     const partMs = Math.min(PART_MS, this.#limitMs);
     this.#partEndsMs = now() + partMs;
     const done = within(this.#limitMs + partMs, part);
@@ -54,7 +53,7 @@ export class ServiceWatchdog implements Watchdog {
     // No `finally` of what was broken off has run.
     leaveContexts(outside);
     dropJobs(simulation, outside);
-    for (const put of putBack) put();
+    putBack();
     forgetProcesses(simulation);
     throw error;
   }

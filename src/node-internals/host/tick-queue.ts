@@ -4,9 +4,11 @@ interface HostProcess {
   getBuiltinModule?(name: string): { readonly drainMicrotasks: () => void } | undefined;
 }
 
+// Read once: during a run, the global is an accessor that inspects its caller.
+const host = (globalThis as unknown as { readonly process?: HostProcess }).process;
+
 /** Returns the host's function that runs all pending ticks and promise jobs. Browsers have none. */
 export function findQueueRunner(): (() => void) | undefined {
-  const host = (globalThis as unknown as { readonly process?: HostProcess }).process;
   return host?.versions.bun === undefined
     ? host?._tickCallback
     : host.getBuiltinModule?.('bun:jsc')?.drainMicrotasks;

@@ -20,7 +20,7 @@ const SHARED = [
 
 /** Those that each process has for itself: they keep what belongs to it, as its timers and its pool of connections. */
 const OWN =
-  /^(?:(?:internal\/)?(?:fs|timers|dns)(?:\/|$)|internal\/deps\/minimatch|internal\/streams\/fast-utf8-stream|internal\/(?:stream_base_commons|http)$|(?:internal\/)?http2(?:\/|$)|net$|zlib$|https?$|_http_)/;
+  /^(?:(?:internal\/)?(?:fs|timers|dns)(?:\/|$)|internal\/deps\/minimatch|internal\/streams\/fast-utf8-stream|internal\/(?:stream_base_commons|http)$|(?:internal\/)?http2(?:\/|$)|diagnostics_channel$|net$|zlib$|https?$|_http_)/;
 
 /** Symbols by which Node marks objects for itself, one for each name that is asked for. */
 function anySymbol(): object {
@@ -220,6 +220,8 @@ export interface ProcessGround {
   readonly modules: Readonly<Record<string, unknown>>;
   readonly process: object;
   readonly language?: Readonly<Record<string, unknown>>;
+  /** Replacements for members of `internal/util`. */
+  readonly utilities?: Readonly<Record<string, unknown>>;
 }
 
 /** Node's own `fs`, `net`, `http`, `timers` and `dns` with all that belongs to them, on the ground of one process. */
@@ -228,6 +230,7 @@ export function processLibrary({
   modules,
   process,
   language = {},
+  utilities: ownUtilities = {},
 }: ProcessGround): NodeLibrary {
   const library: NodeLibrary = new NodeLibrary({
     isOwn: (id) => OWN.test(id) && !(id in modules),
@@ -243,6 +246,7 @@ export function processLibrary({
   const utilities = {
     ...(shared.require('internal/util') as object),
     defineLazyProperties: lazyProperties(library.require),
+    ...ownUtilities,
   };
   return library;
 }

@@ -1,8 +1,14 @@
-import hostModule, { builtinModules, createRequire as hostRequire } from 'node:module';
+import hostModule, { builtinModules } from 'node:module';
 import { dirname, extname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import type { CommonJsModule, CommonJsSide, EsModuleSide, PackageLoads } from './loader-parts.ts';
+import type {
+  AddOnLoader,
+  CommonJsModule,
+  CommonJsSide,
+  EsModuleSide,
+  PackageLoads,
+} from './loader-parts.ts';
 import { adviceFor, moduleError } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import type { SetGlobal, SourceUnit } from './source-unit.ts';
@@ -32,6 +38,7 @@ export interface CommonJsNeeds {
   readonly setterOf: (path: string) => (setter: SetGlobal) => void;
   readonly esModules: EsModuleSide;
   readonly packages: PackageLoads | undefined;
+  readonly addOns: AddOnLoader;
   builtin(name: string): unknown;
   compile(path: string, text: string): SourceUnit;
 }
@@ -174,6 +181,7 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
       this.paths = Module._nodeModulePaths(dirname(filename));
       const extension = extname(filename);
       (Module._extensions[extension] ?? Module._extensions['.js']!)(this, filename);
+      needs.addOns.adapt(filename, this);
       this.loaded = true;
     }
 
@@ -230,7 +238,7 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
     }
   };
   Module._extensions['.node'] = (module, filename) => {
-    module.exports = nativeAddOn(filename);
+    module.exports = needs.addOns.load(filename);
   };
 
   function makeRequire(module: Module): Require {
@@ -318,16 +326,5 @@ function pathOfUrl(from: string | URL): string {
       `The argument 'filename' must be a file URL object, file URL string, or absolute path string. Received ${String(from)}`,
       TypeError,
     );
-  }
-}
-
-/** Compiled code is loaded once for the whole host, by the host: it cannot be loaded a second time. */
-function nativeAddOn(filename: string): unknown {
-  try {
-    return hostRequire(filename)(filename);
-  } catch (error) {
-    if (error instanceof Error)
-      error.message += `\nThe native add-on ${filename} does not load in Node ${process.version}. 'npm rebuild' builds it for this Node.`;
-    throw error;
   }
 }

@@ -37,3 +37,11 @@ export interface EsModuleSide {
   /** `require` of an ES module: what it exports, at once. */
   require(path: string): unknown;
 }
+
+/** Decides what a process gets of native code. */
+export interface AddOnLoader {
+  /** Returns the exports of a `.node` file. */
+  load(file: string): unknown;
+  /** Called after any CommonJS file has run. May replace its exports. */
+  adapt(file: string, module: CommonJsModule): void;
+}

@@ -2,7 +2,7 @@ import { dirname, resolve } from 'node:path';
 
 import { type CommonJs, commonJs } from './common-js.ts';
 import { EsModules } from './es-modules.ts';
-import type { PackageLoads } from './loader-parts.ts';
+import type { AddOnLoader, PackageLoads } from './loader-parts.ts';
 import { adviceFor, moduleError } from './module-error.ts';
 import { HostFiles, type ModuleFiles } from './module-files.ts';
 import { Resolver } from './resolver.ts';
@@ -20,7 +20,18 @@ export interface ModuleWorld {
   /** Where sources are read from. Default: the host's disk; share one `HostFiles` to read each file once. */
   readonly files?: ModuleFiles;
   readonly packages?: PackageLoads;
+  /** Default: native add-ons cannot be loaded. */
+  readonly addOns?: AddOnLoader;
+  /** Called before the code of a file runs. */
+  readonly onLoad?: () => void;
 }
+
+const NO_ADD_ONS: AddOnLoader = {
+  load: (file) => {
+    throw moduleError('ERR_DLOPEN_DISABLED', `Cannot load the native add-on ${file}`);
+  },
+  adapt: () => undefined,
+};
 
 const IDENTIFIER = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u;
 /** Names that no function can have as a parameter, or that would change what the code means. */
@@ -53,8 +64,11 @@ export class ModuleGraph {
       files: this.#files,
       resolver: this.#resolver,
       globals: this.#globals,
-      setterOf: (path: string) => (set: SetGlobal) => {
-        this.#setters.push({ path, set });
+      setterOf: (path: string) => {
+        world.onLoad?.();
+        return (set: SetGlobal) => {
+          this.#setters.push({ path, set });
+        };
       },
     };
     const graph = {
@@ -66,6 +80,7 @@ export class ModuleGraph {
       ...shared,
       esModules: graph,
       packages: world.packages,
+      addOns: world.addOns ?? NO_ADD_ONS,
       builtin: (name) => (name === 'module' ? this.#commonJs.Module : world.builtin(name)),
       compile: (path, text) => this.#compile(path, text),
     });

@@ -133,7 +133,19 @@ export class Compiler {
   }
 }
 
+/** The names of all scripts that were compiled for a simulated process. */
+const serviceScripts = new Set<unknown>();
+
+export function markServiceScript(filename: string): void {
+  serviceScripts.add(filename);
+}
+
+export function isServiceScript(filename: string | null | undefined): boolean {
+  return serviceScripts.has(filename);
+}
+
 function run(code: string, filename: string, shift: number): SourceUnit['bind'] {
+  markServiceScript(filename);
   const script = new Script(code, { filename, columnOffset: -shift });
   return script.runInThisContext() as SourceUnit['bind'];
 }

@@ -8,7 +8,8 @@ const HOST_WORK =
 const KEPT_BACK: readonly NodeJS.CallSite[] = [];
 
 /** The frames outside of `callee`, the innermost first. */
-function framesAbove(callee: Callee): readonly NodeJS.CallSite[] {
+export function framesAbove(callee: Callee, limit?: number): readonly NodeJS.CallSite[] {
+  const { stackTraceLimit } = Error;
   const host: { prepareStackTrace?: unknown } = Error;
   const before = host.prepareStackTrace;
   let frames = KEPT_BACK;
@@ -18,12 +19,14 @@ function framesAbove(callee: Callee): readonly NodeJS.CallSite[] {
     return '';
   };
   Error.prepareStackTrace = keep;
+  if (limit !== undefined) Error.stackTraceLimit = limit;
   try {
     const at: { stack?: string } = {};
     Error.captureStackTrace(at, callee);
     Reflect.get(at, 'stack');
   } finally {
     host.prepareStackTrace = before;
+    Error.stackTraceLimit = stackTraceLimit;
   }
   return frames;
 }

@@ -5,7 +5,6 @@ import type { DiskError, Message, NodeFactory, NodeId, NodeProgram } from './env
 import { CLOCK, CRASH, HANDOVER, PAUSE, RESUME } from './event-kind.ts';
 import { AmbientAccessError, AmbientGuard } from './guard.ts';
 import { IncarnationEnv } from './node-env.ts';
-import type { OwnAdditions } from './own-additions.ts';
 import { ProcessExit, type CrashCause, type Intake, type SocketFaults } from './ports.ts';
 import type { Simulation } from './simulation.ts';
 import { TaskRunner, type RunningTask } from './tasks.ts';
@@ -56,8 +55,6 @@ export class NodeHost {
   ownGlobals?: object | undefined = undefined;
   /** Absent: nobody on this machine talks over TCP. */
   sockets?: SocketFaults | undefined = undefined;
-  /** What its program has added to what all programs share. */
-  additions?: OwnAdditions | undefined = undefined;
   timers: NamedTimers;
   tasks: TaskRunner;
   asyncTasks: AsyncTasks;
@@ -153,7 +150,6 @@ export class NodeHost {
     this.incarnation += 1;
     this.onUncaught = undefined;
     this.ownGlobals = undefined;
-    this.additions = undefined;
     this.onQuiet = undefined;
     this.timers = new NamedTimers(this);
     this.tasks = new TaskRunner(this);
@@ -311,16 +307,16 @@ export class NodeHost {
 
   /** Runs `action` as this node's own code: an exception in it is the node's crash. */
   act(action: () => void): void {
+    const { realm } = this.simulation;
+    const outer = AmbientGuard.ownGlobals;
+    realm?.switchTo?.(this.ownGlobals ?? null);
     try {
       if (this.ownGlobals === undefined) action();
-      else
-        AmbientGuard.withOwnGlobals(this.ownGlobals, () => {
-          if (this.additions === undefined) action();
-          else this.additions.within(action);
-        });
+      else AmbientGuard.withOwnGlobals(this.ownGlobals, action);
     } catch (error) {
       this.fail(error);
     }
+    if (outer !== null) realm?.switchTo?.(outer);
   }
 
   /** An exception left the node's code: the node crashes, the tool does not. Ambient access is no crash: it ends the run. */

@@ -5,6 +5,8 @@ import { forgetRejections, listenToRejections } from './promise-jobs.ts';
 export interface Realm {
   enter(): void;
   leave(): void;
+  /** The program with this global object runs next. Null: one that has none. */
+  switchTo?(globals: object | null): void;
 }
 
 /** Keeps the host's time, chance and I/O out of a simulation while it runs, and the simulation's realm in place. */
@@ -37,6 +39,13 @@ export class RunGuard {
       if (!isDone || !this.staysUp) this.takeDown();
     }
     this.check();
+  }
+
+  /** Enters a realm that comes into being in the middle of a run. */
+  adopt(realm: Realm): void {
+    if (this.#stopListening === null) return;
+    this.#realm = realm;
+    realm.enter();
   }
 
   #putUp(realm: Realm | null): void {

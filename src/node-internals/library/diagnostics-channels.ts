@@ -1,0 +1,53 @@
+interface Channel {
+  readonly hasSubscribers: boolean;
+}
+
+/** What Node's own `diagnostics_channel` needs in order to run once for each process. */
+export interface DiagnosticsChannels {
+  readonly bindings: Readonly<Record<string, object>>;
+  /** Replacements for members of `internal/util`. */
+  readonly utilities: Readonly<Record<string, unknown>>;
+  /** Replacements for primordials. */
+  readonly language: Readonly<Record<string, unknown>>;
+  readonly hasSubscribers: () => boolean;
+}
+
+const nothing = (): undefined => undefined;
+
+/** `fail` receives what a subscriber throws, as an uncaught exception. */
+export function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsChannels {
+  const channels: Channel[] = [];
+
+  /** Strong, because a run must not depend on garbage collection. */
+  class WeakReference {
+    readonly incRef = nothing;
+    readonly decRef = nothing;
+    readonly get: () => Channel;
+
+    constructor(channel: Channel) {
+      channels.push(channel);
+      this.get = () => channel;
+    }
+  }
+
+  class SafeFinalizationRegistry {
+    readonly register = nothing;
+    readonly unregister = nothing;
+  }
+
+  return {
+    bindings: {
+      errors: { triggerUncaughtException: fail },
+      // Native code of Node.js publishes nothing in a simulated process.
+      diagnostics_channel: {
+        subscribers: [],
+        linkNativeChannel: nothing,
+        notifyChannelActive: nothing,
+        notifyChannelInactive: nothing,
+      },
+    },
+    utilities: { WeakReference },
+    language: { SafeFinalizationRegistry },
+    hasSubscribers: () => channels.some((channel) => channel.hasSubscribers),
+  };
+}

@@ -1,0 +1,126 @@
+// Node.js keeps one list of async hooks and one of AsyncLocalStorage instances per thread. A process
+// must hear only of its own work, and must leave nothing in those lists.
+
+import asyncHooks, { AsyncLocalStorage } from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+
+import { Forgotten } from '../../node-internals/host/originals.ts';
+import { AmbientGuard } from '../../sim/engine/guard.ts';
+import { moduleWith } from '../module-with.ts';
+
+type Callback = (...args: never[]) => unknown;
+type Callbacks = Readonly<Record<string, Callback | undefined>>;
+
+/** Installs a hook in the thread, and returns the function that removes it. */
+type Install = () => () => void;
+
+/** The storages of each process, by its global object. */
+const storagesOf = new WeakMap<object, Set<AsyncLocalStorage<unknown>>>();
+const forgotten = new Forgotten<Set<AsyncLocalStorage<unknown>>>((storages) => {
+  for (const storage of storages) storage.disable();
+});
+
+/** Until a storage is disabled, Node.js 20 and 22 visit it for every new promise. */
+function disableWithProcess(storage: AsyncLocalStorage<unknown>): void {
+  const globals = AmbientGuard.ownGlobals;
+  if (globals === null) return;
+  let storages = storagesOf.get(globals);
+  if (storages === undefined) {
+    storagesOf.set(globals, (storages = new Set()));
+    forgotten.freeAfter(globals, storages);
+  }
+  storages.add(storage);
+}
+
+/** Shared by all processes: a class of one process would keep that process in memory. */
+class ProcessLocalStorage<T> extends AsyncLocalStorage<T> {
+  constructor(...args: []) {
+    super(...args);
+    disableWithProcess(this);
+  }
+}
+Object.defineProperty(ProcessLocalStorage, 'name', { value: 'AsyncLocalStorage' });
+
+/** The hooks of one process. They are installed only while it is the active one. */
+export class ProcessHooks {
+  readonly #isRunning: () => boolean;
+  readonly #enabled = new Map<Install, (() => void) | null>();
+
+  constructor(isRunning: () => boolean) {
+    this.#isRunning = isRunning;
+  }
+
+  get isEmpty(): boolean {
+    return this.#enabled.size === 0;
+  }
+
+  resume(): void {
+    for (const install of this.#enabled.keys()) this.#enabled.set(install, install());
+  }
+
+  suspend(): void {
+    for (const [install, remove] of this.#enabled) {
+      remove?.();
+      this.#enabled.set(install, null);
+    }
+  }
+
+  createAsyncHooksModule(): object {
+    const createHook = ({ init, before, after, promiseResolve }: Callbacks): object => {
+      // `destroy` is left out, because garbage collection decides when it is called.
+      const hook = asyncHooks.createHook(this.#scope({ init, before, after, promiseResolve }));
+      const install: Install = () => {
+        hook.enable();
+        return () => hook.disable();
+      };
+      const handle = {
+        enable: (): object => {
+          this.#enable(install);
+          return handle;
+        },
+        disable: (): object => {
+          this.#disable(install);
+          return handle;
+        },
+      };
+      return handle;
+    };
+    return moduleWith(asyncHooks, { createHook, AsyncLocalStorage: ProcessLocalStorage });
+  }
+
+  /** `v8.promiseHooks`. */
+  createPromiseHooks(): object {
+    const createHook = (callbacks: Callbacks): (() => void) => {
+      const install: Install = () => promiseHooks.createHook(this.#scope(callbacks)) as () => void;
+      this.#enable(install);
+      return () => {
+        this.#disable(install);
+      };
+    };
+    return {
+      createHook,
+      onInit: (init: Callback) => createHook({ init }),
+      onBefore: (before: Callback) => createHook({ before }),
+      onAfter: (after: Callback) => createHook({ after }),
+      onSettled: (settled: Callback) => createHook({ settled }),
+    };
+  }
+
+  #enable(install: Install): void {
+    if (!this.#enabled.has(install)) this.#enabled.set(install, install());
+  }
+
+  #disable(install: Install): void {
+    this.#enabled.get(install)?.();
+    this.#enabled.delete(install);
+  }
+
+  #scope(callbacks: Callbacks): Callbacks {
+    const scoped = Object.entries(callbacks).flatMap(([name, callback]) =>
+      callback === undefined
+        ? []
+        : [[name, (...args: never[]) => this.#isRunning() && callback(...args)] as const],
+    );
+    return Object.fromEntries(scoped);
+  }
+}

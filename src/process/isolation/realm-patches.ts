@@ -1,0 +1,72 @@
+import { SHARED_OBJECTS, SHARED_SETTINGS } from './shared-objects.ts';
+import type { Patch, WatchedObject } from './watched-object.ts';
+
+const WATCHED = [...SHARED_OBJECTS.values()];
+
+/** The process that a set of patches belongs to. */
+export interface PatchOwner {
+  readonly onActivate?: () => void;
+  readonly onDeactivate?: () => void;
+  /** It has tried to freeze a shared object. */
+  readonly onLock?: (api: string) => void;
+}
+
+/** What one process has changed in shared objects and settings. */
+export class RealmPatches {
+  static #baselineSettings: readonly unknown[] = [];
+  readonly owner: PatchOwner;
+  /** Polyfills run while files load, and they also use symbols as keys. */
+  needsThoroughCheck = false;
+  /** Up to date whenever the process is not active. */
+  #patches: readonly Patch[] = [];
+  /** By position in SHARED_SETTINGS. Null: those of the baseline. */
+  #settings: readonly unknown[] | null = null;
+
+  constructor(owner: PatchOwner = {}) {
+    this.owner = owner;
+  }
+
+  /** Accepts the present state as that of a fresh process. */
+  static resetBaseline(): void {
+    for (const watched of WATCHED) watched.resetBaseline();
+    RealmPatches.#baselineSettings = readSettings();
+  }
+
+  /** Whether a patch holds a function or an object, through which state or code could survive. */
+  get holdsState(): boolean {
+    return this.#patches.some(
+      ({ property }) =>
+        property?.get !== undefined || ['function', 'object'].includes(typeof property?.value),
+    );
+  }
+
+  putOn(): void {
+    for (const patch of this.#patches) patch.target.apply(patch);
+    if (this.#settings !== null) writeSettings(this.#settings);
+    this.owner.onActivate?.();
+  }
+
+  takeOff(): void {
+    this.owner.onDeactivate?.();
+    const patches: Patch[] = [];
+    for (const watched of WATCHED) watched.takePatches(patches, this.needsThoroughCheck);
+    this.#patches = patches;
+    this.needsThoroughCheck = false;
+    const baseline = RealmPatches.#baselineSettings;
+    const isChanged = SHARED_SETTINGS.some((setting, at) => setting.read() !== baseline[at]);
+    this.#settings = isChanged ? readSettings() : null;
+    if (isChanged) writeSettings(baseline);
+  }
+
+  drop(target: WatchedObject, key: PropertyKey): void {
+    this.#patches = this.#patches.filter((patch) => patch.target !== target || patch.key !== key);
+  }
+}
+
+function readSettings(): unknown[] {
+  return SHARED_SETTINGS.map((setting) => setting.read());
+}
+
+function writeSettings(values: readonly unknown[]): void {
+  for (const [at, setting] of SHARED_SETTINGS.entries()) setting.write(values[at]);
+}

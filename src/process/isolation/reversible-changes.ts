@@ -1,0 +1,80 @@
+import type { Replacements } from './replacements.ts';
+import { SHARED_OBJECTS } from './shared-objects.ts';
+import { serviceGlobal } from './service-global.ts';
+
+const { create, getOwnPropertyDescriptor } = Object;
+const { ownKeys } = Reflect;
+
+/** Called instead of `Object.freeze` and its kind when the argument is a shared object. */
+let onLock: (api: string) => void = () => undefined;
+
+/** Returns the descriptor to use, so that a property of a shared object can be removed again. */
+function makeReversible(owner: unknown, key: PropertyKey, property: PropertyDescriptor): object {
+  const watched = SHARED_OBJECTS.get(owner);
+  if (watched === undefined) return property;
+  watched.isSuspect = true;
+  if (getOwnPropertyDescriptor(owner, key)?.configurable === false) return property;
+  return create(property, { configurable: { value: true } }) as object;
+}
+
+type Method = (this: unknown, ...args: unknown[]) => unknown;
+type Wrap = (original: Method, api: string) => Method;
+
+const defineOne: Wrap = (original) =>
+  function defineProperty(owner, key, property) {
+    return original(owner, key, makeReversible(owner, key as string, property as object));
+  };
+
+const defineMany: Wrap = (original) =>
+  function defineProperties(owner, properties) {
+    if (!SHARED_OBJECTS.has(owner)) return original(owner, properties);
+    const given = properties as PropertyDescriptorMap;
+    const entries = ownKeys(given).map((key) => [key, makeReversible(owner, key, given[key]!)]);
+    return original(owner, Object.fromEntries(entries));
+  };
+
+const defineAccessor: Wrap = (original) =>
+  function (key, accessor) {
+    const watched = SHARED_OBJECTS.get(this);
+    if (watched !== undefined) watched.isSuspect = true;
+    return original.call(this, key, accessor);
+  };
+
+const lock: Wrap = (original, api) => (owner) => {
+  if (!SHARED_OBJECTS.has(owner)) return original(owner);
+  onLock(api);
+  return api.startsWith('Reflect') ? true : owner;
+};
+
+const { Object: ServiceObject, Reflect: ServiceReflect } = serviceGlobal;
+
+/** Made once, because packages keep these functions from run to run. */
+const WRAPPERS = (
+  [
+    ['Object', ServiceObject, ['defineProperty'], defineOne],
+    ['Reflect', ServiceReflect, ['defineProperty'], defineOne],
+    ['Object', ServiceObject, ['defineProperties'], defineMany],
+    ['Object', ServiceObject.prototype, ['__defineGetter__', '__defineSetter__'], defineAccessor],
+    ['Object', ServiceObject, ['freeze', 'seal', 'preventExtensions'], lock],
+    ['Reflect', ServiceReflect, ['preventExtensions'], lock],
+  ] as const
+).flatMap(([label, owner, names, wrap]) =>
+  names.map((name) => ({
+    owner,
+    name,
+    value: wrap(Reflect.get(owner, name) as Method, `${label}.${name}`),
+  })),
+);
+
+/** Wraps the functions by which a process could change a shared object for good. */
+export function keepChangesReversible(
+  replacements: Replacements,
+  listener: (api: string) => void,
+): void {
+  const outer = onLock;
+  onLock = listener;
+  replacements.onUndo(() => {
+    onLock = outer;
+  });
+  for (const { owner, name, value } of WRAPPERS) replacements.setValue(owner, name, value);
+}
