@@ -1,7 +1,8 @@
-import type { Figure, FigureSeries } from '../protocols/protocol.ts';
+import type { Figure } from '../protocols/protocol.ts';
 import type { RunResult } from '../scenario/run-result.ts';
 import { grouped, type Style } from './format.ts';
 import { shortTime } from './measure-lines.ts';
+import { findPeaks } from './series-peaks.ts';
 
 const CELLS = 40;
 const SECOND_US = 1_000_000;
@@ -67,26 +68,6 @@ function seriesCharts({ world, virtualUs }: RunResult): Chart[] {
   return world.series().map(({ name, unit, nodes }) => ({
     name,
     unit,
-    values: sumOf(nodes, virtualUs / CELLS),
+    values: findPeaks(nodes, virtualUs / CELLS, CELLS),
   }));
-}
-
-/** The most that there was within each cell, of all nodes together. */
-function sumOf(nodes: FigureSeries['nodes'], cellUs: number): number[] {
-  const changes = nodes
-    .flatMap(({ points }, node) => points.map(([timeUs, value]) => ({ timeUs, node, value })))
-    .sort((a, b) => a.timeUs - b.timeUs);
-  const now = new Array<number>(nodes.length).fill(0);
-  let sum = 0;
-  let next = 0;
-  return Array.from({ length: CELLS }, (_, cell) => {
-    let most = sum;
-    for (; next < changes.length && changes[next]!.timeUs < (cell + 1) * cellUs; next += 1) {
-      const { node, value } = changes[next]!;
-      sum += value - now[node]!;
-      now[node] = value;
-      most = Math.max(most, sum);
-    }
-    return most;
-  });
 }

@@ -3,6 +3,7 @@ import type { RequestSide } from '../../measures/by-operation.ts';
 import type { Ending } from '../../measures/request.ts';
 import type { FigureSeries } from '../../protocols/protocol.ts';
 import type { OperationData } from '../../report/html/report-data.ts';
+import { findPeaks } from '../../report/series-peaks.ts';
 import type { RunModel } from './run-model.ts';
 
 /** Numbers of a run over time, one a bin. `null`: nothing to say about that bin. */
@@ -134,7 +135,7 @@ function requestsOfSide(
   return asked.length === 0 ? null : counts;
 }
 
-/** The values at the end of each bin, node by node; null before the first. */
+/** The highest value in each bin, node by node; null before the first. */
 function valuesOf(
   { name, unit, nodes }: FigureSeries,
   bins: Bins,
@@ -144,13 +145,10 @@ function valuesOf(
   return {
     name: unit === 'us' ? `${name}, ms` : unit === 'percent' ? `${name}, %` : name,
     nodes: nodes.map(({ node, points }) => {
-      let next = 0;
-      let last: number | null = null;
-      const values = bins.each((bin) => {
-        for (; next < points.length && points[next]![0] <= (bin + 1) * bins.us; next += 1)
-          last = points[next]![1] / scale;
-        return last;
-      });
+      const firstBin = points.length === 0 ? bins.count : bins.of(points[0]![0]);
+      const values = findPeaks([{ node, points }], bins.us, bins.count).map((peak, bin) =>
+        bin < firstBin ? null : peak / scale,
+      );
       return { name: names[node] ?? String(node), values };
     }),
   };

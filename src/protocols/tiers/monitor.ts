@@ -88,6 +88,8 @@ export class TiersMonitor {
   /** What a process had under way ends with it. */
   crashed(node: NodeId): void {
     this.#open[node] = [];
+    this.#underWay.reset(node, this.#nowUs());
+    this.#queued.reset(node, this.#nowUs());
   }
 
   lookedUp(found: boolean): void {

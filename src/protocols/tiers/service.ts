@@ -113,6 +113,10 @@ export class Service implements NodeProgram {
       });
       this.#answer(job, refused('threads'));
     }
+    this.#reportLoad();
+  }
+
+  #reportLoad(): void {
     this.#monitor?.underWay(this.#env.id, this.#threads.busy + this.#threads.waiting);
   }
 
@@ -157,7 +161,7 @@ export class Service implements NodeProgram {
 
   /** One request after the other, for as long as some wait. */
   *#thread(first: Job): Task {
-    for (let job: Job | undefined = first; job !== undefined; job = this.#threads.next()) {
+    for (let job: Job | undefined = first; job !== undefined; job = this.#nextJob()) {
       const { request } = job;
       const answer: Answer =
         request.type === 'Read'
@@ -168,6 +172,12 @@ export class Service implements NodeProgram {
       });
       this.#answer(job, answer);
     }
+  }
+
+  #nextJob(): Job | undefined {
+    const job = this.#threads.next();
+    this.#reportLoad();
+    return job;
   }
 
   #answer({ from, replyTo }: Job, answer: Answer): void {

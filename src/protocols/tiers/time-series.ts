@@ -3,13 +3,19 @@ import type { Figure, FigureSeries } from '../protocol.ts';
 
 type Point = [timeUs: number, value: number];
 
-/** What is measured of nodes over time, in steps: how often something happened in each, or the most there was. */
+interface NodeSeries {
+  readonly points: Point[];
+  /** What holds after the last step: the latest value of a gauge, and always 0 for a sum. */
+  level: number;
+}
+
+/** Measures nodes in fixed time steps: `sum` counts the events of each step, `most` keeps the highest value of a gauge. */
 export class TimeSeries {
   readonly #name: string;
   readonly #unit: Figure['unit'];
   readonly #stepUs: number;
   readonly #of: 'sum' | 'most';
-  readonly #nodes = new Map<NodeId, Point[]>();
+  readonly #nodes = new Map<NodeId, NodeSeries>();
 
   constructor(name: string, unit: Figure['unit'], stepUs: number, of: 'sum' | 'most') {
     this.#name = name;
@@ -18,31 +24,46 @@ export class TimeSeries {
     this.#of = of;
   }
 
+  /** A gauge must report every change, including decreases. */
   add(node: NodeId, nowUs: number, value: number): void {
-    let points = this.#nodes.get(node);
-    if (points === undefined) this.#nodes.set(node, (points = []));
+    let own = this.#nodes.get(node);
+    if (own === undefined) this.#nodes.set(node, (own = { points: [], level: 0 }));
     const atUs = nowUs - (nowUs % this.#stepUs);
-    const last = points.at(-1);
-    if (last?.[0] === atUs) {
-      last[1] = this.#of === 'sum' ? last[1] + value : Math.max(last[1], value);
-      return;
+    let step = own.points.at(-1);
+    if (step?.[0] !== atUs) {
+      if (step !== undefined && step[0] + this.#stepUs < atUs) own.points.push(this.#close(own));
+      own.points.push((step = [atUs, nowUs > atUs ? own.level : 0]));
     }
-    // A step in which nothing happened.
-    if (this.#of === 'sum' && last !== undefined && last[0] + this.#stepUs < atUs)
-      points.push([last[0] + this.#stepUs, 0]);
-    points.push([atUs, value]);
+    if (this.#of === 'sum') step[1] += value;
+    else {
+      step[1] = Math.max(step[1], value);
+      own.level = value;
+    }
+  }
+
+  /** Sets a node's gauge to 0, if it has one. */
+  reset(node: NodeId, nowUs: number): void {
+    if (this.#nodes.has(node)) this.add(node, nowUs, 0);
   }
 
   /** The highest value of any node and step. */
   get peak(): number {
     let peak = 0;
-    for (const points of this.#nodes.values())
+    for (const { points } of this.#nodes.values())
       for (const [, value] of points) peak = Math.max(peak, value);
     return peak;
   }
 
   series(): FigureSeries {
-    const nodes = [...this.#nodes].map(([node, points]) => ({ node, points }));
+    const nodes = [...this.#nodes].map(([node, own]) => ({
+      node,
+      points: [...own.points, this.#close(own)],
+    }));
     return { name: this.#name, unit: this.#unit, nodes };
+  }
+
+  /** Returns the point that ends the last step. Without it, a chart would repeat that step's value. */
+  #close({ points, level }: NodeSeries): Point {
+    return [points.at(-1)![0] + this.#stepUs, level];
   }
 }
