@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+
+import { metricsOf } from '../../src/page/model/metrics.ts';
+import { TimeSeries } from '../../src/protocols/tiers/time-series.ts';
+import { chartLines } from '../../src/report/chart-lines.ts';
+import { PLAIN } from '../../src/report/format.ts';
+import { findPeaks } from '../../src/report/series-peaks.ts';
+import { collectedOf } from '../page/collected-run.ts';
+
+const scenario = (more: string): string => `
+name: bursts
+title: Bursts of requests
+protocol: tiers
+topology: { servers: [shop, db], clients: 1 }
+config: { tiers: { shop: { asks: { db: {} } } } }
+duration: 40s
+liveness: none
+${more}`;
+
+/** Returns the seconds in which the terminal chart shows a bar. */
+function findBusySeconds(lines: readonly string[], name: string): number[] {
+  const line = lines.find((one) => one.includes(name))!;
+  const end = line.indexOf('  at most');
+  const bars = line.slice(end - 40, end);
+  return Array.from({ length: 40 }, (_, second) => second).filter((at) => bars[at] !== ' ');
+}
+
+describe('charts of two short bursts', () => {
+  const { result, open } = collectedOf(
+    scenario('workload: { mix: { read: 1 }, arrivals: { at: [2s, 2s, 2s, 21s] } }'),
+  );
+
+  it.each(['reads of data a second', 'requests under way'])(
+    'show no "%s" between or after them in the terminal',
+    (name) => {
+      expect(findBusySeconds(chartLines(result, PLAIN), name)).toEqual([2, 21]);
+    },
+  );
+
+  it('show both bursts and nothing else in the report', () => {
+    const { series, binUs } = metricsOf(open.model);
+    const overlaps = (bin: number, startUs: number): boolean =>
+      (bin + 1) * binUs > startUs && bin * binUs < startUs + 1_000_000;
+    expect(series).toHaveLength(2);
+    for (const { values } of series.flatMap(({ nodes }) => nodes)) {
+      const busy = [...values.keys()].filter((bin) => (values[bin] ?? 0) > 0);
+      const bursts = busy.map((bin) => [2e6, 21e6].find((startUs) => overlaps(bin, startUs)));
+      expect([...new Set(bursts)]).toEqual([2e6, 21e6]);
+    }
+  });
+});
+
+it('a service that crashes has no requests under way', () => {
+  const { result } = collectedOf(
+    scenario(`workload: { mix: { read: 1 }, arrivals: { at: [2s] } }
+faults:
+  - { id: stall, at: 1s, kind: pause, target: db }
+  - { id: crash, at: 2200ms, kind: kill, target: shop }`),
+  );
+  expect(findBusySeconds(chartLines(result, PLAIN), 'requests under way')).toEqual([2]);
+});
+
+it('a gauge keeps its last value, not its peak, while nothing changes', () => {
+  const gauge = new TimeSeries('queue', 'count', 10, 'most');
+  gauge.add(0, 1, 9);
+  gauge.add(0, 2, 4);
+  gauge.add(0, 35, 1);
+  expect(findPeaks(gauge.series().nodes, 10, 6)).toEqual([9, 4, 4, 4, 1, 1]);
+});
+
+it('load that moves from one node to another is counted once', () => {
+  const nodes = [
+    { node: 0, points: [[15, 3]] },
+    {
+      node: 1,
+      points: [
+        [0, 3],
+        [15, 0],
+      ],
+    },
+  ] as const;
+  expect(findPeaks(nodes, 10, 3)).toEqual([3, 3, 3]);
+});
