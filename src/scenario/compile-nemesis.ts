@@ -70,5 +70,6 @@ export function compileNemesis(
       'the nemesis ends before it begins',
       'write a later time, or leave it out: it then ends with the fault phase',
     );
-  return { profile: { weights, gapMinUs, gapMaxUs, forMinUs, forMaxUs }, fromUs, untilUs };
+  const profile = { weights, gapMinUs, gapMaxUs, forMinUs, forMaxUs };
+  return { profile, hasOwnWeights: entry.weights !== undefined, fromUs, untilUs };
 }

@@ -112,6 +112,8 @@ export interface Scenario {
   readonly mayMiss: ReadonlySet<string>;
   readonly nemesis: {
     readonly profile: NemesisProfile;
+    /** The scenario lists the kinds of fault itself, rather than naming a profile. */
+    readonly hasOwnWeights?: boolean;
     readonly fromUs: number;
     /** Absent: faults are drawn up to the heal. */
     readonly untilUs?: number;

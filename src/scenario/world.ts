@@ -167,7 +167,7 @@ export class World {
     this.quorumWatch = this.#watchQuorum();
     this.#observe();
     this.#setClocks();
-    this.schedule = options.schedule ?? this.#drawSchedule();
+    this.schedule = options.schedule ?? withDrawnFaults(scenario, simulation);
     this.core = quorumCoreOf(scenario, options.seed);
     this.faults = new FaultEngine(this.#faultWorld(), this.#hub, this.schedule);
     for (const host of simulation.hosts) simulation.start(host.id, 0);
@@ -438,12 +438,6 @@ export class World {
       clock.step(offsetUs);
       if (driftPpm !== 0) clock.setDrift(driftPpm, 0);
     }
-  }
-
-  #drawSchedule(): readonly Fault[] {
-    const { faults, nemesis, durationUs } = this.scenario;
-    if (nemesis === null) return faults;
-    return withDrawnFaults(faults, nemesis, this.simulation.streams.seed, durationUs);
   }
 
   #faultWorld(): FaultWorld {

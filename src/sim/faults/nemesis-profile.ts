@@ -18,6 +18,7 @@ export function touchesClients(kind: NemesisKind): boolean {
 }
 
 interface DrawnKind {
+  readonly faultKind: FaultKind;
   readonly says: string;
   readonly draw: (stream: RandomStream) => FaultAction;
 }
@@ -25,7 +26,7 @@ interface DrawnKind {
 const ALL_DRAWN = FAULT_DEFINITIONS.flatMap(([kind, { drawn = {} }]) =>
   Object.entries(drawn).map(([word, { says, draw }]): [NemesisKind, DrawnKind] => [
     word as NemesisKind,
-    { says, draw: (stream) => ({ kind, ...draw(stream) }) as FaultAction },
+    { faultKind: kind, says, draw: (stream) => ({ kind, ...draw(stream) }) as FaultAction },
   ]),
 );
 

@@ -7,22 +7,28 @@ import {
   type NemesisProfile,
 } from './nemesis-profile.ts';
 
-/** Draws the schedule of a fault phase from `fromUs` to `untilUs`; ids are `f1`, `f2`, ... */
+/**
+ * Draws the schedule of a fault phase from `fromUs` to `untilUs`; ids are `f1`, `f2`, ... A fault of an `omitted` kind
+ * still uses up its id and its random numbers, so the other faults of a seed do not depend on what is omitted.
+ */
 export function drawSchedule(
   profile: NemesisProfile,
   fromUs: number,
   untilUs: number,
   stream: RandomStream,
+  omitted: readonly NemesisKind[] = [],
 ): Fault[] {
   const bag: NemesisKind[] = [];
   for (const kind of NEMESIS_KINDS)
     for (let left = profile.weights[kind] ?? 0; left > 0; left -= 1) bag.push(kind);
   const faults: Fault[] = [];
   let atUs = fromUs + stream.between(profile.gapMinUs, profile.gapMaxUs);
-  while (atUs < untilUs) {
-    const action = DRAWN_KINDS.get(stream.pick(bag))!.draw(stream);
+  for (let number = 1; atUs < untilUs; number += 1) {
+    const kind = stream.pick(bag);
+    const action = DRAWN_KINDS.get(kind)!.draw(stream);
     const forUs = stream.between(profile.forMinUs, profile.forMaxUs);
-    faults.push({ id: `f${faults.length + 1}`, start: { atUs }, end: { forUs }, action });
+    if (!omitted.includes(kind))
+      faults.push({ id: `f${number}`, start: { atUs }, end: { forUs }, action });
     atUs += stream.between(profile.gapMinUs, profile.gapMaxUs);
   }
   return faults;

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+
+import { NEMESIS_KINDS, touchesClients } from '../../../src/sim/faults/nemesis-profile.ts';
+import { findMissingTopology } from '../../../src/sim/faults/required-topology.ts';
+import { runText } from '../../protocols/run-text.ts';
+
+const runRaft = (servers: number, nemesis: string) =>
+  runText(`
+protocol: raft
+topology: { servers: ${servers}, clients: 1 }
+duration: 3s
+liveness: none
+workload: { mix: { read: 1, write: 1 }, keys: 1, think: [40ms, 60ms] }
+nemesis: ${nemesis}`);
+
+describe('a nemesis on a small topology', () => {
+  it.each([1, 2, 3, 4])('omits exactly the kinds that cannot act on %i servers', (servers) => {
+    const kinds = NEMESIS_KINDS.filter(
+      (kind) => findMissingTopology(kind, { servers: 1, linked: 1 }) !== null,
+    );
+    expect(kinds).toHaveLength(12);
+    for (const kind of kinds) {
+      // A kind that is alone in its profile is drawn on every topology.
+      const { faults } = runRaft(servers, `{ weights: { ${kind}: 1 } }`);
+      const acts = faults.some(({ effect }) => effect > 0);
+      const isDrawn = findMissingTopology(kind, { servers, linked: servers }) === null;
+      expect([kind, isDrawn]).toEqual([kind, acts]);
+    }
+  });
+
+  it('keeps the ids, times and targets of all other faults', () => {
+    const nemesis = '{ weights: { ring: 1, kill-one: 1 } }';
+    const onFour = runRaft(4, nemesis).schedule;
+    const others = onFour.filter(({ action }) => action.kind !== 'ring');
+    expect(others.length).toBeLessThan(onFour.length);
+    expect(runRaft(3, nemesis).schedule).toEqual(others);
+  });
+
+  it('counts the clients of services as nodes, except for duplication and reordering', () => {
+    const omitted = NEMESIS_KINDS.filter(
+      (kind) => findMissingTopology(kind, { servers: 1, linked: 3 }) !== null,
+    );
+    expect(omitted).toEqual(['ring', 'duplicate', 'reorder']);
+    expect(omitted.some(touchesClients)).toBe(false);
+  });
+
+  it.each([
+    [3, 'default', []],
+    [3, '{ weights: { ring: 1, halves: 1 } }', [/not drawn: ring needs at least 4 servers\.$/]],
+    [1, 'network', [/^No fault of the nemesis can act on this topology: isolate-leader needs/]],
+  ])('on %i servers, %s notes only what the user would miss', (servers, nemesis, expected) => {
+    const { notes } = runRaft(servers, nemesis).world.simulation.limits;
+    expect(notes.map(({ message }) => message)).toEqual(
+      expected.map((pattern): unknown => expect.stringMatching(pattern)),
+    );
+  });
+});
