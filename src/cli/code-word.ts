@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 
+import { CODE_WORD } from '../campaign/modules/loaded-modules.ts';
 import { POINTERS } from '../report/path-word.ts';
 
-/** `queue.ts`, or `queue.ts:two-workers` for one scenario of several. */
-export const CODE_WORD: RegExp = /^(.+\.[cm]?[jt]sx?)(?::(.+))?$/;
+export { CODE_WORD };
 
 /** The file of code that a word of the command line means; null: none. */
 export function codeFile(word: string): string | null {

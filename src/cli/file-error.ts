@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { isFolder } from '../campaign/run/make-folder.ts';
 
 /** An error of node:fs. */
 export type SystemError = NodeJS.ErrnoException & { readonly path?: string };
@@ -25,13 +25,4 @@ export function fileProblem(path: string, error: unknown): string {
       ? 'there is no such file'
       : 'its folder does not exist';
   return WORDS[error.code ?? ''] ?? error.message;
-}
-
-/** False also where a link leads nowhere, or round in a circle. */
-export function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
 }

@@ -1,9 +1,15 @@
 import { existsSync, statSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { resolve, sep } from 'node:path';
 
+import {
+  BUNDLED,
+  describeMismatch,
+  listScenarioFiles,
+  matchName,
+  matchPartialName,
+  type ScenarioEntry,
+} from '../campaign/documents/scenario-names.ts';
 import { compileScenario } from '../scenario/compile.ts';
-import { nearestWord } from '../protocols/nearest.ts';
 import { PROTOCOLS } from '../scenario/registry.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { ScenarioError } from '../scenario/scenario-error.ts';
@@ -13,22 +19,11 @@ import { readTextFile } from '../text/decode-text.ts';
 import { TextError } from '../text/text-error.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
 import { fileProblem } from './file-error.ts';
-import { namePattern } from './name-pattern.ts';
 import { allOwnScenarios, ownScenarios, ownScenarioText, throwLoadFailure } from './own-code.ts';
 import { refuseResults } from './result-file.ts';
-import { OWN_SCENARIOS, yamlFiles } from './service-files.ts';
+import { yamlFiles } from './service-files.ts';
 
-/** A scenario file and the names it answers to. */
-export interface ScenarioEntry {
-  /** As printed and as compiled: relative to the working directory when below it. */
-  readonly file: string;
-  /** `showcase` for scenarios/raft/showcase.yaml. */
-  readonly name: string;
-  /** `raft/showcase`. */
-  readonly qualifiedName: string;
-}
-
-const BUNDLED = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'scenarios');
+export type { ScenarioEntry };
 
 /** Whether a scenario came with the package: what its file declares is held to by our tests, and no matter of the user's. */
 export const isBundled = (file: string): boolean =>
@@ -36,21 +31,7 @@ export const isBundled = (file: string): boolean =>
 
 /** The scenarios below `scenarios/` of the working directory and those that came with the package, by family and name. */
 export function allScenarios(): ScenarioEntry[] {
-  const own = resolve(OWN_SCENARIOS);
-  const roots = own === resolve(BUNDLED) ? [BUNDLED] : [own, BUNDLED];
-  const here = join(process.cwd(), sep);
-  const entries = new Map<string, ScenarioEntry>();
-  for (const root of roots)
-    for (const file of yamlFiles(root)) {
-      const below = file.slice(root.length + 1).replace(/\.ya?ml$/, '');
-      const qualifiedName = below.split(sep).join('/');
-      if (!entries.has(qualifiedName))
-        entries.set(qualifiedName, {
-          file: file.startsWith(here) ? file.slice(here.length) : file,
-          name: qualifiedName.split('/').at(-1)!,
-          qualifiedName,
-        });
-    }
+  const entries = new Map(listScenarioFiles().map((entry) => [entry.qualifiedName, entry]));
   // Those with services were loaded as modules, too.
   const found = new Set([...entries.values()].map(({ file }) => file));
   for (const { file, name } of allOwnScenarios())
@@ -70,55 +51,12 @@ export function selectScenarios(args: readonly string[]): ScenarioEntry[] {
   const selected = new Map<string, ScenarioEntry>();
   for (const arg of args) {
     const named = scenariosNamed(arg, known);
-    const found = named.length > 0 ? named : [byShorterName(arg, known)];
+    const found = named.length > 0 ? named : matchPartialName(arg, known);
+    if (named.length === 0 && found.length !== 1)
+      throw new CommandError(describeMismatch(arg, found, known), EXIT.nothingSelected);
     for (const entry of found) selected.set(entry.file, entry);
   }
   return [...selected.values()];
-}
-
-/** The one scenario whose name has the words of `arg`. @throws CommandError (exit 4) for none and for several. */
-function byShorterName(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry {
-  const candidates = SHORTER_NAME.test(arg) ? withWords(arg, known) : [];
-  if (candidates.length === 1) return candidates[0]!;
-  throw new CommandError(
-    candidates.length === 0 ? nothingFound(arg, namesOf(known)) : severalFound(arg, candidates),
-    EXIT.nothingSelected,
-  );
-}
-
-/** Letters, digits and what joins them: neither a pattern nor the path of a file that is missing. */
-const SHORTER_NAME = /^[\p{L}\p{N}][\p{L}\p{N}/ _-]*$/u;
-const MAX_CANDIDATES = 10;
-
-/** Scenarios with all words of `arg` in their name, the shortest name first. */
-function withWords(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
-  const wordsOf = (name: string): string[] => name.toLowerCase().split(/[^\p{L}\p{N}]+/u);
-  const asked = wordsOf(arg);
-  return known
-    .filter(({ qualifiedName }) => {
-      const words = new Set(wordsOf(qualifiedName));
-      return asked.every((word) => words.has(word));
-    })
-    .sort((a, b) => a.qualifiedName.length - b.qualifiedName.length);
-}
-
-function severalFound(arg: string, candidates: readonly ScenarioEntry[]): string {
-  const shown = candidates.slice(0, MAX_CANDIDATES).map(({ qualifiedName }) => qualifiedName);
-  const more = candidates.length - shown.length;
-  const rest = more > 0 ? `\n  and ${more} more: splitbrain list "${arg}"` : '';
-  return `"${arg}" is part of ${candidates.length} names; say which:\n  ${shown.join('\n  ')}${rest}`;
-}
-
-function namesOf(entries: readonly ScenarioEntry[]): string[] {
-  return entries.flatMap(({ name, qualifiedName }) => [name, qualifiedName]);
-}
-
-/** That an argument means nothing, and which of the words that do was nearest to it. */
-export function nothingFound(arg: string, words: readonly string[]): string {
-  const nearest = nearestWord(arg, words);
-  const hint =
-    nearest === null ? '`splitbrain list` shows all there are' : `did you mean "${nearest}"?`;
-  return `no scenario, file or folder "${arg}": ${hint}`;
 }
 
 /** The scenarios that a path, a name or a pattern means exactly; none is no mistake here. */
@@ -130,8 +68,7 @@ export function scenariosNamed(arg: string, known: readonly ScenarioEntry[]): Sc
     const files = statSync(arg).isDirectory() ? yamlFiles(arg) : [arg];
     return files.map((file) => ({ file, name: file, qualifiedName: file }));
   }
-  const isMeant = namePattern(arg);
-  return known.filter(({ name, qualifiedName }) => isMeant(name) || isMeant(qualifiedName));
+  return matchName(arg, known);
 }
 
 /**

@@ -1,29 +1,13 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { yamlFiles } from '../campaign/documents/yaml-files.ts';
 import { hasProtocolFile, hasServices } from '../scenario/has-services.ts';
-import { isFolder } from './file-error.ts';
 
-/** Where people's own scenario files lie. */
-export const OWN_SCENARIOS = 'scenarios';
+export { OWN_SCENARIOS, yamlFiles } from '../campaign/documents/yaml-files.ts';
+
 /** Where scenarios are written that no person wrote as they are. */
 export const RESOLVED = join('.splitbrain', 'resolved');
-
-/** The scenario files below a folder. */
-export function yamlFiles(folder: string): string[] {
-  return existsSync(folder) ? yamlFilesBelow(folder).sort((a, b) => (a < b ? -1 : 1)) : [];
-}
-
-/** Node's own recursion asks for every file whether it is a folder, and enters node_modules. */
-function yamlFilesBelow(folder: string): string[] {
-  const before = join(folder, '-').slice(0, -1);
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = before + entry.name;
-    if (entry.isDirectory() || (entry.isSymbolicLink() && isFolder(path)))
-      return entry.name === 'node_modules' ? [] : yamlFilesBelow(path);
-    return /\.ya?ml$/.test(entry.name) ? [path] : [];
-  });
-}
 
 /** The scenario files with services that a word may mean: it is one, or a folder of such; these bring code, as a module does. */
 export function serviceFiles(word: string): string[] {

@@ -8,7 +8,7 @@ import { SERVICE_INVARIANTS } from '../scenario/service-watch.ts';
 import { figureTallyLines } from './figure-tally-lines.ts';
 import { formatDuration, paint, verdictSign, wrap, type Style } from './format.ts';
 import { formatNotes, listCampaignNotes } from './note-lines.ts';
-import { protocolOption, scenarioWord, wholePath, type PathStyle } from './reproduce.ts';
+import { projectPath, protocolOption, scenarioWord, type PathStyle } from './reproduce.ts';
 import { shellWord } from './reproduce-words.ts';
 import { SHORT_HASH_DIGITS } from './short-hash.ts';
 
@@ -80,17 +80,17 @@ function bucketText(result: CampaignResult, bucket: Bucket, style: Style): strin
   ];
 }
 
-/** The run of a bucket again; from any directory, unless `written` says how paths are written. */
+/** The run of a bucket again; `written` says how paths are written. */
 export function reproduceBucket(
   result: CampaignResult,
   bucket: Bucket,
-  written: PathStyle = wholePath,
+  written: PathStyle = projectPath,
 ): string {
   return `npx splitbrain replay ${wordsOf(result, bucket, written)} --expect ${bucket.hash.slice(0, SHORT_HASH_DIGITS)}`;
 }
 
 function shrinkCommand(result: CampaignResult, bucket: Bucket): string {
-  return `npx splitbrain shrink ${wordsOf(result, bucket, wholePath)}`;
+  return `npx splitbrain shrink ${wordsOf(result, bucket, projectPath)}`;
 }
 
 function wordsOf(

@@ -85,8 +85,6 @@ export function projectPath(file: string): string {
   return path.startsWith('-') ? `./${path}` : path;
 }
 
-export const wholePath: PathStyle = projectPath;
-
 /** As {@link projectPath}, but only the name where the path would climb to the root and so reveal this machine's directories. */
 export function sharedPath(file: string): string {
   const { basename, join, parse, sep } = nodePath();

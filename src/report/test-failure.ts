@@ -6,7 +6,7 @@ import type { FailedSeed } from '../campaign/testing/sim-test.ts';
 import { BrokenRule } from '../campaign/testing/sim-world.ts';
 import { userFrames } from '../campaign/testing/user-frames.ts';
 import type { RunResult } from '../scenario/run-result.ts';
-import { PROTOCOLS } from '../scenario/registry.ts';
+import { fileOfProtocol, PROTOCOLS } from '../scenario/registry.ts';
 import { formatDuration } from '../scenario/units.ts';
 import { PLAIN, wrap } from './format.ts';
 import { shellWord } from './reproduce-words.ts';
@@ -28,8 +28,10 @@ export function campaignFailure(failed: FailedCampaign, rerun: RerunTest): strin
   // People's own protocols were given as objects: no command could find them again.
   const isKnown =
     PROTOCOLS[subject.document.protocol] === subject.protocols[subject.document.protocol];
+  const code = fileOfProtocol(subject.document.protocol);
+  const modules = code === null ? [] : [code];
   return failureText(
-    { subject, run, shrunk, modules: isKnown ? [] : null },
+    { subject, run, shrunk, modules: isKnown ? modules : null },
     [`  ${count}`],
     `SPLITBRAIN_SEED=${shellWord(bucket.seed)} ${rerun(name)}`,
   );
@@ -58,7 +60,12 @@ function failureText(
 ): string {
   const smallest = shrunk === null ? subject : withDocument(subject, shrunk.document);
   const told = shrunk?.result ?? run;
-  const { story, again } = runStory(told, PLAIN, false, reproduce);
+  const { story, again } = runStory(
+    shrunk === null ? told : withoutVacuous(told),
+    PLAIN,
+    false,
+    reproduce,
+  );
   const chain = chainLines(compileDocument(smallest), told.seed, WIDTH);
   return [
     // A runner would take frames of the text for those of the error.
@@ -69,6 +76,12 @@ function failureText(
     ...again,
     ...(modules === null ? [] : openingLines(told, smallest, modules)),
   ].join('\n');
+}
+
+/** Shrinking removes clients and faults on purpose, so advice on what the shrunk run leaves untested would mislead. */
+function withoutVacuous(run: RunResult): RunResult {
+  const properties = run.properties.filter(({ verdict }) => verdict !== 'vacuous');
+  return { ...run, properties, figures: run.figures };
 }
 
 /** Nothing could go, and there is no fault to speak of. */

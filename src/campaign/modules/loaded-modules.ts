@@ -1,5 +1,8 @@
 import { resolve } from 'node:path';
 
+/** `queue.ts`, or `queue.ts:two-workers` for one scenario of several. */
+export const CODE_WORD: RegExp = /^(.+\.[cm]?[jt]sx?)(?::(.+))?$/;
+
 /** A module of people's own: the protocols that it adds, and scenarios for them. */
 export interface OwnModule {
   /** Its whole path. */

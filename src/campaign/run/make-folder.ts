@@ -18,3 +18,12 @@ function firstMissing(path: string): string {
     ? path
     : firstMissing(above);
 }
+
+/** False also where a link leads nowhere, or round in a circle. */
+export function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
+}

@@ -1,27 +1,20 @@
-import { readTextFile } from '../../text/decode-text.ts';
 import type { RunResult } from '../../scenario/run-result.ts';
-import { hasServices } from '../../scenario/has-services.ts';
-import { PROTOCOLS } from '../../scenario/registry.ts';
-import { simulationOfFile } from '../../scenario/service-file.ts';
 import type { ServiceFile } from '../../scenario/service-schema.ts';
-import { servicesReady } from '../../scenario/services.ts';
 import { runScenario } from '../../scenario/run.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
 import {
   compileDocument,
-  readSubject,
   withDocument,
-  written,
   type Protocols,
   type ScenarioDocument,
   type Subject,
 } from '../documents/document.ts';
-import { loadOwnModule } from '../modules/own-modules.ts';
 import { runCampaign, type CampaignResult } from '../run/campaign.ts';
 import { planDocument } from '../run/one-run.ts';
 import { bucketsOf, type Bucket } from '../run/tally.ts';
 import { judgeCampaign } from '../run/verdict.ts';
 import { shrink, type ShrinkResult } from '../shrink/shrink.ts';
+import { loadSubject } from './load-subject.ts';
 import {
   DEFAULT_TIMEOUT_MS,
   declaredAt,
@@ -69,8 +62,8 @@ export interface CampaignTestOptions extends SeedOptions {
 }
 
 /**
- * `campaign(name, scenario, options)` for a test runner: one test that runs a scenario (its YAML text, a file, or the first of a
- * program's file) under many seeds and fails with the smallest story of the first failure. `SPLITBRAIN_SEED` (one) and `SPLITBRAIN_SEEDS` (a range)
+ * `campaign(name, scenario, options)` for a test runner: one test that runs a scenario (its YAML text, a name, a file, or
+ * `file:export`) under many seeds and fails with the smallest story of the first failure. `SPLITBRAIN_SEED` (one) and `SPLITBRAIN_SEEDS` (a range)
  * in the environment replace the seeds.
  */
 export function createCampaignTest(
@@ -82,7 +75,7 @@ export function createCampaignTest(
     const declared = declaredAt(campaign);
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const body = async (): Promise<void> => {
-      const subject = await subjectOf(scenario, options);
+      const subject = await loadSubject(scenario, options);
       const result = await runTestCampaign(subject, options, env);
       for (const { message } of result.tally.notes ?? []) printNote(name, message);
       const problem =
@@ -92,40 +85,6 @@ export function createCampaignTest(
     };
     register(name, body, timeoutMs);
   };
-}
-
-const PROGRAM = /\.[cm]?[jt]s$/;
-
-/** A text with several lines is the scenario itself. A file with services brings their code, and a program's file its protocol. */
-async function subjectOf(scenario: string | URL, options: CampaignTestOptions): Promise<Subject> {
-  const isText = typeof scenario === 'string' && scenario.includes('\n');
-  const text = isText ? scenario : readTextFile(scenario);
-  const file = options.file ?? (isText ? 'scenario' : String(scenario).replace(/^file:\/\//, ''));
-  const { change } = options;
-  if (!isText && hasServices(text) && change !== undefined)
-    return subjectOfServices({ ...written(text), ...change }, file);
-  const subject =
-    !isText && (PROGRAM.test(file) || hasServices(text))
-      ? await subjectOfModule(file)
-      : readSubject(text, file, options.protocols);
-  return withDocument(subject, { ...subject.document, ...(change as Partial<ScenarioDocument>) });
-}
-
-/** Services that no file has like this. */
-async function subjectOfServices(services: object, file: string): Promise<Subject> {
-  const { scenario, protocol } = simulationOfFile(JSON.stringify(services), file, false);
-  await servicesReady();
-  return { document: scenario, file, protocols: { ...PROTOCOLS, [protocol.name]: protocol } };
-}
-
-async function subjectOfModule(file: string): Promise<Subject> {
-  const { scenarios } = await loadOwnModule(file);
-  const [text] = scenarios.values();
-  if (text === undefined)
-    throw new Error(
-      `${file} has a protocol and no scenario: export \`scenarios\`, or name a scenario's file and give \`protocols\``,
-    );
-  return readSubject(text, file);
 }
 
 /** The campaign of a test, for tests that want to look at the sums themselves. */

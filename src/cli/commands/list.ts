@@ -1,3 +1,4 @@
+import { namePattern } from '../../campaign/documents/name-pattern.ts';
 import { CONSISTENCY_LEVELS } from '../../checker/lattice/consistency.ts';
 import { modelNameOf } from '../../protocols/protocol.ts';
 import { suggest } from '../../protocols/nearest.ts';
@@ -12,7 +13,6 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import { figureTableOf, isStore } from '../../scenario/run-figures.ts';
 import { DRAWN_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
 import { CommandError, EXIT } from '../exit-codes.ts';
-import { namePattern } from '../name-pattern.ts';
 import { print, printLines } from '../output.ts';
 import { PRESET_GROUPS } from '../search/presets.ts';
 import { listScenarios } from '../search/list-scenarios.ts';

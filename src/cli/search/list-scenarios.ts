@@ -1,10 +1,10 @@
+import { nothingFound } from '../../campaign/documents/scenario-names.ts';
 import { wrap } from '../../report/format.ts';
 import { ScenarioError } from '../../scenario/scenario-error.ts';
 import { CommandError, EXIT } from '../exit-codes.ts';
 import {
   allScenarios,
   loadScenario,
-  nothingFound,
   scenariosNamed,
   type ScenarioEntry,
 } from '../find-scenarios.ts';
