@@ -1,11 +1,13 @@
-import { constants, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 
 import { AmbientGuard } from '../../sim/engine/guard.ts';
 import { ProcessExit } from '../../sim/engine/ports.ts';
-import { FileError } from '../../sim/files/file-error.ts';
 import type { Inode } from '../../sim/files/inode.ts';
+import { readLibraryFile } from '../library/node-library.ts';
+import { copyFile } from './copy-file.ts';
+import { TreeCopier, type CopyOptions } from './copy-tree.ts';
 import { createFileJobs } from './file-jobs.ts';
-import { openFlagsOf } from './open-flags.ts';
+import { joinRelative, readTree } from './read-tree.ts';
 import { askedBy, FSReqCallback, usePromises, type Answer } from './requests.ts';
 import { statArray, statFields } from './stat-fields.ts';
 import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
@@ -16,7 +18,8 @@ type Binding = Readonly<Record<string, unknown>>;
 
 /** libuv's numbers. */
 const KINDS = { file: 1, folder: 2, link: 3 };
-const COPY_CHUNK_BYTES = 1 << 20;
+/** Newer releases read the fragment size after the block size. */
+const HAS_FRAGMENT_SIZE = readLibraryFile('internal/fs/utils').includes('frsize');
 
 const bytesOf = (view: ArrayBufferView): Uint8Array =>
   new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
@@ -31,7 +34,7 @@ function encoded(name: string, encoding: unknown): string | Buffer {
 
 /**
  * What Node's own JavaScript of `fs` stands on (its C++ and libuv), made of simulated system calls. The order and meaning of the
- * arguments are those of Node 20, 22 and 24.
+ * arguments are those of Node 20 to 26.
  */
 export function fileBindings(calls: SystemCalls): Readonly<Record<string, Binding>> {
   const answerOf = (
@@ -117,37 +120,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     if (bytes.length > 0) calls.write(descriptor, [bytes], null);
   };
 
-  const copyFile = (from: FilePath, to: FilePath, mode: number): void => {
-    const copied = [from, to];
-    const source = calls.call('copyfile', copied, () => calls.find(from).inode);
-    const flags =
-      constants.O_WRONLY |
-      constants.O_CREAT |
-      ((mode & constants.COPYFILE_EXCL) === 0 ? 0 : constants.O_EXCL);
-    const target = calls.call('copyfile', copied, () =>
-      calls.files.system.open(calls.absolute(to), openFlagsOf(flags), source.mode),
-    );
-    if (target.inode === source) return;
-    const change = (): void => {
-      calls.changes('copy', calls.absolute(from), calls.absolute(to));
-    };
-    // The old bytes may go long before the new ones come: a process may end in between.
-    calls.call('copyfile', copied, () => {
-      if (source.kind !== 'file') {
-        // libuv takes away what it could not fill, also where something was.
-        calls.files.system.removeFile(calls.absolute(to));
-        throw new FileError('EISDIR');
-      }
-      change();
-      calls.files.system.resize(target.inode, 0, target.place);
-    });
-    const bytes = source.kind === 'file' ? source.bytes.read() : new Uint8Array(0);
-    for (let at = 0; at < bytes.length; at += COPY_CHUNK_BYTES)
-      calls.call('copyfile', copied, () => {
-        change();
-        calls.files.system.write(target, bytes.subarray(at, at + COPY_CHUNK_BYTES), at);
-      });
-  };
+  const copier = new TreeCopier(calls);
 
   const remove = (path: string, isRecursive: boolean): void => {
     if (calls.stat('lstat', path).kind !== 'folder') {
@@ -175,6 +148,10 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
 
     close(): unknown {
       return binding['close']!(this.fd as never, usePromises as never);
+    }
+
+    closeSync(): void {
+      calls.close(this.fd);
     }
 
     releaseFD(): number {
@@ -235,6 +212,26 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     },
     mkdtemp: (prefix: FilePath, encoding: unknown) =>
       encoded(calls.makeTemporaryFolder(prefix), encoding),
+    mkstemp: (prefix: FilePath, encoding: unknown, request: unknown) => {
+      const { path, descriptor } = calls.openTemporaryFile(prefix);
+      return [
+        encoded(path, encoding),
+        request === usePromises ? new FileHandle(descriptor) : descriptor,
+      ];
+    },
+    readdirRecursive: (path: FilePath, encoding: unknown, withTypes: boolean) => {
+      const listings = readTree(calls, path);
+      const names = listings.flatMap(({ folder, entries }) =>
+        entries.map(([name]) => encoded(withTypes ? name : joinRelative(folder, name), encoding)),
+      );
+      if (!withTypes) return names;
+      return [
+        names,
+        listings.flatMap(({ entries }) => entries.map(([, { kind }]) => KINDS[kind])),
+        listings.map(({ entries }) => entries.length),
+        listings.map(({ folder }) => encoded(folder, encoding)),
+      ];
+    },
     readdir: (path: FilePath, encoding: unknown, withTypes: boolean) => {
       const entries = calls.entriesOf(path);
       const names = entries.map(([name]) => encoded(name, encoding));
@@ -249,7 +246,13 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
         calls.call('fstat', [], () => statFields(calls.fileOf(descriptor).inode)),
         asBigint === true,
       ),
-    statfs: (path: FilePath, asBigint: unknown) => statArray(calls.statFs(path), asBigint === true),
+    statfs: (path: FilePath, asBigint: unknown) => {
+      const fields = calls.statFs(path);
+      return statArray(
+        HAS_FRAGMENT_SIZE ? fields.toSpliced(2, 0, fields[1]!) : fields,
+        asBigint === true,
+      );
+    },
     link: (from: FilePath, to: FilePath) => {
       calls.link(from, to);
     },
@@ -258,7 +261,12 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     },
     readlink: (path: FilePath, encoding: unknown) => encoded(calls.readLink(path), encoding),
     realpath: (path: FilePath, encoding: unknown) => encoded(calls.realPath(path), encoding),
-    copyFile,
+    copyFile: (from: FilePath, to: FilePath, mode: number) => {
+      copyFile(calls, from, to, mode);
+    },
+    cpSyncCopyDir: (from: FilePath, to: FilePath, ...options: CopyOptions) => {
+      copier.copyFolder(from, to, ...options);
+    },
     chmod: (path: FilePath, mode: number) => {
       calls.change('chmod', path, { mode });
     },
@@ -287,6 +295,22 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
 
   /** Synchronous in every case. */
   const atOnce: Readonly<Record<string, Call>> = {
+    cpSyncCheckPaths: (
+      from: FilePath,
+      to: FilePath,
+      dereference: boolean,
+      isRecursive: boolean,
+    ) => {
+      copier.checkPaths(from, to, dereference, isRecursive);
+    },
+    cpSyncOverrideFile: (
+      from: FilePath,
+      to: FilePath,
+      mode: number,
+      preserveTimestamps: boolean,
+    ) => {
+      copier.replaceFile(from, to, mode, preserveTimestamps);
+    },
     existsSync: (path: FilePath) => calls.kindOf(path) !== null,
     internalModuleStat: (...given: unknown[]) => {
       const kind = calls.kindOf(given.findLast((one) => typeof one === 'string')!);
@@ -300,12 +324,8 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       });
     },
     rmSync: (path: FilePath, _retries: number, isRecursive: boolean) => {
-      // Where nobody may miss it, Node has looked before.
-      try {
-        remove(textOf(path), isRecursive);
-      } catch (error) {
-        if ((error as { code?: string }).code !== 'ENOENT') throw error;
-      }
+      // Without `force`, Node.js has already checked that the path exists.
+      if (calls.findOrNull(path, 'link') !== null) remove(textOf(path), isRecursive);
     },
   };
 

@@ -63,5 +63,20 @@ export function createFileJobs(binding: Calls): Readonly<Record<string, unknown>
     }
   }
 
-  return { ReadFileJob, WriteFileJob };
+  class CpDirJob {
+    ondone!: Done;
+    readonly #args: readonly unknown[];
+
+    constructor(...args: unknown[]) {
+      this.#args = args;
+    }
+
+    run(): void {
+      call('cpSyncCopyDir', this.#args, (error) => {
+        this.ondone(error);
+      });
+    }
+  }
+
+  return { ReadFileJob, WriteFileJob, CpDirJob };
 }

@@ -11,6 +11,8 @@ export type NodeFs = typeof nodeFs;
 export interface FsOptions extends Partial<FileUser> {
   /** What the process has by this name. Default: the host's, with a folder of its own. */
   readonly process?: object;
+  /** The class that `fs.openAsBlob` creates. */
+  readonly Blob?: typeof Blob;
   /** Modules that Node's own code is to take in place of the host's: `timers`, `path`. */
   readonly modules?: Readonly<Record<string, unknown>>;
 }
@@ -35,7 +37,14 @@ export function fsOf(site: FileSite, options: FsOptions = {}): NodeFs {
       timers: timersOf(site),
       'internal/blob': {
         createBlobFromFilePath: (file: string, blobOptions: object) =>
-          new Blob([fs.readFileSync(file)], blobOptions),
+          new (options.Blob ?? Blob)([fs.readFileSync(file)], blobOptions),
+      },
+      'internal/webstreams/adapters': {
+        newReadableStreamFromStreamBase: (
+          handle: { fd: number },
+          _strategy: unknown,
+          { ondone }: { ondone: () => void },
+        ) => createFileStream(fs, handle.fd, ondone),
       },
       ...options.modules,
     },
@@ -44,6 +53,30 @@ export function fsOf(site: FileSite, options: FsOptions = {}): NodeFs {
   const fs = library.require('fs') as NodeFs;
   answersInObjects(fs);
   return fs;
+}
+
+const STREAM_CHUNK_BYTES = 65_536;
+
+/** `filehandle.readableWebStream()` of Node.js 20, which yields ArrayBuffers. */
+function createFileStream(
+  fs: NodeFs,
+  descriptor: number,
+  onDone: () => void,
+): ReadableStream<ArrayBuffer> {
+  const read = promisify(fs.read);
+  return new ReadableStream({
+    pull: async (controller) => {
+      const chunk = new Uint8Array(STREAM_CHUNK_BYTES);
+      const { bytesRead } = await read(descriptor, chunk, 0, chunk.length, null);
+      if (bytesRead > 0) {
+        controller.enqueue(chunk.buffer.slice(0, bytesRead));
+        return;
+      }
+      controller.close();
+      onDone();
+    },
+    cancel: onDone,
+  });
 }
 
 /** `resolve` begins at the folder in which the process stands. */

@@ -111,8 +111,8 @@ export class SystemCalls {
 
   // Descriptors.
 
-  open(path: FilePath, flags: number, mode: number): number {
-    return this.call('open', [path], () => {
+  open(path: FilePath, flags: number, mode: number, syscall = 'open'): number {
+    return this.call(syscall, [path], () => {
       const asked = openFlagsOf(flags);
       const absolute = this.absolute(path);
       if (asked.creates && !this.#isThere(absolute)) this.changes('create', absolute);
@@ -264,13 +264,23 @@ export class SystemCalls {
   makeTemporaryFolder(prefix: FilePath): string {
     const template = `${textOf(prefix)}XXXXXX`;
     return this.call('mkdtemp', [template], () => {
-      const stream = this.env.random('fs/names');
-      const letters = Array.from({ length: 6 }, () => LETTERS[stream.below(LETTERS.length)]);
-      const path = `${textOf(prefix)}${letters.join('')}`;
+      const path = this.#drawTemporaryName(prefix);
       this.changes('mkdir', this.absolute(path));
       this.files.system.makeFolder(this.absolute(path), 0o700);
       return path;
     });
+  }
+
+  openTemporaryFile(prefix: FilePath): { readonly path: string; readonly descriptor: number } {
+    const path = this.#drawTemporaryName(prefix);
+    const flags = constants.O_RDWR | constants.O_CREAT | constants.O_EXCL;
+    return { path, descriptor: this.open(path, flags, 0o600, 'mkstemp') };
+  }
+
+  #drawTemporaryName(prefix: FilePath): string {
+    const stream = this.env.random('fs/names');
+    const letters = Array.from({ length: 6 }, () => LETTERS[stream.below(LETTERS.length)]);
+    return `${textOf(prefix)}${letters.join('')}`;
   }
 
   removeFolder(path: FilePath): void {
@@ -354,9 +364,14 @@ export class SystemCalls {
 
   /** Null: nothing is there. It is no error to ask. */
   kindOf(path: FilePath): Inode['kind'] | null {
+    return this.findOrNull(path, 'target')?.kind ?? null;
+  }
+
+  /** Returns null if the path cannot be resolved, for any reason. */
+  findOrNull(path: FilePath, last: LastLink): Inode | null {
     this.files.called(this.env);
     try {
-      return this.find(path).inode.kind;
+      return this.find(path, last).inode;
     } catch (error) {
       if (error instanceof FileError) return null;
       throw error;

@@ -53,17 +53,24 @@ export function fileWatchOf(calls: SystemCalls): new () => WatchHandle {
     start(path: FilePath, isPersistent: boolean, isRecursive: boolean, encoding: unknown): number {
       return errnoFrom(() => {
         const { inode, name: ownName } = calls.find(path);
-        const tell = (change: FileChange, name: string): void => {
-          if (!calls.files.isRunning(calls.env)) return;
-          const bytes = Buffer.from(name || ownName);
-          calls.files.later('watch', () => {
-            if (this.#stop === null) return;
+        // Each delivery has a random delay, but the changes must arrive in order.
+        const unread: [change: FileChange, name: Buffer][] = [];
+        const deliverOldest = (): void => {
+          const [change, name] = unread.shift()!;
+          if (this.#stop !== null)
             this.onchange?.(
               0,
               change,
-              encoding === 'buffer' ? bytes : bytes.toString(encoding as BufferEncoding),
+              encoding === 'buffer' ? name : name.toString(encoding as BufferEncoding),
             );
-          });
+        };
+        const tell = (change: FileChange, name: string): void => {
+          if (!calls.files.isRunning(calls.env)) return;
+          const [last, bytes] = [unread.at(-1), Buffer.from(name || ownName)];
+          // inotify merges a change with an identical one that has not been read yet.
+          if (change === 'change' && last?.[0] === change && last[1].equals(bytes)) return;
+          unread.push([change, bytes]);
+          calls.files.later('watch', deliverOldest);
         };
         this.#stop = calls.files.system.watches.add({ inode, isRecursive, tell });
         this.initialized = true;

@@ -31,6 +31,7 @@ export function contextHooks(): ContextHooks {
   const symbols = {
     async_id_symbol: Symbol('asyncId'),
     trigger_async_id_symbol: Symbol('triggerId'),
+    async_local_storage_context_symbol: Symbol('storageContext'),
     owner_symbol: Symbol('owner'),
   };
   const module = {

@@ -41,6 +41,7 @@ export function createDiagnosticsChannels(fail: (error: unknown) => void): Diagn
       // Native code of Node.js publishes nothing in a simulated process.
       diagnostics_channel: {
         subscribers: [],
+        getOrCreateChannelIndex: nothing,
         linkNativeChannel: nothing,
         notifyChannelActive: nothing,
         notifyChannelInactive: nothing,

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { addAbortListener, EventEmitter } from 'node:events';
 import { constants as fsConstants } from 'node:fs';
 import { constants as osConstants } from 'node:os';
@@ -20,7 +21,7 @@ const SHARED = [
 
 /** Those that each process has for itself: they keep what belongs to it, as its timers and its pool of connections. */
 const OWN =
-  /^(?:(?:internal\/)?(?:fs|timers|dns)(?:\/|$)|internal\/deps\/minimatch|internal\/streams\/fast-utf8-stream|internal\/(?:stream_base_commons|http)$|(?:internal\/)?http2(?:\/|$)|diagnostics_channel$|net$|zlib$|https?$|_http_)/;
+  /^(?:(?:internal\/)?(?:fs|timers|dns)(?:\/|$)|internal\/deps\/minimatch|internal\/streams\/fast-utf8-stream|internal\/stream_base_commons$|(?:internal\/)?(?:http2?|zip)(?:\/|$)|diagnostics_channel$|net$|zlib$|https?$|_http_)/;
 
 /** Symbols by which Node marks objects for itself, one for each name that is asked for. */
 function anySymbol(): object {
@@ -58,6 +59,7 @@ function lazyProperties(load: (id: string) => unknown) {
 /** In place of Node's C++, as far as files need it. */
 const BINDINGS: Readonly<Record<string, () => object>> = {
   constants: () => ({ os: osConstants, fs: fsConstants, zlib: zlibConstants }),
+  buffer: () => ({ isUtf8, mask: applyMask }),
   types: () => types,
   uv: () => hostBinding('uv'),
   util: () => ({
@@ -66,6 +68,7 @@ const BINDINGS: Readonly<Record<string, () => object>> = {
     guessHandleType: () => 'FILE',
     defineLazyProperties: lazyProperties(() => ({})),
     isInsideNodeModules: () => false,
+    constructSharedArrayBuffer: (bytes: number) => new SharedArrayBuffer(bytes),
   }),
   symbols: anySymbol,
   string_decoder: () => ({
@@ -76,8 +79,27 @@ const BINDINGS: Readonly<Record<string, () => object>> = {
   task_queue: () => ({ enqueueMicrotask: hostQueueMicrotask }),
   // Where `internal/net` writes to a socket past JavaScript.
   fs: () => ({ writeBuffer: nothing }),
-  trace_events: () => ({ getCategoryEnabledBuffer: () => new Uint8Array(1), trace: nothing }),
+  trace_events: () => ({
+    getCategoryEnabledBuffer: () => new Uint8Array(1),
+    isTraceCategoryEnabled: never,
+    trace: nothing,
+    usePerfetto: false,
+  }),
 };
+
+/** For `http.websocketMask`. The first byte of the key is the lowest of `key`. */
+function applyMask(
+  source: ArrayBufferView,
+  output: ArrayBufferView,
+  offset: number,
+  length: number,
+  key: number,
+): boolean {
+  const from = new Uint8Array(source.buffer, source.byteOffset, length);
+  const masked = from.map((byte, index) => byte ^ (key >>> (8 * (index % 4))));
+  new Uint8Array(output.buffer, output.byteOffset + offset).set(masked);
+  return true;
+}
 
 const toPathIfFileURL = (path: unknown): unknown =>
   path instanceof URL || (isLikeUrl(path) && !(path instanceof Uint8Array))
@@ -141,7 +163,10 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
   }),
   'internal/abort_controller': () => ({ AbortController, AbortSignal }),
   'internal/events/abort_listener': () => ({ addAbortListener }),
-  'internal/streams/state': () => ({ getDefaultHighWaterMark }),
+  'internal/streams/state': () => ({
+    getDefaultHighWaterMark,
+    getUserDefaultHighWaterMark: () => getDefaultHighWaterMark(false),
+  }),
   'internal/perf/observe': () => ({ hasObserver: never, startPerf: nothing, stopPerf: nothing }),
   'internal/process/task_queues': () => ({
     queueMicrotask: hostQueueMicrotask,
@@ -156,11 +181,20 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
       isBuildingSnapshot: never,
     },
   }),
-  'internal/async_context_frame': () => ({ current: nothing, exchange: nothing, set: nothing }),
+  'internal/async_context_frame': () => ({
+    enabled: false,
+    current: nothing,
+    exchange: nothing,
+    set: nothing,
+  }),
   cluster: () => ({ isPrimary: true, isMaster: true, isWorker: false }),
   'internal/util/types': () => types,
   'internal/options': () => ({ getOptionValue: (name: string) => OPTIONS[name] }),
-  'internal/process/permission': () => ({ isEnabled: () => false, has: () => true }),
+  'internal/process/permission': () => ({
+    isEnabled: () => false,
+    has: () => true,
+    isAuditMode: never,
+  }),
   'internal/event_target': () => ({
     EventEmitterMixin: eventEmitterMixin,
     kResistStopPropagation: Symbol('kResistStopPropagation'),

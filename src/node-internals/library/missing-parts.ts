@@ -10,7 +10,7 @@ export function reportMissingPartsTo(host: NodeHost, globals: object): void {
 }
 
 /** Makes the run inconclusive, and throws: Node's library needs a part of Node.js that splitbrain does not provide. */
-export function rejectMissingPart(part: string): never {
+export function rejectMissingPart(part: string, cause?: Error): never {
   const globals = AmbientGuard.ownGlobals;
   const host = globals === null ? undefined : hostsByGlobals.get(globals);
   const message =
@@ -18,7 +18,7 @@ export function rejectMissingPart(part: string): never {
     `${host === undefined ? '' : ` in ${host.name}`}. This is a limit of splitbrain, not a bug in the service. ` +
     'Update splitbrain, or use another Node.js release.';
   host?.simulation.limits.reject({ node: host.name, feature: part, message });
-  throw Object.assign(new Error(message), { code: 'ERR_NOT_SIMULATED' });
+  throw Object.assign(new Error(message, cause && { cause }), { code: 'ERR_NOT_SIMULATED' });
 }
 
 /** Returns a function that rejects `part` when it is called, with or without `new`. */
@@ -35,7 +35,7 @@ export function createMissingFunction(part: string): () => never {
 export function withMissingFunctions(provided: object, name: string, source: string): object {
   const get = (target: object, key: string | symbol): unknown => {
     const value: unknown = Reflect.get(target, key);
-    if (value !== undefined || typeof key === 'symbol' || key in target) return value;
+    if (value !== undefined || typeof key === 'symbol') return value;
     return callsFunction(source, key) ? createMissingFunction(`${name}.${key}`) : undefined;
   };
   return new Proxy(provided, { get });

@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
 
 import { withoutDeprecationWarnings } from '../host/deprecations.ts';
+import { findMissingMethods, stubMissingMethods } from './handle-methods.ts';
 import { rejectMissingPart, withMissingFunctions } from './missing-parts.ts';
 
 type Exports = Record<string, unknown>;
@@ -89,12 +90,15 @@ export class NodeLibrary {
     ) as object;
   }
 
-  /** Tells where a module comes from. An internal file without a replacement is run: a new release may add such files. */
-  resolve(id: string): { readonly replacement: unknown } | 'run' | 'host' {
-    if (this.#isOwn(id)) return 'run';
+  /**
+   * Tells where a module comes from. `unlisted` is an internal file that splitbrain neither lists nor replaces. It is run like a
+   * listed one, because new releases split files and add helpers.
+   */
+  resolve(id: string): { readonly replacement: unknown } | 'listed' | 'unlisted' | 'host' {
+    if (this.#isOwn(id)) return 'listed';
     const replacement = this.#modules(id);
     if (replacement !== undefined) return { replacement };
-    return id.startsWith('internal/') ? 'run' : 'host';
+    return id.startsWith('internal/') ? 'unlisted' : 'host';
   }
 
   /** Returns undefined for a binding that splitbrain does not have. */
@@ -106,7 +110,7 @@ export class NodeLibrary {
     const loaded = this.#loaded.get(id);
     if (loaded !== undefined) return loaded.exports;
     const origin = this.resolve(id);
-    if (origin === 'run') return this.#run(id);
+    if (origin === 'listed' || origin === 'unlisted') return this.#run(id);
     return origin === 'host' ? (hostRequire(`node:${id}`) as unknown) : origin.replacement;
   };
 
@@ -126,12 +130,15 @@ export class NodeLibrary {
     };
     const binding = (name: string): object =>
       withMissingFunctions(this.findBinding(name) ?? {}, `internalBinding('${name}')`, source);
+    stubMissingMethods(findMissingMethods(id, source, (name) => this.findBinding(name)));
     const module = { exports: {} };
     this.#loaded.set(id, module);
     try {
       file(module.exports, require, module, this.#process, binding, this.#language);
     } catch (error) {
       this.#loaded.delete(id);
+      // The file expected a constant or a table that is missing. No code of the service has run.
+      if (error instanceof TypeError) rejectMissingPart(`require('${id}')`, error);
       throw error;
     }
     return module.exports;

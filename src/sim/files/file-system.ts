@@ -25,6 +25,7 @@ type Clock = () => number;
 
 /** How often old writes are looked for. */
 const SWEEP_US = 5_000_000;
+const DAY_US = 86_400_000_000;
 
 /** What a sync covers, from when it began. */
 export interface FileSync {
@@ -115,6 +116,7 @@ export class FileSystem {
     const from = position ?? open.position;
     const bytes = from < inode.bytes.size ? inode.bytes.read(from, from + length) : NOTHING;
     if (position === null) open.position += bytes.length;
+    this.#accessed(inode);
     return bytes;
   }
 
@@ -138,6 +140,13 @@ export class FileSystem {
       inode.bytes.resize(size, this.#ageUs(), () => this.#record(() => undefined));
     }
     this.#written(inode, place);
+  }
+
+  /** As with the default mount option `relatime`: only the first read after a change, or after a day, is recorded. */
+  #accessed({ times }: Inode): void {
+    const nowUs = this.#nowUs();
+    const { accessedUs, modifiedUs, changedUs } = times;
+    if (accessedUs <= Math.max(modifiedUs, changedUs, nowUs - DAY_US)) times.accessedUs = nowUs;
   }
 
   #written(inode: FileInode, place: Place): void {
@@ -237,7 +246,8 @@ export class FileSystem {
     inode.times.changedUs = this.#nowUs();
     this.#removed(replaced);
     this.watches.changed('rename', source, inode);
-    this.watches.changed('rename', target, inode);
+    this.watches.changed('rename', target, null);
+    if (replaced !== undefined) this.watches.linksChanged(replaced);
   }
 
   #link(place: Place, inode: Inode): void {
@@ -248,7 +258,8 @@ export class FileSystem {
     });
     this.#set(place, undefined, inode);
     this.#touch(place.folder);
-    this.watches.changed('rename', place, inode);
+    this.watches.linksChanged(inode);
+    this.watches.changed('rename', place, null);
   }
 
   #unlink(place: Place, inode: Inode): void {
@@ -259,7 +270,8 @@ export class FileSystem {
     this.#touch(place.folder);
     inode.times.changedUs = this.#nowUs();
     this.#removed(inode);
-    this.watches.changed('rename', place, inode);
+    this.watches.linksChanged(inode);
+    this.watches.changed('rename', place, null);
   }
 
   /** What a name leads to, and the counts that follow from it. */

@@ -36,7 +36,9 @@ export class MachineFiles {
     this.host = host;
     this.#latency = world.simulation.streams.get(`files/${host.name}/latency`);
     const trueUs = (): number => host.nowUs;
-    const wallUs = (): number => EPOCH_MS * 1_000 + host.clock.wallUs(trueUs());
+    // Whole milliseconds: Linux stamps files with a coarse clock, so a new file is never newer than `Date.now()`.
+    const wallUs = (): number =>
+      (EPOCH_MS + Math.floor(host.clock.wallUs(trueUs()) / 1_000)) * 1_000;
     this.system = new FileSystem(options, { wallUs, trueUs });
     world.disks.mount(host.id, {
       losePower: (survival) => this.system.losePower(survival),

@@ -27,7 +27,26 @@ export class Watches {
     this.#watches.clear();
   }
 
-  changed(change: FileChange, { folder, name }: Pick<Place, 'folder' | 'name'>, what: Inode): void {
+  /** The file has a new name or has lost one. Only watchers of the file itself see that. */
+  linksChanged(inode: Inode): void {
+    for (const watch of [...this.#watches]) {
+      if (watch.inode !== inode) continue;
+      if (inode.kind !== 'folder') watch.tell('change', '');
+      if (inode.links > 0) continue;
+      // IN_DELETE_SELF, then IN_IGNORED.
+      watch.tell('rename', '');
+      watch.tell('rename', '');
+    }
+  }
+
+  /** A name came or went, or the contents or attributes changed. Watchers of `what` itself are skipped if it is null. */
+  changed(
+    kind: FileChange,
+    { folder, name }: Pick<Place, 'folder' | 'name'>,
+    what: Inode | null,
+  ): void {
+    // libuv reports every event that has IN_ISDIR as a rename.
+    const change = what?.kind === 'folder' ? 'rename' : kind;
     for (const watch of [...this.#watches])
       if (watch.inode === what) watch.tell(change, '');
       else if (watch.inode === folder) watch.tell(change, name);

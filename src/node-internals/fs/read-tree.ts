@@ -1,0 +1,26 @@
+import type { Inode } from '../../sim/files/inode.ts';
+import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
+
+export interface FolderListing {
+  /** Relative to the root of the walk; empty for the root. */
+  readonly folder: string;
+  readonly entries: readonly (readonly [name: string, inode: Inode])[];
+}
+
+/** Lists a folder and all folders below it breadth-first, following links, as `readdir` with `recursive` does. */
+export function readTree(calls: SystemCalls, root: FilePath): FolderListing[] {
+  const listings: FolderListing[] = [{ folder: '', entries: calls.entriesOf(root) }];
+  // The loop also visits the listings that it appends.
+  for (const { folder, entries } of listings)
+    for (const [name, { kind }] of entries) {
+      const relative = joinRelative(folder, name);
+      const path = `${textOf(root)}/${relative}`;
+      if (kind === 'folder' || (kind === 'link' && calls.kindOf(path) === 'folder'))
+        listings.push({ folder: relative, entries: calls.entriesOf(path) });
+    }
+  return listings;
+}
+
+export function joinRelative(folder: string, name: string): string {
+  return folder === '' ? name : `${folder}/${name}`;
+}
