@@ -3,7 +3,7 @@ import type { ExploredViolation, Exploring } from '../campaign/explore/explore.t
 import type { SmallWorld } from '../campaign/explore/small-world.ts';
 import type { ScenarioNotes } from '../campaign/documents/write-scenario.ts';
 import { counted, paint, verdictSign, wrap, type Style } from './format.ts';
-import { protocolOption } from './reproduce.ts';
+import { projectPath, protocolOption } from './reproduce.ts';
 import { shellWord } from './reproduce-words.ts';
 
 /** An exploration that is over. */
@@ -55,7 +55,7 @@ function violationLines(
     ),
     ...wrap(sentence, WIDTH - 2, '').map((line) => `  ${line}`),
     `  Written to  ${file}`,
-    `  Reproduce   npx splitbrain run ${shellWord(file)} -v${protocolOption(protocol, file)}`,
+    `  Reproduce   npx splitbrain run ${shellWord(projectPath(file))} -v${protocolOption(protocol, file)}`,
   ];
 }
 

@@ -68,7 +68,7 @@ function undeclared(name: string): string {
   return stringify(rest);
 }
 
-describe('the line that repeats a failure, run from another directory', () => {
+describe('the line that repeats a failure, run in a copy of the project', () => {
   it.each([
     ...FIXTURES.map((name) => [name.replace('/', '-'), undeclared(name)] as const),
     ...Object.entries(OTHERS),
@@ -80,6 +80,8 @@ describe('the line that repeats a failure, run from another directory', () => {
     ]);
     expect([1, 2]).toContain(code);
     const line = stdout.split('\n').find((one) => one.startsWith('  Reproduce   '))!;
+    shop.write(`elsewhere/${name}.yaml`, text);
+    expect(line).not.toContain(shop.folder);
     const again = shop.shell(
       `cd elsewhere && ${line.replace('  Reproduce   npx splitbrain', () => '$SPLITBRAIN')}`,
     );

@@ -1,0 +1,224 @@
+import { spawnSync } from 'node:child_process';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+
+import { afterAll, describe, expect, it } from 'vitest';
+
+import { BIN, Workshop, type CliResult } from './cli.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+const FILES = {
+  'package.json': '{ "type": "module" }',
+  'my app/server.js': `import { createServer } from 'node:http';
+let last = 0;
+console.error(new Error('starting'), import.meta.url, process.cwd());
+createServer((_, response) => response.end(String(++last))).listen(3000);`,
+  'my app/client.js': `export async function client({ http, record, wait }) {
+  for (let turn = 0; turn < 2; turn += 1) {
+    await wait('200ms');
+    const asked = record('generate');
+    try { asked.ok((await http.post('web', '/id')).body); } catch { asked.info('no answer'); }
+  }
+}`,
+  'my app/ids.yaml': `name: ids
+services: { web: { entry: ./server.js } }
+clients: { entry: ./client.js }
+duration: 1s
+model: unique-ids
+faults: [{ id: restart, kind: kill, target: web, at: 300ms, for: 10ms }]
+`,
+  'my app/ids.sim.js': `import { simulation } from 'splitbrain';
+const make = (name, faults) => simulation({
+  name, faults, duration: '1s', model: 'unique-ids',
+  services: { web: { entry: new URL('./server.js', import.meta.url) } },
+  clients: { entry: new URL('./client.js', import.meta.url) },
+});
+export default make('calm', []);
+export const calm = make('quiet', []);
+export const withRestart = make('with-restart', [{ id: 'restart', kind: 'kill', target: 'web', at: '300ms', for: '10ms' }]);`,
+};
+
+class Project {
+  folder: string;
+
+  constructor(name: string) {
+    this.folder = workshop.path(name);
+    for (const [file, text] of Object.entries(FILES)) this.write(file, text);
+  }
+
+  write(file: string, text: string): void {
+    mkdirSync(dirname(join(this.folder, file)), { recursive: true });
+    writeFileSync(join(this.folder, file), text);
+  }
+
+  read(file: string): string {
+    return readFileSync(join(this.folder, file), 'utf8');
+  }
+
+  /** Runs a line as pasted into a shell, with this build in place of `npx splitbrain`. */
+  paste(line: string): CliResult {
+    const script = `npx() { shift; "$NODE" "$BIN" "$@"; }; ${line}`;
+    const env = { ...process.env, NODE: process.execPath, BIN, NO_COLOR: '1' };
+    const options = { cwd: this.folder, env, encoding: 'utf8' } as const;
+    const { status, stdout, stderr } = spawnSync('bash', ['-c', script], options);
+    return { code: status, stdout, stderr };
+  }
+
+  cli(words: string): CliResult {
+    return this.paste(`npx splitbrain ${words}`);
+  }
+
+  move(name: string): void {
+    renameSync(this.folder, workshop.path(name));
+    this.folder = workshop.path(name);
+  }
+
+  /** Saves the files of a Markdown export and runs its command. */
+  follow(markdown: string): CliResult {
+    for (const [, file, text] of markdown.matchAll(
+      /Save this as `(.+)`:\n\n```yaml\n([^]*?)```/g,
+    )) {
+      expect(readdirSync(this.folder)).not.toContain(file);
+      this.write(file!, text!);
+    }
+    return this.paste(/```sh\n(.*)/.exec(markdown)![1]!);
+  }
+}
+
+function commandAfter(label: string, output: string): string {
+  return new RegExp(`${label} +(.*)`).exec(output)![1]!;
+}
+
+function expectReproduced({ code, stdout, stderr }: CliResult): void {
+  expect(stdout, stderr).toContain('verified: the runs are equal');
+  expect(code).toBe(1);
+}
+
+describe.each([
+  ['a services file', 'my app/ids.yaml'],
+  ['an export of a program', 'my app/ids.sim.js:withRestart'],
+])('a failure found in %s', (kind, word) => {
+  it('is reproduced, kept and exported without --protocol after the project has moved', () => {
+    const project = new Project(kind);
+    const fuzz = project.cli(
+      `fuzz "$PWD/${word}" --seeds 1 -j 0 --no-shrink --json --junit junit.xml`,
+    );
+    project.write('fuzz.json', fuzz.stdout);
+    const [{ reproduce }] = (JSON.parse(fuzz.stdout) as { buckets: [{ reproduce: string }] })
+      .buckets;
+    const shrink = project.cli('shrink last-failed').stdout;
+    for (const text of [reproduce, shrink, project.read('junit.xml')]) {
+      expect(text).not.toContain(workshop.folder);
+      expect(text).not.toContain('--protocol');
+    }
+
+    project.move(`${kind}, moved`);
+    expectReproduced(project.paste(reproduce));
+    expectReproduced(project.paste(commandAfter('Reproduce', shrink)));
+    expect(project.cli('report fuzz.json -o report.html').code).toBe(0);
+    expect(project.read('report.html')).not.toMatch(/npx splitbrain \w+ '?\//);
+    expect(project.paste(`${commandAfter('Keep', shrink)} --name ids`).code).toBe(0);
+    const markdown = project.cli('export corpus/ids.yaml --format markdown').stdout;
+    expect(markdown).toContain("This run needs the project's code");
+    expect(markdown.split('## Reproduce')[1]).not.toContain(workshop.folder);
+
+    rmSync(join(project.folder, '.splitbrain'), { recursive: true });
+    project.move(`${kind}, cloned`);
+    expectReproduced(project.follow(markdown));
+    const verify = project.paste('cd "my app" && npx splitbrain corpus verify --dir ../corpus');
+    expect(verify.stdout, verify.stderr).toContain('ids: still failing');
+  });
+});
+
+it('exports a services file as the user wrote it, and a copy of one that --set changed', () => {
+  const project = new Project('markdown');
+  const plain = project.cli('export "my app/ids.yaml" --format markdown').stdout;
+  expect(plain).toContain(FILES['my app/ids.yaml']);
+  expect(plain).not.toContain('Save this as');
+  expectReproduced(project.follow(plain));
+
+  project.cli('run "my app/ids.yaml" --set clients.count=2');
+  const changed = project.cli('export last --format markdown').stdout;
+  project.cli('corpus add last');
+  rmSync(join(project.folder, '.splitbrain'), { recursive: true });
+  expectReproduced(project.follow(changed));
+  expect(project.cli('corpus verify').stdout).toContain('ids: still failing');
+});
+
+it('names a missing protocolFile, takes --protocol instead, and never overwrites a services file', () => {
+  const project = new Project('missing');
+  const overwrite = project.cli('corpus add "my app/ids.yaml" --dir "my app"');
+  expect(overwrite.stderr).toContain('would overwrite the services file');
+  project.cli('corpus add "my app/ids.yaml"');
+  renameSync(join(project.folder, 'my app'), join(project.folder, 'app'));
+  const missing = project.cli('corpus verify');
+  expect(missing.stderr).toContain(
+    'corpus/ids.yaml: cannot find its protocolFile, my app/ids.yaml',
+  );
+  expect(missing.code).toBe(64);
+  expect(project.cli('corpus verify --protocol app/ids.yaml').stdout).toContain('still failing');
+});
+
+it('selects a simulation by its name first, and otherwise by its export', () => {
+  const project = new Project('exports');
+  const words = ['default', 'withRestart', 'calm'].map((name) => `"my app/ids.sim.js:${name}"`);
+  const { stdout, stderr } = project.cli(`run ${words.join(' ')} --json`);
+  const { runs } = JSON.parse(stdout) as { runs: { scenario: string }[] };
+  expect(runs.map(({ scenario }) => scenario)).toEqual(['calm', 'with-restart']);
+  expect(stderr).toContain('For the export calm, use my app/ids.sim.js:quiet');
+  const unknown = project.cli('run "my app/ids.sim.js:other"');
+  expect(unknown.stderr).toContain('its exports are calm, default, withRestart');
+  expect(unknown.code).toBe(4);
+});
+
+it('campaign() takes names and exports, and its failure gives commands that work', () => {
+  const project = new Project('test runner');
+  mkdirSync(join(project.folder, 'node_modules'));
+  symlinkSync(dirname(dirname(BIN)), join(project.folder, 'node_modules/splitbrain'));
+  project.write(
+    'a.test.js',
+    `import { campaign } from 'splitbrain/node-test';
+    campaign('by name', 'default-faults', { seeds: 1 });
+    campaign('misspelled', 'default-fault', { seeds: 1 });
+    campaign('by export', 'my app/ids.sim.js:withRestart', { seeds: 1, shrink: false });
+    campaign('planted', \`{ name: planted, title: t, protocol: raft, bug: ack-before-sync, duration: 1s,
+      topology: { servers: 3, clients: 1 }, workload: { mix: { write: 1 } } }\`, { seeds: 1 });`,
+  );
+  const { stdout } = project.paste('"$NODE" --test --test-reporter tap a.test.js');
+  expect(stdout).toMatch(/^ok \d - by name/m);
+  expect(stdout).toContain('did you mean "default-faults"?');
+  expect(stdout).toContain('clients 1 -> 0');
+  expect(stdout).not.toContain('VACUOUS');
+  project.move('test runner, moved');
+  const look = project.paste(commandAfter('Look', stdout));
+  expect(look.code, look.stderr).toBe(0);
+});
+
+it('advises a command that locates the divergence of a non-deterministic run', () => {
+  const project = new Project('divergence');
+  project.write(
+    'leak.sim.js',
+    `import { simulation } from 'splitbrain';
+    let runs = 0;
+    export default simulation({ name: 'leak', duration: '1s',
+      services: { web: { entry: new URL('./my app/server.js', import.meta.url) } },
+      async client({ http, wait }) { await wait('100ms'); await http.get('web', '/' + ++runs); } });`,
+  );
+  const { stderr } = project.cli('replay leak.sim.js');
+  expect(stderr).toContain('NON-DETERMINISTIC');
+  const diff = project.paste(commandAfter('run:', stderr));
+  expect(diff.stdout).toContain('GET /2');
+  expect(diff.code).toBe(3);
+});
