@@ -1,6 +1,7 @@
 import type { CampaignComparison } from '../campaign/run/compare.ts';
 import type { CampaignResult } from '../campaign/run/campaign.ts';
 import type { RecordedSubject, Subject } from '../campaign/documents/document.ts';
+import { summarizeFingerprints } from '../campaign/run/campaign-inputs.ts';
 import { bucketsOf } from '../campaign/run/tally.ts';
 import { judgeCampaign, outcomeCounts } from '../campaign/run/verdict.ts';
 import { summedFigures } from './figure-tally-lines.ts';
@@ -93,6 +94,9 @@ export function campaignJson(
     workers: result.workers,
     resumedSeeds: result.resumed,
     stateError: result.stateError,
+    replacedWorkers: result.replacedWorkers ?? 0,
+    ...(result.inputs === undefined ? {} : { inputs: summarizeFingerprints(result.inputs) }),
+    ...(result.hasUnknownInputs === true ? { hasUnknownInputs: true } : {}),
     tally,
   };
 }

@@ -5,6 +5,7 @@ import { bucketsOf, type Bucket } from '../campaign/run/tally.ts';
 import { judgeCampaign, markCounts, outcomeCounts } from '../campaign/run/verdict.ts';
 import { NO_EXCEPTIONS } from '../scenario/property-names.ts';
 import { SERVICE_INVARIANTS } from '../scenario/service-watch.ts';
+import { listCampaignCaveats } from './campaign-notes.ts';
 import { figureTallyLines } from './figure-tally-lines.ts';
 import { formatDuration, paint, verdictSign, wrap, type Style } from './format.ts';
 import { formatNotes, listCampaignNotes } from './note-lines.ts';
@@ -33,7 +34,8 @@ export function campaignText(
     for (const goal of judgement.missed) lines.push(`    ${goal}`);
   }
   lines.push(...knownText(result));
-  if (tally.notes !== undefined) lines.push('', ...formatNotes(listCampaignNotes(tally), style));
+  const notes = [...listCampaignNotes(tally), ...listCampaignCaveats(result)];
+  if (notes.length > 0) lines.push('', ...formatNotes(notes, style));
   if (judgement.reasons.length > 0) {
     lines.push('');
     for (const reason of judgement.reasons)

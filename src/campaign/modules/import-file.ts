@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 
 import { withoutDeprecationWarnings } from '../../node-internals/host/deprecations.ts';
 import { AmbientGuard } from '../../sim/engine/guard.ts';
+import { openImportChannel, recordWhileLoading } from './imported-files.ts';
 import { isProgramFile } from './program-file.ts';
 import { userFrames } from '../testing/user-frames.ts';
 
@@ -41,7 +42,7 @@ export async function importFile(path: string): Promise<Exported> {
   asked.add(file);
   AmbientGuard.prepare();
   try {
-    return (await import(pathToFileURL(file).href)) as Exported;
+    return (await recordWhileLoading(() => import(pathToFileURL(file).href))) as Exported;
   } catch (error) {
     const { name, message } = error as Error;
     const frames = userFrames(error as Error).slice(0, 5);
@@ -57,17 +58,22 @@ export async function importFile(path: string): Promise<Exported> {
  * every `require` in the thread.
  */
 function registerModuleHooks(): void {
+  const loadedUrls = openImportChannel();
   withoutDeprecationWarnings(() => {
     register(new URL('./module-hooks.js', import.meta.url), {
+      transferList: [loadedUrls],
       data: {
-        splitbrain: new URL('../../index.js', import.meta.url).href,
-        ...Object.fromEntries(
-          FACES.map((face) => [
-            `splitbrain/${face}`,
-            new URL(`../../${face}.js`, import.meta.url).href,
-          ]),
-        ),
-        'stand-ins': new URL('./runner-stand-ins.js', import.meta.url).href,
+        loadedUrls,
+        entries: {
+          splitbrain: new URL('../../index.js', import.meta.url).href,
+          ...Object.fromEntries(
+            FACES.map((face) => [
+              `splitbrain/${face}`,
+              new URL(`../../${face}.js`, import.meta.url).href,
+            ]),
+          ),
+          'stand-ins': new URL('./runner-stand-ins.js', import.meta.url).href,
+        },
       },
     });
   });

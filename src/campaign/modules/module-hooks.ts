@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import type { LoadHook, ModuleFormat, ResolveHook } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { MessagePort } from 'node:worker_threads';
 
 import { transform } from 'sucrase';
 
@@ -29,8 +30,13 @@ const RUNNERS: Readonly<Record<string, string>> = {
 /** Where the running package's own entries are, by the name that people import. */
 let own: Readonly<Record<string, string>> = {};
 
-export function initialize(entries: Readonly<Record<string, string>>): void {
-  own = entries;
+let loadedUrls: MessagePort | null = null;
+
+export function initialize(data: {
+  readonly entries: Readonly<Record<string, string>>;
+  readonly loadedUrls: MessagePort;
+}): void {
+  ({ entries: own, loadedUrls } = data);
 }
 
 /** Finds TypeScript sources, and gives everybody the copy of splitbrain that runs: its classes must be the same. */
@@ -54,6 +60,7 @@ export const resolve: ResolveHook = (specifier, context, next) => {
 export const load: LoadHook = async (url, context, next) => {
   const runner = new URL(url).searchParams.get(STAND_IN);
   if (runner !== null) return { format: 'module', source: standIn(runner), shortCircuit: true };
+  if (url.startsWith('file:')) loadedUrls?.postMessage(url);
   const typed = url.startsWith('file:') ? TYPED.exec(new URL(url).pathname) : null;
   if (typed === null) {
     const loaded = await next(url, context);

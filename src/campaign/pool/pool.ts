@@ -1,25 +1,30 @@
 import { availableParallelism } from 'node:os';
-import { Worker } from 'node:worker_threads';
 
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { holdOn, type Hold } from '../../scenario/run.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
-import { ownFiles } from '../modules/loaded-modules.ts';
-import { HOLDS, TaskPerformer, type Task, type TaskContext } from './tasks.ts';
-
-export type OnPart = (part: unknown) => void;
+import { performWithRecovery } from './heap-recovery.ts';
+import { PoolWorker } from './pool-worker.ts';
+import {
+  HOLDS,
+  skipSeeds,
+  TaskPerformer,
+  type OnPart,
+  type SeedsPart,
+  type Task,
+  type TaskContext,
+} from './tasks.ts';
 
 /** Performs tasks, several at once; `size` says how many. */
 export interface Pool {
   readonly size: number;
+  /** How many workers were replaced because they ran out of heap, or were about to. */
+  readonly replacedWorkers: number;
   /** Resolves when the task is done; every part comes through `onPart` first. */
   perform(task: Task, onPart: OnPart): Promise<void>;
   /** Ends at once; tasks under way are lost and their promises never settle. */
   close(): Promise<void>;
 }
-
-export type WorkerReply =
-  { readonly part: unknown } | { readonly done: true } | { readonly error: string };
 
 /** One worker a core, at most what was asked for. */
 export function workerCount(asked: number | null): number {
@@ -33,8 +38,9 @@ export function workerCount(asked: number | null): number {
 export function createPool(context: TaskContext, workers: number, hold: Hold = holdOn): Pool {
   const own = context.subjects.some(({ protocols }) => protocols !== PROTOCOLS);
   const untranslated = import.meta.url.endsWith('.ts');
-  return workers === 0 || own || untranslated
-    ? new InlinePool(context, hold)
+  if (own || untranslated) return new InlinePool(context, hold, null);
+  return workers === 0
+    ? new InlinePool(context, hold, new ThreadPool(context, 1))
     : new ThreadPool(context, workers);
 }
 
@@ -45,95 +51,87 @@ class InlinePool implements Pool {
   readonly size = 1;
   readonly #performer: TaskPerformer;
   readonly #hold: Hold;
+  /** Takes over when the heap of this thread is nearly full. */
+  readonly #standby: Pool | null;
+  #isFull = false;
   #closed = false;
 
-  constructor(context: TaskContext, hold: Hold) {
+  constructor(context: TaskContext, hold: Hold, standby: Pool | null) {
     this.#performer = new TaskPerformer(context);
     this.#hold = hold;
+    this.#standby = standby;
+  }
+
+  get replacedWorkers(): number {
+    return this.#isFull ? 1 + this.#standby!.replacedWorkers : 0;
   }
 
   async perform(task: Task, onPart: OnPart): Promise<void> {
+    const rest = this.#isFull ? task : await this.#performHere(task, onPart);
+    if (rest !== null) await this.#standby!.perform(rest, onPart);
+  }
+
+  /** Returns the rest of the task if the heap filled up first, and null otherwise. */
+  async #performHere(task: Task, onPart: OnPart): Promise<Task | null> {
     const steps = this.#performer.perform(task);
+    const { heap } = this.#performer;
     let next: unknown;
-    /** False: the task is done, or nobody waits for it any more. */
-    const slice = (): boolean => {
-      if (this.#closed) return false;
+    const slice = (): 'ended' | 'paused' | 'heap-high' => {
+      if (this.#closed) return 'ended';
       const endMs = performance.now() + SLICE_MS;
       do {
         const held = (next === HOLDS ? this.#hold : holdOn)(() => steps.next());
-        if (held === null || held.value.done === true) return false;
+        if (held === null || held.value.done === true) return 'ended';
         next = held.value.value;
-        if (next !== undefined && next !== HOLDS) onPart(next);
+        if (next === undefined || next === HOLDS) continue;
+        onPart(next);
+        if (this.#standby !== null && heap.isHigh()) return 'heap-high';
       } while (performance.now() < endMs);
-      return true;
+      return 'paused';
     };
-    while (await inHostTurn(slice));
+    for (;;) {
+      const state = await inHostTurn(slice);
+      if (state === 'ended') return null;
+      this.#isFull = state === 'heap-high' && (await heap.isNearlyFull());
+      if (this.#isFull) return task.kind === 'seeds' ? skipSeeds(task, next as SeedsPart) : null;
+    }
   }
 
-  close(): Promise<void> {
+  async close(): Promise<void> {
     this.#closed = true;
-    return Promise.resolve();
+    await this.#standby?.close();
   }
-}
-
-interface Job {
-  readonly onPart: OnPart;
-  readonly resolve: () => void;
-  readonly reject: (error: Error) => void;
 }
 
 class ThreadPool implements Pool {
   readonly size: number;
-  readonly #workers: Worker[];
-  readonly #idle: Worker[];
-  readonly #jobs = new Map<Worker, Job>();
+  readonly #context: TaskContext;
+  readonly #workers: readonly PoolWorker[];
+  readonly #idle: PoolWorker[];
 
   constructor(context: TaskContext, workers: number) {
     this.size = workers;
-    const workerData = {
-      subjects: context.subjects.map(({ document, file }) => ({ document, file })),
-      plan: context.plan,
-      modules: ownFiles(),
-    };
-    this.#workers = Array.from(
-      { length: workers },
-      () => new Worker(new URL('./worker.js', import.meta.url), { workerData }),
-    );
+    this.#context = context;
+    this.#workers = Array.from({ length: workers }, () => new PoolWorker(context));
     this.#idle = [...this.#workers];
-    for (const worker of this.#workers) this.#listen(worker);
   }
 
-  perform(task: Task, onPart: OnPart): Promise<void> {
+  get replacedWorkers(): number {
+    return this.#workers.reduce((sum, { replaced }) => sum + replaced, 0);
+  }
+
+  async perform(task: Task, onPart: OnPart): Promise<void> {
     const worker = this.#idle.pop();
     if (worker === undefined)
       throw new RangeError(`all ${this.size} workers are busy: perform at most that many tasks`);
-    return new Promise((resolve, reject) => {
-      this.#jobs.set(worker, { onPart, resolve, reject });
-      worker.postMessage(task);
-    });
+    try {
+      await performWithRecovery(worker, this.#context, task, onPart);
+    } finally {
+      this.#idle.push(worker);
+    }
   }
 
   async close(): Promise<void> {
-    this.#jobs.clear();
-    await Promise.all(this.#workers.map((worker) => worker.terminate()));
-  }
-
-  #listen(worker: Worker): void {
-    worker.on('message', (reply: WorkerReply) => {
-      const job = this.#jobs.get(worker);
-      if (job === undefined) return;
-      if ('part' in reply) {
-        job.onPart(reply.part);
-        return;
-      }
-      this.#jobs.delete(worker);
-      this.#idle.push(worker);
-      if ('error' in reply) job.reject(new Error(reply.error));
-      else job.resolve();
-    });
-    worker.on('error', (error) => {
-      this.#jobs.get(worker)?.reject(error);
-      this.#jobs.delete(worker);
-    });
+    await Promise.all(this.#workers.map((worker) => worker.close()));
   }
 }

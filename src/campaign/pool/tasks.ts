@@ -1,11 +1,15 @@
+import { getInputs, recordInput, type HostInput } from '../../process/host-inputs.ts';
 import { EndlessEventError } from '../../sim/engine/endless-event.ts';
 import { AmbientAccessError } from '../../sim/engine/guard.ts';
 import type { NextStep } from '../../scenario/run.ts';
 import type { Subject } from '../documents/document.ts';
+import { recordImportedFiles } from '../modules/imported-files.ts';
 import { huntBug, type HuntTask } from '../zoo/hunt.ts';
+import { listCodeFiles } from '../run/campaign-inputs.ts';
 import { SeedRunner, type RunPlan } from '../run/one-run.ts';
 import { PairsSeen } from '../run/pairs-seen.ts';
 import { addError, addReport, addUndecided, emptyTally, type Tally } from '../run/tally.ts';
+import { HeapWatch } from './heap-watch.ts';
 
 /** A run of seeds: every scenario under each of them, in this order. */
 export interface SeedsTask {
@@ -13,9 +17,13 @@ export interface SeedsTask {
   /** Position of the first seed in the campaign's list. */
   readonly from: number;
   readonly seeds: readonly string[];
+  /** Index of the only scenario to run. Default: all of them. */
+  readonly subject?: number;
 }
 
 export type Task = SeedsTask | HuntTask;
+
+export type OnPart = (part: unknown) => void;
 
 /** What comes next holds the thread, maybe for long. */
 export const HOLDS = 'verdicts' satisfies NextStep;
@@ -28,6 +36,13 @@ export interface SeedsPart {
   readonly from: number;
   readonly to: number;
   readonly tally: Tally;
+  /** The user's files that were first used since the previous part. */
+  readonly inputs: readonly HostInput[];
+}
+
+/** Returns what is left of a task after one of its parts. */
+export function skipSeeds(task: SeedsTask, { to }: SeedsPart): SeedsTask {
+  return { ...task, from: to, seeds: task.seeds.slice(to - task.from) };
 }
 
 /** What a worker knows before its first task. */
@@ -38,13 +53,18 @@ export interface TaskContext {
 
 /** Performs tasks of one campaign; each part is handed on as soon as it is done. */
 export class TaskPerformer {
+  readonly heap: HeapWatch = new HeapWatch();
   readonly #context: TaskContext;
   readonly #runners: readonly SeedRunner[];
   readonly #pairsSeen = new PairsSeen();
+  readonly #codeFiles: readonly string[];
+  #reportedInputs = 0;
 
   constructor(context: TaskContext) {
     this.#context = context;
     this.#runners = context.subjects.map((subject) => new SeedRunner(subject, context.plan));
+    this.#codeFiles = listCodeFiles(context.subjects);
+    for (const file of this.#codeFiles) recordInput('content', file);
   }
 
   /** What is done, part by part; in between {@link HOLDS} or undefined, for who has something else to do. */
@@ -56,23 +76,32 @@ export class TaskPerformer {
     yield* this.#runSeeds(task);
   }
 
-  *#runSeeds({ from, seeds }: SeedsTask): Generator<unknown, void> {
+  *#runSeeds({ from, seeds, subject }: SeedsTask): Generator<unknown, void> {
     const end = from + seeds.length;
     for (let first = from; first < end;) {
       const tally = emptyTally();
       const untilMs = performance.now() + GATHER_MS;
       let to = first;
       do {
-        yield* this.#runSeed(seeds[to - from]!, tally);
+        yield* this.#runSeed(seeds[to - from]!, tally, subject);
         to += 1;
-      } while (to < end && performance.now() < untilMs);
-      yield { from: first, to, tally } satisfies SeedsPart;
+      } while (!this.heap.isHigh() && to < end && performance.now() < untilMs);
+      yield { from: first, to, tally, inputs: this.#takeNewInputs() } satisfies SeedsPart;
       first = to;
     }
   }
 
-  *#runSeed(seed: string, tally: Tally): Generator<typeof HOLDS | undefined, void> {
+  #takeNewInputs(): readonly HostInput[] {
+    if (this.#codeFiles.length === 0) return [];
+    recordImportedFiles();
+    const added = getInputs().slice(this.#reportedInputs);
+    this.#reportedInputs += added.length;
+    return added;
+  }
+
+  *#runSeed(seed: string, tally: Tally, only?: number): Generator<typeof HOLDS | undefined, void> {
     for (const [index, runner] of this.#runners.entries()) {
+      if (only !== undefined && index !== only) continue;
       const { name } = this.#context.subjects[index]!.document;
       try {
         const steps = runner.inSteps(seed);

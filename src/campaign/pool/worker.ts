@@ -5,7 +5,7 @@ import { AmbientGuard } from '../../sim/engine/guard.ts';
 import type { Subject } from '../documents/document.ts';
 import type { RunPlan } from '../run/one-run.ts';
 import { loadOwnModule } from '../modules/own-modules.ts';
-import type { WorkerReply } from './pool.ts';
+import type { WorkerReply } from './pool-worker.ts';
 import { HOLDS, TaskPerformer, type Task } from './tasks.ts';
 
 const { subjects, plan, modules } = workerData as {
@@ -24,12 +24,17 @@ const reply = (message: WorkerReply): void => {
   port.postMessage(message);
 };
 
-port.on('message', (task: Task) => {
-  try {
-    for (const part of performer.perform(task))
-      if (part !== undefined && part !== HOLDS) reply({ part });
-    reply({ done: true });
-  } catch (error) {
-    reply({ error: (error as Error).stack ?? String(error) });
+async function perform(task: Task): Promise<WorkerReply> {
+  for (const part of performer.perform(task)) {
+    if (part === undefined || part === HOLDS) continue;
+    reply({ part });
+    if (performer.heap.isHigh() && (await performer.heap.isNearlyFull())) return { isFull: true };
   }
+  return { done: true };
+}
+
+port.on('message', (task: Task) => {
+  perform(task).then(reply, (error: unknown) => {
+    reply({ error: (error as Error).stack ?? String(error) });
+  });
 });

@@ -5,6 +5,7 @@ import { compileDocument, type Subject } from '../documents/document.ts';
 import { leftOfLineage } from '../search/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
 import type { SeedsPart } from '../pool/tasks.ts';
+import { findInputBase, type InputFingerprints } from './campaign-inputs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './one-run.ts';
 import { Ledger, type CampaignHeader } from './ledger.ts';
 import { CampaignError, shardSeeds, type SeedList, type Shard } from './seeds.ts';
@@ -64,6 +65,12 @@ export interface CampaignResult {
   readonly sinceNewMs: number;
   /** Why the state could not be written; the tally is complete up to then. */
   readonly stateError: string | null;
+  /** Workers that ran out of heap, or were about to. Their results were kept. */
+  readonly replacedWorkers?: number;
+  /** The user's files that the runs depend on. Absent: they ran none of the user's code. */
+  readonly inputs?: InputFingerprints;
+  /** Some results come from a file of an earlier version, which does not record the code that ran. */
+  readonly hasUnknownInputs?: boolean;
 }
 
 /** Real time that one task should take: long against its overhead, short against a person's patience. */
@@ -125,6 +132,9 @@ async function runLocked(
     resumed: drive.resumed,
     sinceNewMs: drive.sinceNewMs(),
     stateError: drive.stateError,
+    replacedWorkers: pool.replacedWorkers,
+    ...(header.inputBase === undefined ? {} : { inputs: ledger.inputs }),
+    hasUnknownInputs: ledger.hasUnknownInputs,
   };
 }
 
@@ -138,6 +148,7 @@ function headerOf(
   seeds: SeedList,
   shard: Shard | null,
 ): CampaignHeader {
+  const inputBase = findInputBase(options.subjects);
   return {
     format: 'splitbrain-campaign/1',
     splitbrain: options.version ?? '',
@@ -146,6 +157,7 @@ function headerOf(
     scenarios: options.subjects.map(({ document }) => document.name),
     seeds: seeds.text,
     shard: shard === null ? null : `${shard.index}/${shard.of}`,
+    ...(inputBase === null ? {} : { inputBase }),
   };
 }
 
@@ -259,13 +271,13 @@ class Drive {
     return leftOfLineage(this.#seeds.at(this.#next));
   }
 
-  #onPart({ from, to, tally }: SeedsPart): void {
+  #onPart({ from, to, tally, inputs }: SeedsPart): void {
     if (this.ended !== 'complete') return;
     const { pairs } = this.#ledger.tally;
     if (Object.keys(tally.pairs).some((pair) => pairs[pair] === undefined))
       this.#newAtMs = performance.now();
     this.#write(() => {
-      this.#ledger.add(from, to, tally);
+      this.#ledger.add(from, to, tally, inputs);
     });
     this.#tellProgress();
   }

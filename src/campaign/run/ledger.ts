@@ -1,7 +1,16 @@
 import { appendFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
+import type { HostInput } from '../../process/host-inputs.ts';
 import { readTextFile } from '../../text/decode-text.ts';
+import {
+  findChangedInputs,
+  formatInputList,
+  mergeFingerprints,
+  relocateFingerprints,
+  toFingerprints,
+  type InputFingerprints,
+} from './campaign-inputs.ts';
 import type { Range } from './ranges.ts';
 import { RangeSet } from './ranges.ts';
 import { CampaignError } from './seeds.ts';
@@ -17,11 +26,17 @@ export interface CampaignHeader {
   readonly scenarios: readonly string[];
   readonly seeds: string;
   readonly shard: string | null;
+  /** The directory that input paths are relative to. Absent: none of the user's code runs, or an earlier version wrote the file. */
+  readonly inputBase?: string;
+  /** Some seeds were run by a version that did not record their inputs. */
+  readonly hasUnknownInputs?: true;
 }
 
 interface Line {
   readonly ranges: readonly Range[];
   readonly tally: Tally;
+  /** The user's files that these seeds were the first to use. */
+  readonly inputs?: InputFingerprints;
 }
 
 /** Real time between two appends: what a power cut may lose beside the runs in flight. */
@@ -36,15 +51,17 @@ const COMPACT_BYTES = 1 << 20;
 export class Ledger {
   readonly done: RangeSet = new RangeSet();
   readonly tally: Tally = emptyTally();
+  readonly inputs: InputFingerprints = {};
+  hasUnknownInputs = false;
   readonly #path: string | null;
   readonly #header: CampaignHeader;
-  #pending: { ranges: RangeSet; tally: Tally } = { ranges: new RangeSet(), tally: emptyTally() };
+  #pending = makePendingLine();
   #flushAtMs = 0;
   #grownBytes = 0;
 
   /**
    * `path` null: nothing is written. `formerDigests`: what earlier versions wrote for this campaign.
-   * @throws CampaignError when there is nothing to resume, or of another campaign.
+   * @throws CampaignError when there is nothing to resume, or the file is from another campaign or other code.
    */
   constructor(
     path: string | null,
@@ -66,20 +83,24 @@ export class Ledger {
   }
 
   /** Notes that [from, to) is done. @throws an Error of node:fs when it cannot be written. */
-  add(from: number, to: number, tally: Tally): void {
+  add(from: number, to: number, tally: Tally, inputs: readonly HostInput[] = []): void {
+    const { inputBase } = this.#header;
+    const fingerprints = inputBase === undefined ? {} : toFingerprints(inputs, inputBase);
+    mergeFingerprints(this.inputs, fingerprints);
     this.done.add(from, to);
     mergeTally(this.tally, tally);
     if (this.#path === null) return;
     this.#pending.ranges.add(from, to);
     mergeTally(this.#pending.tally, tally);
+    mergeFingerprints(this.#pending.inputs, fingerprints);
     if (performance.now() >= this.#flushAtMs) this.flush();
   }
 
   flush(): void {
-    const { ranges, tally } = this.#pending;
+    const { ranges, tally, inputs } = this.#pending;
     if (this.#path === null || ranges.size === 0) return;
-    const text = `${JSON.stringify({ ranges: ranges.ranges, tally } satisfies Line)}\n`;
-    this.#pending = { ranges: new RangeSet(), tally: emptyTally() };
+    const text = `${JSON.stringify({ ranges: ranges.ranges, tally, inputs } satisfies Line)}\n`;
+    this.#pending = makePendingLine();
     appendFileSync(this.#path, text);
     this.#flushAtMs = performance.now() + FLUSH_MS;
     this.#grownBytes += text.length;
@@ -87,9 +108,15 @@ export class Ledger {
   }
 
   #writeWhole(path: string): void {
-    const lines: unknown[] = [this.#header];
+    const lines: unknown[] = [
+      this.hasUnknownInputs ? { ...this.#header, hasUnknownInputs: true } : this.#header,
+    ];
     if (this.done.size > 0)
-      lines.push({ ranges: this.done.ranges, tally: this.tally } satisfies Line);
+      lines.push({
+        ranges: this.done.ranges,
+        tally: this.tally,
+        inputs: this.inputs,
+      } satisfies Line);
     const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
     this.#grownBytes = 0;
     // A device file has no directory entry to exchange.
@@ -115,11 +142,30 @@ export class Ledger {
           .map((key) => `${key} ${String(header[key])}, now ${String(this.#header[key])}`)
           .join('; ')}). Run without --resume to begin anew, or give the options of that campaign.`,
       );
+    this.#readInputs(path, written, lines);
     for (const { ranges, tally } of onceEach(lines)) {
       for (const [from, to] of ranges) this.done.add(from, to);
       mergeTally(this.tally, tally);
     }
   }
+
+  #readInputs(path: string, written: CampaignHeader, lines: readonly Line[]): void {
+    const base = this.#header.inputBase;
+    if (base === undefined || lines.length === 0) return;
+    this.hasUnknownInputs = written.inputBase === undefined || written.hasUnknownInputs === true;
+    for (const { inputs = {} } of lines)
+      mergeFingerprints(this.inputs, relocateFingerprints(inputs, written.inputBase ?? base, base));
+    const changes = findChangedInputs(this.inputs, base);
+    if (changes.length > 0)
+      throw new CampaignError(
+        `${path}: cannot resume, because the code has changed since these seeds ran: ${formatInputList(changes)}. ` +
+          'Run without --resume to test the current code.',
+      );
+  }
+}
+
+function makePendingLine(): { ranges: RangeSet; tally: Tally; inputs: InputFingerprints } {
+  return { ranges: new RangeSet(), tally: emptyTally(), inputs: {} };
 }
 
 /** The sum in a state file, or null when there is none that can be read. */

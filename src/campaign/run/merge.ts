@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import type { RecordedSubject, ScenarioDocument } from '../documents/document.ts';
 import type { CampaignResult } from './campaign.ts';
+import { findDifferingInputs, formatInputList, type InputFingerprints } from './campaign-inputs.ts';
 import { DEFAULT_PLAN } from './one-run.ts';
 import { STRATEGIES } from './strategy.ts';
 import { CampaignError, parseShard } from './seeds.ts';
@@ -43,6 +44,9 @@ const shardResult = z.looseObject({
   ended: z.string(),
   elapsedMs: z.number(),
   workers: z.number(),
+  replacedWorkers: z.number().optional(),
+  inputs: z.record(z.string(), z.string()).optional(),
+  hasUnknownInputs: z.boolean().optional(),
   tally: z.looseObject({ runs: z.number() }),
 });
 
@@ -75,7 +79,7 @@ export function parseShardResult(text: string, file: string): ShardResult {
   );
 }
 
-/** The sum of disjoint shards. @throws CampaignError for shards of different campaigns, or that overlap. */
+/** The sum of disjoint shards. @throws CampaignError for shards of different campaigns or different code, or that overlap. */
 export function mergeShards(shards: readonly Named[]): MergedShards {
   const { result: first, file: firstFile } = shards[0]!;
   const tally = emptyTally();
@@ -86,6 +90,7 @@ export function mergeShards(shards: readonly Named[]): MergedShards {
         throw new CampaignError(
           `${file} and ${firstFile} are of different campaigns: ${key} ${result[key]} and ${first[key]}`,
         );
+    for (const earlier of seen) requireSameCode(earlier, { file, result });
     const other = overlapping(seen, result);
     if (other !== null)
       throw new CampaignError(
@@ -101,6 +106,27 @@ export function mergeShards(shards: readonly Named[]): MergedShards {
     unfinished: shards
       .filter(({ result }) => result.ended === 'interrupted' || result.ended === 'state-file')
       .map(({ file }) => file),
+  };
+}
+
+function requireSameCode(one: Named, other: Named): void {
+  const paths = findDifferingInputs(one.result.inputs ?? {}, other.result.inputs ?? {});
+  if (paths.length > 0)
+    throw new CampaignError(
+      `${other.file} and ${one.file} ran different code: they differ in ${formatInputList(paths)}. Run all shards on the same version of the project.`,
+    );
+}
+
+function mergeInputs(
+  results: readonly ShardResult[],
+): Pick<CampaignResult, 'inputs' | 'hasUnknownInputs'> {
+  const known = results.flatMap(({ inputs }) => inputs ?? []);
+  if (known.length === 0) return {};
+  return {
+    inputs: Object.assign({}, ...known) as InputFingerprints,
+    hasUnknownInputs:
+      known.length < results.length ||
+      results.some(({ hasUnknownInputs }) => hasUnknownInputs === true),
   };
 }
 
@@ -139,6 +165,8 @@ function sumOf(results: readonly ShardResult[], tally: Tally): CampaignResult {
     resumed: 0,
     sinceNewMs: 0,
     stateError: null,
+    replacedWorkers: results.reduce((sum, { replacedWorkers = 0 }) => sum + replacedWorkers, 0),
+    ...mergeInputs(results),
   };
 }
 

@@ -73,6 +73,8 @@ export interface Tally extends LimitTally {
   divergenceCount: number;
   /** Runs that ended without a verdict, and why; as many as {@link errors}. */
   undecided: RunError[];
+  /** Inconclusive runs that exhausted the heap of a new worker: their number, and the first few. Absent: none. */
+  outOfMemory?: { runs: number; readonly first: RunError[] };
   /** Pairs of things that happened in one run, by small numbers: how much of what can happen together was seen. */
   pairs: Record<string, 1>;
   /** What the runs measured; absent: nobody asked. */
@@ -110,6 +112,15 @@ export function addError(tally: Tally, error: RunError): void {
   tally.runs += 1;
   tally.errorCount += 1;
   keep(tally.errors, [error], runName);
+}
+
+export function addOutOfMemory(tally: Tally, run: RunError): void {
+  mergeTally(tally, {
+    ...emptyTally(),
+    runs: 1,
+    inconclusive: 1,
+    outOfMemory: { runs: 1, first: [run] },
+  });
 }
 
 /** A run that came to no verdict, and has no report. */
@@ -198,6 +209,11 @@ export function mergeTally(total: Tally, part: Tally): void {
   for (const bucket of Object.values(part.known ?? {})) addBucket((total.known ??= {}), bucket);
   keep(total.errors, part.errors, runName);
   keep(total.undecided, part.undecided, runName);
+  if (part.outOfMemory !== undefined) {
+    total.outOfMemory ??= { runs: 0, first: [] };
+    total.outOfMemory.runs += part.outOfMemory.runs;
+    keep(total.outOfMemory.first, part.outOfMemory.first, runName);
+  }
   mergeLimits(total, part);
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeFigures((total.figures ??= {}), part.figures);

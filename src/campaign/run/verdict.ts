@@ -41,13 +41,15 @@ export function judgeCampaign(
     rest.push(
       `${runs} of ${tally.runs} runs used ${feature}, which is a limit of splitbrain. First in ${scenario} seed ${seed}: ${message}`,
     );
+  rest.push(...describeOutOfMemory(tally));
+  const undecided = tally.inconclusive - (tally.outOfMemory?.runs ?? 0);
   const open = tally.undecided.find(({ name }) => name !== FULLY_SIMULATED);
-  if (tally.inconclusive > 0 && (open !== undefined || unsupported.length === 0)) {
+  if (undecided > 0 && (open !== undefined || unsupported.length === 0)) {
     const example =
       open === undefined
         ? 'raise maxEvents, or make the history easier to check (fewer clients, more keys)'
         : `${open.scenario} seed ${open.seed}, ${open.name}: ${open.message}`;
-    rest.push(`${tally.inconclusive} of ${tally.runs} runs ended without a verdict. ${example}`);
+    rest.push(`${undecided} of ${tally.runs} runs ended without a verdict. ${example}`);
   }
   rest.push(...vacuous);
   if (requireCoverage) rest.push(...missed.map((goal) => `coverage goal missed: ${goal}`));
@@ -67,12 +69,23 @@ export function judgeCampaign(
   }
 }
 
+function describeOutOfMemory({ outOfMemory, runs }: Tally): string[] {
+  if (outOfMemory === undefined) return [];
+  const { first } = outOfMemory;
+  const names = first.map(({ scenario, seed }) => `${scenario} seed ${seed}`);
+  if (outOfMemory.runs > first.length) names.push(`and ${outOfMemory.runs - first.length} more`);
+  return [
+    `${outOfMemory.runs} of ${runs} runs ran out of memory: ${names.join(', ')}. ${first[0]!.message}`,
+  ];
+}
+
 /** A declared violation that no seed showed is a failure of the scenario. */
 function declaredNotFound({
   tally,
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): { scenario: string; property: string }[] {
-  if (tally.runs === 0) return [];
+  // A run that ran out of memory might have shown the violation.
+  if (tally.runs === 0 || tally.outOfMemory !== undefined) return [];
   return subjects.flatMap(({ document: { name, properties } }) =>
     Object.entries(properties ?? {})
       .filter(
@@ -141,7 +154,7 @@ function vacuousEverywhere({
   );
   const silent =
     tally.unsupported === undefined &&
-    tally.runs > tally.errorCount &&
+    tally.runs > tally.errorCount + (tally.outOfMemory?.runs ?? 0) &&
     Object.keys(tally.operations).length === 0 &&
     subjects.some((subject) => !asksItself(subject));
   if (silent)

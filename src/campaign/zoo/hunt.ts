@@ -61,6 +61,14 @@ export interface HuntPart {
   readonly errors: readonly string[];
   /** Abstract states that a guided search saw. */
   readonly coverage: number | null;
+  /** The search did not finish, and `errors` says why. */
+  readonly isAborted?: true;
+}
+
+export function makeAbortedHunt(task: HuntTask, reason: string): HuntPart {
+  const nothingFound = { found: false, by: null, signature: null, seed: null, coverage: null };
+  const counts = { seeds: 0, events: 0, milliseconds: 0, alarms: 0, alarmSeeds: {} };
+  return { task, ...nothingFound, ...counts, errors: [reason], isAborted: true };
 }
 
 /** Searches until the bug is found or the budget is spent; the correct code is always run to the end of the budget. */

@@ -71,6 +71,9 @@ export interface ZooResult {
     readonly errors: readonly string[];
   };
   readonly interrupted: boolean;
+  /** Searches that exhausted the heap of a new worker. */
+  readonly abortedSearches: number;
+  readonly replacedWorkers: number;
   readonly elapsedMs: number;
 }
 
@@ -97,7 +100,8 @@ export async function runZoo(options: ZooOptions): Promise<ZooResult> {
     for (let task = queue.shift(); task !== undefined; task = queue.shift()) {
       await pool.perform(task, (part) => {
         parts.push(part as HuntPart);
-        ledger.add(part as HuntPart);
+        // An aborted search runs again next time, perhaps with a larger heap.
+        if ((part as HuntPart).isAborted !== true) ledger.add(part as HuntPart);
       });
       options.onProgress?.(parts.length, tasks.length);
     }
@@ -120,6 +124,8 @@ export async function runZoo(options: ZooOptions): Promise<ZooResult> {
     bugs,
     correct: correctOf(parts),
     interrupted: options.signal?.aborted ?? false,
+    abortedSearches: parts.filter(({ isAborted }) => isAborted === true).length,
+    replacedWorkers: pool.replacedWorkers,
     elapsedMs: performance.now() - startMs,
   };
 }

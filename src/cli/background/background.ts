@@ -1,7 +1,8 @@
 import { Worker } from 'node:worker_threads';
 
 import { ownFiles } from '../../campaign/modules/loaded-modules.ts';
-import { CommandError } from '../exit-codes.ts';
+import { describeHeapExhaustion, isOutOfHeap } from '../../campaign/pool/heap-watch.ts';
+import { CommandError, EXIT } from '../exit-codes.ts';
 import type { JobInput, JobName, JobResult } from './jobs.ts';
 
 export interface JobMessage {
@@ -30,6 +31,13 @@ export interface JobOptions {
 export type JobEnd<R> =
   { readonly ended: 'done'; readonly value: R } | { readonly ended: 'interrupted' | 'time' };
 
+/** A job ran out of heap in a thread that had run nothing else. */
+export class HeapExhaustedError extends CommandError {
+  constructor(what: string) {
+    super(describeHeapExhaustion(what), EXIT.inconclusive);
+  }
+}
+
 /**
  * A thread for what holds its thread: the command hears signals meanwhile, and can end the work at any point, also in the
  * middle of one long run. What the job told by then is what there is.
@@ -46,7 +54,23 @@ export class Background {
     return this.#signal.aborted;
   }
 
+  /** If earlier jobs have filled the thread's heap, repeats the job in a new thread. @throws HeapExhaustedError */
   async run<N extends JobName>(
+    name: N,
+    input: JobInput<N>,
+    options: JobOptions,
+  ): Promise<JobEnd<JobResult<N>>> {
+    const isFirst = this.#worker === null;
+    try {
+      return await this.#runOnce(name, input, options);
+    } catch (error) {
+      if (!isOutOfHeap(error as Error)) throw error;
+      if (!isFirst) return this.run(name, input, options);
+      throw new HeapExhaustedError('subject' in input ? input.subject.file : input.file);
+    }
+  }
+
+  async #runOnce<N extends JobName>(
     name: N,
     input: JobInput<N>,
     { timeMs, onPart = () => undefined }: JobOptions,

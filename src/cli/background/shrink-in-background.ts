@@ -1,8 +1,9 @@
-import type { Subject } from '../../campaign/documents/document.ts';
+import { withDocument, type Subject } from '../../campaign/documents/document.ts';
 import type { RunPlan } from '../../campaign/run/one-run.ts';
 import type { ShrinkFindings, ShrunkRun } from '../../campaign/shrink/shrink.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import type { Background } from './background.ts';
+import { tell } from '../output.ts';
+import { HeapExhaustedError, type Background } from './background.ts';
 import { subjectData } from './jobs.ts';
 
 export interface ShrinkJob {
@@ -19,37 +20,69 @@ export interface ShrinkJob {
 /** For the first run and the thread's own beginning, which no search can do without. */
 const GRACE_MS = 5_000;
 
+export interface ShrinkEnd {
+  /** The smallest run found, also when the search was cut; null when it was cut before anything was found. */
+  readonly shrunk: ShrunkRun | null;
+  readonly cut: 'interrupted' | 'time' | 'heap' | null;
+}
+
 /**
- * The smallest run found, also when the search was cut; null when it was cut before anything was found. @throws what
- * `shrink` throws.
+ * Shrinks a failure in the background thread. If that runs out of heap, a new one continues from the smallest run so far,
+ * as long as the search makes progress. @throws what `shrink` throws, or HeapExhaustedError if nothing was found.
  */
 export async function shrinkInBackground(
   background: Background,
+  job: ShrinkJob,
+  onProgress: (line: string) => void,
+): Promise<ShrinkEnd> {
+  const deadlineMs = performance.now() + job.timeMs;
+  let end = await shrinkOnce(background, job, onProgress);
+  while (end.cut === 'heap' && end.shrunk !== null && performance.now() < deadlineMs) {
+    const { document, seed, failure, before, runs, elapsedMs } = end.shrunk;
+    const subject = withDocument(job.subject, document);
+    const timeMs = deadlineMs - performance.now();
+    const rest = { subject, seed, signature: failure.signature, timeMs };
+    const { shrunk, cut } = await shrinkOnce(background, rest, onProgress, end.shrunk);
+    if (shrunk === end.shrunk || shrunk === null) {
+      end = { ...end, cut };
+      break;
+    }
+    const totals = { before, runs: runs + shrunk.runs, elapsedMs: elapsedMs + shrunk.elapsedMs };
+    end = { shrunk: { ...shrunk, ...totals, subject: job.subject }, cut };
+    if (JSON.stringify(shrunk.document) === JSON.stringify(document)) break;
+  }
+  if (end.cut === 'heap')
+    tell(
+      'note: shrinking ran out of heap memory and kept the smallest run found so far. To go further, raise the limit with NODE_OPTIONS=--max-old-space-size=<MB>',
+    );
+  return end;
+}
+
+async function shrinkOnce(
+  background: Background,
   { subject, timeMs, ...job }: ShrinkJob,
   onProgress: (line: string) => void,
-): Promise<{ readonly shrunk: ShrunkRun | null; readonly cut: 'interrupted' | 'time' | null }> {
-  let best: ShrinkFindings | null = null;
-  const end = await background.run(
-    'shrink',
-    {
-      ...job,
-      subject: subjectData(subject),
-      limits: { maxMs: timeMs, explainMs: timeMs },
-    },
-    {
-      timeMs: 2 * timeMs + GRACE_MS,
-      onPart: (part) => {
-        best = part as ShrinkFindings;
-        const { after, runs } = best;
-        onProgress(
-          `shrinking ${subject.document.name} seed ${job.seed}: ${after.faults} faults, ${after.operations} operations, ${after.servers} servers after ${runs} runs`,
-        );
-      },
-    },
-  );
-  const found = end.ended === 'done' ? end.value : (best as ShrinkFindings | null);
-  return {
-    shrunk: found === null ? null : { ...found, subject },
-    cut: end.ended === 'done' ? null : end.ended,
+  known: ShrunkRun | null = null,
+): Promise<ShrinkEnd> {
+  let best = known;
+  const onPart = (part: unknown): void => {
+    best = { ...(part as ShrinkFindings), subject };
+    const { after, runs } = best;
+    onProgress(
+      `shrinking ${subject.document.name} seed ${job.seed}: ${after.faults} faults, ${after.operations} operations, ${after.servers} servers after ${runs} runs`,
+    );
   };
+  const input = {
+    ...job,
+    subject: subjectData(subject),
+    limits: { maxMs: timeMs, explainMs: timeMs },
+  };
+  try {
+    const end = await background.run('shrink', input, { timeMs: 2 * timeMs + GRACE_MS, onPart });
+    if (end.ended !== 'done') return { shrunk: best, cut: end.ended };
+    return { shrunk: { ...end.value, subject }, cut: null };
+  } catch (error) {
+    if (error instanceof HeapExhaustedError && best !== null) return { shrunk: best, cut: 'heap' };
+    throw error;
+  }
 }

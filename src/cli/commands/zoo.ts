@@ -4,6 +4,7 @@ import { runZoo } from '../../campaign/zoo/zoo.ts';
 import { strategiesTable } from '../../report/strategies-table.ts';
 import { isFound, killTable, zooJson } from '../../report/kill-table.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
+import { describeReplacedWorkers } from '../../report/campaign-notes.ts';
 import { CommandError, EXIT } from '../exit-codes.ts';
 import { allScenarios, readText } from '../find-scenarios.ts';
 import { print, printLines, stdoutStyle, tell } from '../output.ts';
@@ -70,12 +71,13 @@ export async function zoo(names: readonly string[], options: ZooCommandOptions):
     writeBetweenMarks(options.docs, strategiesTable(result, options));
   if (options.json === true) print(JSON.stringify(zooJson(result), null, 2));
   else printLines(killTable(result, stdoutStyle(options)));
+  if (result.replacedWorkers > 0) tell(`note: ${describeReplacedWorkers(result.replacedWorkers)}`);
   if (result.interrupted) {
     tell('interrupted: the table has what was searched by then');
     return signals.exitCode();
   }
   if (result.correct.falseAlarms > 0) return EXIT.violated;
-  return result.bugs.every(isFound) ? EXIT.ok : EXIT.inconclusive;
+  return result.bugs.every(isFound) && result.abortedSearches === 0 ? EXIT.ok : EXIT.inconclusive;
 }
 
 /** All there are; the zoo chooses. A file that does not compile is told of elsewhere. */

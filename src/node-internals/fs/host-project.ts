@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 
+import { recordInput } from '../../process/host-inputs.ts';
 import { AmbientGuard } from '../../sim/engine/guard.ts';
 import type { ProjectFiles } from '../../sim/files/project-files.ts';
 
@@ -25,7 +26,16 @@ export function hostProject(folders: readonly string[]): ProjectFiles {
         const { size, mode } = statSync(file);
         return { sizeBytes: size, isExecutable: (mode & 0o111) !== 0 };
       }),
-    read: (file) => asTool(() => readFileSync(file)),
+    read: (file) => {
+      recordInput('content', file);
+      return asTool(() => readFileSync(file));
+    },
+    onLookup: (path) => {
+      recordInput('type', path);
+    },
+    onListing: (folder) => {
+      recordInput('listing', folder);
+    },
     targetOf: (link) => asTool(() => readlinkSync(link)),
   };
 }

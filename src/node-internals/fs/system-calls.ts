@@ -346,9 +346,9 @@ export class SystemCalls {
     return this.call(syscall, [path], () => {
       const { inode } = this.find(path);
       if (inode.kind !== 'folder') throw new FileError('ENOTDIR');
-      return [...inode.entries].sort(([one], [other]) =>
-        Buffer.compare(Buffer.from(one), Buffer.from(other)),
-      );
+      return [...inode.entries.keys()]
+        .sort((one, other) => Buffer.compare(Buffer.from(one), Buffer.from(other)))
+        .map((name) => [name, inode.entries.get(name)!]);
     });
   }
 

@@ -1,5 +1,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 
+import { recordInput } from '../host-inputs.ts';
+
 /** Where the sources of modules are read from. Paths are absolute. */
 export interface ModuleFiles {
   /** What is there, links followed; null: nothing. */
@@ -24,6 +26,7 @@ export class HostFiles implements ModuleFiles {
   kind(path: string): 'file' | 'folder' | null {
     let kind = this.#kinds.get(path);
     if (kind === undefined) {
+      recordInput('type', path);
       const stat = statSync(path, { throwIfNoEntry: false });
       kind = stat === undefined ? null : stat.isDirectory() ? 'folder' : 'file';
       this.#kinds.set(path, kind);
@@ -34,6 +37,7 @@ export class HostFiles implements ModuleFiles {
   read(path: string): string {
     let text = this.#texts.get(path);
     if (text === undefined) {
+      recordInput('content', path);
       text = readFileSync(path, 'utf8');
       this.#texts.set(path, text);
     }
@@ -44,6 +48,8 @@ export class HostFiles implements ModuleFiles {
     let real = this.#realPaths.get(path);
     if (real === undefined) {
       real = realpathSync(path);
+      // A link may later point to another file, while its old target stays as it was.
+      if (real !== path) recordInput('content', path);
       this.#realPaths.set(path, real);
     }
     return real;

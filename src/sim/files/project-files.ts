@@ -12,6 +12,10 @@ export interface ProjectFiles {
   statOf(file: string): { readonly sizeBytes: number; readonly isExecutable: boolean };
   read(file: string): Uint8Array;
   targetOf(link: string): string;
+  /** A process looked for this path, whether or not it exists. */
+  onLookup?(path: string): void;
+  /** A process listed this directory. */
+  onListing?(folder: string): void;
 }
 
 export const NO_PROJECT: ProjectFiles = {

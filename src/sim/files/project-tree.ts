@@ -34,13 +34,36 @@ export function projectFolders(
   }
 }
 
+/** A directory is loaded whole, but a run depends only on the names that it uses. This reports which ones. */
+class ObservedEntries extends Map<string, Inode> {
+  readonly #project: ProjectFiles;
+  readonly #path: string;
+
+  constructor(project: ProjectFiles, path: string) {
+    super();
+    this.#project = project;
+    this.#path = path;
+  }
+
+  override get(name: string): Inode | undefined {
+    this.#project.onLookup?.(`${this.#path}/${name}`);
+    return super.get(name);
+  }
+
+  /** `readdir` asks for the keys. The simulator's own traversals iterate over the map instead. */
+  override keys(): MapIterator<string> {
+    this.#project.onListing?.(this.#path);
+    return super.keys();
+  }
+}
+
 function loader(
   project: ProjectFiles,
   path: string,
   nextInode: NextInode,
 ): (folder: FolderInode) => Map<string, Inode> {
   return (folder) => {
-    const entries = new Map<string, Inode>();
+    const entries = new ObservedEntries(project, path);
     for (const entry of project.entriesOf(path)) {
       const inode = inodeOf(project, `${path}/${entry.name}`, entry, folder, nextInode);
       if (inode.kind === 'folder') folder.links += 1;

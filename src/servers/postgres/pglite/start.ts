@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 
+import { recordInput } from '../../../process/host-inputs.ts';
 import { HostThread } from '../../../threads/host-thread.ts';
 import { NotInstalledError } from '../../not-installed-error.ts';
 import { PgliteEngine } from './engine.ts';
@@ -19,9 +20,9 @@ export function findPglite(): Pglite {
   for (const from of [join(process.cwd(), 'package.json'), import.meta.url]) {
     try {
       const file = createRequire(from).resolve(PACKAGE);
-      const about = JSON.parse(
-        readFileSync(join(file, '..', '..', 'package.json'), 'utf8'),
-      ) as Pglite;
+      const manifest = join(file, '..', '..', 'package.json');
+      const about = JSON.parse(readFileSync(manifest, 'utf8')) as Pglite;
+      recordInput('content', manifest);
       return { file, version: about.version };
     } catch {
       // The next place may have it.
