@@ -36,10 +36,13 @@ export function divergenceAdvice({ scenario, seed, keptOnlyIn }: OpenedRun): str
   return `To find the first event that differs, run: npx splitbrain diff ${command}`;
 }
 
-function whatChanged({ scenario, otherVersion }: OpenedRun): string {
+function whatChanged({ scenario, otherVersion, nodeVersion = process.version }: OpenedRun): string {
   if (otherVersion !== null)
     return `It was recorded by splitbrain ${otherVersion}, this is ${packageVersion()}, whose runs may differ.`;
-  return modulesOf(scenario).length > 0
+  const hasOwnCode = modulesOf(scenario).length > 0;
+  if (hasOwnCode && nodeVersion !== process.version)
+    return `It repeats itself, so either your code changed or Node.js behaves differently: it was recorded on ${nodeVersion}, this is ${process.version}.`;
+  return hasOwnCode
     ? 'It repeats itself, so your code or its scenario changed since.'
     : 'It repeats itself, so splitbrain or the recorded files changed since.';
 }

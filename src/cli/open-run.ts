@@ -36,6 +36,8 @@ export interface OpenedRun {
   readonly scenarioText: string;
   /** The version of splitbrain that recorded it, when that was another one. */
   readonly otherVersion: string | null;
+  /** The version of Node.js that recorded it. */
+  readonly nodeVersion?: string;
 }
 
 /** What a scenario has that was never recorded. */
@@ -128,6 +130,7 @@ function openFolder(folder: string, seed: string | undefined): OpenedRun {
     folder,
     keptOnlyIn: scheduleEdited || record.scenarioFile === null ? folder : null,
     scenarioText: record.scenarioText,
+    nodeVersion: record.node,
     otherVersion: record.splitbrain === packageVersion() ? null : record.splitbrain,
   };
 }

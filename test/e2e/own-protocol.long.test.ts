@@ -47,11 +47,12 @@ describe('a TypeScript file with a protocol of one’s own', () => {
     expect([code, stdout]).toEqual([0, expect.stringContaining('1 of 1 operation succeeded')]);
   });
 
-  it('is named in the shrunk file, and in the message of a command that misses it', () => {
+  it('is named in the shrunk file, and a file without that name needs --protocol', () => {
     shop.spawned(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--time', '5s']);
-    expect(readFileSync(join(shop.folder, 'small.yaml'), 'utf8')).toContain(
-      '# Commands find its protocol with --protocol ballot.ts\n',
-    );
+    const text = readFileSync(join(shop.folder, 'small.yaml'), 'utf8');
+    expect(text).toContain('protocolFile: ballot.ts\n');
+    expect(shop.spawned(['corpus', 'add', 'small.yaml']).code).toBe(0);
+    shop.write('small.yaml', text.replace('protocolFile: ballot.ts\n', ''));
     const { code, stderr } = shop.spawned(['corpus', 'add', 'small.yaml']);
     expect([code, stderr]).toEqual([64, expect.stringContaining('--protocol <file>')]);
     expect(shop.spawned(['corpus', 'add', 'small.yaml', '--protocol', 'ballot.ts']).code).toBe(0);

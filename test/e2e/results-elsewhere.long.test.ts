@@ -81,7 +81,7 @@ describe('what CI left, where the project is not', () => {
     expect(named.code).toBe(command === 'replay' ? 1 : 0);
     if (command === 'replay') {
       const word = /Reproduce {3}npx splitbrain replay (\S+)/.exec(named.stdout)![1]!;
-      expect(readFileSync(word, 'utf8')).toBe(SCENARIO);
+      expect(readFileSync(elsewhere.path(word), 'utf8')).toBe(SCENARIO);
     }
   });
 });

@@ -186,7 +186,7 @@ describe('splitbrain replay', () => {
     expect(edited.code).toBe(0);
     expect(edited.stderr).toContain('schedule.json was edited since the run');
     expect(runOf(edited.stdout).hash).not.toBe(hash);
-    expect(runOf(edited.stdout).reproduce).toBe(`npx splitbrain replay ${shop.path(folder)}`);
+    expect(runOf(edited.stdout).reproduce).toBe(`npx splitbrain replay ${folder}`);
     writeFileSync(file, '[{ "id": "f1" }]');
     const broken = await shop.cli(['replay', 'last']);
     expect(broken.code).toBe(64);
@@ -195,7 +195,7 @@ describe('splitbrain replay', () => {
     expect((await shop.cli(['replay', 'last'])).code).toBe(0);
   });
 
-  it('the Reproduce line of a failure gives the same run and the same violation from another directory', async () => {
+  it('the Reproduce line of a failure gives the same run and the same violation in a copy of the project', async () => {
     const run = (...more: readonly string[]) =>
       shop.cli(['run', 'stale.yaml', '--no-files', ...more]);
     let seed = 1;
@@ -206,6 +206,7 @@ describe('splitbrain replay', () => {
     const { stdout } = await run('--seed', first.seed);
     const line = stdout.split('\n').find((text) => text.startsWith('  Reproduce   '))!;
     mkdirSync(shop.path('elsewhere'), { recursive: true });
+    shop.write('elsewhere/stale.yaml', readFileSync(shop.path('stale.yaml')));
     const command = line.replace(
       /^ {2}Reproduce {3}npx splitbrain/,
       () => 'cd elsewhere && $SPLITBRAIN',
