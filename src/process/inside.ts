@@ -2,6 +2,7 @@
 
 export { KeptProcesses } from './kept-processes.ts';
 export { keepProcesses, machinesOf } from './machines.ts';
+export { getActivity } from './node-activity.ts';
 export { clientProcess } from './service-client.ts';
 export { serviceProcess } from './service-process.ts';
 export { serviceWatchdog } from './watchdog.ts';

@@ -12,25 +12,21 @@ export interface ProcessExitRecord {
   readonly incarnation: number;
   readonly code: number;
   readonly atUs: number;
+  readonly event: number;
   readonly lastLogLine: string | null;
 }
 
 /** A connection that a process opened, or tried to open. */
 export class OutboundConnection implements ConnectionObserver {
-  /** The node that it leads to. */
-  readonly peer: number;
-  readonly port: number;
-  readonly localPort: number;
+  readonly end: TcpEnd;
   readonly exchanges: Exchange[] = [];
   isOpen = false;
   #reader: ConnectionReader | null;
-  readonly #onStall: () => void;
+  readonly #isClient: boolean;
 
-  constructor({ peer, route }: TcpEnd, readsRequests: boolean, onStall: () => void) {
-    this.peer = peer;
-    this.port = route.toPort;
-    this.localPort = route.fromPort;
-    this.#onStall = onStall;
+  constructor(end: TcpEnd, isClient: boolean, readsRequests: boolean) {
+    this.end = end;
+    this.#isClient = isClient;
     this.#reader = readsRequests ? new ConnectionReader((one) => this.exchanges.push(one)) : null;
   }
 
@@ -56,8 +52,12 @@ export class OutboundConnection implements ConnectionObserver {
     this.#reader?.received(bytes);
   }
 
+  /**
+   * A response from a machine that lost power never arrives. Keep-alive probes turn that into an
+   * error, whichever HTTP library the client uses. A service has to set its own timeouts.
+   */
   peerLost(): void {
-    if (this.#reader?.isWaiting === true) this.#onStall();
+    if (this.#isClient && this.#reader?.isWaiting === true) this.end.keepAlive(PROBE_DELAY_US);
   }
 }
 
@@ -67,24 +67,50 @@ export class NodeActivity {
   readonly connections: OutboundConnection[] = [];
   /** Requests of the built-in client that failed before they had a connection. */
   readonly unsent: (Exchange & { readonly peer: number })[] = [];
+  /** Connections whose request timed out after the service had read it. */
+  readonly hung: TcpEnd[] = [];
   /** Names and addresses that it tried and that are not part of the simulation. */
   readonly unknownHosts = new Set<string>();
   readonly exits: ProcessExitRecord[] = [];
   /** Of a client: its function has returned or thrown. */
   hasFinished = false;
+  /** Of the current process. */
+  lastLogLine: string | null = null;
+  #isStopping = false;
 
   constructor(machine: TcpMachine) {
     this.machine = machine;
   }
 
+  recordStart(): void {
+    this.hasFinished = false;
+    this.lastLogLine = null;
+    this.#isStopping = false;
+  }
+
+  /** A fault has asked the process to stop, so its exit is expected. */
+  recordStopRequest(): void {
+    this.#isStopping = true;
+  }
+
+  /** The lines of a stack trace or an inspected object say less than the line that introduces them. */
+  recordLogLine(line: string): void {
+    const isContinuation = /^\s/.test(line) || !/[\p{L}\p{N}]/u.test(line);
+    if (line.trim() !== '' && (!isContinuation || this.lastLogLine === null))
+      this.lastLogLine = line.trim();
+  }
+
+  recordExit(code: number): void {
+    if (this.#isStopping) return;
+    const { incarnation, nowUs: atUs, simulation } = this.machine.host;
+    const { lastLogLine } = this;
+    this.exits.push({ incarnation, code, atUs, event: simulation.trace.events, lastLogLine });
+  }
+
   /** Records the node's connections from now on, and with `readsRequests` what they carry. */
   observe(role: 'client' | 'service', readsRequests: boolean): void {
     this.machine.createObserver = (end) => {
-      // A response from a machine that lost power never arrives. Keep-alive probes turn that into
-      // an error, whichever HTTP library the client uses. A service has to set its own timeouts.
-      const connection = new OutboundConnection(end, readsRequests, () => {
-        if (role === 'client') end.keepAlive(PROBE_DELAY_US);
-      });
+      const connection = new OutboundConnection(end, role === 'client', readsRequests);
       this.connections.push(connection);
       return connection;
     };

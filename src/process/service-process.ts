@@ -11,6 +11,7 @@ import { ProcessIsolation } from './isolation/process-isolation.ts';
 import { LogLines } from './log-lines.ts';
 import type { Machines } from './machines.ts';
 import { ModuleGraph } from './modules/module-graph.ts';
+import { getActivity } from './node-activity.ts';
 import { adviceOnOutside } from './outside-names.ts';
 import { PackageTraces } from './package-traces.ts';
 import { PortableStacks } from './portable-stacks.ts';
@@ -58,6 +59,7 @@ export class ServiceProcess implements NodeProgram {
     this.#entry = entry;
     this.#main = main;
     this.#lines = new LogLines((line) => {
+      if (!site.isLeft) getActivity(site.tcp).recordLogLine(line);
       this.#print(line);
     });
     const clocks = new Clocks(site);
@@ -82,6 +84,7 @@ export class ServiceProcess implements NodeProgram {
     );
     this.process = own;
     site.onUnknown = (host) => {
+      getActivity(site.tcp).unknownHosts.add(host);
       this.#advise(host);
     };
     this.#resetProcess = reset;
@@ -147,7 +150,9 @@ export class ServiceProcess implements NodeProgram {
   #moveIn(): void {
     const { host } = this.#site;
     const { loop, timers } = this.#builtIns;
-    const life = new ProcessLife({
+    const activity = getActivity(this.#site.tcp);
+    activity.recordStart();
+    const life: ProcessLife = new ProcessLife({
       host,
       process: this.process,
       // Who has a function in place of a program is done when the run is.
@@ -157,6 +162,7 @@ export class ServiceProcess implements NodeProgram {
       },
       onEnd: () => {
         this.#lines.end();
+        activity.recordExit(life.exitCode ?? 1);
       },
     });
     this.#life = life;
@@ -253,6 +259,7 @@ export class ServiceProcess implements NodeProgram {
 
   /** SIGTERM. */
   onStop(): void {
+    getActivity(this.#site.tcp).recordStopRequest();
     this.#run(() => {
       this.#life.signal('SIGTERM');
     });

@@ -6,6 +6,7 @@ import { CLOCK, CRASH, HANDOVER, PAUSE, RESUME } from './event-kind.ts';
 import { AmbientAccessError, AmbientGuard } from './guard.ts';
 import { IncarnationEnv } from './node-env.ts';
 import { ProcessExit, type CrashCause, type Intake, type SocketFaults } from './ports.ts';
+import { settle } from './settle.ts';
 import type { Simulation } from './simulation.ts';
 import { TaskRunner, type RunningTask } from './tasks.ts';
 import { NamedTimers } from './timers.ts';
@@ -282,6 +283,8 @@ export class NodeHost {
       this.act(() => {
         this.tasks.wake(task);
       });
+      // The code after the `await` needs the process's globals too.
+      settle(this);
       return;
     }
     try {

@@ -80,6 +80,12 @@ export class TcpMachine implements SocketFaults {
     return own !== undefined && own.owner !== null;
   }
 
+  /** Whether its process has read from this connection, and has neither written to it nor closed it. */
+  isSilentOn({ route }: TcpEnd): boolean {
+    const own = this.#ends.get(keyOf({ ...route, fromClient: false }));
+    return own !== undefined && own.owner !== null && own.bytesRead > 0 && own.bytesWritten === 0;
+  }
+
   get isOn(): boolean {
     return this.host.status !== 'down' || this.host.incarnation > this.#offSince;
   }
