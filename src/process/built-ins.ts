@@ -5,7 +5,6 @@ import { broadcastChannelOf } from './broadcast-channel.ts';
 import { cryptoOf, type Chance } from './chance.ts';
 import { dateOf, performanceOf, type Clocks } from './clocks.ts';
 import { fsOf } from '../node-internals/fs/fs.ts';
-import { hostNextTick, hostQueueMicrotask } from '../node-internals/host/originals.ts';
 import { contextHooks } from '../node-internals/library/context-hooks.ts';
 import { createDiagnosticsChannels } from '../node-internals/library/diagnostics-channels.ts';
 import { EventLoop } from '../node-internals/library/event-loop.ts';
@@ -18,6 +17,7 @@ import { tcpBindings } from '../node-internals/library/tcp-binding.ts';
 import { streamSocketOf } from '../node-internals/library/stream-socket.ts';
 import { TimersBinding } from '../node-internals/library/timers-binding.ts';
 import { zlibBinding } from '../node-internals/library/zlib-binding.ts';
+import { createQueueMicrotask } from './isolation/job-queues.ts';
 import { messagePorts } from './message-ports.ts';
 import { osOf } from './os.ts';
 import { consoleOf } from './console.ts';
@@ -85,7 +85,7 @@ export class BuiltIns {
     if (site.lines !== null) hooks.track();
     const loop = new EventLoop(site, hooks.scope);
     this.loop = loop;
-    this.queueMicrotask = microtasksOf(parts.fail);
+    this.queueMicrotask = createQueueMicrotask(site);
     const sockets = tcpBindings(site, loop);
     const http2 = http2Parts(loop, sockets['stream_wrap'] as never, (name) => this.load(name));
     this.#bindings = {
@@ -104,7 +104,7 @@ export class BuiltIns {
         'internal/async_hooks': hooks.module,
         'internal/process/task_queues': {
           queueMicrotask: this.queueMicrotask,
-          nextTick: hostNextTick,
+          nextTick: process.nextTick.bind(process),
         },
         [UNDICI]: lazily(() => this.undici()),
         tls: lazily(() => this.load('tls')),
@@ -214,18 +214,4 @@ export class BuiltIns {
 
 function hostWith(name: string, own: Exports): Exports {
   return moduleWith(hostRequire(`node:${name}`) as Exports, own);
-}
-
-/** The host would tell its own listeners of what a callback throws. */
-function microtasksOf(fail: (error: unknown) => void): typeof queueMicrotask {
-  return (callback) => {
-    if (typeof callback !== 'function') hostQueueMicrotask(callback);
-    hostQueueMicrotask(() => {
-      try {
-        callback();
-      } catch (error) {
-        fail(error);
-      }
-    });
-  };
 }

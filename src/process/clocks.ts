@@ -72,8 +72,12 @@ export function dateOf({ nowMs }: Clocks): DateConstructor {
   const construct = (date: DateConstructor, parts: unknown[], target: unknown): object =>
     Reflect.construct(date, parts.length === 0 ? [nowMs()] : parts, target as () => void) as object;
   const apply = (date: DateConstructor): string => new date(nowMs()).toString();
-  const get = (date: DateConstructor, key: string | symbol): unknown =>
-    key === 'now' ? nowMs : (Reflect.get(date, key) as unknown);
+  // Any other value is a patch that the process has made itself.
+  const hostNow: unknown = Reflect.get(HostDate, 'now');
+  const get = (date: DateConstructor, key: string | symbol): unknown => {
+    const value: unknown = Reflect.get(date, key);
+    return value === hostNow ? nowMs : value;
+  };
   return new Proxy(HostDate, { construct, apply, get });
 }
 

@@ -7,7 +7,6 @@ import { inspect } from 'node:util';
 
 import type { Clocks } from './clocks.ts';
 import { emitWarningOf } from './emit-warning.ts';
-import { hostNextTick } from '../node-internals/host/originals.ts';
 import { OF_NODE, processFacts } from './process-facts.ts';
 
 /** How the process was started. */
@@ -20,6 +19,7 @@ export interface ProcessStart {
 export interface ProcessDoors {
   readonly clocks: Clocks;
   readonly pid: number;
+  readonly nextTick: typeof process.nextTick;
   readonly print: (descriptor: number, bytes: Uint8Array) => void;
   /** Ends the process; does not return. */
   exit(code?: number): never;
@@ -61,7 +61,7 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
     env: environmentOf(env),
     argv: [...start.argv],
     pid: doors.pid,
-    nextTick: hostNextTick,
+    nextTick: doors.nextTick,
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(clocks.monotonicUs) * NS }),
     uptime: () => clocks.uptimeUs / 1e6,
     cwd: () => state.cwd,

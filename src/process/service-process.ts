@@ -7,6 +7,7 @@ import { Trace } from '../sim/engine/trace.ts';
 import { BuiltIns } from './built-ins.ts';
 import { Chance } from './chance.ts';
 import { Clocks } from './clocks.ts';
+import { createNextTick } from './isolation/job-queues.ts';
 import { ProcessIsolation } from './isolation/process-isolation.ts';
 import { LogLines } from './log-lines.ts';
 import type { Machines } from './machines.ts';
@@ -73,6 +74,7 @@ export class ServiceProcess implements NodeProgram {
       {
         clocks,
         pid: 100 + env.incarnation,
+        nextTick: createNextTick(site),
         print: this.#lines.print,
         exit: (code) => this.#life.exit(code),
         signal: (name) => {

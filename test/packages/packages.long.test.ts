@@ -8,6 +8,7 @@ import { simulation } from '../../src/scenario/own-simulation.ts';
 import { runScenario } from '../../src/scenario/run.ts';
 import { servicesReady } from '../../src/scenario/services.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { expectUnchangedAfterTest } from '../process/project-files.ts';
 import { ofNode, rows, type Row } from './rows.ts';
 
 const folder = import.meta.dirname;
@@ -47,6 +48,7 @@ it.each(Object.entries({ ...rows, ...ofNode }))(
   '%s answers before it is killed and after, and one seed is one run',
   async (_, row) => {
     process.chdir(folder);
+    expectUnchangedAfterTest(folder);
     const first = await askTwice(row);
     expect(first).toEqual({
       answers: [row.answer, row.answer],

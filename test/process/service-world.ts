@@ -8,6 +8,7 @@ import type { Machines } from '../../src/process/machines.ts';
 import { SharedRealm } from '../../src/process/shared-realm.ts';
 import { ServiceProcess, type ServiceStart } from '../../src/process/service-process.ts';
 import { buildWorld, type BuiltWorld, type WorldOptions } from '../sim/support/build-world.ts';
+import { expectUnchangedAfterTest } from './project-files.ts';
 
 export interface ServiceWorldOptions extends Omit<WorldOptions, 'nodes'> {
   readonly services: Readonly<Record<string, ServiceStart>>;
@@ -35,6 +36,7 @@ export function serviceWorld({
   lines = null,
   ...options
 }: ServiceWorldOptions): ServiceWorld {
+  expectUnchangedAfterTest(project);
   const made: { machines?: Machines } = {};
   const nodes = Object.entries(services).map(([name, start]) => [
     name,

@@ -1,7 +1,10 @@
 import assert from 'node:assert';
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+import { Blob, File } from 'node:buffer';
 import { Console } from 'node:console';
+import crypto from 'node:crypto';
 import { EventEmitter } from 'node:events';
+import { Interface } from 'node:readline';
 import stream from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import { inspect } from 'node:util';
@@ -30,13 +33,21 @@ function listSharedObjects(): object[] {
     ...roots.flatMap((root) => names.map((name) => root[name])),
     ...HIDDEN_PROTOTYPES,
     ...[HostDate, AbortSignal, EventEmitter, StringDecoder, Console, assert, inspect],
-    ...[AsyncLocalStorage, AsyncResource],
+    ...[AsyncLocalStorage, AsyncResource, Blob, File, Interface],
+    ...[crypto, Intl].flatMap(listClasses),
     ...[stream, Readable, Writable, Duplex, Transform, PassThrough],
   ];
   return [...roots, ...values]
     .filter(isObject)
     .flatMap((value) => [value, (value as { readonly prototype?: unknown }).prototype])
     .filter(isObject);
+}
+
+/** Reads descriptors, because some exports are getters that print a deprecation warning. */
+function listClasses(namespace: object): unknown[] {
+  return Object.entries(Object.getOwnPropertyDescriptors(namespace))
+    .filter(([name]) => /^[A-Z]/.test(name))
+    .map(([, { value }]) => value as unknown);
 }
 
 function isObject(value: unknown): value is object {

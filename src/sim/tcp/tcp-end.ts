@@ -170,7 +170,7 @@ export class TcpEnd implements Notice {
     this.#end();
   }
 
-  /** The machine has lost its power: no segment is sent, and no timer or notice follows. */
+  /** Ends without a trace, as in a power loss: no segment, timer or notice follows. */
   vanish(): void {
     this.owner = null;
     this.#end();

@@ -107,7 +107,8 @@ export class TcpMachine implements SocketFaults {
     );
     if (isTaken) return null;
     const listener = new TcpListener(this, { address, port }, backlog, onConnection);
-    this.#listeners.push(listener);
+    // Promise jobs of a process that has just ended still run, and must leave nothing behind.
+    if (!this.host.isDown) this.#listeners.push(listener);
     return listener;
   }
 
@@ -121,6 +122,10 @@ export class TcpMachine implements SocketFaults {
       serverAddress: address,
     };
     const end = new TcpEnd(this, peer, route);
+    if (this.host.isDown) {
+      end.vanish();
+      return end;
+    }
     end.owner = owner;
     end.observer = this.createObserver?.(end) ?? null;
     this.#ends.set(keyOf(route), end);
@@ -198,7 +203,8 @@ export class TcpMachine implements SocketFaults {
   }
 
   unlisten(listener: TcpListener): void {
-    this.#listeners.splice(this.#listeners.indexOf(listener), 1);
+    const at = this.#listeners.indexOf(listener);
+    if (at >= 0) this.#listeners.splice(at, 1);
   }
 
   forget(end: TcpEnd): void {
