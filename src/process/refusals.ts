@@ -71,7 +71,12 @@ export class Refusals {
     const { env, host, isLeft } = this.#site;
     if (isLeft) return;
     const isProbe = host.simulation.nowUs === this.#startUs;
-    host.simulation.limits.tolerate({ node: env.name, feature, message, error, isProbe });
+    host.simulation.limits.tolerate({
+      node: env.name,
+      feature,
+      message,
+      ...(isProbe ? { probeError: error.message } : {}),
+    });
   }
 }
 

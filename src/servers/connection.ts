@@ -1,4 +1,5 @@
 import type { EndOwner, TcpEnd } from '../sim/tcp/tcp-end.ts';
+import { rejectUse, TLS_ADVICE } from './unsupported.ts';
 
 export interface ConnectionEvents {
   received(bytes: Buffer): void;
@@ -13,6 +14,7 @@ export class Connection implements EndOwner {
   #unsent: Uint8Array[] = [];
   #isEnding = false;
   #isOver = false;
+  #hasReceived = false;
 
   constructor(end: TcpEnd, events: ConnectionEvents) {
     this.#end = end;
@@ -30,6 +32,11 @@ export class Connection implements EndOwner {
     if (this.#isOver || this.#isEnding || bytes.length === 0) return;
     this.#unsent.push(bytes);
     if (this.#unsent.length === 1) this.writable();
+  }
+
+  /** Reports that the client used a feature that only the real server has. */
+  reject(feature: string, advice?: string): void {
+    rejectUse(this.#end, feature, advice);
   }
 
   /** Closes when everything is written. */
@@ -50,8 +57,13 @@ export class Connection implements EndOwner {
   }
 
   received(bytes: Uint8Array): void {
-    if (!this.#isEnding)
-      this.#events.received(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    if (!this.#hasReceived && isTlsHandshake(buffer)) {
+      this.reject('TLS', TLS_ADVICE);
+      this.end();
+    }
+    this.#hasReceived = true;
+    if (!this.#isEnding) this.#events.received(buffer);
   }
 
   ended(): void {
@@ -90,4 +102,9 @@ export class Connection implements EndOwner {
     this.#unsent = [];
     this.#events.closed();
   }
+}
+
+/** The simulated `tls` module starts with a handshake record that holds JSON. */
+function isTlsHandshake(bytes: Buffer): boolean {
+  return bytes[0] === 0x16 && bytes[1] === 0x03 && bytes.toString('latin1', 5, 7) === '{"';
 }

@@ -43,6 +43,11 @@ export class FramedConnection {
     this.#socket.write(bytes);
   }
 
+  /** Reports that the client used a feature that only the real server has. */
+  reject(feature: string, advice?: string): void {
+    this.#socket.reject(feature, advice);
+  }
+
   close(): void {
     this.#isOver = true;
     this.#socket.end();

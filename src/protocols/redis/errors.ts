@@ -29,3 +29,8 @@ export function invalidExpireTime(verb: string): ErrorReply {
 export function notModelled(what: string): ErrorReply {
   return error(`ERR ${what} is not simulated by splitbrain`);
 }
+
+/** Returns the argument of {@link notModelled} if that function made the error, and null otherwise. */
+export function findNotModelled({ error: text }: ErrorReply): string | null {
+  return /^ERR (.+) is not simulated by splitbrain$/.exec(text)?.[1] ?? null;
+}

@@ -23,6 +23,7 @@ export {
   NOT_INTEGER,
   SNAPSHOT_FAILING,
   SYNTAX,
+  findNotModelled,
   notModelled,
   wrongArity,
 } from './errors.ts';

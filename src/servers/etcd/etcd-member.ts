@@ -162,7 +162,7 @@ export class EtcdMember extends EtcdServer {
     const method = this.#methods[name];
     if (method !== undefined) return method;
     return (call) => {
-      call.end(STATUS.unimplemented, `etcdserver: the simulated etcd has no ${name}`);
+      rejectCall(call, name);
       return { message: () => undefined };
     };
   }
@@ -189,6 +189,11 @@ export class EtcdMember extends EtcdServer {
       });
     }),
     'KV/Txn': unary(messages.txnRequest, (request, call) => {
+      const unsupported = findUnsupported(request);
+      if (unsupported !== null) {
+        rejectCall(call, unsupported);
+        return;
+      }
       const refusal = refusalOf(request);
       if (refusal !== null) {
         call.end(...refusal);
@@ -213,7 +218,7 @@ export class EtcdMember extends EtcdServer {
     }),
     'Lease/LeaseGrant': unary(messages.leaseRequest, ({ TTL, ID }, call) => {
       if (ID !== 0) {
-        call.end(STATUS.unimplemented, 'etcdserver: the simulated etcd numbers leases itself');
+        rejectCall(call, 'lease IDs chosen by the client');
         return;
       }
       const { electionTimeoutMinUs } = this.config.raft;
@@ -353,19 +358,25 @@ function deletedOf(gone: readonly KeyValue[], isShown: boolean) {
   return { deleted: gone.length, prev_kvs: isShown ? gone.map(messageOf) : [] };
 }
 
-/** What a real server refuses, and what this one cannot do. */
+function rejectCall(call: Call, feature: string): void {
+  call.reject(`${feature} (etcd)`);
+  call.end(STATUS.unimplemented, `etcdserver: the simulated etcd has no ${feature}`);
+}
+
+function findUnsupported({ success, failure }: TxnRequest): string | null {
+  const operations = [...success, ...failure];
+  if (operations.some((one) => one!.request_txn != null)) return 'nested transactions';
+  return operations.some((one) => (one!.request_range?.revision ?? 0) > 0)
+    ? 'earlier revisions within transactions'
+    : null;
+}
+
+/** What a real server refuses. */
 function refusalOf({
   success,
   failure,
 }: TxnRequest): readonly [status: number, text: string] | null {
   for (const operations of [success, failure]) {
-    if (operations.some((one) => one!.request_txn != null))
-      return [STATUS.unimplemented, 'etcdserver: the simulated etcd has no nested transactions'];
-    if (operations.some((one) => (one!.request_range?.revision ?? 0) > 0))
-      return [
-        STATUS.unimplemented,
-        'etcdserver: the simulated etcd has no earlier revisions within transactions',
-      ];
     const keys = operations.flatMap((one) => one!.request_put?.key ?? []);
     if (new Set(keys).size < keys.length)
       return [STATUS.invalidArgument, 'etcdserver: duplicate key given in txn request'];

@@ -29,6 +29,8 @@ const ANSWER: readonly Header[] = [
 export interface Call {
   readonly send: (message: Uint8Array) => void;
   readonly end: (status?: number, text?: string) => void;
+  /** Reports that the call needs a feature that only the real server has. The caller still ends it. */
+  readonly reject: (feature: string) => void;
 }
 
 /** What a method does with a call. */
@@ -82,6 +84,7 @@ class GrpcConnection {
         this.#calls.get(id)?.sendTrailers();
       },
       foreign: () => {
+        this.#socket.reject('HTTP/1.1 on a gRPC port', 'Use a gRPC client.');
         this.#socket.end();
       },
       settings: nothing,
@@ -110,9 +113,16 @@ class GrpcConnection {
 
   #begin(id: number, headers: readonly Header[]): void {
     const path = headers.find(([name]) => name === ':path')?.[1] ?? '';
-    const call = new GrpcCall(this.#http, this.#http.streams.get(id)!, () => {
-      this.flush();
-    });
+    const call = new GrpcCall(
+      this.#http,
+      this.#http.streams.get(id)!,
+      () => {
+        this.flush();
+      },
+      (feature) => {
+        this.#socket.reject(feature);
+      },
+    );
     this.#calls.set(id, call);
     const method = this.#methods(path);
     if (method === null) call.end(STATUS.unimplemented, `unknown method ${path}`);
@@ -122,6 +132,7 @@ class GrpcConnection {
 
 class GrpcCall implements Call {
   callee: Callee | null = null;
+  readonly reject: Call['reject'];
   readonly #http: Http2Connection;
   readonly #stream: Stream;
   readonly #flush: () => void;
@@ -130,7 +141,8 @@ class GrpcCall implements Call {
   #hasAnswered = false;
   #isOver = false;
 
-  constructor(http: Http2Connection, stream: Stream, flush: () => void) {
+  constructor(http: Http2Connection, stream: Stream, flush: () => void, reject: Call['reject']) {
+    this.reject = reject;
     this.#http = http;
     this.#stream = stream;
     this.#flush = flush;
@@ -180,6 +192,7 @@ class GrpcCall implements Call {
       const end = PREFIX_BYTES + this.#rest.readUInt32BE(1);
       if (this.#rest.length < end) return;
       if (this.#rest[0] !== 0) {
+        this.reject('gRPC compression');
         this.end(STATUS.unimplemented, 'packed messages are not understood');
         return;
       }

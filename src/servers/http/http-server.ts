@@ -6,11 +6,16 @@ import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
+import { rejectPort } from '../unsupported.ts';
 import type { HttpSettings } from './options.ts';
 import type { HttpRecord } from './record.ts';
 import { BadRequest, RequestReader, type RawRequest } from './request-reader.ts';
 import { routeOf, type HttpAnswer, type HttpRequest, type HttpRoutes } from './routes.ts';
 
+const HTTPS_PORT = 443;
+const HTTP2_PREFACE = 'PRI * HTTP/2.0';
+const OWN_STUB_ADVICE = 'Write this stub as a service with an entry file of its own.';
+const CONTINUE = Buffer.from('HTTP/1.1 100 Continue\r\n\r\n');
 const BACKLOG = 511;
 const TIMER = 'answers ';
 const CAN_NOT: HttpAnswer = { status: 503, body: { error: 'service unavailable' } };
@@ -50,6 +55,12 @@ export class HttpServer implements NodeProgram {
   }
 
   onStart(): void {
+    rejectPort(
+      this.#tcp.machineOf(this.#env.id),
+      HTTPS_PORT,
+      'HTTPS',
+      'Use an http:// URL in simulations.',
+    );
     const place = { address: ANY_ADDRESS, port: this.#settings.port };
     this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
       const client: Client = { end, reader: new RequestReader(), connection: null, isBusy: false };
@@ -76,7 +87,10 @@ export class HttpServer implements NodeProgram {
     if (client.isBusy) return;
     try {
       const raw = client.reader.next();
+      if (client.reader.takeContinue()) client.connection?.write(CONTINUE);
       if (raw === null) return;
+      if (raw.headers['upgrade']?.toLowerCase() === 'websocket')
+        client.connection?.reject('WebSockets', OWN_STUB_ADVICE);
       client.isBusy = true;
       this.#count += 1;
       const name = `${TIMER}${this.#count}`;
@@ -85,6 +99,7 @@ export class HttpServer implements NodeProgram {
       this.#env.setTimer(name, this.#random.between(leastMs * 1_000, greatestMs * 1_000));
     } catch (thrown) {
       if (!(thrown instanceof BadRequest)) throw thrown;
+      if (thrown.message === HTTP2_PREFACE) client.connection?.reject('HTTP/2', OWN_STUB_ADVICE);
       client.connection?.write(answerBytes({ status: 400, body: 'bad request' }, true));
       client.connection?.end();
     }

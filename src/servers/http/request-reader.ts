@@ -16,6 +16,14 @@ const HEAD_END = '\r\n\r\n';
 /** HTTP/1.1 requests out of a connection's bytes. */
 export class RequestReader {
   #bytes: Buffer = Buffer.alloc(0);
+  #continue: 'unasked' | 'due' | 'sent' = 'unasked';
+
+  /** True once for each request whose body is held back by `Expect: 100-continue`. */
+  takeContinue(): boolean {
+    if (this.#continue !== 'due') return false;
+    this.#continue = 'sent';
+    return true;
+  }
 
   push(bytes: Buffer): void {
     this.#bytes = Buffer.concat([this.#bytes, bytes]);
@@ -39,7 +47,10 @@ export class RequestReader {
     const found = /chunked/i.test(headers['transfer-encoding'] ?? '')
       ? this.#chunks(from)
       : this.#sized(from, headers['content-length'] ?? '0');
+    if (this.#continue === 'unasked' && /100-continue/i.test(headers['expect'] ?? ''))
+      this.#continue = 'due';
     if (found === null) return null;
+    this.#continue = 'unasked';
     this.#bytes = this.#bytes.subarray(found.end);
     return { method, target, headers, body: found.body };
   }

@@ -1,6 +1,7 @@
 import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import { FramedConnection } from '../framed-connection.ts';
 import { KafkaReader, KafkaWriter } from './records.ts';
+import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
 
 /** `socket.request.max.bytes` */
 const LONGEST_REQUEST = 104_857_600;
@@ -13,6 +14,8 @@ export interface Request {
   readonly version: number;
   readonly client: string;
   readonly reader: KafkaReader;
+  /** Reports that the request needs a feature that only a real broker has. */
+  readonly reject: (feature: string) => void;
 }
 
 export interface Doors {
@@ -48,7 +51,10 @@ export class ClientConnection {
     const correlation = reader.int32();
     const client = reader.text();
     this.#requests.wait();
-    const isKnown = this.#doors.serve({ key, version, client, reader }, (write) => {
+    const reject = (feature: string): void => {
+      this.#requests.reject(`${feature} (Kafka)`);
+    };
+    const isKnown = this.#doors.serve({ key, version, client, reader, reject }, (write) => {
       this.#requests.goOn(() => {
         if (write === null) return;
         const writer = new KafkaWriter().int32(correlation);
@@ -57,7 +63,9 @@ export class ClientConnection {
         this.#requests.write(new KafkaWriter().int32(bytes.length).piece(bytes).take());
       });
     });
-    if (!isKnown) this.#refuse(`the simulated Kafka has no request ${key} in version ${version}`);
+    if (isKnown) return;
+    reject(UNSUPPORTED_APIS.get(key) ?? `version ${version} of request ${key}`);
+    this.#refuse(`the simulated Kafka has no request ${key} in version ${version}`);
   }
 
   #refuse(why: string): void {

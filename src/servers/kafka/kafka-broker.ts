@@ -8,6 +8,7 @@ import { LogRequests } from './log-requests.ts';
 import { Offsets } from './offsets.ts';
 import { ERROR } from './records.ts';
 import { Topics } from './topics.ts';
+import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
 
 const BACKLOG = 50;
 const API_VERSIONS = 18;
@@ -124,6 +125,7 @@ export class KafkaBroker implements NodeProgram, Doors {
   #tellVersions(version: number, answer: Answer): void {
     const isKnown = version <= NEWEST_API_VERSIONS;
     const all = [...this.#apis.values()].map((api) => [api.key, api.version, api.version] as const);
+    for (const key of UNSUPPORTED_APIS.keys()) all.push([key, 0, 0]);
     answer((writer) => {
       writer.int16(isKnown ? ERROR.none : UNSUPPORTED_VERSION);
       writer.list([...all, [API_VERSIONS, 0, NEWEST_API_VERSIONS] as const], ([key, from, to]) => {

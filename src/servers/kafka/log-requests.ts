@@ -1,5 +1,5 @@
 import type { Api } from './api.ts';
-import type { Answer } from './client-connection.ts';
+import type { Answer, Request } from './client-connection.ts';
 import { topicsIn } from './group-requests.ts';
 import { ERROR, type ErrorCode, type KafkaWriter } from './records.ts';
 import type { Topics } from './topics.ts';
@@ -60,11 +60,11 @@ export class LogRequests {
     {
       key: 0,
       version: 5,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader, reject }, answer) => {
         const isTransactional = reader.nullableText() !== null;
         const acks = reader.int16();
         reader.int32();
-        if (isTransactional) this.#doors.log('the simulated Kafka has no transactions');
+        if (isTransactional) this.#reject('transactions', reject);
         const topics = topicsIn(reader, () => [reader.int32(), reader.data()] as const);
         const results = topics.map(({ topic, partitions }) => ({
           topic,
@@ -167,7 +167,7 @@ export class LogRequests {
     {
       key: 19,
       version: 2,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader, reject }, answer) => {
         const topics = reader.list(() => ({
           name: reader.text(),
           partitions: reader.int32(),
@@ -179,7 +179,7 @@ export class LogRequests {
         const isTrial = reader.bool();
         const results = topics.map((topic) => ({
           name: topic.name,
-          ...(this.#refusalOf(topic) ?? this.#create(topic, isTrial)),
+          ...(this.#refusalOf(topic, reject) ?? this.#create(topic, isTrial)),
         }));
         this.#doors.whenSynced(() => {
           answer((writer) => {
@@ -206,9 +206,9 @@ export class LogRequests {
     {
       key: 22,
       version: 1,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader, reject }, answer) => {
         const isTransactional = reader.nullableText() !== null;
-        if (isTransactional) this.#doors.log('the simulated Kafka has no transactions');
+        if (isTransactional) this.#reject('transactions', reject);
         answer((writer) => {
           writer.int32(0).int16(isTransactional ? ERROR.transactionalIdRefused : ERROR.none);
           writer.int64(isTransactional ? -1 : this.#doors.newProducer()).int16(0);
@@ -299,16 +299,22 @@ export class LogRequests {
   }
 
   /** kafkajs tells the code alone; the text is in the log, too. */
-  #refusalOf({ replicas, assigned, settings }: Wanted): Refusal | null {
+  #refusalOf({ replicas, assigned, settings }: Wanted, reject: Request['reject']): Refusal | null {
     const [setting] = settings;
     const [error, what] =
       replicas > 1 || assigned.length > 0
         ? [ERROR.invalidReplicationFactor, 'more than one broker']
         : [ERROR.invalidConfig, setting?.[0]];
     if (what === undefined) return null;
-    const text = `the simulated Kafka has no ${what}`;
+    return { error, text: this.#reject(what, reject) };
+  }
+
+  /** Returns the text for the client. */
+  #reject(feature: string, reject: Request['reject']): string {
+    const text = `the simulated Kafka has no ${feature}`;
     this.#doors.log(text);
-    return { error, text };
+    reject(feature);
+    return text;
   }
 }
 

@@ -12,15 +12,21 @@ export class Operators {
   /** The line that is carried out. */
   line = 0;
   turns = 0;
+  onUnsupported: ((feature: string) => void) | null = null;
 
   fail(text: string): never {
     throw new LuaError(`user_script:${this.line}: ${text}`);
   }
 
+  /** Fails on something that Lua in Redis supports and this interpreter does not. */
+  reject(feature: string): never {
+    this.onUnsupported?.(feature);
+    return this.fail(`${feature} is not simulated by splitbrain`);
+  }
+
   turn(): void {
     this.turns += 1;
-    if (this.turns > MOST_TURNS)
-      this.fail('a script that does not end is not simulated by splitbrain');
+    if (this.turns > MOST_TURNS) this.reject(`a loop of more than ${MOST_TURNS} iterations`);
   }
 
   #handler(value: LuaValue, event: string): LuaValue {

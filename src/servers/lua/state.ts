@@ -19,7 +19,14 @@ const MISSING = [
   'collectgarbage',
   'getfenv',
   'setfenv',
+  'gcinfo',
 ];
+const MISSING_FUNCTIONS = {
+  cjson: ['new'],
+  math: ['frexp'],
+  string: ['dump'],
+  table: ['foreach', 'foreachi'],
+};
 
 /** One Lua as Redis sets it up: scripts share it, and cannot make globals. */
 export class LuaState {
@@ -38,6 +45,10 @@ export class LuaState {
     this.define('cjson', cjsonLibrary(lua));
     this.define('cmsgpack', cmsgpackLibrary(lua));
     this.define('os', library(lua, { clock: () => 0 }));
+    for (const [owner, names] of Object.entries(MISSING_FUNCTIONS)) {
+      const table = this.#globals.get(owner) as LuaTable;
+      for (const name of names) table.set(name, () => lua.reject(`${owner}.${name}`));
+    }
     this.define('_G', this.#globals);
     this.define('_VERSION', 'Lua 5.1');
     const metatable = new LuaTable();
@@ -45,7 +56,7 @@ export class LuaState {
       '__index',
       native(lua, '', ({ all: [, name] }) =>
         MISSING.includes(name as string)
-          ? lua.fail(`'${name as string}' of Lua is not simulated by splitbrain`)
+          ? lua.reject(name as string)
           : lua.fail(
               `Script attempted to access nonexistent global variable '${lua.textOf(name)}'`,
             ),

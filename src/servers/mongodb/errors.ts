@@ -1,5 +1,7 @@
 import type { Document } from './values.ts';
 
+const NOT_IMPLEMENTED = 238;
+
 /** An error as MongoDB answers it. */
 export class MongoFailure extends Error {
   readonly code: number;
@@ -41,4 +43,12 @@ export const typeMismatch = (text: string): MongoFailure =>
 
 /** Not MongoDB's word: what a real server would have done, and this one cannot. */
 export const notSimulated = (what: string): MongoFailure =>
-  new MongoFailure(238, 'NotImplemented', `${what} is not simulated by splitbrain`);
+  new MongoFailure(NOT_IMPLEMENTED, 'NotImplemented', `${what} is not simulated by splitbrain`);
+
+/** Returns the argument of {@link notSimulated} if that function made the error, and null otherwise. */
+export function findNotSimulated(code: unknown, message: string): string | null {
+  if (code !== NOT_IMPLEMENTED) return null;
+  return (
+    /^(?:.* :: caused by :: )?(.+) is not simulated by splitbrain$/s.exec(message)?.[1] ?? null
+  );
+}

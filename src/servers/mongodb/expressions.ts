@@ -1,6 +1,7 @@
 import { dateOperators } from './date-operators.ts';
-import { badValue, notSimulated } from './errors.ts';
+import { badValue, MongoFailure, notSimulated } from './errors.ts';
 import { partsOf, valueAt } from './paths.ts';
+import { REAL_EXPRESSIONS } from './real-names.ts';
 import {
   compare,
   isDocument,
@@ -54,7 +55,10 @@ function operationOf(name: string, operand: Value): Expression {
   const form = forms.get(name);
   if (form !== undefined) return form(operand);
   const operator = operators.get(name) ?? dateOperators.get(name);
-  if (operator === undefined) throw notSimulated(`${name} in an expression`);
+  if (operator === undefined)
+    throw REAL_EXPRESSIONS.has(name)
+      ? notSimulated(`${name} in an expression`)
+      : new MongoFailure(168, 'InvalidPipelineOperator', `Unrecognized expression '${name}'`);
   const args = (isList(operand) ? operand : [operand]).map(expressionOf);
   return (variables) => operator(...args.map((arg) => arg(variables)));
 }

@@ -2,6 +2,7 @@ import { badValue, notSimulated } from './errors.ts';
 import { expressionOf } from './expressions.ts';
 import type { Variables } from './expressions.ts';
 import { candidates, found, partsOf } from './paths.ts';
+import { REAL_QUERY_OPERATORS } from './real-names.ts';
 import {
   compare,
   isDocument,
@@ -34,7 +35,7 @@ function clauseOf(name: string, value: Value, variables: Variables): Filter {
     return (document) =>
       isTrue(expression(new Map([...variables, ['ROOT', document], ['CURRENT', document]])));
   }
-  if (!['$and', '$or', '$nor'].includes(name)) throw notSimulated(`${name} in a query`);
+  if (!['$and', '$or', '$nor'].includes(name)) throw unknownOperator(name);
   if (!isList(value) || value.length === 0) throw badValue(`${name} must be a nonempty array`);
   const filters = value.map((one) => filterOf(one as Document, variables));
   if (name === '$and') return (document) => filters.every((filter) => filter(document));
@@ -58,7 +59,7 @@ function conditionOf(value: Value, variables: Variables): Test {
     if (name === '$options') return [];
     if (name === '$regex') return [regexTest(regexOf(operand, value.get('$options')))];
     const operator = operators.get(name);
-    if (operator === undefined) throw notSimulated(`${name} in a query`);
+    if (operator === undefined) throw unknownOperator(name);
     return [operator(operand, variables)];
   });
   return (values, whole) => tests.every((test) => test(values, whole));
@@ -165,6 +166,13 @@ export function regexOf(value: Value, options?: Value): RegExp {
   const end = text.lastIndexOf('/');
   const flags = (options as string | undefined) ?? text.slice(end + 1);
   const unknown = /[^imsu]/.exec(flags);
-  if (unknown !== null) throw notSimulated(`the option ${unknown[0]} of a regular expression`);
+  if (unknown?.[0] === 'x') throw notSimulated('the option x of a regular expression');
+  if (unknown !== null) throw badValue(`invalid flag in regex options: ${unknown[0]}`);
   return new RegExp(text.slice(0, end), flags);
+}
+
+function unknownOperator(name: string): Error {
+  return REAL_QUERY_OPERATORS.has(name)
+    ? notSimulated(`${name} in a query`)
+    : badValue(`unknown operator: ${name}`);
 }

@@ -8,7 +8,7 @@ import { catalogueCommands } from './catalogue-commands.ts';
 import { refuseOptions } from './command.ts';
 import type { Call, Command } from './command.ts';
 import { Cursors } from './cursors.ts';
-import { MongoFailure } from './errors.ts';
+import { findNotSimulated, MongoFailure, notSimulated } from './errors.ts';
 import { filterOf } from './filters.ts';
 import { greeting, serverCommands, watchUs } from './greeting.ts';
 import { Journal } from './journal.ts';
@@ -16,6 +16,7 @@ import { answerTo, MessageReader } from './messages.ts';
 import type { Request } from './messages.ts';
 import type { MongodbSettings } from './options.ts';
 import { readingCommands } from './reading-commands.ts';
+import { REAL_COMMANDS } from './real-names.ts';
 import { Store } from './store.ts';
 import { Held, Transactions } from './transactions.ts';
 import { dateOf, documentOf, isDocument, isNumber, keyOf } from './values.ts';
@@ -127,8 +128,15 @@ export class MongodbServer implements NodeProgram {
     const connection = new Connection(end, {
       received: (bytes) => {
         reader.push(bytes);
-        for (let one = reader.next(); one !== null; one = reader.next())
-          this.#serve({ connection, request: one });
+        try {
+          for (let one = reader.next(); one !== null; one = reader.next())
+            this.#serve({ connection, request: one });
+        } catch (error) {
+          // The request could not be decoded, so it cannot be answered either.
+          if (!(error instanceof MongoFailure)) throw error;
+          reportUnsupported(connection, failureOf(error));
+          connection.end();
+        }
       },
       closed: () => {
         this.#waiting = this.#waiting.filter((one) => one.connection !== connection);
@@ -153,6 +161,7 @@ export class MongodbServer implements NodeProgram {
       this.#waiting.push(one);
       return;
     }
+    reportUnsupported(connection, answer);
     this.#journal.write(this.#store.takeEffects());
     if (!request.isSilent) {
       this.#answers += 1;
@@ -253,11 +262,9 @@ export class MongodbServer implements NodeProgram {
       });
     const command = commands.get(name);
     if (command === undefined)
-      throw new MongoFailure(
-        59,
-        'CommandNotFound',
-        `no such command: '${name}' (it is not simulated by splitbrain)`,
-      );
+      throw REAL_COMMANDS.has(name)
+        ? notSimulated(`the command ${name}`)
+        : new MongoFailure(59, 'CommandNotFound', `no such command: '${name}'`);
     const random = this.#env.random('mongodb');
     const given = body.get('let');
     const call: Call = {
@@ -305,6 +312,20 @@ export class MongodbServer implements NodeProgram {
     });
     this.#journal.write(this.#store.takeEffects());
   }
+}
+
+/** Rejects what the answer says that only a real server or a real replica set can do. */
+function reportUnsupported(connection: Connection, answer: Document): void {
+  const writeErrors = (answer.get('writeErrors') ?? []) as readonly Document[];
+  for (const error of [answer, ...writeErrors]) {
+    const feature = findNotSimulated(error.get('code'), error.get('errmsg') as string);
+    if (feature !== null) connection.reject(`${feature} (MongoDB)`);
+  }
+  if (answer.has('writeConcernError'))
+    connection.reject(
+      'a MongoDB write concern with w > 1',
+      "The replica set has one member: use w: 'majority'.",
+    );
 }
 
 const commandOf = (body: Document): string => [...body.keys()][0] ?? '';

@@ -1,10 +1,11 @@
 import type { RandomStream } from '../../sim/engine/random.ts';
-import { badValue, notSimulated } from './errors.ts';
+import { badValue, MongoFailure, notSimulated } from './errors.ts';
 import { average, distinct, expressionOf, extreme, sum } from './expressions.ts';
 import type { Variables } from './expressions.ts';
 import { filterOf } from './filters.ts';
 import { changed, partsOf, valueAt } from './paths.ts';
 import { projectionOf } from './projections.ts';
+import { REAL_ACCUMULATORS, REAL_STAGES } from './real-names.ts';
 import { orderOf } from './sorting.ts';
 import { documentOf, isDocument, isList, keyOf } from './values.ts';
 import type { Document, Value } from './values.ts';
@@ -23,7 +24,10 @@ export function pipelineOf(stages: readonly Document[], surroundings: Surroundin
   const steps = stages.map((stage) => {
     const [name = '', operand = null] = [...stage][0] ?? [];
     const make = makers.get(name);
-    if (make === undefined) throw notSimulated(`the stage ${name}`);
+    if (make === undefined)
+      throw REAL_STAGES.has(name)
+        ? notSimulated(`the stage ${name}`)
+        : new MongoFailure(40_324, 'Location40324', `Unrecognized pipeline stage name: '${name}'`);
     return make(operand, surroundings);
   });
   return (documents) => steps.reduce((rest, step) => step(rest), documents);
@@ -130,7 +134,10 @@ const group: Maker = (operand, { variables }) => {
   const made = Object.entries(fields).map(([name, value]) => {
     const [kind = '', of = null] = isDocument(value) ? ([...value][0] ?? []) : [];
     const accumulate = accumulators.get(kind);
-    if (accumulate === undefined) throw notSimulated(`${kind} in $group`);
+    if (accumulate === undefined)
+      throw REAL_ACCUMULATORS.has(kind)
+        ? notSimulated(`${kind} in $group`)
+        : new MongoFailure(15_952, 'Location15952', `unknown group operator '${kind}'`);
     return { name, accumulate, expression: expressionOf(of) };
   });
   return (documents) => {

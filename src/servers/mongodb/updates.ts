@@ -4,6 +4,7 @@ import type { Variables } from './expressions.ts';
 import { elementTest, filterOf } from './filters.ts';
 import { orderOf } from './sorting.ts';
 import { changed, found, partsOf, valueAt } from './paths.ts';
+import { REAL_UPDATE_OPERATORS } from './real-names.ts';
 import { pipelineOf } from './stages.ts';
 import type { Surroundings } from './stages.ts';
 import { compare, isDocument, isEqual, isList, isNumber, shown, typeOf } from './values.ts';
@@ -49,7 +50,9 @@ export function updateOf({ query, update, arrayFilters, surroundings }: Change):
   const steps = [...update].flatMap(([name, fields]) => {
     const operator = operators.get(name);
     if (operator === undefined && name !== '$rename' && name !== '$setOnInsert')
-      throw notSimulated(`${name} in an update`);
+      throw REAL_UPDATE_OPERATORS.has(name)
+        ? notSimulated(`${name} in an update`)
+        : new MongoFailure(9, 'FailedToParse', `Unknown modifier: ${name}`);
     return [...(fields as Document)].map(([path, operand]) => {
       const target = name === '$rename' ? (operand as string) : path;
       return { name, operator, path, operand, target: partsOf(target) };

@@ -1,6 +1,6 @@
 import { namespaceOf } from './command.ts';
 import type { Call, Command } from './command.ts';
-import { badValue, during, MongoFailure } from './errors.ts';
+import { badValue, during, MongoFailure, notSimulated } from './errors.ts';
 import { projectionOf } from './projections.ts';
 import { select } from './reading-commands.ts';
 import { fromQuery, updateOf } from './updates.ts';
@@ -12,13 +12,15 @@ const WRITE_CONFLICT = 112;
 
 /** Carries out one statement after the other. One that fails stops the later ones, unless the command is `ordered: false`. */
 function statements(
-  { body }: Call,
+  { name, body }: Call,
   all: readonly Document[],
   carryOut: (statement: Document, index: number) => void,
 ): Readonly<Record<string, Value>> {
   const writeErrors: Document[] = [];
   for (const [index, statement] of all.entries()) {
     try {
+      if (statement.has('collation') && name !== 'insert')
+        throw notSimulated(`the option collation of ${name}`);
       carryOut(statement, index);
     } catch (error) {
       if (!(error instanceof MongoFailure) || error.code === WRITE_CONFLICT) throw error;

@@ -1,4 +1,12 @@
-import { CAPABILITIES, OFFERED, packet, PLUGIN, uint32, zeroEnded } from './packets.ts';
+import {
+  CAPABILITIES,
+  OFFERED,
+  packet,
+  PLUGIN,
+  TLS_CAPABILITY,
+  uint32,
+  zeroEnded,
+} from './packets.ts';
 
 const AUTOCOMMIT = 2;
 const UTF8MB4 = 45;
@@ -22,7 +30,14 @@ export function greeting(version: string, connection: number): Buffer {
     zeroEnded(version),
     uint32(connection),
     SALT.subarray(0, 8),
-    Buffer.from([0, OFFERED & 0xff, (OFFERED >> 8) & 0xff, UTF8MB4, AUTOCOMMIT, 0]),
+    Buffer.from([
+      0,
+      OFFERED & 0xff,
+      ((OFFERED | TLS_CAPABILITY) >> 8) & 0xff,
+      UTF8MB4,
+      AUTOCOMMIT,
+      0,
+    ]),
     Buffer.from([(OFFERED >> 16) & 0xff, OFFERED >>> 24, SALT.length + 1]),
     Buffer.alloc(10),
     SALT.subarray(8),

@@ -5,12 +5,19 @@ import { ANY_ADDRESS } from '../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
 import { type Asker, Turns } from '../steps/turns.ts';
+import { TLS_ADVICE } from '../unsupported.ts';
 import { greeting } from './login.ts';
-import { COMMANDS, errorPacket, kindOf, PacketReader } from './packets.ts';
+import { COMMANDS, errorPacket, kindOf, PacketReader, TLS_CAPABILITY } from './packets.ts';
 
 const BACKLOG = 200;
 /** Nobody answers these. */
 const SILENT: readonly number[] = [COMMANDS.sendLongData, COMMANDS.closeStatement];
+const REPLICATION: readonly number[] = [
+  COMMANDS.binlogDump,
+  COMMANDS.binlogDumpGtid,
+  COMMANDS.registerReplica,
+];
+const LOAD_LOCAL = /^\s*load\s+(?:data|xml)\s+(?:\w+\s+)?local\s/i;
 
 interface Client extends Asker {
   readonly reader: PacketReader;
@@ -86,9 +93,17 @@ export class MysqlServer implements NodeProgram {
       client.connection?.end();
       return;
     }
-    if (client.isKnown && kindOf(one) === COMMANDS.changeUser) {
-      const why = 'mysql() does not change the user of a connection: open another';
-      client.connection?.write(errorPacket(1, 1_047, '08S01', why));
+    if (!client.isKnown && (one.readUInt16LE(4) & TLS_CAPABILITY) !== 0) {
+      client.connection?.reject('TLS', TLS_ADVICE);
+      client.connection?.end();
+      return;
+    }
+    const feature = client.isKnown ? findUnsupported(one) : null;
+    if (feature !== null) {
+      client.connection?.reject(`${feature} (MySQL)`);
+      client.connection?.write(
+        errorPacket(1, 1_047, '08S01', `${feature} is not simulated by splitbrain`),
+      );
       return;
     }
     client.packets.push(one);
@@ -98,4 +113,13 @@ export class MysqlServer implements NodeProgram {
     client.packets = [];
     this.#turns.ask(client, packets);
   }
+}
+
+function findUnsupported(request: Buffer): string | null {
+  const command = kindOf(request);
+  if (command === COMMANDS.changeUser) return 'changeUser';
+  if (REPLICATION.includes(command)) return 'binlog replication';
+  const isLocalLoad =
+    command === COMMANDS.query && LOAD_LOCAL.test(request.toString('latin1', 5, 200));
+  return isLocalLoad ? 'LOAD DATA LOCAL' : null;
 }

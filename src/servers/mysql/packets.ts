@@ -21,6 +21,8 @@ export const CAPABILITIES = {
   pluginAuth: 0x8_0000,
 } as const;
 export const OFFERED = Object.values(CAPABILITIES).reduce((all, one) => all | one, 0);
+/** The greeting offers TLS so that a client that needs it asks for it, and the run can name the limit. */
+export const TLS_CAPABILITY = 0x800;
 export const PLUGIN = 'mysql_native_password';
 
 /** First bytes of what clients send. */
@@ -29,11 +31,14 @@ export const COMMANDS = {
   query: 0x03,
   fieldList: 0x04,
   changeUser: 0x11,
+  binlogDump: 0x12,
+  registerReplica: 0x15,
   prepare: 0x16,
   execute: 0x17,
   sendLongData: 0x18,
   closeStatement: 0x19,
   fetch: 0x1c,
+  binlogDumpGtid: 0x1e,
 } as const;
 
 export const zeroEnded = (text: string): Buffer => Buffer.from(`${text}\0`);

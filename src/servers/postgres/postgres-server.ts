@@ -1,4 +1,5 @@
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
+import type { SuspectPeriod } from '../../sim/engine/limits.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../sim/tcp/tcp-machine.ts';
@@ -15,8 +16,13 @@ import {
   typeOf,
 } from './messages.ts';
 import type { PostgresSettings } from './options.ts';
+import { PgliteEngine } from './pglite/engine.ts';
+import { PgliteLimits } from './pglite/limits.ts';
+import { checkStartupParameters, describeTlsUse, TLS_FALLBACK_US } from './startup-limits.ts';
 
 const BACKLOG = 200;
+/** Followed by the client's number. */
+const TLS_TIMER = 'tls ';
 
 const CANCEL_REQUEST = 80_877_102;
 const SSL_REQUEST = 80_877_103;
@@ -26,6 +32,7 @@ const CLEARTEXT_PASSWORD = 3;
 const ASKING = /[QSHFcf]/;
 
 interface Client extends Asker {
+  readonly end: TcpEnd;
   readonly secret: number;
   readonly reader: MessageReader;
   isWelcome: boolean;
@@ -41,13 +48,17 @@ export class PostgresServer implements NodeProgram {
   readonly #engine: DatabaseEngine;
   readonly #clients = new Map<number, Client>();
   readonly #turns: Turns;
+  /** Clients that asked for TLS and have not continued without it, by timer name. */
+  readonly #declinedTls = new Map<string, SuspectPeriod>();
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, settings: PostgresSettings, engine: DatabaseEngine) {
     this.#tcp = tcp;
     this.#env = env;
     this.#settings = settings;
     this.#engine = engine;
-    this.#turns = new Turns(env, engine, this.#clients, '55P03');
+    const { host } = tcp.machineOf(env.id);
+    const observer = engine instanceof PgliteEngine ? new PgliteLimits(host, engine) : null;
+    this.#turns = new Turns(env, engine, this.#clients, '55P03', observer);
   }
 
   onStart(): void {
@@ -61,7 +72,10 @@ export class PostgresServer implements NodeProgram {
   }
 
   onTimer(name: string): void {
-    this.#turns.onTimer(name);
+    const declined = this.#declinedTls.get(name);
+    if (declined === undefined) this.#turns.onTimer(name);
+    else this.#tcp.simulation.limits.tolerate({ ...declined, needsFault: true });
+    this.#declinedTls.delete(name);
   }
 
   /** SIGTERM: a fast shutdown. */
@@ -77,6 +91,7 @@ export class PostgresServer implements NodeProgram {
     const client: Client = {
       id: this.#turns.nextNumber(),
       name: this.#env.nameOf(end.peer),
+      end,
       secret: this.#env.random('postgres').below(0x7fff_ffff),
       reader: new MessageReader(),
       connection: null,
@@ -114,7 +129,8 @@ export class PostgresServer implements NodeProgram {
 
   #greet(client: Client, one: Buffer): void {
     const code = one.readInt32BE(4);
-    if (code === SSL_REQUEST || code === GSS_REQUEST) client.connection?.write(Buffer.from('N'));
+    if (code === SSL_REQUEST) this.#declineTls(client);
+    else if (code === GSS_REQUEST) client.connection?.write(Buffer.from('N'));
     else if (code === CANCEL_REQUEST) {
       const other = this.#clients.get(one.readInt32BE(8));
       if (other?.secret === one.readInt32BE(12))
@@ -124,9 +140,29 @@ export class PostgresServer implements NodeProgram {
       client.connection?.end();
     } else {
       client.reader.isStarted = true;
+      this.#acceptFallback(client);
+      checkStartupParameters(client.end, one);
       if (this.#settings.password === null) this.#welcome(client);
       else client.connection?.write(message('R', int32(CLEARTEXT_PASSWORD)));
     }
+  }
+
+  /** Clients that only prefer TLS continue without it. The others fail without telling the server. */
+  #declineTls(client: Client): void {
+    const timer = `${TLS_TIMER}${client.id}`;
+    const { limits } = this.#tcp.simulation;
+    this.#declinedTls.set(timer, limits.suspect(describeTlsUse(client.end), TLS_FALLBACK_US));
+    this.#env.setTimer(timer, TLS_FALLBACK_US);
+    client.connection?.write(Buffer.from('N'));
+  }
+
+  #acceptFallback(client: Client): void {
+    const timer = `${TLS_TIMER}${client.id}`;
+    const declined = this.#declinedTls.get(timer);
+    if (declined === undefined) return;
+    declined.untilUs = this.#tcp.simulation.nowUs;
+    this.#declinedTls.delete(timer);
+    this.#env.cancelTimer(timer);
   }
 
   #checkPassword(client: Client, one: Buffer): void {

@@ -1,7 +1,7 @@
 import type { BytesReader } from '../../wire/bytes.ts';
 import type { Broker } from './broker.ts';
 import { typeOf } from './declarations.ts';
-import { AmqpError, missing } from './errors.ts';
+import { AmqpError, missing, notImplemented } from './errors.ts';
 import type { Held, Message } from './messages.ts';
 import * as methods from './methods.ts';
 import type { Method } from './methods.ts';
@@ -191,7 +191,7 @@ export class Channel {
     const { basic } = methods;
     return [
       on(basic.qos, ({ bytes, messages, is }) => {
-        if (bytes !== 0) throw missing('prefetch limits in bytes');
+        if (bytes !== 0) throw notImplemented(`prefetch_size!=0 (${bytes})`);
         if (is.global) this.#prefetchOfAll = messages;
         else this.#prefetch = messages;
         this.#doors.send(basic.qosOk, {});
@@ -232,7 +232,7 @@ export class Channel {
         this.#refuse(this.#settled(delivery, false), is.requeue);
       }),
       on(basic.recover, ({ is }) => {
-        if (!is.requeue) throw missing('basic.recover without requeue');
+        if (!is.requeue) throw notImplemented('requeue=false');
         const queues = this.#takeBack();
         this.#doors.send(basic.recoverOk, {});
         for (const queue of queues) queue.serve();
@@ -329,7 +329,7 @@ export class Channel {
     const { basic, channel, confirm } = methods;
     return [
       on(basic.publish, ({ exchange, key, is }) => {
-        if (is.immediate) throw missing('immediate=true');
+        if (is.immediate) throw notImplemented('immediate=true');
         if (exchange !== '' && this.#broker.exchange(exchange).isInternal)
           throw new AmqpError(
             'ACCESS_REFUSED',

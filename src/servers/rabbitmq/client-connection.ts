@@ -3,7 +3,7 @@ import { MalformedMessage } from '../../wire/bytes.ts';
 import { Connection } from '../connection.ts';
 import type { Broker } from './broker.ts';
 import { Channel, type ChannelDoors } from './channel.ts';
-import { AmqpError } from './errors.ts';
+import { AmqpError, missing, UnsupportedError } from './errors.ts';
 import type { Message } from './messages.ts';
 import * as methods from './methods.ts';
 import type { Method } from './methods.ts';
@@ -11,6 +11,7 @@ import { AmqpReader, AmqpWriter, tableOf } from './tables.ts';
 
 const VERSION = '3.13.7';
 const PROTOCOL = Buffer.from('AMQP\0\0\x09\x01', 'latin1');
+const AMQP_1 = /^AMQP.\x01\0\0/s;
 const FRAME = { method: 1, header: 2, body: 3, heartbeat: 8 } as const;
 const FRAME_END = 0xce;
 /** Its kind, its channel, its length, and the octet at its end. */
@@ -102,6 +103,7 @@ export class ClientConnection {
   #begin(): boolean {
     if (this.#rest.length < PROTOCOL.length) return false;
     if (!this.#rest.subarray(0, PROTOCOL.length).equals(PROTOCOL)) {
+      if (AMQP_1.test(this.#rest.toString('latin1'))) this.#socket.reject('AMQP 1.0 (RabbitMQ)');
       this.#socket.write(PROTOCOL);
       this.#socket.end();
       return false;
@@ -143,6 +145,7 @@ export class ClientConnection {
     const isMalformed = thrown instanceof MalformedMessage;
     const error = isMalformed ? new AmqpError('SYNTAX_ERROR', thrown.message) : thrown;
     if (!(error instanceof AmqpError)) throw error;
+    if (error instanceof UnsupportedError) this.#socket.reject(`${error.feature} (RabbitMQ)`);
     if (error.endsConnection || number === 0) {
       this.close(error, method);
       return;
@@ -214,14 +217,10 @@ export class ClientConnection {
       if (heartbeatS > 0) this.#doors.beatAfter(this, this.#heartbeatUs / 2);
     } else if (id === open.id) {
       const { vhost } = open.read(reader);
-      if (vhost !== '/') throw new AmqpError('NOT_ALLOWED', `vhost ${vhost} not found`);
+      if (vhost !== '/') throw missing(`virtual host ${vhost}`);
       this.#isOpen = true;
       this.#send(0, openOk, { knownHosts: '' });
-    } else
-      throw new AmqpError(
-        'NOT_IMPLEMENTED',
-        `the simulated RabbitMQ has no ${methods.nameOfMethod(id)}`,
-      );
+    } else throw missing(methods.nameOfMethod(id));
   }
 
   #logIn(mechanism: string, response: string): void {

@@ -64,5 +64,7 @@ export function typeOf(name: string): Exchange['type'] {
   const type = EXCHANGE_TYPES.find((known) => known === name);
   if (type !== undefined) return type;
   if (name === 'headers') throw missing('exchanges by headers');
+  // Plugins add these types.
+  if (name.startsWith('x-')) throw missing(`exchanges of type ${name}`);
   throw new AmqpError('COMMAND_INVALID', `unknown exchange type '${name}'`);
 }

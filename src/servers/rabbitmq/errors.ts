@@ -29,6 +29,21 @@ export class AmqpError extends Error {
   }
 }
 
+/** Something that a real RabbitMQ supports and this one does not. */
+export class UnsupportedError extends AmqpError {
+  readonly feature: string;
+
+  constructor(feature: string) {
+    super('NOT_IMPLEMENTED', `the simulated RabbitMQ has no ${feature}`);
+    this.feature = feature;
+  }
+}
+
 export function missing(what: string): AmqpError {
-  return new AmqpError('NOT_IMPLEMENTED', `the simulated RabbitMQ has no ${what}`);
+  return new UnsupportedError(what);
+}
+
+/** A part of AMQP that a real RabbitMQ does not implement either. */
+export function notImplemented(what: string): AmqpError {
+  return new AmqpError('NOT_IMPLEMENTED', what);
 }

@@ -203,7 +203,10 @@ const CLASSES: Readonly<Record<number, readonly [string, object]>> = {
   50: ['queue', queue],
   60: ['basic', basic],
   85: ['confirm', confirm],
-  90: ['tx', {}],
+  90: [
+    'tx',
+    { select: method(90, 10, {}), commit: method(90, 20, {}), rollback: method(90, 30, {}) },
+  ],
 };
 
 /** `queue.declare` */

@@ -19,7 +19,12 @@ export function queueSettingsOf(
 ): QueueSettings {
   for (const field of table.keys()) if (!KNOWN.has(field)) throw missing(`queues with ${field}`);
   const type = textIn(table, 'x-queue-type');
-  if (!TYPES.has(type)) throw missing(`queues of type '${type}'`);
+  if (type === 'stream') throw missing('stream queues');
+  if (!TYPES.has(type))
+    throw new AmqpError(
+      'PRECONDITION_FAILED',
+      `invalid arg 'x-queue-type' for queue '${name}' in vhost '/': ${type}`,
+    );
   const isQuorum = type === 'quorum';
   if (isQuorum && !is.durable)
     throw new AmqpError(

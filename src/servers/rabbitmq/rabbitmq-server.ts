@@ -2,12 +2,14 @@ import type { DiskError, NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
 import { EPOCH_MS } from '../../sim/engine/epoch.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import { ANY_ADDRESS } from '../../sim/tcp/tcp-machine.ts';
+import { rejectPort, TLS_ADVICE } from '../unsupported.ts';
 import { Broker } from './broker.ts';
 import { ClientConnection, type Doors } from './client-connection.ts';
 import { AmqpError } from './errors.ts';
 import { Journal } from './journal.ts';
 
 const BACKLOG = 128;
+const TLS_PORT = 5671;
 const BEAT = 'heartbeat ';
 const EXPIRY = 'expiry ';
 
@@ -42,6 +44,7 @@ export class RabbitmqServer implements NodeProgram {
 
   onStart(): void {
     this.#broker.restore(this.#journal.load());
+    rejectPort(this.#tcp.machineOf(this.#env.id), TLS_PORT, 'TLS', TLS_ADVICE);
     const place = { address: ANY_ADDRESS, port: this.#port };
     this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
       this.#lastConnection += 1;

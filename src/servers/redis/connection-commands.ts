@@ -1,4 +1,5 @@
 import { NOT_INTEGER, OK, error, integerOf, notModelled } from '../../protocols/redis/index.ts';
+import { rejectUse } from '../unsupported.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
 import type { ServerCommand } from './server-command.ts';
@@ -60,6 +61,12 @@ function auth(server: RedisServer, session: Session, args: readonly string[]): T
       'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
     );
   const [name, given] = args.length === 1 ? ['default', args[0]] : args;
+  if (name !== 'default')
+    rejectUse(
+      session.link,
+      'Redis ACL users',
+      'Leave the user name out of the connection settings.',
+    );
   if (name !== 'default' || (password !== null && given !== password)) return WRONG_PASSWORD;
   session.isAuthenticated = true;
   return OK;

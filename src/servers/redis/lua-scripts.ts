@@ -9,6 +9,7 @@ import {
   notModelled,
   wrongArity,
   type Call,
+  type ErrorReply,
   type Evaluation,
   type Reply,
   type ScriptCommands,
@@ -19,19 +20,28 @@ import { LuaState } from '../lua/state.ts';
 import { LuaTable } from '../lua/table.ts';
 import { LuaError, type LuaFunction, type LuaValue } from '../lua/value.ts';
 import { toLua, toReply } from './lua-replies.ts';
+import { VERSION } from './version.ts';
 
 /** A script's text is compiled once for all servers of all runs. */
 const compiled = new Map<string, ReturnType<typeof compile>>();
+
+export interface ScriptEvents {
+  readonly log: (text: string) => void;
+  /** A command that a script called has failed. The script may hide that with `pcall`. */
+  readonly onCommandError: (words: readonly string[], reply: ErrorReply) => void;
+  readonly onUnsupported: (feature: string) => void;
+}
 
 /** The Lua scripts of one server, by the SHA-1 of their text. */
 export class LuaScripts implements ScriptCommands {
   readonly #lua = new LuaState();
   readonly #loaded = new Map<string, LuaFunction>();
   #call: Call = () => null;
-  readonly #log: (text: string) => void;
+  readonly #events: ScriptEvents;
 
-  constructor(log: (text: string) => void) {
-    this.#log = log;
+  constructor(events: ScriptEvents) {
+    this.#events = events;
+    this.#lua.operators.onUnsupported = events.onUnsupported;
     this.#lua.define('redis', this.#redis());
   }
 
@@ -141,7 +151,7 @@ export class LuaScripts implements ScriptCommands {
       status_reply: (given) => new LuaTable().with('ok', given.text(1)),
       sha1hex: (given) => sha1(given.text(1)),
       log: ({ all }) => {
-        this.#log(
+        this.#events.log(
           all
             .slice(1)
             .map((part) => this.#lua.textOf(part))
@@ -152,8 +162,7 @@ export class LuaScripts implements ScriptCommands {
       replicate_commands: () => true,
       set_repl: () => [],
       setresp: (given) => {
-        if (given.integer(1) !== 2)
-          throw new LuaError('redis.setresp(3) is not simulated by splitbrain');
+        if (given.integer(1) !== 2) this.#lua.operators.reject('redis.setresp(3)');
         return [];
       },
       breakpoint: () => false,
@@ -170,6 +179,9 @@ export class LuaScripts implements ScriptCommands {
       REPL_ALL: 3,
     }))
       table.set(name, value);
+    const [major = 0, minor = 0, patch = 0] = VERSION.split('.').map(Number);
+    table.set('REDIS_VERSION', VERSION);
+    table.set('REDIS_VERSION_NUM', (major << 16) | (minor << 8) | patch);
     return table;
   }
 
@@ -178,6 +190,7 @@ export class LuaScripts implements ScriptCommands {
       return error('ERR This Redis command is not allowed from script');
     const reply = this.#call(...command);
     if (!isError(reply)) return reply;
+    this.#events.onCommandError(command, reply);
     if (reply.error.startsWith('ERR unknown command'))
       return error('ERR Unknown Redis command called from script');
     return reply.error.startsWith('ERR wrong number of arguments')

@@ -13,6 +13,7 @@ import {
   type Reply,
 } from '../../protocols/redis/index.ts';
 import { Connection } from '../connection.ts';
+import { rejectPort, rejectUse, type ClientLink } from '../unsupported.ts';
 import { Channels } from './channels.ts';
 import { connectionCommands } from './connection-commands.ts';
 import { informationCommands } from './information-commands.ts';
@@ -26,6 +27,7 @@ import type { ServerCommand } from './server-command.ts';
 import { Session } from './session.ts';
 import { transactionCommands } from './transaction-commands.ts';
 import { typed } from './typed-replies.ts';
+import { reportIfUnsupported, SINGLE_SERVER_ADVICE } from './unsupported.ts';
 import { WaitingClients } from './waiting-clients.ts';
 import { waitingCommands } from './waiting-commands.ts';
 
@@ -34,6 +36,7 @@ const EXPIRY_TIMER = 'active-expiry';
 /** Redis' `hz 10`. */
 const EXPIRY_EVERY_US = 100_000;
 const BACKLOG = 511;
+const SENTINEL_PORT = 26_379;
 
 /** A map, since a verb comes from a client and may be a word that every object has. */
 const commands: ReadonlyMap<string, ServerCommand> = new Map(
@@ -73,6 +76,8 @@ export class RedisServer implements NodeProgram {
   /** What the command being carried out has changed so far. */
   #effects: Effect[] = [];
   #nextClient = 1;
+  /** The client whose command is running. */
+  #caller: ClientLink | null = null;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, settings: RedisSettings) {
     this.#tcp = tcp;
@@ -86,8 +91,16 @@ export class RedisServer implements NodeProgram {
         store.entries().map(([key, stored]) => [key, stored, database] as const),
       ),
     );
-    const scripts = new LuaScripts((text) => {
-      env.log(() => text);
+    const scripts = new LuaScripts({
+      log: (text) => {
+        env.log(() => text);
+      },
+      onCommandError: (words, reply) => {
+        reportIfUnsupported(this.#caller!, words, reply);
+      },
+      onUnsupported: (feature) => {
+        rejectUse(this.#caller!, `${feature} in a Redis Lua script`);
+      },
     });
     const random = env.random('redis');
     this.#stores = Array.from({ length: DATABASES }, (_, database) => {
@@ -115,6 +128,12 @@ export class RedisServer implements NodeProgram {
     this.#tcp.machineOf(this.env.id).listen(place, BACKLOG, (end) => {
       this.#accept(end);
     });
+    rejectPort(
+      this.#tcp.machineOf(this.env.id),
+      SENTINEL_PORT,
+      'Redis Sentinel',
+      SINGLE_SERVER_ADVICE,
+    );
     this.env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
   }
 
@@ -157,8 +176,13 @@ export class RedisServer implements NodeProgram {
     const name = verb.toUpperCase();
     const command = commands.get(name);
     this.processed += 1;
-    if (command === undefined) return typed(words, this.execute(session, words));
-    return complaintOf(name, command, args) ?? command.run(this, session, args);
+    this.#caller = session.link;
+    const reply =
+      command === undefined
+        ? typed(words, this.execute(session, words))
+        : (complaintOf(name, command, args) ?? command.run(this, session, args));
+    checkReply(session, words, reply);
+    return reply;
   }
 
   /** The error for a command that could not be carried out whatever the data. */
@@ -178,7 +202,7 @@ export class RedisServer implements NodeProgram {
     const id = this.#nextClient;
     this.#nextClient += 1;
     const address = `${this.#tcp.addressOf(end.peer)}:${end.route.toPort}`;
-    const session = new Session(id, address, this.settings.password === null);
+    const session = new Session(id, end, address, this.settings.password === null);
     this.sessions.set(id, session);
     session.connection = new Connection(end, {
       received: (bytes) => {
@@ -225,6 +249,7 @@ export class RedisServer implements NodeProgram {
     const complaint = this.complaintOf(words);
     if (complaint !== null) {
       transaction.isBroken = true;
+      checkReply(session, words, complaint);
       return complaint;
     }
     transaction.commands.push(words);
@@ -257,6 +282,15 @@ export class RedisServer implements NodeProgram {
       if (send !== null) this.persisted.whenSafe(send);
     }
   }
+}
+
+function checkReply(
+  session: Session,
+  words: readonly string[],
+  reply: TypedReply | undefined,
+): void {
+  if (typeof reply === 'object' && reply !== null && 'error' in reply)
+    reportIfUnsupported(session.link, words, reply);
 }
 
 function complaintOf(

@@ -1,4 +1,5 @@
 import type { Connection } from '../connection.ts';
+import type { ClientLink } from '../unsupported.ts';
 import { RespReader } from './resp-reader.ts';
 import { respText, type Protocol, type TypedReply } from './resp-writer.ts';
 import type { Waiting } from './waiting.ts';
@@ -6,6 +7,7 @@ import type { Waiting } from './waiting.ts';
 /** What the server knows of one client. */
 export class Session {
   readonly id: number;
+  readonly link: ClientLink;
   readonly address: string;
   readonly reader = new RespReader();
   protocol: Protocol = 2;
@@ -28,8 +30,9 @@ export class Session {
   #unsent: string[] = [];
   #connection: Connection | null = null;
 
-  constructor(id: number, address: string, isAuthenticated: boolean) {
+  constructor(id: number, link: ClientLink, address: string, isAuthenticated: boolean) {
     this.id = id;
+    this.link = link;
     this.address = address;
     this.isAuthenticated = isAuthenticated;
   }

@@ -23,6 +23,16 @@ export interface Asker {
   answeredUs: number;
 }
 
+/** Observes the requests that wait for another connection. */
+export interface WaitObserver {
+  onWait(client: Asker): void;
+  /** The wait has lasted long enough that a client may time out. */
+  onLongWait(client: Asker): void;
+  /** The wait reached the engine's limit, and the request fails. */
+  onTimeout(client: Asker): void;
+  onAnswer(client: Asker, bytes: Buffer): void;
+}
+
 /** Takes requests of clients to the engine, each client's in their order, and its answers back in simulated time. */
 export class Turns {
   readonly #env: NodeEnv;
@@ -30,6 +40,7 @@ export class Turns {
   readonly #clients: ReadonlyMap<number, Asker>;
   /** What the protocol calls a wait that lasted too long. */
   readonly #tooLong: string;
+  readonly #observer: WaitObserver | null;
   readonly #underWay = new Map<string, Told>();
   #count = 0;
 
@@ -38,7 +49,9 @@ export class Turns {
     engine: DatabaseEngine,
     clients: ReadonlyMap<number, Asker>,
     tooLong: string,
+    observer: WaitObserver | null = null,
   ) {
+    this.#observer = observer;
     this.#env = env;
     this.#engine = engine;
     this.#clients = clients;
@@ -76,17 +89,22 @@ export class Turns {
     const sentence = `${client.name} waits for ${this.#clients.get(holder)?.name ?? 'another'}, ${whyWaiting}`;
     if (kind === WAIT) {
       this.#env.log(() => sentence);
+      this.#observer?.onLongWait(client);
       if (longestWaitUs !== null)
         this.#env.setTimer(`${LONG_WAIT} ${client.id}`, longestWaitUs - LONG_WAIT_US);
-    } else this.tell(this.#engine.cancel(client.id, this.#tooLong, sentence));
+    } else {
+      this.#observer?.onTimeout(client);
+      this.tell(this.#engine.cancel(client.id, this.#tooLong, sentence));
+    }
   }
 
   /** What the client has asked, until it must wait. */
   #serve(client: Asker): void {
     while (client.later.length > 0 && this.#engine.holderFor(client.id) === null) {
       this.tell(this.#engine.run(client.id, client.later.shift()!, this.nowUs()));
-      if (this.#engine.holderFor(client.id) !== null)
-        this.#env.setTimer(`${WAIT} ${client.id}`, LONG_WAIT_US);
+      if (this.#engine.holderFor(client.id) === null) continue;
+      this.#observer?.onWait(client);
+      this.#env.setTimer(`${WAIT} ${client.id}`, LONG_WAIT_US);
     }
   }
 
@@ -95,6 +113,7 @@ export class Turns {
     for (const told of answers) {
       const client = this.#clients.get(told.connection);
       if (client === undefined) continue;
+      this.#observer?.onAnswer(client, told.bytes);
       this.#env.cancelTimer(`${WAIT} ${client.id}`);
       this.#env.cancelTimer(`${LONG_WAIT} ${client.id}`);
       client.answeredUs = Math.max(client.answeredUs, now + ANSWER_US + told.tookUs);

@@ -45,6 +45,7 @@ const AUTH_XID = -4;
 const CONNECTED = 3;
 const EVENTS = { NodeCreated: 1, NodeDeleted: 2, NodeDataChanged: 3, NodeChildrenChanged: 4 };
 const SCHEMES = new Set(['digest', 'ip', 'world']);
+const REAL_SCHEMES = new Set(['sasl', 'x509']);
 
 type Body = (writer: JuteWriter) => void;
 
@@ -66,6 +67,10 @@ export class ClientConnection {
         else this.#request(reader);
       },
       tooLong: (bytes) => {
+        const word = Buffer.alloc(4);
+        word.writeInt32BE(bytes);
+        if (/^[a-z]{4}$/.test(word.toString('latin1')))
+          this.#requests.reject(`the four-letter command ${word.toString('latin1')} (ZooKeeper)`);
         behind.log(`a request of ${bytes} bytes, or a four-letter word: not understood`);
         this.close();
       },
@@ -134,6 +139,7 @@ export class ClientConnection {
     } catch (thrown) {
       if (!(thrown instanceof Refusal)) throw thrown;
       this.#behind.log(thrown.message);
+      if (thrown.feature !== null) this.#requests.reject(`${thrown.feature} (ZooKeeper)`);
       this.#say(xid, this.#behind.zxid, thrown.code);
       if (thrown.code === ERROR.AuthFailed) this.close();
     }
@@ -197,6 +203,7 @@ export class ClientConnection {
           throw new Refusal(
             'AuthFailed',
             `the simulated ZooKeeper has no ${scheme} authentication`,
+            REAL_SCHEMES.has(scheme) ? `${scheme} authentication` : null,
           );
         this.#say(AUTH_XID, this.#behind.zxid, ERROR.ok);
         break;

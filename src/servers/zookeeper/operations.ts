@@ -52,15 +52,18 @@ export const ERROR = {
 /** A request that gets an error before the store hears of it. */
 export class Refusal extends Error {
   readonly code: number;
+  /** Set if a real ZooKeeper would have served the request. */
+  readonly feature: string | null;
 
-  constructor(code: keyof typeof ERROR, says: string) {
+  constructor(code: keyof typeof ERROR, says: string, feature: string | null = null) {
     super(says);
     this.code = ERROR[code];
+    this.feature = feature;
   }
 }
 
 export function missing(what: string): Refusal {
-  return new Refusal('Unimplemented', `the simulated ZooKeeper has no ${what}`);
+  return new Refusal('Unimplemented', `the simulated ZooKeeper has no ${what}`, what);
 }
 
 export function nameOfOp(type: number): string {
@@ -112,7 +115,7 @@ function creationIn(reader: JuteReader): Operation {
     .vector(() => [reader.int32(), reader.text(), reader.text()] as const)
     .some(([permissions, scheme]) => permissions === ALL_PERMISSIONS && scheme === 'world');
   const flags = reader.int32();
-  if (!isOpen) throw missing('access lists but the open one');
+  if (!isOpen) throw missing('access lists other than the open one');
   if (flags > 3) throw missing('containers and nodes with a time to live');
   const sequential = (flags & 2) !== 0;
   const ephemeral = (flags & 1) !== 0;

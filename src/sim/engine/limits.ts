@@ -22,10 +22,16 @@ export interface RunPosition {
 
 /** An unsupported call that failed in a way that the caller may be prepared for. */
 export interface ToleratedUse extends UnsupportedFeature {
-  /** The error that the caller received. */
-  readonly error: Error;
-  /** True for a feature test at startup: only a crash with {@link error} is attributed to it. */
-  readonly isProbe: boolean;
+  /** Set for a feature test: only a crash that quotes this error message is attributed to it. */
+  readonly probeError?: string;
+  /** The failure is unrealistic unless a fault preceded it. Without one, the run is inconclusive. */
+  readonly needsFault?: true;
+}
+
+/** A period in which a limit delays or misleads a client. A crash or hang in it is attributed to the limit. */
+export interface SuspectPeriod extends UnsupportedFeature, RunPosition {
+  /** Lower it to end the period early. */
+  untilUs: number;
 }
 
 /**
@@ -36,6 +42,7 @@ export class SimulatorLimits {
   readonly unsupported: UnsupportedFeature[] = [];
   readonly notes: RunNote[] = [];
   readonly tolerated: (ToleratedUse & RunPosition)[] = [];
+  readonly periods: SuspectPeriod[] = [];
   /** Where the first feature was rejected. */
   rejectedAt: RunPosition | null = null;
   onReject: (() => void) | null = null;
@@ -59,9 +66,18 @@ export class SimulatorLimits {
   /** Lets the run continue and pass with a note. A violation that follows makes it inconclusive. */
   tolerate(use: ToleratedUse): void {
     this.note({ kind: 'unsupported-call', message: use.message });
-    // A probe is matched by its error, so each one is kept. Probes happen only at startup.
-    if (use.isProbe || this.tolerated.every(({ isProbe }) => isProbe))
-      this.tolerated.push({ ...use, ...this.#now() });
+    const isKnown = this.tolerated.some(
+      ({ message, probeError }) => message === use.message && probeError === use.probeError,
+    );
+    if (!isKnown) this.tolerated.push({ ...use, ...this.#now() });
+  }
+
+  /** Starts a period that lasts at most `maxUs`. It has no effect on a run that passes. */
+  suspect(use: UnsupportedFeature, maxUs: number): SuspectPeriod {
+    const now = this.#now();
+    const period = { ...use, ...now, untilUs: now.timeUs + maxUs };
+    this.periods.push(period);
+    return period;
   }
 
   /** Adds a note to the summary, unless an equal note is already there. */

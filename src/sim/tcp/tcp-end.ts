@@ -92,6 +92,10 @@ export class TcpEnd implements Notice {
     this.#windowTold = machine.options.receiveBufferBytes;
   }
 
+  get host(): TcpMachine['host'] {
+    return this.#machine.host;
+  }
+
   get number(): number {
     return this.route.connection;
   }

@@ -38,6 +38,8 @@ export class TcpMachine implements SocketFaults {
   acceptedConnections = 0;
   /** Creates the observer of each connection that its process opens. */
   createObserver: ((end: TcpEnd) => ConnectionObserver) | null = null;
+  /** Called when a connection is refused because nothing listens on its port. */
+  onRefused: ((from: NodeId, port: number) => void) | null = null;
   readonly #nameFailures = new Set<EffectCounter>();
   /** It is off from a power loss until the next incarnation, and before the first. */
   #offSince = 0;
@@ -160,6 +162,7 @@ export class TcpMachine implements SocketFaults {
         port === route.fromPort && [ANY_ADDRESS, route.serverAddress].includes(address),
     );
     if (listener === undefined) {
+      this.onRefused?.(from, route.fromPort);
       this.send(from, new Segment('tcp-rst', route, NO_NUMBERS));
       return;
     }

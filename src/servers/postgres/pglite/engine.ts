@@ -56,6 +56,10 @@ export class PgliteEngine implements DatabaseEngine {
     this.version = version;
   }
 
+  get isInTransaction(): boolean {
+    return this.#isInTransaction;
+  }
+
   begin(seed: number, nowUs: number): void {
     this.#call({ call: 'reset', seed, nowUs });
     this.#forget();

@@ -1,0 +1,30 @@
+/**
+ * Requests of a real broker that this one rejects, by API key. They are advertised anyway: otherwise
+ * a client fails by itself without sending one, and the run cannot name the limit.
+ */
+export const UNSUPPORTED_APIS: ReadonlyMap<number, string> = new Map([
+  [15, 'DescribeGroups'],
+  [16, 'ListGroups'],
+  [17, 'SaslHandshake'],
+  [21, 'DeleteRecords'],
+  [23, 'OffsetForLeaderEpoch'],
+  [24, 'AddPartitionsToTxn'],
+  [25, 'AddOffsetsToTxn'],
+  [26, 'EndTxn'],
+  [28, 'TxnOffsetCommit'],
+  [29, 'DescribeAcls'],
+  [30, 'CreateAcls'],
+  [31, 'DeleteAcls'],
+  [32, 'DescribeConfigs'],
+  [33, 'AlterConfigs'],
+  [35, 'DescribeLogDirs'],
+  [36, 'SaslAuthenticate'],
+  [37, 'CreatePartitions'],
+  [42, 'DeleteGroups'],
+  [43, 'ElectLeaders'],
+  [44, 'IncrementalAlterConfigs'],
+  [45, 'AlterPartitionReassignments'],
+  [46, 'ListPartitionReassignments'],
+  [47, 'OffsetDelete'],
+  [60, 'DescribeCluster'],
+]);

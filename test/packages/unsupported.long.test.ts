@@ -1,0 +1,95 @@
+import { join } from 'node:path';
+
+import { describe, expect, test } from 'vitest';
+
+import { outcomeOf } from '../../src/scenario/run-result.ts';
+import { serverNamed } from '../../src/scenario/services.ts';
+import { runServices } from '../scenario/run-services.ts';
+
+const entry = join(import.meta.dirname, 'programs', 'unsupported.cjs');
+
+async function run(use: string, onError: 'crash' | 'swallow') {
+  const db = serverNamed(use.split('-')[0]!, {});
+  const result = await runServices({
+    services: { db, api: { entry, argv: [use, onError] } },
+    duration: '7s',
+  });
+  return {
+    outcome: outcomeOf(result.properties),
+    features: result.unsupported.map(({ feature }) => feature),
+    notes: result.notes.filter(({ kind }) => kind === 'serialized-transactions'),
+    failures: result.failures.map(({ error }) => error.message),
+  };
+}
+
+describe('a feature that only the real server has', () => {
+  test.each([
+    ['redis-command', 'Redis PFADD'],
+    ['redis-subcommand', 'Redis CONFIG SET'],
+    ['redis-newer-option', 'Redis ZRANK WITHSCORE'],
+    ['redis-module', 'Redis JSON.GET'],
+    ['redis-transaction', 'Redis GEOADD'],
+    ['redis-script-command', 'Redis BITCOUNT'],
+    ['redis-script-library', 'struct in a Redis Lua script'],
+    ['redis-tls', 'TLS'],
+    ['redis-cluster', 'Redis Cluster'],
+    ['redis-sentinel', 'Redis Sentinel (port 26379)'],
+    ['mongodb-stage', 'the stage $changeStream (MongoDB)'],
+    ['mongodb-command', 'the command serverStatus (MongoDB)'],
+    ['mongodb-update', '$where in a query (MongoDB)'],
+    ['mongodb-members', 'a MongoDB write concern with w > 1'],
+    ['kafka-request', 'ListGroups (Kafka)'],
+    ['kafka-transactions', 'transactions (Kafka)'],
+    ['rabbitmq-argument', 'queues with x-max-priority (RabbitMQ)'],
+    ['rabbitmq-vhost', 'virtual host shop (RabbitMQ)'],
+    ['etcd-method', 'Auth/UserList (etcd)'],
+    ['zookeeper-request', 'getACL (ZooKeeper)'],
+    ['http-tls', 'HTTPS (port 443)'],
+    ['postgres-tls', 'TLS'],
+    ['postgres-beside-transaction', 'concurrent sessions in PGlite'],
+  ])('is named although the service swallows the error: %s', async (use, feature) => {
+    expect(await run(use, 'swallow')).toMatchObject({ outcome: 'inconclusive', features: [feature] });
+  });
+
+  test.each([
+    ['redis-command', 'Redis PFADD'],
+    ['postgres-tls', 'TLS'],
+    ['postgres-extension', 'the PostgreSQL extension postgis'],
+    ['postgres-beside-transaction', 'concurrent sessions in PGlite'],
+    ['postgres-query-timeout', 'concurrent sessions in PGlite'],
+  ])('is not reported as a crash of the service: %s', async (use, feature) => {
+    expect(await run(use, 'crash')).toMatchObject({
+      outcome: 'inconclusive',
+      features: [feature],
+      failures: [],
+    });
+  });
+});
+
+test.each([
+  ['redis-typo', "unknown command 'GTE'"],
+  ['redis-script-typo', "nonexistent global variable 'strcut'"],
+  ['mongodb-typo', 'unknown operator: $gtt'],
+  ['rabbitmq-typo', "unknown exchange type 'fanuot'"],
+])('a request that the real server rejects too is a bug of the service: %s', async (use, text) => {
+  expect(await run(use, 'crash')).toMatchObject({
+    outcome: 'failed',
+    features: [],
+    failures: [expect.stringContaining(text)],
+  });
+});
+
+test.each(['redis-handshake', 'postgres-tls-preferred'])(
+  'a routine probe of a client library is no limit: %s',
+  async (use) => {
+    expect(await run(use, 'swallow')).toMatchObject({ outcome: 'passed', features: [] });
+  },
+);
+
+test('a run notes that PGlite serialized transactions only if they overlapped', async () => {
+  expect(await run('postgres-overlap', 'crash')).toMatchObject({
+    outcome: 'passed',
+    notes: [{ message: expect.stringMatching(/not tested.*`server: true`/) as string }],
+  });
+  expect(await run('postgres-in-turn', 'crash')).toMatchObject({ outcome: 'passed', notes: [] });
+});
