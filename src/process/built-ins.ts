@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module';
 
-import { blobs } from './blobs.ts';
+import { getBlobClasses } from './blobs.ts';
 import { broadcastChannelOf } from './broadcast-channel.ts';
 import { cryptoOf, type Chance } from './chance.ts';
-import { dateOf, performanceOf, type Clocks } from './clocks.ts';
+import { dateOf, type Clocks } from './clocks.ts';
 import { fsOf } from '../node-internals/fs/fs.ts';
 import { contextHooks } from '../node-internals/library/context-hooks.ts';
 import { createDiagnosticsChannels } from '../node-internals/library/diagnostics-channels.ts';
@@ -22,9 +22,9 @@ import { messagePorts } from './message-ports.ts';
 import { osOf } from './os.ts';
 import { consoleOf } from './console.ts';
 import { clusterOf } from './cluster.ts';
-import { perfHooksOf } from './perf-hooks.ts';
+import { createPerfHooks } from './perf-hooks.ts';
 import { Refusals } from './refusals.ts';
-import { tlsOf } from './tls.ts';
+import { createTls } from './tls/tls.ts';
 import type { Site } from './site.ts';
 import { childProcesses } from './missing-programs.ts';
 import { lazily } from '../node-internals/library/lazily.ts';
@@ -80,11 +80,11 @@ export class BuiltIns {
     site.onMove(() => {
       this.#forgetConnections();
     });
-    this.timers = new TimersBinding(site);
     const hooks = contextHooks();
     if (site.lines !== null) hooks.track();
     const loop = new EventLoop(site, hooks.scope);
     this.loop = loop;
+    this.timers = new TimersBinding(site, loop.phases);
     this.queueMicrotask = createQueueMicrotask(site);
     const sockets = tcpBindings(site, loop);
     const http2 = http2Parts(loop, sockets['stream_wrap'] as never, (name) => this.load(name));
@@ -135,10 +135,10 @@ export class BuiltIns {
       'fs/promises': () => this.load('fs')['promises'],
       process: () => process,
       console: () => consoleOf(process),
-      buffer: () => hostWith('buffer', blobs),
-      crypto: () => cryptoOf(chance, later),
-      perf_hooks: () => perfHooksOf(performanceOf(clocks)),
-      os: () => osOf(site.env.name, clocks),
+      buffer: () => hostWith('buffer', getBlobClasses(clocks)),
+      crypto: () => cryptoOf(site, chance, clocks, later),
+      perf_hooks: () => createPerfHooks(site, clocks, loop),
+      os: () => osOf(site, clocks),
       child_process: () => childProcesses(later, refusals),
       worker_threads: () =>
         hostWith('worker_threads', {
@@ -156,7 +156,9 @@ export class BuiltIns {
         }),
       tls: () => {
         const net = this.load('net') as never;
-        return tlsOf(net, streamSocketOf(net, sockets['stream_wrap'] as never));
+        const StreamSocket = streamSocketOf(net, sockets['stream_wrap'] as never);
+        const load = (name: string): unknown => this.load(name);
+        return createTls(site, { net, StreamSocket, process, clocks, load });
       },
       http2: () => http2.whenUsed(() => this.#library.require('http2') as Exports),
       async_hooks: () => {

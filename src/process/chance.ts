@@ -3,6 +3,8 @@
 import hostCrypto from 'node:crypto';
 
 import type { RandomStream } from '../sim/engine/random.ts';
+import type { Clocks } from './clocks.ts';
+import { createKeyAgreement } from './key-agreement.ts';
 import { keyCalls } from './key-calls.ts';
 import { moduleWith } from './module-with.ts';
 import type { Site } from './site.ts';
@@ -39,10 +41,12 @@ export class Chance {
     for (let at = 0; at < bytes.length; at += 1) bytes[at] = this.stream.below(BYTE);
   }
 
-  uuid(): string {
+  /** A version 4 UUID, or one of version 7 that begins with `timeMs`. */
+  uuid(timeMs?: number): string {
     const bytes = Buffer.alloc(16);
     this.fill(bytes);
-    bytes[6] = (bytes[6]! & 0x0f) | 0x40;
+    if (timeMs !== undefined) bytes.writeUIntBE(timeMs, 0, 6);
+    bytes[6] = (bytes[6]! & 0x0f) | (timeMs === undefined ? 0x40 : 0x70);
     bytes[8] = (bytes[8]! & 0x3f) | 0x80;
     const digits = bytes.toString('hex');
     const ends = [...UUID_GROUPS, digits.length];
@@ -66,7 +70,12 @@ export function mathOf({ fraction }: Chance): Math {
 }
 
 /** Node's `crypto` with a process's own chance; what the host would do in threads is done at once and told later. */
-export function cryptoOf(chance: Chance, later: Later): typeof hostCrypto {
+export function cryptoOf(
+  site: Site,
+  chance: Chance,
+  clocks: Clocks,
+  later: Later,
+): typeof hostCrypto {
   const answered = <T>(work: () => T, done: Done | undefined, name: string): T | undefined => {
     if (done === undefined) return work();
     // What is wrong with the arguments is thrown, as the host does.
@@ -89,7 +98,11 @@ export function cryptoOf(chance: Chance, later: Later): typeof hostCrypto {
     const bytes = ArrayBuffer.isView(target)
       ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength)
       : new Uint8Array(target);
-    chance.fill(bytes.subarray(offset, size === undefined ? undefined : offset + size));
+    // The offset and the size count elements.
+    const width = (target as { readonly BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1;
+    chance.fill(
+      bytes.subarray(offset * width, size === undefined ? size : (offset + size) * width),
+    );
     return target;
   };
   const randomFill = (target: ArrayBufferView, ...rest: unknown[]): void => {
@@ -109,6 +122,8 @@ export function cryptoOf(chance: Chance, later: Later): typeof hostCrypto {
   const subtle = subtleOf(bytesOf, later);
   return moduleWith(hostCrypto, {
     ...keyCalls(bytesOf, later),
+    ...createKeyAgreement(site, bytesOf),
+    ...('randomUUIDv7' in hostCrypto && { randomUUIDv7: () => chance.uuid(clocks.nowMs()) }),
     randomBytes,
     pseudoRandomBytes: randomBytes,
     rng: randomBytes,
@@ -119,6 +134,6 @@ export function cryptoOf(chance: Chance, later: Later): typeof hostCrypto {
     randomUUID,
     getRandomValues,
     subtle,
-    webcrypto: { getRandomValues, randomUUID, subtle },
+    webcrypto: { getRandomValues, randomUUID, subtle, [Symbol.toStringTag]: 'Crypto' },
   });
 }

@@ -1,5 +1,3 @@
-import { performance as hostPerformance } from 'node:perf_hooks';
-
 import { EPOCH_MS } from '../sim/engine/epoch.ts';
 import { ProcessExit } from '../sim/engine/ports.ts';
 import { HostDate } from '../node-internals/host/originals.ts';
@@ -12,6 +10,8 @@ const LONGEST_EVENT_US = 600_000_000;
 
 /** The clocks of one machine, as JavaScript reads them. */
 export class Clocks {
+  /** The wall-clock time at which the process started. */
+  startedAtMs = 0;
   readonly #site: Site;
   #startedUs = 0;
   /** The event in which they were read last, and how often. */
@@ -23,6 +23,7 @@ export class Clocks {
     const start = (): void => {
       this.#event = -1;
       this.#startedUs = site.env.monotonicUs();
+      this.startedAtMs = EPOCH_MS + site.env.wallUs() / 1_000;
     };
     start();
     site.onMove(start);
@@ -36,6 +37,17 @@ export class Clocks {
   /** Since the process began. */
   get uptimeUs(): number {
     return this.monotonicUs - this.#startedUs;
+  }
+
+  /** How long the process has computed, as opposed to waiting for events. */
+  get busyUs(): number {
+    return this.#site.host.loop?.busyUs ?? 0;
+  }
+
+  /** Like {@link busyUs}, but it counts as reading a clock, so that a loop that waits for CPU time ends. */
+  get cpuUs(): number {
+    this.#look();
+    return this.busyUs;
   }
 
   /** Since the machine began. */
@@ -99,36 +111,4 @@ export function atomicsOf(clocks: Clocks): Atomics {
     ...own,
     wait: { ...own.wait, value: wait },
   }) as Atomics;
-}
-
-/** `performance` that counts from the start of the process. */
-export function performanceOf(clocks: Clocks): typeof hostPerformance {
-  const now = (): number => clocks.uptimeUs / 1_000;
-  const own = {
-    now,
-    get timeOrigin() {
-      return clocks.nowMs() - now();
-    },
-    mark: (name: string) => ({
-      name,
-      entryType: 'mark',
-      startTime: now(),
-      duration: 0,
-      detail: null,
-    }),
-    measure: (name: string) => ({ name, entryType: 'measure', startTime: now(), duration: 0 }),
-    getEntries: () => [],
-    getEntriesByName: () => [],
-    getEntriesByType: () => [],
-    clearMarks: () => undefined,
-    clearMeasures: () => undefined,
-    clearResourceTimings: () => undefined,
-    eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
-    timerify: <T>(work: T): T => work,
-    toJSON: () => ({ timeOrigin: own.timeOrigin }),
-  };
-  return Object.create(
-    hostPerformance,
-    Object.getOwnPropertyDescriptors(own),
-  ) as typeof hostPerformance;
 }

@@ -1,6 +1,7 @@
 import type { ConnectionObserver } from '../sim/tcp/connection-observer.ts';
 import type { TcpEnd } from '../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../sim/tcp/tcp-machine.ts';
+import { LIBUV_PROBES } from '../sim/tcp/tcp-options.ts';
 import { ConnectionReader } from '../wire/exchanges/connection-reader.ts';
 import type { Exchange } from '../wire/exchanges/exchange.ts';
 
@@ -57,7 +58,8 @@ export class OutboundConnection implements ConnectionObserver {
    * error, whichever HTTP library the client uses. A service has to set its own timeouts.
    */
   peerLost(): void {
-    if (this.#isClient && this.#reader?.isWaiting === true) this.end.keepAlive(PROBE_DELAY_US);
+    if (this.#isClient && this.#reader?.isWaiting === true)
+      this.end.keepAlive({ idleUs: PROBE_DELAY_US, ...LIBUV_PROBES });
   }
 }
 

@@ -23,6 +23,10 @@ export function processFacts(clocks: Clocks): Readonly<Record<string, unknown>> 
     glibcVersionRuntime: '2.36',
     glibcVersionCompiler: '2.28',
   };
+  const cpuUsage = (previous?: NodeJS.CpuUsage): NodeJS.CpuUsage => ({
+    user: clocks.cpuUs - (previous?.user ?? 0),
+    system: 0,
+  });
   return {
     arch: 'x64',
     platform: 'linux',
@@ -33,16 +37,16 @@ export function processFacts(clocks: Clocks): Readonly<Record<string, unknown>> 
     execArgv: [],
     debugPort: 9229,
     ppid: 1,
-    connected: false,
+    sourceMapsEnabled: false,
     moduleLoadList: [],
     allowedNodeEnvironmentFlags: new Set(),
     report: { getReport: () => ({ header, sharedObjects: [] }), writeReport: () => '' },
     memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
     constrainedMemory: () => 0,
     availableMemory: () => AVAILABLE_BYTES,
-    cpuUsage: () => ({ user: clocks.uptimeUs, system: 0 }),
-    threadCpuUsage: () => ({ user: clocks.uptimeUs, system: 0 }),
-    resourceUsage: () => ({ userCPUTime: clocks.uptimeUs, systemCPUTime: 0, maxRSS: MEMORY.rss }),
+    cpuUsage,
+    threadCpuUsage: cpuUsage,
+    resourceUsage: () => ({ userCPUTime: cpuUsage().user, systemCPUTime: 0, maxRSS: MEMORY.rss }),
     getuid: () => USER,
     geteuid: () => USER,
     getgid: () => USER,

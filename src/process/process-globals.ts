@@ -1,17 +1,20 @@
 import { atomicsOf, dateOf, type Clocks } from './clocks.ts';
-import { blobs } from './blobs.ts';
+import { getBlobClasses } from './blobs.ts';
 import { compressionStreams } from './compression-streams.ts';
 import { webAssembly } from './web-assembly.ts';
 import { mathOf, type Chance } from './chance.ts';
 import { SHARED_GLOBALS } from './isolation/shared-globals.ts';
 import { moduleWith } from './module-with.ts';
+import { createLazyClass } from './lazy-class.ts';
+import { createNewerGlobals } from './newer-globals.ts';
 import { ownGlobalObject } from './own-global-object.ts';
 
 type Values = Record<string, unknown>;
 
 /** What Node makes of its own `undici`. */
 const FETCHING = [
-  ...['Headers', 'Request', 'Response', 'FormData', 'WebSocket', 'EventSource', 'CloseEvent'],
+  ...['Headers', 'Request', 'Response', 'FormData', 'WebSocket', 'EventSource'],
+  ...['CloseEvent', 'ErrorEvent'].filter((name) => name in globalThis),
 ] as const;
 
 const CHANNELS = ['MessageChannel', 'MessagePort', 'BroadcastChannel'] as const;
@@ -52,7 +55,8 @@ export function processGlobals(parts: GlobalParts): Values {
     console: parts.console,
     crypto: parts.crypto.webcrypto,
     queueMicrotask: parts.queueMicrotask,
-    ...blobs,
+    ...getBlobClasses(clocks),
+    ...createNewerGlobals(clocks),
     ...compressionStreams(parts.zlib as never),
     AbortSignal: abortSignalWith(timers['setTimeout'] as typeof setTimeout),
     fetch: (...given: unknown[]) => (undici()['fetch'] as (...all: unknown[]) => unknown)(...given),
@@ -64,7 +68,7 @@ export function processGlobals(parts: GlobalParts): Values {
     own[name] = timers[name];
   for (const name of ['setImmediate', 'clearImmediate']) own[name] = timers[name];
   for (const name of CHANNELS) own[name] = parts.workerThreads[name];
-  for (const name of FETCHING) own[name] = laterClass(() => undici()[name] as () => void);
+  for (const name of FETCHING) own[name] = createLazyClass(() => undici()[name]);
 
   const names = Object.create(Object.prototype) as Values;
   const world = ownGlobalObject(names, parts.assign);
@@ -82,19 +86,6 @@ function define(target: object, name: string, value: unknown): void {
     writable: true,
     configurable: true,
     enumerable: false,
-  });
-}
-
-/** A class that is loaded when it is first used. */
-function laterClass(load: () => () => void): unknown {
-  const anyClass = function (): void {
-    // Only there to be constructed.
-  };
-  return new Proxy(anyClass, {
-    construct: (_, given: unknown[]) => Reflect.construct(load(), given) as object,
-    get: (_, key) => Reflect.get(load(), key) as unknown,
-    has: (_, key) => key in load(),
-    getPrototypeOf: () => Object.getPrototypeOf(load()) as object,
   });
 }
 

@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import type { NodeHost, UncaughtOrigin } from '../sim/engine/node-host.ts';
 import { ProcessExit } from '../sim/engine/ports.ts';
 import { settle } from '../sim/engine/settle.ts';
+import type { ExceptionCapture } from './exception-capture.ts';
 import { codeOf } from './process-object.ts';
 
 /** Signals that a process takes no notice of, unless it listens. */
@@ -18,6 +19,7 @@ type Emit = (name: string, ...given: unknown[]) => boolean;
 export interface LifeParts {
   readonly host: NodeHost;
   readonly process: NodeJS.Process;
+  readonly capture: ExceptionCapture;
   /** Whether anything is under way for which the process goes on. */
   readonly isBusy: () => boolean;
   /** As an event of its own. */
@@ -85,7 +87,9 @@ export class ProcessLife {
   /** After each event, when its ticks and promise jobs have run. */
   quiet(): void {
     const { host, process, isBusy } = this.#parts;
-    if (this.#isOver || host.program === null || isBusy()) return;
+    if (this.#isOver) return;
+    host.loop?.endEvent();
+    if (host.program === null || isBusy()) return;
     host.act(() => {
       this.#emit('beforeExit', codeOf(process.exitCode));
     });
@@ -103,6 +107,7 @@ export class ProcessLife {
     try {
       if (origin === 'unhandledRejection' && this.#emit(origin, error, promise)) return true;
       this.#emit('uncaughtExceptionMonitor', error, origin);
+      if (this.#parts.capture.handle(error)) return true;
       if (this.#emit('uncaughtException', error, origin)) return true;
       process.exitCode = 1;
       this.#sayGoodbye(1);

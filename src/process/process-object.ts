@@ -1,12 +1,14 @@
 import { EventEmitter } from 'node:events';
+import type * as nodeFs from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { Readable, Writable } from 'node:stream';
-import { inspect } from 'node:util';
+import { format, inspect, parseEnv } from 'node:util';
 
 import type { Clocks } from './clocks.ts';
 import { emitWarningOf } from './emit-warning.ts';
+import { ExceptionCapture } from './exception-capture.ts';
 import { OF_NODE, processFacts } from './process-facts.ts';
 
 /** How the process was started. */
@@ -24,6 +26,8 @@ export interface ProcessDoors {
   /** Ends the process; does not return. */
   exit(code?: number): never;
   signal(name: string): void;
+  /** Records an unsupported feature, and returns the error to throw. */
+  reject(feature: string, advice: string): Error;
   builtIn(name: string): unknown;
   /** What Node lets programs have of its inside. */
   binding(name: string): unknown;
@@ -33,18 +37,25 @@ const NS = 1_000n;
 
 const { signals: osSignals } = constants;
 
-type Capture = ((error: Error) => void) | null;
+/** Members of `process` that only newer Node.js releases have. */
+const NEWER = [
+  ...['addUncaughtExceptionCaptureCallback', 'execve', 'finalization'],
+  ...['ref', 'threadCpuUsage', 'unref'],
+];
 
 export interface ProcessObject {
   /** What a program of Node's has by this name: of the host's only what all processes of this Node have in common. */
   readonly process: NodeJS.Process;
+  readonly capture: ExceptionCapture;
   /** Puts it back to how it was at first: who has kept it sees a process that has just started. */
   readonly reset: () => void;
 }
 
 export function processObject(start: ProcessStart, doors: ProcessDoors): ProcessObject {
   const { clocks } = doors;
-  const first = { cwd: start.cwd, umask: 0o022, capture: null as Capture };
+  const first = { cwd: start.cwd, umask: 0o022 };
+  const capture = new ExceptionCapture();
+  const fs = (): typeof nodeFs => doors.builtIn('fs') as typeof nodeFs;
   const state = { ...first };
   const env: Record<string, string> = { ...start.env };
   const hrtime = (from?: readonly [number, number]): [number, number] => {
@@ -66,11 +77,14 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
     uptime: () => clocks.uptimeUs / 1e6,
     cwd: () => state.cwd,
     chdir: (folder: string) => {
-      state.cwd = resolve(state.cwd, folder);
+      const path = resolve(state.cwd, folder);
+      // The trailing slash makes it fail for a file.
+      fs().statSync(`${path}/`);
+      state.cwd = path;
     },
-    umask: (mask?: number) => {
+    umask: (mask?: number | string) => {
       const before = state.umask;
-      state.umask = mask ?? before;
+      state.umask = typeof mask === 'string' ? Number.parseInt(mask, 8) : (mask ?? before);
       return before;
     },
     emitWarning: emitWarningOf(self, (text) => {
@@ -92,9 +106,19 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
       return isBuiltin(name) ? doors.builtIn(bare) : undefined;
     },
     binding: (name: string) => doors.binding(name),
-    hasUncaughtExceptionCaptureCallback: () => state.capture !== null,
-    setUncaughtExceptionCaptureCallback: (capture: Capture) => {
-      state.capture = capture;
+    ...capture.api,
+    loadEnvFile: (path: nodeFs.PathLike = '.env') => {
+      for (const [name, value] of Object.entries(parseEnv(fs().readFileSync(path, 'utf8'))))
+        env[name] ??= value as string;
+    },
+    ref: createRefCaller('ref'),
+    unref: createRefCaller('unref'),
+    execve: () => {
+      throw doors.reject('process.execve', 'Use the other program as the entry of the service.');
+    },
+    openStdin: () => self.stdin.resume(),
+    _rawDebug: (...given: unknown[]) => {
+      doors.print(2, Buffer.from(`${format(...given)}\n`));
     },
     finalization: { register: nothing, registerBeforeExit: nothing, unregister: nothing },
     setSourceMapsEnabled: nothing,
@@ -102,6 +126,7 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
     stderr: outputStream(2, doors),
   };
   for (const name of OF_NODE) own[name] = process[name];
+  for (const name of NEWER) if (!(name in process)) Reflect.deleteProperty(own, name);
   Object.defineProperties(self, Object.getOwnPropertyDescriptors(own));
   defineExitCode(self);
   Object.defineProperty(self, 'stdin', { get: lazily(noInput), configurable: true });
@@ -116,11 +141,19 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
     for (const name of Object.keys(env)) Reflect.deleteProperty(env, name);
     Object.assign(env, start.env);
     Object.assign(state, first);
+    capture.reset();
   };
-  return { process: self, reset };
+  return { process: self, capture, reset };
 }
 
 const nothing = (): undefined => undefined;
+
+function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, unknown>) => void {
+  return (target) => {
+    const method = target?.[Symbol.for(`nodejs.${name}`)] ?? target?.[name];
+    if (typeof method === 'function') method.call(target);
+  };
+}
 
 /** As Node has it: all that is put in becomes text. */
 function environmentOf(given: Record<string, string>): Record<string, string> {

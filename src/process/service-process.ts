@@ -9,6 +9,7 @@ import { Chance } from './chance.ts';
 import { Clocks } from './clocks.ts';
 import { createNextTick } from './isolation/job-queues.ts';
 import { ProcessIsolation } from './isolation/process-isolation.ts';
+import type { ExceptionCapture } from './exception-capture.ts';
 import { LogLines } from './log-lines.ts';
 import type { Machines } from './machines.ts';
 import { ModuleGraph } from './modules/module-graph.ts';
@@ -21,6 +22,7 @@ import { ProcessSources } from './process-sources.ts';
 import { ProcessLife } from './process-life.ts';
 import { processObject, type ProcessStart } from './process-object.ts';
 import { SharedRealm } from './shared-realm.ts';
+import { rejectFeature } from './refusals.ts';
 import { Site } from './site.ts';
 
 /** A program of Node's and how it is started. */
@@ -37,6 +39,7 @@ export class ServiceProcess implements NodeProgram {
   readonly #site: Site;
   readonly #entry: string;
   readonly #resetProcess: () => void;
+  readonly #capture: ExceptionCapture;
   readonly #builtIns: BuiltIns;
   readonly #globals: object;
   readonly #packages: PackageTraces;
@@ -65,7 +68,11 @@ export class ServiceProcess implements NodeProgram {
     });
     const clocks = new Clocks(site);
     const chance = new Chance(site);
-    const { process: own, reset } = processObject(
+    const {
+      process: own,
+      capture,
+      reset,
+    } = processObject(
       {
         argv: ['/usr/local/bin/node', entry, ...(start.argv ?? [])],
         env: { NODE_ENV: 'production', TZ: 'UTC', HOME: '/root', PATH: '/usr/bin', ...start.env },
@@ -80,6 +87,7 @@ export class ServiceProcess implements NodeProgram {
         signal: (name) => {
           this.#life.signal(name);
         },
+        reject: (feature, advice) => rejectFeature(site, feature, advice),
         builtIn: (name) => this.#builtIns.load(name),
         binding: (name) => this.#builtIns.binding(name),
       },
@@ -90,6 +98,7 @@ export class ServiceProcess implements NodeProgram {
       this.#advise(host);
     };
     this.#resetProcess = reset;
+    this.#capture = capture;
     this.#builtIns = new BuiltIns(site, {
       process: own,
       clocks,
@@ -157,6 +166,7 @@ export class ServiceProcess implements NodeProgram {
     const life: ProcessLife = new ProcessLife({
       host,
       process: this.process,
+      capture: this.#capture,
       // Who has a function in place of a program is done when the run is.
       isBusy: () => this.#main !== undefined || loop.isAlive || timers.isWanted,
       later: (name, tell) => {

@@ -5,6 +5,7 @@ import type { MachineFiles } from '../sim/files/machine-files.ts';
 import type { SimulatedTcp } from '../sim/tcp/simulated-tcp.ts';
 import type { TcpMachine } from '../sim/tcp/tcp-machine.ts';
 import type { AskingLines } from './asking-lines.ts';
+import { findCaller } from './caller.ts';
 import type { Machines } from './machines.ts';
 
 /**
@@ -40,6 +41,10 @@ export class Site {
   /** What a part of the process does when that starts again elsewhere: it forgets what was. */
   onMove(startAnew: () => void): void {
     this.#parts.push(startAnew);
+  }
+
+  findUserLine(): string | null {
+    return this.lines?.now() ?? findCaller().line;
   }
 
   /** The process has ended: what is left of it has no effect. */

@@ -11,6 +11,8 @@ export interface BindingSite {
   readonly tcp: TcpMachine;
   /** Finds the line of user code that started the current operation. Null when lines are not recorded. */
   readonly lines: { now(): string | null } | null;
+  /** Returns the line of user code that is running now, whether or not lines are recorded. */
+  findUserLine(): string | null;
   /** True once the process has ended. */
   readonly isLeft: boolean;
   /** Reports a host name or an address that no node has. */

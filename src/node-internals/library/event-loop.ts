@@ -1,6 +1,7 @@
 import { settle } from '../../sim/engine/settle.ts';
 import type { BindingSite } from './binding-site.ts';
 import type { Scope } from './context-hooks.ts';
+import { LoopPhases } from './loop-phases.ts';
 
 /** Something for which the process stays alive, unless it was told not to. */
 export interface LoopTask {
@@ -16,6 +17,7 @@ export class EventLoop {
   readonly #site: BindingSite;
   /** For what is asked for now and comes later. */
   readonly scope: () => Scope;
+  readonly phases: LoopPhases;
   #alive = 0;
   /** How often the process has moved to another run: what packages keep from an earlier one is of no account. */
   moves = 0;
@@ -23,6 +25,7 @@ export class EventLoop {
   constructor(site: BindingSite, scope: () => Scope) {
     this.#site = site;
     this.scope = scope;
+    this.phases = new LoopPhases(site);
     site.onMove(() => {
       this.#alive = 0;
       this.moves += 1;
@@ -52,7 +55,12 @@ export class EventLoop {
   /** As a callback of the event loop: after all ticks, before anything else that is still to come. */
   later(name: string, tell: () => void): void {
     if (this.isOver) return;
-    this.#site.tcp.notify({ name, number: 0, comesUp: () => true, tell: this.pending(tell) });
+    this.phases.scheduleCallback(name, this.pending(tell));
+  }
+
+  /** Runs the close callback of a handle, after the pending immediates. */
+  afterClose(callback: () => void): void {
+    if (!this.isOver) this.phases.scheduleClose(this.pending(callback));
   }
 
   /** The process waits for `answer` to be called, and hears it in the context in which it asked. */

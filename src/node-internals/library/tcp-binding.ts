@@ -1,8 +1,17 @@
+import {
+  ANY_ADDRESS,
+  ANY_ADDRESS_6,
+  isIpv6,
+  isLoopback,
+  LOOPBACK,
+  LOOPBACK_6,
+} from '../../sim/tcp/addresses.ts';
 import type { EndOwner, TcpEnd, TcpFailure } from '../../sim/tcp/tcp-end.ts';
 import type { TcpListener } from '../../sim/tcp/tcp-listener.ts';
-import { ANY_ADDRESS } from '../../sim/tcp/tcp-machine.ts';
+import { KEEP_ALIVE_DEFAULTS, LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
 import type { BindingSite } from './binding-site.ts';
 import type { EventLoop } from './event-loop.ts';
+import { createPipeBinding } from './pipe-binding.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
 import { errorNumber } from './uv.ts';
 
@@ -22,17 +31,25 @@ const STATE = {
   kLastWriteErr: 4,
 } as const;
 
-const ANY_ADDRESS_6 = '::';
 const MAPPED = '::ffff:';
-const LOOPBACK = '127.0.0.1';
-const IS_LOOPBACK = /^127\./;
+const SECOND_US = 1_000_000;
+/** The flags of `bind`. */
+const UV_TCP_IPV6ONLY = 1;
+const UV_TCP_REUSEPORT = 2;
 
-/** An address of IPv4 as the simulated network knows it; null: none that it has. */
-function addressOf4(address: string): string | null {
-  if (address === '::1') return LOOPBACK;
-  if (address.startsWith(MAPPED)) return address.slice(MAPPED.length);
-  return address.includes(':') ? null : address;
+/** Turns an IPv4-mapped IPv6 address into its IPv4 form. */
+function unmap(address: string): string {
+  return address.startsWith(MAPPED) ? address.slice(MAPPED.length) : address;
 }
+
+/** Linux treats a connection to a wildcard address as one to the loopback address. */
+function resolveDestination(address: string): string {
+  if (address === ANY_ADDRESS) return LOOPBACK;
+  return address === ANY_ADDRESS_6 ? LOOPBACK_6 : unmap(address);
+}
+
+const isWildcard = (address: string): boolean =>
+  address === ANY_ADDRESS || address === ANY_ADDRESS_6;
 
 /**
  * What Node's own `net` stands on (its C++ and libuv), made of simulated TCP. The order and meaning of the arguments are those of
@@ -40,6 +57,7 @@ function addressOf4(address: string): string | null {
  */
 export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record<string, object>> {
   const state = new Int32Array(Object.keys(STATE).length);
+  const pipes = createPipeBinding(site, loop);
 
   class Tcp extends StreamWrites implements EndOwner {
     /** Node's HTTP server would read it past its JavaScript. */
@@ -49,7 +67,11 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     onconnection: ((status: number, client?: Tcp) => void) | null = null;
     #end: TcpEnd | null = null;
     #listener: TcpListener | null = null;
-    #place = { address: ANY_ADDRESS, port: 0 };
+    #place = { address: ANY_ADDRESS, port: 0, flags: 0 };
+    /** An IPv6 socket reports IPv4 addresses in their mapped form. */
+    #isIpv6 = false;
+    #keepAlive = KEEP_ALIVE_DEFAULTS;
+    #typeOfService = 0;
     #connected: ((status: number) => void) | null = null;
     #writing: { readonly answer: (status: number) => void; rest: Uint8Array } | null = null;
     #userBuffer: Uint8Array | null = null;
@@ -68,25 +90,26 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
 
     // What a server asks for.
 
-    bind(address: string, port: number): number {
-      this.#place = { address, port };
+    bind(address: string, port = 0, flags = 0): number {
+      const local = unmap(address);
+      if (!(isWildcard(local) || isLoopback(local) || local === site.tcp.address))
+        return errorNumber('EADDRNOTAVAIL');
+      this.#place = { address: local, port, flags };
+      this.#isIpv6 = isIpv6(address);
       return 0;
     }
 
-    bind6(address: string, port: number): number {
-      return this.bind(address, port);
+    bind6(address: string, port?: number, flags?: number): number {
+      return this.bind(address, port, flags);
     }
 
     listen(backlog: number): number {
-      const { address, port } = this.#place;
-      const own = address === ANY_ADDRESS_6 ? ANY_ADDRESS : addressOf4(address);
-      if (
-        own === null ||
-        !(own === ANY_ADDRESS || own === site.tcp.address || IS_LOOPBACK.test(own))
-      )
-        return errorNumber('EADDRNOTAVAIL');
-      this.#listener = site.tcp.listen({ address: own, port }, backlog, (end) => {
+      const { address, port, flags } = this.#place;
+      const ipv6Only = (flags & UV_TCP_IPV6ONLY) !== 0;
+      const reusePort = (flags & UV_TCP_REUSEPORT) !== 0;
+      this.#listener = site.tcp.listen({ address, port, ipv6Only, reusePort }, backlog, (end) => {
         const client = Tcp.of(end);
+        client.#isIpv6 = this.#isIpv6;
         this.#scope(() => this.onconnection?.(0, client));
       });
       if (this.#listener === null) return errorNumber('EADDRINUSE');
@@ -97,14 +120,19 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     // What a client asks for.
 
     connect(request: Request, address: string, port: number): number {
-      const known = addressOf4(address);
-      if (known === null || !(IS_LOOPBACK.test(known) || loop.isReachable(known)))
+      pipes.noteTcpConnect();
+      const known = resolveDestination(address);
+      if (!isLoopback(known) && (isIpv6(known) || !loop.isReachable(known)))
         return errorNumber('EHOSTUNREACH');
+      const localPort = this.#place.port;
+      const conflict = localPort === 0 ? null : site.tcp.checkLocalPort(localPort, known, port);
+      if (conflict !== null) return errorNumber(conflict);
+      this.#isIpv6 = isIpv6(address);
       this.#connected = loop.pending((status) => {
         request.oncomplete(status, this, request, true, true);
       });
       this.#task.begin();
-      this.#end = site.tcp.connect(known, port, this);
+      this.#end = site.tcp.connect(known, port, this, localPort);
       return 0;
     }
 
@@ -173,7 +201,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       const [connected, writing] = [this.#connected, this.#writing];
       this.#connected = null;
       this.#writing = null;
-      loop.later('close', () => {
+      loop.afterClose(() => {
         this.#task.end();
         connected?.(errorNumber('ECANCELED'));
         writing?.answer(errorNumber('ECANCELED'));
@@ -184,26 +212,37 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     // What is asked about it.
 
     getsockname(name: Name): number {
-      if (this.#listener !== null) {
-        const { port } = this.#listener;
-        return tell(name, this.#place.address, port);
+      if (this.#end === null) {
+        const port = this.#listener?.port ?? this.#place.port;
+        return port === 0 ? errorNumber('EBADF') : this.#fillName(name, this.#place.address, port);
       }
-      if (this.#end === null) return errorNumber('EBADF');
       const { fromClient, fromPort, serverAddress } = this.#end.route;
-      return tell(name, fromClient ? this.#ownAddress(serverAddress) : serverAddress, fromPort);
+      const address = fromClient ? this.#sourceAddress(serverAddress) : serverAddress;
+      return this.#fillName(name, address, fromPort);
     }
 
     getpeername(name: Name): number {
       if (this.#end === null) return errorNumber('ENOTCONN');
-      const { route, peer } = this.#end;
-      const { fromClient, toPort, serverAddress } = route;
-      const client = IS_LOOPBACK.test(serverAddress) ? LOOPBACK : site.network.addressOf(peer);
-      return tell(name, fromClient ? serverAddress : client, toPort);
+      const { fromClient, toPort, serverAddress } = this.#end.route;
+      if (fromClient) return this.#fillName(name, serverAddress, toPort);
+      if (!isLoopback(serverAddress))
+        return this.#fillName(name, site.network.addressOf(this.#end.peer), toPort);
+      // A loopback client is in this process, and may have chosen its `localAddress`.
+      const client = site.network.askerOf(this.#end)?.owner;
+      const source = (client instanceof Tcp ? client : this).#sourceAddress(serverAddress);
+      return this.#fillName(name, source, toPort);
     }
 
-    /** Who connects to a loopback address does so from one. */
-    #ownAddress(serverAddress: string): string {
-      return IS_LOOPBACK.test(serverAddress) ? LOOPBACK : site.tcp.address;
+    #sourceAddress(destination: string): string {
+      if (!isLoopback(destination)) return site.tcp.address;
+      if (!isWildcard(this.#place.address)) return this.#place.address;
+      return isIpv6(destination) ? LOOPBACK_6 : LOOPBACK;
+    }
+
+    #fillName(name: Name, plain: string, port: number): number {
+      const address = this.#isIpv6 && !isIpv6(plain) ? `${MAPPED}${plain}` : plain;
+      Object.assign(name, { address, family: isIpv6(address) ? 'IPv6' : 'IPv4', port });
+      return 0;
     }
 
     get bytesRead(): number {
@@ -233,9 +272,32 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       return 0;
     }
 
-    setKeepAlive(isOn: boolean, delaySeconds: number): number {
-      this.#end?.keepAlive(isOn ? Math.max(1, delaySeconds) * 1_000_000 : Infinity);
+    /** A delay of 0 leaves the socket's settings as they are. */
+    setKeepAlive(
+      isOn: boolean,
+      delaySeconds: number,
+      intervalSeconds = LIBUV_PROBES.intervalUs / SECOND_US,
+      probes = LIBUV_PROBES.probes,
+    ): number {
+      if (isOn && delaySeconds > 0)
+        this.#keepAlive = {
+          idleUs: delaySeconds * SECOND_US,
+          intervalUs:
+            intervalSeconds > 0 ? intervalSeconds * SECOND_US : this.#keepAlive.intervalUs,
+          probes: probes > 0 ? probes : this.#keepAlive.probes,
+        };
+      this.#end?.keepAlive(isOn ? this.#keepAlive : null);
       return 0;
+    }
+
+    /** Only stored: simulated links, like most real ones, do not prioritize packets. */
+    setTypeOfService(value: number): number {
+      this.#typeOfService = value;
+      return 0;
+    }
+
+    getTypeOfService(): number {
+      return this.#typeOfService;
     }
 
     ref(): void {
@@ -303,7 +365,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     tcp_wrap: {
       TCP: Tcp,
       TCPConnectWrap: RequestWrap,
-      constants: { SOCKET: 0, SERVER: 1, UV_TCP_IPV6ONLY: 1, UV_TCP_REUSEPORT: 2 },
+      constants: { SOCKET: 0, SERVER: 1, UV_TCP_IPV6ONLY, UV_TCP_REUSEPORT },
     },
     stream_wrap: {
       WriteWrap: RequestWrap,
@@ -312,7 +374,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       ...STATE,
     },
     pipe_wrap: {
-      Pipe: NoPipe,
+      Pipe: pipes.Pipe,
       PipeConnectWrap: RequestWrap,
       constants: { SOCKET: 0, SERVER: 1, IPC: 2, UV_READABLE: 1, UV_WRITABLE: 2 },
     },
@@ -322,28 +384,4 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
 /** Node's JavaScript gives it the rest. */
 class RequestWrap {
   readonly writeStatus = null;
-}
-
-/** Sockets in the file system are not simulated: nobody is there, and nobody can be. */
-class NoPipe {
-  connect(): number {
-    return errorNumber('ENOENT');
-  }
-
-  bind(): number {
-    return errorNumber('ENOTSUP');
-  }
-
-  getAsyncId(): number {
-    return 0;
-  }
-
-  close(done?: () => void): void {
-    done?.();
-  }
-}
-
-function tell(name: Name, address: string, port: number): number {
-  Object.assign(name, { address, family: address.includes(':') ? 'IPv6' : 'IPv4', port });
-  return 0;
 }

@@ -1,6 +1,7 @@
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import { settle } from '../../sim/engine/settle.ts';
 import type { BindingSite } from './binding-site.ts';
+import { IMMEDIATES, TIMERS, type LoopPhases } from './loop-phases.ts';
 
 /** What `getTimerCallbacks` of Node's own timers gives. */
 interface Callbacks {
@@ -17,8 +18,6 @@ interface TimersLibrary {
   readonly immediateQueue: { head: unknown; tail: unknown };
 }
 
-const TIMERS = 'timers';
-const IMMEDIATES = 'immediates';
 /** Places in `immediateInfo`. */
 const COUNT = 0;
 const WANTED = 1;
@@ -32,13 +31,15 @@ export class TimersBinding {
   readonly timerInfo = this.timeoutInfo;
   readonly immediateInfo = new Uint32Array(3);
   readonly #site: BindingSite;
+  readonly #phases: LoopPhases;
   #library: TimersLibrary | null = null;
   #callbacks: Callbacks | null = null;
   /** While timers run, whose process it is: what a callback throws is that one's affair, and the others still run. */
   #host: NodeHost | null = null;
 
-  constructor(site: BindingSite) {
+  constructor(site: BindingSite, phases: LoopPhases) {
     this.#site = site;
+    this.#phases = phases;
     site.onMove(() => {
       this.#forget();
     });
@@ -80,20 +81,25 @@ export class TimersBinding {
   readonly toggleTimerRef = (): void => undefined;
 
   readonly toggleImmediateRef = (isWanted: boolean): void => {
-    if (isWanted) this.#site.env.setTimer(IMMEDIATES, 0);
+    if (isWanted) this.#phases.scheduleImmediates();
   };
 
   /** The node's timer of this name has come; false: it is none of these. */
   fire(name: string, host: NodeHost): boolean {
     this.#host = host;
     if (name === TIMERS) {
+      this.#phases.beginTimers();
       const nextMs = this.#untilDone(() => this.#callbacks!.processTimers(this.getLibuvNow())) ?? 0;
       if (nextMs !== 0) this.#wakeAt(Math.abs(nextMs));
     } else if (name === IMMEDIATES) {
-      this.#untilDone(() => {
-        this.#callbacks!.processImmediate();
+      this.#phases.runCheck({
+        run: () => {
+          this.#untilDone(() => {
+            this.#callbacks!.processImmediate();
+          });
+        },
+        arePending: () => this.immediateInfo[COUNT]! > 0,
       });
-      if (this.immediateInfo[COUNT]! > 0) this.#site.env.setTimer(IMMEDIATES, 0);
     } else return false;
     return true;
   }

@@ -4,6 +4,9 @@ import { GuardedProperty } from './guard-property.ts';
 type AnyFunction = (this: unknown, ...parts: unknown[]) => unknown;
 
 const DATE = ['Date'];
+// Only to be replaced.
+// eslint-disable-next-line determinism/no-locale
+const FORMATTING = Object.getOwnPropertyDescriptors(Intl.DateTimeFormat.prototype);
 
 /** What depends on the time zone, besides the constructor. */
 const LOCAL: readonly (readonly [owner: string, names: readonly string[]])[] = [
@@ -52,12 +55,38 @@ export class DateGuard {
     this.#clock = [
       new GuardedProperty('', 'Date', () => date),
       new GuardedProperty('Date.prototype', 'constructor', () => date),
+      ...this.#guardFormatting(violate, ownOf),
     ];
     this.#local = [
       ...LOCAL.flatMap(([owner, names]) =>
         names.map((name) => new GuardedProperty(owner, name, (property) => this.#inUtc(property))),
       ),
       new GuardedProperty('Intl', 'DateTimeFormat', () => this.#formatInUtc()),
+    ];
+  }
+
+  /** Without a date, `format()` and `formatToParts()` would read the host's clock. */
+  #guardFormatting(violate: Violate, ownOf: OwnOf): GuardedProperty[] {
+    const withDate = (name: string, original: AnyFunction): AnyFunction => {
+      const resolveDate = (date: unknown): unknown => {
+        if (date !== undefined || !this.#isGuarded) return date;
+        const own = ownOf(DATE) as DateConstructor | undefined;
+        return own?.now() ?? violate(`Intl.DateTimeFormat.${name}() without a date`, method);
+      };
+      const method: AnyFunction = function (date) {
+        return original.call(this, resolveDate(date));
+      };
+      return method;
+    };
+    // `format` is a getter that returns a bound function.
+    const get = function (this: unknown): AnyFunction {
+      return withDate('format', FORMATTING.format.get!.call(this) as AnyFunction);
+    };
+    const value = withDate('formatToParts', FORMATTING.formatToParts.value as AnyFunction);
+    const owner = 'Intl.DateTimeFormat.prototype';
+    return [
+      new GuardedProperty(owner, 'format', () => ({ get })),
+      new GuardedProperty(owner, 'formatToParts', () => ({ value, writable: true })),
     ];
   }
 

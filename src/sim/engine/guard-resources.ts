@@ -23,6 +23,8 @@ const HARMLESS: ReadonlySet<string> = new Set([
   'Microtask',
   // The first structuredClone makes one, and reads it at once.
   'MESSAGEPORT',
+  // The bytes of a blob are in memory, and are read at once.
+  'BLOBREADER',
   // What printing to a terminal, a pipe or a file makes.
   'TTYWRAP',
   'PIPEWRAP',

@@ -28,6 +28,17 @@ export interface BacklogEvent {
   readonly cause: number;
 }
 
+/** The event loop of a program that has one of its own, such as a Node.js service. */
+export interface ProgramLoop {
+  /** How long the program has computed since it started. */
+  readonly busyUs: number;
+  /** Returns the index of the waiting event to deliver next. `backlog` is not empty. */
+  pickNext(backlog: readonly BacklogEvent[]): number;
+  /** Called after each event, once its ticks and promise jobs have run. */
+  endEvent(): void;
+  resume(pausedAtUs: number): void;
+}
+
 /** A machine: it outlives its incarnations and keeps what a machine keeps (clock, call numbers, its name). */
 export class NodeHost {
   readonly simulation: Simulation;
@@ -56,11 +67,14 @@ export class NodeHost {
   ownGlobals?: object | undefined = undefined;
   /** Absent: nobody on this machine talks over TCP. */
   sockets?: SocketFaults | undefined = undefined;
+  /** Absent: waiting events are delivered in the order of their arrival. */
+  loop?: ProgramLoop | undefined = undefined;
   timers: NamedTimers;
   tasks: TaskRunner;
   asyncTasks: AsyncTasks;
   readonly #factory: NodeFactory;
   #calls = 0;
+  #pausedAtUs = 0;
   #backlog: BacklogEvent[] = [];
   /** While it was paused. */
   #askedToStop = false;
@@ -152,6 +166,7 @@ export class NodeHost {
     this.onUncaught = undefined;
     this.ownGlobals = undefined;
     this.onQuiet = undefined;
+    this.loop = undefined;
     this.timers = new NamedTimers(this);
     this.tasks = new TaskRunner(this);
     this.asyncTasks = new AsyncTasks(this);
@@ -197,6 +212,7 @@ export class NodeHost {
   pause(): void {
     if (this.status !== 'up') return;
     this.status = 'paused';
+    this.#pausedAtUs = this.simulation.nowUs;
     this.buffering = true;
     this.simulation.record(PAUSE, this.id, -1, 0, 0, undefined);
     this.simulation.observer?.onNodeChange?.(this.id, 'pause');
@@ -209,6 +225,7 @@ export class NodeHost {
     const { simulation } = this;
     simulation.record(RESUME, this.id, -1, this.#backlog.length, 0, undefined);
     simulation.observer?.onNodeChange?.(this.id, 'resume');
+    this.loop?.resume(this.#pausedAtUs);
     if (this.#computing !== null) {
       this.#computing.resume();
       return;
@@ -230,10 +247,11 @@ export class NodeHost {
     simulation.schedule(simulation.nowUs, HANDOVER, this.id, -1, 0, 0, undefined);
   }
 
-  /** Lets `take` act on the oldest event that waits; nothing, when the node was paused again or crashed meanwhile. */
+  /** Lets `take` act on the next event that waits; nothing, when the node was paused again or crashed meanwhile. */
   handOver(take: (waiting: BacklogEvent) => void): void {
     if (this.status !== 'up' || this.isComputing) return;
-    const waiting = this.#backlog.shift();
+    const index = this.#backlog.length > 1 ? (this.loop?.pickNext(this.#backlog) ?? 0) : 0;
+    const waiting = index === 0 ? this.#backlog.shift() : this.#backlog.splice(index, 1)[0];
     if (waiting === undefined) return;
     this.buffering = false;
     take(waiting);

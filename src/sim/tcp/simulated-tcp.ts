@@ -67,8 +67,8 @@ export class SimulatedTcp {
     return this.#connections;
   }
 
-  notify(host: NodeHost, notice: Notice): void {
-    this.#notices.notify(host, notice);
+  notify(host: NodeHost, notice: Notice, atUs?: number): void {
+    this.#notices.notify(host, notice, atUs);
   }
 
   setTimer(node: NodeId, end: TcpEnd, atUs: number): void {

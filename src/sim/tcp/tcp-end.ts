@@ -4,7 +4,7 @@ import type { ConnectionObserver } from './connection-observer.ts';
 import { RetryTimeout } from './retry-timeout.ts';
 import { Segment, type Route, type SegmentType } from './segment.ts';
 import type { TcpMachine } from './tcp-machine.ts';
-import { LONGEST_SEGMENT_PACKETS, PACKET_BYTES } from './tcp-options.ts';
+import { LONGEST_SEGMENT_PACKETS, PACKET_BYTES, type KeepAlive } from './tcp-options.ts';
 
 /** What a system call on a connection fails with. */
 export type TcpFailure = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EPIPE';
@@ -30,8 +30,6 @@ export interface Unanswered {
 
 /** As much as one read of Node's takes. */
 const READ_BYTES = 65_536;
-const KEEP_ALIVE_EVERY_US = 1_000_000;
-const KEEP_ALIVE_PROBES = 10;
 
 /** One end of a connection, in the kernel of its machine: it goes on while its process is paused, and after that has closed it. */
 export class TcpEnd implements Notice {
@@ -79,7 +77,7 @@ export class TcpEnd implements Notice {
   // Timers of the kernel; one event at most is in the queue that counts.
   #retryAtUs = Infinity;
   #retries = 0;
-  #keepAliveUs = Infinity;
+  #keepAlive: KeepAlive | null = null;
   #heardUs = 0;
   #probes = 0;
   #timerAtUs = Infinity;
@@ -148,9 +146,10 @@ export class TcpEnd implements Notice {
     this.#tell();
   }
 
-  /** After `delayUs` of silence the other end is asked whether it is still there. Infinity: never. */
-  keepAlive(delayUs: number): void {
-    this.#keepAliveUs = delayUs;
+  /** Null turns keep-alive probes off. */
+  keepAlive(settings: KeepAlive | null): void {
+    this.#keepAlive = settings;
+    this.#probes = 0;
     this.#heardUs = this.#machine.nowUs;
     this.#setTimer();
   }
@@ -360,8 +359,8 @@ export class TcpEnd implements Notice {
 
   /** Not while bytes are on their way: until these are given up, nobody asks. */
   #probeAtUs(): number {
-    if (this.#next > this.#oldest) return Infinity;
-    return this.#heardUs + this.#keepAliveUs + this.#probes * KEEP_ALIVE_EVERY_US;
+    if (this.#keepAlive === null || this.#next > this.#oldest) return Infinity;
+    return this.#heardUs + this.#keepAlive.idleUs + this.#probes * this.#keepAlive.intervalUs;
   }
 
   /** A timer event came: whether there is something to do now. */
@@ -377,7 +376,7 @@ export class TcpEnd implements Notice {
 
   onTimer(): void {
     if (this.#retryAtUs <= this.#machine.nowUs) this.#retry();
-    else if (this.#probes === KEEP_ALIVE_PROBES) this.#fail('ETIMEDOUT');
+    else if (this.#probes === this.#keepAlive?.probes) this.#fail('ETIMEDOUT');
     else {
       this.#probes += 1;
       this.#probe();

@@ -1,12 +1,23 @@
 import type { Notice } from '../engine/notice.ts';
+import { ANY_ADDRESS, ANY_ADDRESS_6, isIpv6 } from './addresses.ts';
 import type { TcpEnd } from './tcp-end.ts';
 import type { TcpMachine } from './tcp-machine.ts';
+
+export interface ListenOptions {
+  readonly address: string;
+  readonly port: number;
+  /** A listener on `::` also accepts IPv4 connections unless this is set. */
+  readonly ipv6Only?: boolean;
+  /** SO_REUSEPORT: listeners that all set it may share a port. */
+  readonly reusePort?: boolean;
+}
 
 /** A port on which a process waits for connections. */
 export class TcpListener implements Notice {
   readonly name = 'listener';
   readonly address: string;
   readonly port: number;
+  readonly #options: ListenOptions;
   readonly #machine: TcpMachine;
   readonly #backlog: number;
   readonly #onConnection: (end: TcpEnd) => void;
@@ -16,19 +27,32 @@ export class TcpListener implements Notice {
   /** `backlog`: how many connections may wait to be accepted. */
   constructor(
     machine: TcpMachine,
-    place: { readonly address: string; readonly port: number },
+    place: ListenOptions,
     backlog: number,
     onConnection: (end: TcpEnd) => void,
   ) {
     this.#machine = machine;
     this.address = place.address;
     this.port = place.port;
+    this.#options = place;
     this.#backlog = backlog;
     this.#onConnection = onConnection;
   }
 
   get number(): number {
     return this.port;
+  }
+
+  /** Whether it accepts connections that are made to `address`. */
+  serves(address: string): boolean {
+    if (this.address === ANY_ADDRESS_6) return isIpv6(address) || this.#options.ipv6Only !== true;
+    return this.address === ANY_ADDRESS ? !isIpv6(address) : this.address === address;
+  }
+
+  conflictsWith(other: TcpListener): boolean {
+    if (this.port !== other.port) return false;
+    if (this.#options.reusePort === true && other.#options.reusePort === true) return false;
+    return this.serves(other.address) || other.serves(this.address);
   }
 
   /** One more may wait than was asked for, as on Linux. */

@@ -5,14 +5,14 @@ import type { SocketFaults } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { ConnectionObserver } from './connection-observer.ts';
+import { ANY_ADDRESS, isLoopback, LOOPBACK, LOOPBACK_6 } from './addresses.ts';
 import { Segment, type Route, type SegmentNumbers } from './segment.ts';
 import type { TcpDoors } from './simulated-tcp.ts';
 import { TcpEnd, type EndOwner } from './tcp-end.ts';
-import { TcpListener } from './tcp-listener.ts';
+import { TcpListener, type ListenOptions } from './tcp-listener.ts';
 import type { TcpOptions } from './tcp-options.ts';
 
-export const ANY_ADDRESS = '0.0.0.0';
-const LOOPBACK = /^127\./;
+export { ANY_ADDRESS };
 /** The ports that Linux gives to whoever asks for none. */
 const FIRST_FREE_PORT = 32_768;
 const LAST_FREE_PORT = 60_999;
@@ -62,7 +62,7 @@ export class TcpMachine implements SocketFaults {
 
   /** Those on which its process waits for connections. */
   get ports(): readonly number[] {
-    return this.#listeners.map(({ port }) => port);
+    return [...new Set(this.#listeners.map(({ port }) => port))];
   }
 
   /** The connections that its process asked for and still holds. */
@@ -96,30 +96,39 @@ export class TcpMachine implements SocketFaults {
 
   /** Null: another one listens there. */
   listen(
-    place: { readonly address: string; readonly port: number },
+    place: ListenOptions,
     backlog: number,
     onConnection: (end: TcpEnd) => void,
   ): TcpListener | null {
     const port = place.port === 0 ? this.#freePort() : place.port;
-    const { address } = place;
-    const isTaken = this.#listeners.some(
-      (other) =>
-        other.port === port &&
-        (address === ANY_ADDRESS || [ANY_ADDRESS, address].includes(other.address)),
-    );
-    if (isTaken) return null;
-    const listener = new TcpListener(this, { address, port }, backlog, onConnection);
+    const listener = new TcpListener(this, { ...place, port }, backlog, onConnection);
+    if (this.#listeners.some((other) => other.conflictsWith(listener))) return null;
     // Promise jobs of a process that has just ended still run, and must leave nothing behind.
     if (!this.host.isDown) this.#listeners.push(listener);
     return listener;
   }
 
-  connect(address: string, port: number, owner: EndOwner): TcpEnd {
-    const peer = LOOPBACK.test(address) ? this.host.id : this.#doors.nodeAt(address);
+  /** Why `localPort` cannot be the source of a connection to `address` and `port`; null if it can. */
+  checkLocalPort(
+    localPort: number,
+    address: string,
+    port: number,
+  ): 'EADDRINUSE' | 'EADDRNOTAVAIL' | null {
+    if (this.ports.includes(localPort)) return 'EADDRINUSE';
+    const isDuplicate = this.asked.some(
+      ({ route }) =>
+        route.fromPort === localPort && route.toPort === port && route.serverAddress === address,
+    );
+    return isDuplicate ? 'EADDRNOTAVAIL' : null;
+  }
+
+  /** A `localPort` of 0 picks a free port. */
+  connect(address: string, port: number, owner: EndOwner, localPort = 0): TcpEnd {
+    const peer = isLoopback(address) ? this.host.id : this.#doors.nodeAt(address);
     const route = {
       connection: this.#doors.nextConnection(),
       fromClient: true,
-      fromPort: this.#freePort(),
+      fromPort: localPort === 0 ? this.#freePort() : localPort,
       toPort: port,
       serverAddress: address,
     };
@@ -157,10 +166,7 @@ export class TcpMachine implements SocketFaults {
   }
 
   #asked(from: NodeId, route: Route): void {
-    const listener = this.#listeners.find(
-      ({ address, port }) =>
-        port === route.fromPort && [ANY_ADDRESS, route.serverAddress].includes(address),
-    );
+    const listener = this.#findListener(route);
     if (listener === undefined) {
       this.onRefused?.(from, route.fromPort);
       this.send(from, new Segment('tcp-rst', route, NO_NUMBERS));
@@ -172,6 +178,16 @@ export class TcpMachine implements SocketFaults {
     this.#ends.set(keyOf(route), end);
     listener.asked(end);
     end.accept();
+  }
+
+  #findListener({ serverAddress, fromPort, toPort }: Route): TcpListener | undefined {
+    const onPort = this.#listeners.filter(({ port }) => port === fromPort);
+    const matching = onPort.filter((listener) => listener.serves(serverAddress));
+    // Listeners that share a port get connections by the client's port.
+    if (matching.length > 0) return matching[toPort % matching.length];
+    // `localhost` resolves to 127.0.0.1 alone here; on most machines a client would try ::1 as well.
+    if (serverAddress === LOOPBACK) return onPort.find(({ address }) => address === LOOPBACK_6);
+    return undefined;
   }
 
   /** Of a connection that this kernel no longer has. */
@@ -192,8 +208,8 @@ export class TcpMachine implements SocketFaults {
     });
   }
 
-  notify(notice: Notice): void {
-    this.#doors.notify(this.host, notice);
+  notify(notice: Notice, atUs?: number): void {
+    this.#doors.notify(this.host, notice, atUs);
   }
 
   setTimer(end: TcpEnd, atUs: number): void {

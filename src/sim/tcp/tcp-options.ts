@@ -26,6 +26,25 @@ export const TCP_DEFAULTS: TcpOptions = {
   timeWaitUs: 60_000_000,
 };
 
+/** How an idle connection checks that its peer is still there. */
+export interface KeepAlive {
+  /** The silence before the first probe. */
+  readonly idleUs: number;
+  readonly intervalUs: number;
+  /** The connection fails with ETIMEDOUT after this many unanswered probes. */
+  readonly probes: number;
+}
+
+/** Linux's tcp_keepalive_time, tcp_keepalive_intvl and tcp_keepalive_probes. */
+export const KEEP_ALIVE_DEFAULTS: KeepAlive = {
+  idleUs: 7_200_000_000,
+  intervalUs: 75_000_000,
+  probes: 9,
+};
+
+/** What libuv sets together with a delay. */
+export const LIBUV_PROBES: Omit<KeepAlive, 'idleUs'> = { intervalUs: 1_000_000, probes: 10 };
+
 /** What one packet carries on an Ethernet; more is sent at once and cut between packets. */
 export const PACKET_BYTES = 1_448;
 /** The longest segment that a network card is given, or hands over, in packets. */

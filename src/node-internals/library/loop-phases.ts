@@ -1,0 +1,222 @@
+import { TIMER } from '../../sim/engine/event-kind.ts';
+import type { BacklogEvent, ProgramLoop } from '../../sim/engine/node-host.ts';
+import { settle } from '../../sim/engine/settle.ts';
+import type { NamedTimer } from '../../sim/engine/timers.ts';
+import type { BindingSite } from './binding-site.ts';
+
+/** The names of the node's two timers. */
+export const TIMERS = 'timers';
+export const IMMEDIATES = 'immediates';
+
+/** libuv's phases, in the order in which they repeat. Close callbacks run at the end of `immediates`. */
+const PHASES = [TIMERS, 'poll', IMMEDIATES] as const;
+type Phase = (typeof PHASES)[number];
+
+/** Consecutive turns of the loop, each scheduled by the previous one without waiting for anything. */
+interface Spin {
+  readonly turns: number;
+  readonly spentUs: number;
+}
+
+const NO_SPIN: Spin = { turns: 0, spentUs: 0 };
+
+// A spin must take simulated time, or timers and I/O would never run. A turn takes 1 µs at first, about
+// as in Node.js. Turns then slow down, so that seconds of spinning do not take millions of them.
+const FREE_TURNS = 64;
+/** A turn of immediates takes this fraction of the time that the spin has taken so far. */
+const TURN_SHARE = 1 / 30_000;
+/** One event covers at most this fraction of that time, so that many turns share an event. */
+const EVENT_SHARE = 1 / 100;
+const MAX_EVENT_US = 1_000;
+/** About one round trip through libuv's thread pool. */
+const MAX_CALLBACK_US = 100;
+/** The summary mentions a spin whose turns have become this slow. */
+const SLOW_TURN_US = 20;
+
+const clamp = (us: number, maxUs: number): number => Math.min(Math.max(1, Math.floor(us)), maxUs);
+
+/** Orders the events of one process as libuv does, and accounts for the time in which its loop is not idle. */
+export class LoopPhases implements ProgramLoop {
+  readonly #site: BindingSite;
+  readonly #stallListeners = new Set<(fromUs: number, toUs: number) => void>();
+  /** The phase of the current event. The entry file runs just before the first timers phase. */
+  #phase: Phase = IMMEDIATES;
+  /** Where the loop continues when several events are waiting. */
+  #nextPhase: Phase = TIMERS;
+  /** The spin that the current event belongs to. */
+  #spin = NO_SPIN;
+  /** The scheduled immediates phase. */
+  #check: { readonly spin: Spin; readonly sinceUs: number; isDelayed: boolean } | null = null;
+  #isChecking = false;
+  #closeCallbacks: (() => void)[] = [];
+  #lastCallbackUs = 0;
+  #busyUs = 0;
+
+  constructor(site: BindingSite) {
+    this.#site = site;
+    site.host.loop = this;
+    site.onMove(() => {
+      site.host.loop = this;
+      this.#stallListeners.clear();
+      this.#phase = IMMEDIATES;
+      this.#nextPhase = TIMERS;
+      this.#spin = NO_SPIN;
+      this.#check = null;
+      this.#isChecking = false;
+      this.#closeCallbacks = [];
+      this.#lastCallbackUs = 0;
+      this.#busyUs = 0;
+    });
+  }
+
+  get busyUs(): number {
+    return this.#busyUs + this.#site.host.aheadUs;
+  }
+
+  /** The true time at which the current event began. */
+  get eventStartUs(): number {
+    return this.#site.host.simulation.nowUs;
+  }
+
+  /** Reports each period in which the process was blocked or paused. Returns a function that unsubscribes. */
+  onStall(listener: (fromUs: number, toUs: number) => void): () => void {
+    this.#stallListeners.add(listener);
+    return () => this.#stallListeners.delete(listener);
+  }
+
+  /** Schedules the completion of work that takes no simulated time by itself. Callbacks keep their order. */
+  scheduleCallback(name: string, callback: () => void): void {
+    const { turns, spentUs } = this.#spin;
+    const delayUs = turns < FREE_TURNS ? 0 : clamp(spentUs * EVENT_SHARE, MAX_CALLBACK_US);
+    const tell = (): void => {
+      this.#spin = { turns: turns + 1, spentUs: spentUs + delayUs };
+      callback();
+    };
+    this.#lastCallbackUs = Math.max(this.#lastCallbackUs, this.#site.host.nowUs + delayUs);
+    this.#site.tcp.notify({ name, number: 0, comesUp: () => true, tell }, this.#lastCallbackUs);
+  }
+
+  scheduleClose(callback: () => void): void {
+    this.#closeCallbacks.push(callback);
+    this.scheduleImmediates();
+  }
+
+  scheduleImmediates(): void {
+    if (this.#check === null && !this.#isChecking) this.#scheduleCheck(1);
+  }
+
+  get #turnUs(): number {
+    const { turns, spentUs } = this.#spin;
+    return turns < FREE_TURNS ? 0 : clamp(spentUs * TURN_SHARE, MAX_EVENT_US);
+  }
+
+  #scheduleCheck(turns: number): void {
+    const delayUs = turns * this.#turnUs;
+    this.#check = {
+      spin: { turns: this.#spin.turns + turns, spentUs: this.#spin.spentUs + delayUs },
+      sinceUs: this.#site.host.nowUs,
+      isDelayed: delayUs > 0,
+    };
+    this.#site.env.setTimer(IMMEDIATES, delayUs);
+  }
+
+  beginTimers(): void {
+    this.#phase = TIMERS;
+  }
+
+  /** Runs immediates and then close callbacks; during a long spin, for several turns of the loop. */
+  runCheck(immediates: { run(): void; readonly arePending: () => boolean }): void {
+    const { host } = this.#site;
+    const check = this.#check;
+    if (check === null) return;
+    this.#phase = IMMEDIATES;
+    this.#check = null;
+    this.#spin = check.spin;
+    this.#busyUs += Math.max(0, host.nowUs - check.sinceUs);
+    const turnUs = this.#turnUs;
+    if (turnUs >= SLOW_TURN_US) this.#noteSlowSpin();
+    const maxTurns =
+      turnUs === 0 ? 1 : clamp(check.spin.spentUs * EVENT_SHARE, MAX_EVENT_US) / turnUs;
+    const lastCallbackUs = this.#lastCallbackUs;
+    let turns = 0;
+    let isPending: boolean;
+    this.#isChecking = true;
+    do {
+      immediates.run();
+      if (!this.#site.isLeft) settle(host);
+      this.#runCloseCallbacks();
+      turns += 1;
+      isPending =
+        !this.#site.isLeft && (immediates.arePending() || this.#closeCallbacks.length > 0);
+    } while (
+      isPending &&
+      turns + 1 <= maxTurns &&
+      host.aheadUs === 0 &&
+      lastCallbackUs === this.#lastCallbackUs
+    );
+    this.#isChecking = false;
+    if (isPending) this.#scheduleCheck(turns);
+  }
+
+  #runCloseCallbacks(): void {
+    for (const callback of this.#closeCallbacks.splice(0)) {
+      if (this.#site.isLeft) return;
+      this.#site.host.act(callback);
+      settle(this.#site.host);
+    }
+  }
+
+  #noteSlowSpin(): void {
+    const { name, simulation } = this.#site.host;
+    simulation.limits.note({
+      kind: 'slowed-immediates',
+      message: `${name} ran a long loop of setImmediate() calls. Such a loop is slowed down to as much as 1 ms per iteration, so it completes fewer iterations than in Node.js.`,
+    });
+  }
+
+  endEvent(): void {
+    const { host, env } = this.#site;
+    const phase = this.#phase;
+    const hasBlocked = host.aheadUs > 0;
+    // One poll phase handles all I/O that was ready when it began.
+    this.#nextPhase = phase === 'poll' && !hasBlocked ? phase : phaseAfter(phase);
+    if (hasBlocked) this.#reportStall(this.eventStartUs, host.nowUs);
+    const check = this.#check;
+    // Pending immediates follow a timer or I/O at once, however slow their spin has become.
+    if (check?.isDelayed === true && phase !== IMMEDIATES && this.#spin === NO_SPIN) {
+      check.isDelayed = false;
+      env.setTimer(IMMEDIATES, 0);
+    }
+    // Time with immediates pending is counted when they run.
+    if (check === null) this.#busyUs += host.aheadUs;
+    else this.#busyUs += Math.max(0, check.sinceUs - this.eventStartUs);
+    this.#phase = 'poll';
+    this.#spin = NO_SPIN;
+  }
+
+  resume(pausedAtUs: number): void {
+    // SIGCONT interrupts epoll_wait, so due timers run before the data that arrived meanwhile.
+    if (this.#nextPhase === 'poll' && !this.#site.host.isComputing) this.#nextPhase = IMMEDIATES;
+    this.#reportStall(pausedAtUs, this.eventStartUs);
+  }
+
+  #reportStall(fromUs: number, toUs: number): void {
+    for (const listener of this.#stallListeners) listener(fromUs, toUs);
+  }
+
+  pickNext(backlog: readonly BacklogEvent[]): number {
+    for (let phase = this.#nextPhase; ; phase = phaseAfter(phase)) {
+      const index = backlog.findIndex((event) => phaseOf(event) === phase);
+      if (index >= 0) return index;
+    }
+  }
+}
+
+function phaseAfter(phase: Phase): Phase {
+  return PHASES[(PHASES.indexOf(phase) + 1) % PHASES.length]!;
+}
+
+function phaseOf({ kind, payload }: BacklogEvent): Phase {
+  const name = kind === TIMER ? (payload as NamedTimer).name : '';
+  return name === TIMERS || name === IMMEDIATES ? name : 'poll';
+}

@@ -1,0 +1,46 @@
+type Capture = (error: unknown) => unknown;
+
+/** The callbacks that take an uncaught exception before the `uncaughtException` event does. */
+export class ExceptionCapture {
+  #main: Capture | null = null;
+  #added: Capture[] = [];
+
+  /** The functions of `process` that manage the callbacks. */
+  readonly api: Readonly<Record<string, unknown>> = {
+    hasUncaughtExceptionCaptureCallback: () => this.#main !== null,
+    setUncaughtExceptionCaptureCallback: (capture: Capture | null) => {
+      if (capture !== null) validate(capture);
+      if (capture !== null && this.#main !== null) {
+        const message =
+          '`process.setupUncaughtExceptionCapture()` was called while a capture callback was already active';
+        throw Object.assign(new Error(message), {
+          code: 'ERR_UNCAUGHT_EXCEPTION_CAPTURE_ALREADY_SET',
+        });
+      }
+      this.#main = capture;
+    },
+    addUncaughtExceptionCaptureCallback: (capture: Capture) => {
+      validate(capture);
+      this.#added.unshift(capture);
+    },
+  };
+
+  /** Returns whether a callback has handled the error. */
+  handle(error: unknown): boolean {
+    if (this.#main === null) return this.#added.some((capture) => capture(error) === true);
+    this.#main(error);
+    return true;
+  }
+
+  reset(): void {
+    this.#main = null;
+    this.#added = [];
+  }
+}
+
+function validate(capture: unknown): void {
+  if (typeof capture === 'function') return;
+  throw Object.assign(new TypeError('The "fn" argument must be of type function'), {
+    code: 'ERR_INVALID_ARG_TYPE',
+  });
+}

@@ -1,0 +1,46 @@
+import hostCrypto from 'node:crypto';
+
+import { rejectFeature } from './refusals.ts';
+import type { Site } from './site.ts';
+
+type Encoding = hostCrypto.BinaryToTextEncoding;
+
+/** Functions whose randomness comes from inside OpenSSL, where no seed reaches. */
+const UNSEEDED: Readonly<Record<string, string>> = {
+  generatePrime: 'Use a fixed prime in the simulation.',
+  generatePrimeSync: 'Use a fixed prime in the simulation.',
+  encapsulate: 'Use X25519 with crypto.diffieHellman() in the simulation.',
+};
+
+/** The parts of `crypto` for key agreement: ECDH keys follow the seed, and what cannot is rejected. */
+export function createKeyAgreement(
+  site: Site,
+  randomBytes: (size: number) => Buffer,
+): Record<string, unknown> {
+  const createECDH = (curve: string): hostCrypto.ECDH => {
+    const ecdh = hostCrypto.createECDH(curve);
+    const generateKeys = (encoding?: Encoding, format?: hostCrypto.ECDHKeyFormat): unknown => {
+      // Any public key shows the size of the curve.
+      ecdh.setPrivateKey(Buffer.of(1));
+      const key = randomBytes((ecdh.getPublicKey().length - 1) / 2);
+      // Callers expect a key of full length where the curve's order allows one.
+      key[0] = 1;
+      try {
+        ecdh.setPrivateKey(key);
+      } catch {
+        ecdh.setPrivateKey(key.subarray(3));
+      }
+      return ecdh.getPublicKey(encoding!, format);
+    };
+    return Object.defineProperty(ecdh, 'generateKeys', { value: generateKeys, writable: true });
+  };
+  const rejected = Object.entries(UNSEEDED)
+    .filter(([name]) => name in hostCrypto)
+    .map(([name, advice]): [string, () => never] => [
+      name,
+      () => {
+        throw rejectFeature(site, `crypto.${name}`, advice);
+      },
+    ]);
+  return { createECDH, ...Object.fromEntries(rejected) };
+}

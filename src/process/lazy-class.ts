@@ -1,0 +1,33 @@
+type Class = (new (...given: unknown[]) => object) & { readonly prototype: object };
+
+/**
+ * Stands in for a class that is expensive to load, until it is first used. Files receive their globals
+ * when they are loaded, so the stand-in stays, and becomes the `constructor` of the class's instances.
+ */
+export function createLazyClass(loadClass: () => unknown): unknown {
+  let loaded: Class | undefined;
+  const load = (): Class => {
+    if (loaded !== undefined) return loaded;
+    loaded = loadClass() as Class;
+    Object.defineProperty(loaded.prototype, 'constructor', { value: standIn });
+    return loaded;
+  };
+  // A bound function is a constructor without fixed properties, which a proxy would have to report.
+  const standIn: unknown = new Proxy(Object.bind(null), {
+    construct: (_, given: unknown[], newTarget) =>
+      Reflect.construct(load(), given, newTarget === standIn ? load() : newTarget) as object,
+    apply: (_, self, given) => Reflect.apply(load(), self, given) as unknown,
+    get: (_, key, receiver) => Reflect.get(load(), key, receiver) as unknown,
+    set: (_, key, value, receiver) => Reflect.set(load(), key, value, receiver),
+    has: (_, key) => key in load(),
+    ownKeys: () => Reflect.ownKeys(load()),
+    getOwnPropertyDescriptor: (_, key) => {
+      const property = Reflect.getOwnPropertyDescriptor(load(), key);
+      return property && { ...property, configurable: true };
+    },
+    defineProperty: (_, key, property) => Reflect.defineProperty(load(), key, property),
+    deleteProperty: (_, key) => Reflect.deleteProperty(load(), key),
+    getPrototypeOf: () => Reflect.getPrototypeOf(load()),
+  });
+  return standIn;
+}

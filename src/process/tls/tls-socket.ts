@@ -1,0 +1,369 @@
+import type { X509Certificate } from 'node:crypto';
+import type * as nodeNet from 'node:net';
+import type { Duplex } from 'node:stream';
+import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
+
+import type { StreamSocketClass } from '../../node-internals/library/stream-socket.ts';
+import { buildChain, describeChain, parseCertificates, verifyChain } from './certificates.ts';
+import {
+  createSslError,
+  decodeMessage,
+  encodeMessage,
+  listProtocols,
+  type ClientHello,
+  type Finished,
+  type HandshakeMessage,
+  type ServerHello,
+} from './handshake.ts';
+import type { Credentials, SecureContexts } from './secure-contexts.ts';
+
+type Done = (error?: Error | null) => void;
+
+export interface TlsOptions
+  extends
+    nodeNet.SocketConstructorOpts,
+    SecureContextOptions,
+    Pick<hostTls.ConnectionOptions, 'checkServerIdentity' | 'host' | 'servername' | 'timeout'> {
+  readonly socket?: Duplex;
+  readonly isServer?: boolean;
+  readonly secureContext?: SecureContext;
+  readonly requestCert?: boolean;
+  readonly rejectUnauthorized?: boolean;
+  readonly handshakeTimeout?: number;
+  readonly ALPNProtocols?: Parameters<typeof listProtocols>[0];
+  readonly ALPNCallback?: (hello: {
+    readonly servername: string | false;
+    readonly protocols: readonly string[];
+  }) => string | undefined;
+  readonly SNICallback?: (
+    servername: string,
+    done: (error: Error | null, context?: SecureContext | null) => void,
+  ) => void;
+}
+
+export interface SimulatedTlsSocket extends nodeNet.Socket {
+  authorized: boolean;
+  authorizationError: string | null;
+  /** Null if the peer's certificate is valid and trusted. */
+  verifyPeer(): (Error & { readonly code: string }) | null;
+  getPeerCertificate(detailed?: boolean): hostTls.PeerCertificate;
+}
+
+export type TlsSocketClass = new (
+  below?: Duplex | null,
+  options?: TlsOptions,
+) => SimulatedTlsSocket;
+
+export interface TlsSocketNeeds {
+  readonly net: typeof nodeNet;
+  readonly StreamSocket: StreamSocketClass;
+  readonly contexts: SecureContexts;
+  readonly nowMs: () => number;
+  readonly rejectOption: (option: string, advice: string) => void;
+  readonly note: (text: string) => void;
+}
+
+/** The private members of `net.Socket` that this class uses. */
+interface SocketInternals {
+  _handle: object | null;
+  _writeGeneric(isMany: boolean, data: unknown, encoding: string, done: Done): void;
+}
+
+const NO_BYTES = Buffer.alloc(0);
+
+/** Defines `tls.TLSSocket`: it performs the simulated handshake and then sends plain bytes. */
+export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
+  const { net, StreamSocket, contexts } = needs;
+  const prototype = net.Socket.prototype as unknown as SocketInternals;
+
+  /** Algorithms are not negotiated, so only equal lists are known to be compatible. */
+  function compareAlgorithms(...ends: Credentials['algorithms'][]): void {
+    for (const option of new Set(ends.flatMap((end) => Object.keys(end)))) {
+      const [one, other] = ends.map((end) => end[option]);
+      if (one === other) continue;
+      if (one === undefined || other === undefined)
+        needs.note(
+          `accepted a TLS connection without checking that both ends support \`${option}\`.`,
+        );
+      else
+        needs.rejectOption(option, 'The client sets a different value: use the same on both ends.');
+    }
+  }
+
+  return class TLSSocket extends net.Socket implements SimulatedTlsSocket {
+    readonly encrypted = true;
+    authorized = false;
+    authorizationError: string | null = null;
+    alpnProtocol: string | false | null = null;
+    servername: string | false = false;
+    secureConnecting = true;
+    #isSecure = false;
+    /** A TLS 1.3 client finishes its handshake before it learns that the server refuses it. */
+    #expectsAlert = false;
+    #received = NO_BYTES as Buffer;
+    #version = 'TLSv1.3';
+    #credentials: Credentials;
+    #peerChain: readonly X509Certificate[] = [];
+    readonly #options: TlsOptions;
+
+    constructor(below?: Duplex | null, options: TlsOptions = {}) {
+      const credentials = contexts.get(options.secureContext ?? contexts.create(options));
+      const isSocket =
+        below instanceof net.Socket && (below as unknown as SocketInternals)._handle !== null;
+      const socket = below == null || isSocket ? below : new StreamSocket(below);
+      const inside = (socket ?? null) as unknown as SocketInternals | null;
+      const handle = inside?._handle ?? undefined;
+      super({ ...options, ...(handle === undefined ? {} : { handle }) });
+      this.#options = options;
+      this.#credentials = credentials;
+      if (socket != null && inside !== null) {
+        // The wrapped socket no longer reads or writes, and closes with this one.
+        inside._handle = null;
+        this.once('close', () => socket.destroy());
+        if (!isSocket)
+          socket.once('error', (error) => this.destroy(error)).once('close', () => this.destroy());
+      }
+      if (options.isServer === true) return;
+      if (handle === undefined) this.once('connect', this.#sendHello);
+      else this.#sendHello();
+    }
+
+    readonly #sendHello = (): void => {
+      const { versions, algorithms } = this.#credentials;
+      const servername = this.servername || this.#options.servername || undefined;
+      const protocols = listProtocols(this.#options.ALPNProtocols);
+      this.servername = servername ?? false;
+      this.#send({ type: 'client-hello', servername, protocols, versions, algorithms });
+      this.read(0);
+    };
+
+    #send(message: HandshakeMessage): void {
+      prototype._writeGeneric.call(this, false, encodeMessage(message), 'buffer', () => undefined);
+    }
+
+    #refuse(reason: string, alert: string): void {
+      this.#send({ type: 'alert', reason: alert });
+      this.destroy(createSslError(reason));
+    }
+
+    _writeGeneric(isMany: boolean, data: unknown, encoding: string, done: Done): void {
+      this.#whenSecure(() => {
+        // The server would discard it unread, and reset the connection before its alert is read.
+        if (this.#expectsAlert) done();
+        else prototype._writeGeneric.call(this, isMany, data, encoding, done);
+      });
+    }
+
+    override _final(done: Done): void {
+      this.#whenSecure(() => {
+        super._final(done);
+      });
+    }
+
+    #whenSecure(action: () => void): void {
+      if (this.#isSecure) action();
+      else
+        this.once('secure', () => {
+          if (!this.destroyed) action();
+        });
+    }
+
+    get #isHandshaking(): boolean {
+      return !this.#isSecure || this.#expectsAlert;
+    }
+
+    override push(chunk: Buffer | null, encoding?: BufferEncoding): boolean {
+      if (!this.#isHandshaking) return super.push(chunk, encoding);
+      if (chunk !== null) return this.#readHandshake(chunk);
+      const message =
+        this.#options.isServer === true
+          ? 'socket hang up'
+          : 'Client network socket disconnected before secure TLS connection was established';
+      this.destroy(Object.assign(new Error(message), { code: 'ECONNRESET' }));
+      return false;
+    }
+
+    #readHandshake(chunk: Buffer): boolean {
+      this.#received = Buffer.concat([this.#received, chunk]);
+      while (this.#isHandshaking && !this.destroyed) {
+        const decoded = decodeMessage(this.#received);
+        if (decoded === 'incomplete') return true;
+        if (decoded === 'not-tls') this.destroy(createSslError('wrong version number'));
+        else {
+          this.#received = decoded.rest;
+          this.#handle(decoded.message);
+        }
+      }
+      const rest = this.#received;
+      this.#received = NO_BYTES;
+      return rest.length === 0 || this.destroyed || super.push(rest);
+    }
+
+    #handle(message: HandshakeMessage): void {
+      if (message.type === 'client-hello') this.#selectContext(message);
+      else if (message.type === 'server-hello') this.#finishAsClient(message);
+      else if (message.type === 'finished') this.#finishAsServer(message);
+      else this.destroy(createSslError(message.reason));
+    }
+
+    #selectContext(hello: ClientHello): void {
+      const { SNICallback } = this.#options;
+      this.servername = hello.servername ?? false;
+      if (hello.servername === undefined || SNICallback === undefined) {
+        this.#answerHello(hello);
+        return;
+      }
+      SNICallback.call(this, hello.servername, (error, context) => {
+        if (error != null) this.destroy(error);
+        if (this.destroyed) return;
+        if (context != null) {
+          const { chain, trust } = contexts.get(context);
+          this.#credentials = { ...this.#credentials, chain, trust };
+        }
+        this.#answerHello(hello);
+      });
+    }
+
+    #answerHello({ protocols, versions, algorithms }: ClientHello): void {
+      const own = this.#credentials;
+      const version = own.versions.find((one) => versions.includes(one));
+      if (version === undefined) {
+        this.#refuse('unsupported protocol', 'tlsv1 alert protocol version');
+        return;
+      }
+      const protocol = this.#selectProtocol(protocols);
+      if (protocol === undefined) {
+        this.#refuse('no application protocol', 'tlsv1 alert no application protocol');
+        return;
+      }
+      compareAlgorithms(own.algorithms, algorithms);
+      // Read only now: an ALPN callback may have called `setKeyCert`.
+      const { chain } = this.#credentials;
+      if (chain.length === 0)
+        needs.note('accepted a TLS connection without a `cert`. In Node.js the handshake fails.');
+      this.#version = version;
+      this.alpnProtocol = protocol;
+      const clientCertificate = this.#clientCertificate;
+      this.#send({ type: 'server-hello', protocol, version, chain, clientCertificate });
+    }
+
+    /** False: ALPN is not used. Undefined: the ends have no protocol in common. */
+    #selectProtocol(protocols: readonly string[]): string | false | undefined {
+      const { ALPNCallback, ALPNProtocols } = this.#options;
+      if (protocols.length === 0) return false;
+      if (ALPNCallback !== undefined)
+        return ALPNCallback.call(this, { servername: this.servername, protocols });
+      const supported = listProtocols(ALPNProtocols);
+      return supported.length === 0 ? false : supported.find((one) => protocols.includes(one));
+    }
+
+    get #clientCertificate(): ServerHello['clientCertificate'] {
+      if (!this.#options.requestCert) return 'ignored';
+      return this.#options.rejectUnauthorized ? 'required' : 'requested';
+    }
+
+    #finishAsClient(hello: ServerHello): void {
+      const chain = hello.clientCertificate === 'ignored' ? [] : this.#credentials.chain;
+      this.alpnProtocol = hello.protocol;
+      this.#version = hello.version;
+      this.#expectsAlert = hello.clientCertificate === 'required' && chain.length === 0;
+      this.#setPeerChain(hello.chain);
+      const finish = (): void => {
+        if (!this.destroyed) this.#send({ type: 'finished', chain });
+      };
+      if (this.#expectsAlert && hello.version !== 'TLSv1.3') {
+        finish();
+        return;
+      }
+      // `tls.connect` verifies the server in this event: a server that fails never sees a secure connection.
+      this.emit('verifyServer');
+      finish();
+      if (!this.destroyed) this.#becomeSecure();
+    }
+
+    #finishAsServer({ chain }: Finished): void {
+      if (chain.length === 0 && this.#clientCertificate === 'required') {
+        const alert =
+          this.#version === 'TLSv1.3'
+            ? 'tlsv13 alert certificate required'
+            : 'sslv3 alert handshake failure';
+        this.#refuse('peer did not return a certificate', alert);
+        return;
+      }
+      this.#setPeerChain(chain);
+      this.#becomeSecure();
+    }
+
+    #setPeerChain(pems: readonly string[]): void {
+      if (pems.length === 0) return;
+      this.#peerChain = buildChain(parseCertificates(pems), this.#credentials.trust().authorities);
+    }
+
+    #becomeSecure(): void {
+      this.#isSecure = true;
+      this.secureConnecting = false;
+      this.emit('secure');
+    }
+
+    verifyPeer(): ReturnType<SimulatedTlsSocket['verifyPeer']> {
+      const role = this.#options.isServer === true ? 'client' : 'server';
+      return verifyChain(this.#peerChain, this.#credentials.trust(), role, needs.nowMs());
+    }
+
+    /** Undocumented, but mysql2 verifies servers through it. */
+    get ssl(): { readonly verifyError: () => Error | null } {
+      return { verifyError: () => this.verifyPeer() };
+    }
+
+    getPeerCertificate(detailed = false): hostTls.PeerCertificate {
+      if (detailed) return describeChain(this.#peerChain);
+      return this.#peerChain[0]?.toLegacyObject() ?? ({} as hostTls.PeerCertificate);
+    }
+
+    getPeerX509Certificate(): X509Certificate | undefined {
+      return this.#peerChain[0];
+    }
+
+    getCertificate(): object {
+      return this.getX509Certificate()?.toLegacyObject() ?? {};
+    }
+
+    getX509Certificate(): X509Certificate | undefined {
+      return parseCertificates(this.#credentials.chain.slice(0, 1))[0];
+    }
+
+    getProtocol(): string {
+      return this.#version;
+    }
+
+    getCipher(): object {
+      return { name: 'NONE', standardName: 'NONE', version: this.#version };
+    }
+
+    getSession(): undefined {
+      return undefined;
+    }
+
+    isSessionReused(): boolean {
+      return false;
+    }
+
+    setServername(name: string): void {
+      this.servername = name;
+    }
+
+    disableRenegotiation(): void {
+      // Renegotiation is never possible.
+    }
+
+    renegotiate(): boolean {
+      needs.rejectOption('renegotiate()', 'Set `requestCert` on the server instead.');
+      return false;
+    }
+
+    setKeyCert(context: SecureContextOptions | SecureContext): void {
+      const { chain } = contexts.get('context' in context ? context : contexts.create(context));
+      this.#credentials = { ...this.#credentials, chain };
+    }
+  };
+}

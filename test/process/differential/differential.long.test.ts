@@ -1,0 +1,33 @@
+// Each program must print the same lines under this Node.js and as a service. To cover a behaviour, add
+// a file to programs/ that uses only loopback and its own folder, and prints no times or port numbers.
+
+import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+
+import { runRealUntilEqual, runSimulated } from './run-program.ts';
+
+const MAX_REAL_RUNS = 5;
+
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-differential-')));
+const programs = readdirSync(join(import.meta.dirname, 'programs'));
+
+beforeAll(() => {
+  for (const name of ['programs', 'support'])
+    cpSync(join(import.meta.dirname, name), join(folder, name), { recursive: true });
+});
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+test.each(programs)('a service behaves as in Node.js: %s', async (name) => {
+  const file = join(folder, 'programs', name);
+  const { result, unsupported, errors } = await runSimulated(file, folder, true);
+  expect(unsupported).toEqual([]);
+  expect(errors).toEqual([]);
+  expect(result).toEqual(await runRealUntilEqual(file, result, MAX_REAL_RUNS));
+  expect(result.code).toBe(0);
+  expect(result.lines).not.toEqual([]);
+});

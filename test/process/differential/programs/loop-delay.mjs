@@ -1,0 +1,30 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+
+import { attempt, block, print } from '../support/helpers.mjs';
+
+const delay = monitorEventLoopDelay({ resolution: 5 });
+print('empty', delay.count, delay.max, Number.isNaN(delay.mean));
+print('enable', delay.enable(), delay.enable());
+const start = performance.eventLoopUtilization();
+await sleep(100);
+const idle = performance.eventLoopUtilization();
+print('idle', delay.count > 0, delay.percentile(50) > 4e6, delay.percentile(50) < 100e6);
+print('utilization', performance.eventLoopUtilization(idle, start).utilization < 0.5);
+block(150);
+await sleep(20);
+print('blocked', delay.max > 140e6, delay.max < 1e9, delay.percentile(100) > 140e6);
+print('utilization', performance.eventLoopUtilization(idle).utilization > 0.5);
+print('disable', delay.disable(), delay.disable());
+const { count } = delay;
+await sleep(20);
+print('stopped', delay.count === count, Object.keys(delay.toJSON()).includes('mean'));
+delay.reset();
+print('reset', delay.count, delay.max);
+const beforeSpin = performance.eventLoopUtilization();
+for (const end = Date.now() + 20; Date.now() < end;) await nextTurn();
+print('spinning', performance.eventLoopUtilization(beforeSpin).utilization > 0.5);
+print(await attempt(() => monitorEventLoopDelay({ resolution: 0 })));
+const cpu = process.cpuUsage();
+await sleep(100);
+print('waiting takes little CPU', process.cpuUsage(cpu).user < 50_000);
