@@ -62,7 +62,6 @@ export function clientProcess<Doors>(
   doorsOf: (http: HttpClient) => Doors,
 ): NodeProgram {
   const activity = getActivity(machines.tcp.machineOf(env.id));
-  activity.observe('client', true);
   return serviceProcess(machines, env, {
     entry: `${process.cwd()}/${env.name}`,
     main: async (load, open) => {

@@ -368,6 +368,8 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown> {
   witness?(monitor: Monitor): WitnessVerdict;
   /** Its monitor asks what led to what: every run keeps the rows of its trace. */
   readonly asksForCauses?: true;
+  /** Without a model: infer one from the recorded operations, or note that they are unchecked. */
+  withoutModel?(monitor: Monitor | null): 'infer' | 'note';
   /** Told when a phase of the run begins; what must hold only without faults is judged from then on. */
   onPhase?(monitor: Monitor, phase: RunPhase): void;
   /** Names of nodes without which it would be another system: no smaller run is looked for there. Absent: any may go. */

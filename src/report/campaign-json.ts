@@ -81,6 +81,7 @@ export function campaignJson(
       operations: tally.operations,
       faults: tally.faults,
       marks: tally.marks,
+      ...(tally.requests === undefined ? {} : { requests: tally.requests }),
       missed,
     },
     properties: tally.verdicts,

@@ -3,7 +3,8 @@ import type { CampaignResult } from '../campaign/run/campaign.ts';
 import type { Subject } from '../campaign/documents/document.ts';
 import { bucketsOf, type Bucket } from '../campaign/run/tally.ts';
 import { judgeCampaign, markCounts, outcomeCounts } from '../campaign/run/verdict.ts';
-import { NO_EXCEPTIONS } from '../scenario/property-names.ts';
+import { COVERAGE, NO_EXCEPTIONS } from '../scenario/property-names.ts';
+import { formatRequestCounts } from '../scenario/service-summary.ts';
 import { SERVICE_INVARIANTS } from '../scenario/service-watch.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
 import { figureTallyLines } from './figure-tally-lines.ts';
@@ -140,6 +141,8 @@ function tallyText(result: CampaignResult, style: Style): string[] {
     `  last new behaviour ${(result.sinceNewMs / 1_000).toFixed(1)} s before the end (${pairs} pairs of marks, faults with an effect, outcomes and verdicts seen in one run)`,
     ...propertyTable(result),
   );
+  const requests = tally.requests === undefined ? '' : formatRequestCounts(tally.requests);
+  if (requests !== '') lines.push('', `  responses      ${requests}`);
   const operations = Object.entries(tally.operations);
   if (operations.length > 0) {
     lines.push('', '  operations     ok       fail     unknown  ok during faults');
@@ -204,7 +207,7 @@ function propertyTable({ tally, subjects }: CampaignResult): string[] {
 
 /** Services without a rule or a model: only what any service must do is looked for. */
 function isOnlyServices(properties: readonly string[]): boolean {
-  const known = [NO_EXCEPTIONS, ...SERVICE_INVARIANTS.map(({ name }) => name)];
+  const known = [NO_EXCEPTIONS, COVERAGE, ...SERVICE_INVARIANTS.map(({ name }) => name)];
   return properties.length === known.length && known.every((name) => properties.includes(name));
 }
 

@@ -1,4 +1,5 @@
 import { askedOperations } from '../scenario/asked-operations.ts';
+import { formatRequestCounts, summarizeServices } from '../scenario/service-summary.ts';
 import { ANSWERED } from '../scenario/service-watch.ts';
 import type { RunResult } from '../scenario/run-result.ts';
 import { clip, counted, grouped, textWidth, visible, wrapBeside, type Style } from './format.ts';
@@ -54,12 +55,27 @@ function workText({ history, scenario, operations }: RunResult): string {
   return `${grouped(sum('done'))} of ${counted(sum('asked'), 'operation')} succeeded${each}${during}`;
 }
 
-/** `31 requests answered`, of services. */
-function answersText({ figures }: RunResult): string {
-  const answered = figures.find(({ name }) => name === ANSWERED);
-  if (answered === undefined) return '';
-  if (answered.value > 0) return `${counted(answered.value, 'request')} answered`;
+/** `31 requests answered (2xx: 28, 5xx: 3)`, of services. */
+function answersText({ figures, world }: RunResult): string {
+  const summary = summarizeServices(world.simulation);
+  const figure = figures.find(({ name }) => name === ANSWERED);
+  if (summary === null) return '';
+  const counts = formatRequestCounts(summary);
+  const responses = Object.values(summary.responses).reduce((sum, count) => sum + count, 0);
+  // The figure also covers protocols other than HTTP.
+  const answered = responses > 0 ? responses : (figure?.value ?? 0);
+  if (answered > 0)
+    return `${counted(answered, 'request')} answered${counts === '' ? '' : ` (${counts})`}`;
+  if (counts !== '') return `no request was answered (${counts})`;
+  if (figure === undefined) return '';
   return 'no request was answered: `show last --story` tells what the services print';
+}
+
+/** The response counts of a run that did not pass, which shows no other evidence. */
+export function formatResponseLines(result: RunResult, style: Style): string[] {
+  const summary = summarizeServices(result.world.simulation);
+  if (summary === null || formatRequestCounts(summary) === '') return [];
+  return wrapBeside('    ', answersText(result), textWidth(style, WIDTH));
 }
 
 /** `faults with an effect: cut (isolate n2), 2 kill`. */

@@ -1,4 +1,5 @@
 import { verdictWord, type RunResult } from '../scenario/run-result.ts';
+import { summarizeServices } from '../scenario/service-summary.ts';
 import { evidence } from './evidence-lines.ts';
 import { projectPath, reproduceCommand } from './reproduce.ts';
 
@@ -7,6 +8,7 @@ export function runJson(
   result: RunResult,
   reproduce: string = reproduceCommand(result, [], projectPath),
 ): Record<string, unknown> {
+  const services = summarizeServices(result.world.simulation);
   return {
     scenario: result.scenario.name,
     seed: result.seed,
@@ -32,6 +34,7 @@ export function runJson(
     evidence: evidence(result),
     figures: Object.fromEntries(result.figures.map(({ name, value }) => [name, value])),
     operations: Object.fromEntries(result.operations),
+    ...(services === null ? {} : { services }),
     messages: result.messages,
     faults: result.faults,
     ...(result.core === null ? {} : { core: result.core }),

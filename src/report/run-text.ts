@@ -8,7 +8,7 @@ import {
   type RunResult,
 } from '../scenario/run-result.ts';
 import { chartLines } from './chart-lines.ts';
-import { evidenceLines } from './evidence-lines.ts';
+import { evidenceLines, formatResponseLines } from './evidence-lines.ts';
 import { faultLines } from './fault-lines.ts';
 import { figureLines } from './figure-lines.ts';
 import {
@@ -67,6 +67,7 @@ export function runStory(
   const lines = headlines(result, outcome, style);
   if (outcome === 'passed')
     lines.push(...evidenceLines(result, style, verbose), ...momentLines(result, style, verbose));
+  else lines.push(...formatResponseLines(result, style));
   if (!verbose) lines.push(...excusedLines(properties, style));
   lines.push(
     ...formatNotes(

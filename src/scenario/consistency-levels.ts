@@ -84,6 +84,7 @@ function levelJudgement(judged: ModelVerdict): Judgement {
   if (verdict === 'not judged') return notJudged(reason);
   if (anomaly !== undefined)
     return { verdict, ...tell(anomaly, reasons), operations: core, procedure };
-  if (verdict === 'holds') return untested(judged) ?? { verdict, procedure };
+  if (verdict === 'holds')
+    return untested(judged) ?? { verdict, procedure, notes: judged.notes ?? [] };
   return { verdict, sentence: summary, because: [WHOSE_BUDGET], procedure };
 }

@@ -2,6 +2,7 @@ import { OK, type History } from '../history/history.ts';
 import type { FaultReport } from '../sim/faults/fault.ts';
 import { askedOperations, type AskedCount } from './asked-operations.ts';
 import type { Judgement } from './judgement.ts';
+import { checkServiceCoverage, judgeClientExits } from './service-coverage.ts';
 import { formatDuration } from './units.ts';
 import type { World } from './world.ts';
 
@@ -14,6 +15,18 @@ const LOOK = 'If not, look at what the clients were told: `splitbrain run -v`.';
  * during faults succeeded. Null when there was nobody to ask, and nothing is required. `shown`: a property is violated.
  */
 export function judgeCoverage(world: World, history: History, shown: boolean): Judgement | null {
+  const checks = shown || world.endedAtViolation ? null : checkServiceCoverage(world);
+  if (checks === null) return judgeOperations(world, history, shown);
+  const gap = checks.find((check) => check.gap !== null)?.gap ?? null;
+  return (
+    judgeClientExits(world) ??
+    (gap === null
+      ? (judgeOperations(world, history, shown) ?? { verdict: 'holds' })
+      : { verdict: 'vacuous', sentence: gap.reason, because: gap.advice })
+  );
+}
+
+function judgeOperations(world: World, history: History, shown: boolean): Judgement | null {
   const { requireOkDuringFaults } = world.scenario;
   if (asksNothing(world))
     return {

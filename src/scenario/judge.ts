@@ -1,16 +1,14 @@
-import { modelOf } from '../protocols/protocol.ts';
 import type { History } from '../history/history.ts';
 import { mapped } from '../sim/engine/mapped.ts';
 import { because, fact, tell, type Fact } from '../verdict/fact.ts';
-import { askersOf, namedByClient } from './client-names.ts';
-import { askedLevels, judgeLevels, promisedLevels } from './consistency-levels.ts';
 import { judgeAgreement } from './judge-agreement.ts';
 import { judgeCoverage } from './judge-coverage.ts';
+import { judgeHistory } from './judge-history.ts';
 import {
-  isUntested,
+  excused,
   judgeExceptions,
   propertyOf,
-  unanswered,
+  type Findings,
   type Judgement,
 } from './judgement.ts';
 import type { LivenessPhase } from './liveness.ts';
@@ -31,6 +29,7 @@ import { unmeasured } from './requirement-watch.ts';
 import { figuresOfRun, figureTableOf } from './run-figures.ts';
 import type { PropertyResult } from './run-result.ts';
 import type { Scenario } from './scenario.ts';
+import { listServiceNotes } from './service-notes.ts';
 import { formatDuration } from './units.ts';
 import type { World } from './world.ts';
 
@@ -40,8 +39,6 @@ const NOT_ASKED: Judgement = {
   procedure: 'none',
 };
 
-type Findings = readonly (readonly [name: string, judgement: Judgement | null])[];
-
 /** Every property of a finished run: the protocol's invariants, what clients saw, and whether the run proves anything. */
 export function judgeRun(
   world: World,
@@ -50,6 +47,7 @@ export function judgeRun(
   truncated: boolean,
 ): PropertyResult[] {
   const { scenario } = world;
+  for (const note of listServiceNotes(world)) world.simulation.limits.note(note);
   const levels = judgeHistory(world, history);
   const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
   const findings: Findings = [
@@ -129,19 +127,6 @@ function judgeInvariant(world: World, name: string): Judgement {
   };
 }
 
-/** What correct code may break here by nature is no alarm, and no proof either: the reason is said. Null: it is judged. */
-function excused(world: World, property: string): Judgement | null {
-  const reason = world.excuses.given.get(property);
-  return reason === undefined
-    ? null
-    : {
-        verdict: 'holds',
-        notJudged: reason,
-        sentence: `not judged: ${reason}`,
-        procedure: 'none',
-      };
-}
-
 function notAsked(world: World, invariant: string): Judgement | null {
   const reason = whyNotAsked(world, invariant);
   return reason === null ? null : { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
@@ -155,42 +140,6 @@ function judgeQuorum(world: World): Judgement | null {
     sentence: world.quorumWatch.sentence(),
     ...judgement,
     procedure: 'bound during faults',
-  };
-}
-
-/** What clients saw, by every consistency level that was promised or declared, the weakest first: it has the smallest story. */
-function judgeHistory(world: World, history: History): Findings {
-  const { scenario } = world;
-  const model = modelOf(scenario.protocol);
-  const levels = askedLevels(scenario);
-  // No client ever asked anything, or no data type judges what they were told: only what is declared is spoken of.
-  if (world.drivers.length === 0 || model === null) return levels.map((level) => [level, null]);
-  const unpromised: Findings = levels.includes(LINEARIZABLE)
-    ? []
-    : [[LINEARIZABLE, notPromised(scenario)]];
-  const nothing = unanswered(history);
-  if (nothing !== null) return [...levels.map((level) => [level, nothing] as const), ...unpromised];
-  const named = namedByClient(history, askersOf(scenario));
-  const judged = judgeLevels(named, { model, levels, quietAfter: world.quietAfter });
-  const findings = levels.map((level) => {
-    const judgement = judged.get(level)!;
-    // Where clients only wrote, any order explains what they were told: what a file declares of it is true.
-    if (isUntested(judgement) && scenario.declared[level] !== undefined)
-      return [level, { verdict: 'holds', procedure: 'no answer that could be wrong' }] as const;
-    if (judgement.verdict !== 'violated') return [level, judgement] as const;
-    if (world.excuses.cover(level)) return [level, excused(world, level)] as const;
-    const event = level === LINEARIZABLE ? world.historyViolationEvent : null;
-    return [level, { ...judgement, event }] as const;
-  });
-  return [...findings.reverse(), ...unpromised];
-}
-
-function notPromised(scenario: Scenario): Judgement {
-  const promised = promisedLevels(scenario).join(', ');
-  return {
-    verdict: 'holds',
-    notJudged: `this configuration promises ${promised === '' ? 'no consistency' : promised}`,
-    procedure: 'not asked',
   };
 }
 

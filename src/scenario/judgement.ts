@@ -1,3 +1,4 @@
+import type { Untested, VacuousCause } from '../checker/untested.ts';
 import type { Verdict } from '../checker/verdict.ts';
 import { OK, type History } from '../history/history.ts';
 import type { NodeFailure } from '../sim/engine/ports.ts';
@@ -5,6 +6,7 @@ import { because, fact, tell } from '../verdict/fact.ts';
 import { STACK_FRAME, type PropertyResult, type PropertyVerdict } from './run-result.ts';
 import type { Declared } from './scenario.ts';
 import { formatDuration } from './units.ts';
+import type { World } from './world.ts';
 
 // The judgements that runs of scenarios, recorded histories and people's own simulations have in common.
 
@@ -12,14 +14,23 @@ import { formatDuration } from './units.ts';
 const MAX_FRAMES = 5;
 
 /** What is known of one property; the rest of its result has defaults. */
-export type Judgement = Partial<PropertyResult> & { readonly verdict: PropertyVerdict };
+export interface Judgement extends Partial<PropertyResult> {
+  readonly verdict: PropertyVerdict;
+  /** Of a history that is vacuous because its reads or its writes failed. */
+  readonly failure?: { readonly cause: VacuousCause; readonly reason: string };
+  /** The checker's caveats. They go into the run's notes. */
+  readonly notes?: readonly string[];
+}
+
+/** Properties by name. Null: the run does not have this one. */
+export type Findings = readonly (readonly [name: string, judgement: Judgement | null])[];
 
 export function propertyOf(
   name: string,
   judgement: Judgement,
   declared: Declared = 'holds',
 ): PropertyResult {
-  return {
+  const property = {
     name,
     declared,
     sentence: '',
@@ -29,6 +40,9 @@ export function propertyOf(
     procedure: 'white box',
     ...judgement,
   };
+  if (property.failure === undefined && property.notes === undefined) return property;
+  const { failure: _failure, notes: _notes, ...result } = property;
+  return result;
 }
 
 /** Null when some client got an answer: where none did, nothing is shown. */
@@ -41,11 +55,40 @@ export function unanswered({ columns, length }: History): Judgement | null {
   };
 }
 
-/** What holds whatever the system did is said to be not judged. Undefined when something was put to the test. */
-export function untested({ vacuous }: Pick<Verdict, 'vacuous'>): Judgement | undefined {
-  return vacuous === undefined
-    ? undefined
-    : { verdict: 'holds', notJudged: vacuous, procedure: 'none' };
+/**
+ * A history is vacuous if its reads or its writes all failed, and not judged if the clients never
+ * tried what the model needs. Undefined when something was put to the test.
+ */
+export function untested({ vacuous, vacuousCause: cause }: Untested): Judgement | undefined {
+  if (vacuous === undefined) return undefined;
+  if (cause === undefined || cause === 'nothing-to-compare') return skip(vacuous);
+  return {
+    verdict: 'vacuous',
+    sentence: `${vacuous}, so the recorded operations prove nothing.`,
+    because: [
+      'Check why these operations fail. If faults cause it, let the clients retry or continue after the faults end.',
+    ],
+    procedure: 'none',
+    failure: { cause, reason: vacuous },
+  };
+}
+
+/** A property that was not checked, and that leaves the run's outcome as it is. */
+export function skip(reason: string): Judgement {
+  return { verdict: 'holds', notJudged: reason, procedure: 'none' };
+}
+
+/** What correct code may break here by nature is no alarm, and no proof either: the reason is said. Null: it is judged. */
+export function excused(world: World, property: string): Judgement | null {
+  const reason = world.excuses.given.get(property);
+  return reason === undefined
+    ? null
+    : {
+        verdict: 'holds',
+        notJudged: reason,
+        sentence: `not judged: ${reason}`,
+        procedure: 'none',
+      };
 }
 
 export function isUntested({ notJudged, procedure }: Judgement): boolean {
@@ -70,6 +113,7 @@ export function judgementOf(checked: Verdict): Judgement {
       sentence: verdict === 'holds' ? '' : summary,
       because: inconclusive === undefined ? [] : [inconclusive.advice, WHOSE_BUDGET],
       procedure,
+      ...(checked.notes === undefined ? {} : { notes: checked.notes }),
     };
   return {
     verdict,

@@ -77,7 +77,10 @@ export interface SimulationDefinition extends Partial<Pick<ScenarioFile, Said>>,
   readonly always?: Rules;
   /** Must be so at some time after the faults have ended; the run goes on for at most `liveness` (default 10 s) until it is. */
   readonly eventually?: Rules;
-  /** The data type that judges what the clients recorded; default: nobody judges it. */
+  /**
+   * The model that checks the recorded operations; `null`: none. By default it is inferred from the
+   * operations, except for `nodes` without services that have `always` or `eventually` rules.
+   */
   readonly model?: ModelName | Model | null;
   /** The consistency that clients are promised, by which the model judges them: `['sequential']`. Default: `linearizable`. */
   readonly promises?: readonly ConsistencyLevel[];
@@ -104,7 +107,7 @@ export function simulation(written: SimulationDefinition): OwnSimulation {
   const planned = Array.isArray(faults) ? { faults } : { nemesis: nemesisOfNodes(faults, written) };
   const said = Object.entries({ network, disk, capacity, ties, seed, ...planned });
   return {
-    protocol: nodesProtocol(definition),
+    protocol: { ...nodesProtocol(definition), withoutModel: () => chooseFallback(written) },
     scenario: {
       name,
       title,
@@ -115,6 +118,13 @@ export function simulation(written: SimulationDefinition): OwnSimulation {
       ...Object.fromEntries(said.filter(([, value]) => value !== undefined)),
     },
   };
+}
+
+/** Rules about one's own nodes often stand in for a model, because the nodes promise less than one. */
+function chooseFallback(written: SimulationDefinition): 'infer' | 'note' {
+  const { model, services, always, eventually } = written;
+  const hasRulesInstead = services === undefined && (always ?? eventually) !== undefined;
+  return model === null || hasRulesInstead ? 'note' : 'infer';
 }
 
 /**

@@ -45,7 +45,8 @@ export const BUILT_IN_MEANINGS: Readonly<Record<string, string>> = {
   [FAULTS_BITE]:
     'Every fault that the scenario names has an effect; else the run proves nothing. `mayMiss: true` exempts a fault.',
   [BUG_ACTS]: 'A planted bug changes the run; else the run proves nothing about it.',
-  [COVERAGE]: 'What `require:` asks for happens; else the run proves nothing.',
+  [COVERAGE]:
+    'Requests succeed, and what `require:` asks for happens; else the run proves nothing.',
   [AS_TOLD]:
     'What happens in the run is what `require:` says (operations, events, states); else the description of the scenario is wrong.',
 };

@@ -53,6 +53,10 @@ export class RunUnderWay {
     else this.#liveness.begin();
   }
 
+  get world(): World {
+    return this.#world;
+  }
+
   get trace(): Trace {
     return this.#world.simulation.trace;
   }

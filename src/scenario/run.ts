@@ -2,6 +2,7 @@ import { inHostTurn } from '../sim/engine/promise-jobs.ts';
 import type { TraceLevel } from '../sim/engine/trace.ts';
 import type { Fault } from '../sim/faults/fault.ts';
 import { BugTwins } from './bug-twins.ts';
+import { judgeExitsAfterRestart, listExitsAfterRestart } from './restarted-workers.ts';
 import { MeasuredRun } from './run-figures.ts';
 import type { RunResult } from './run-result.ts';
 import { RunUnderWay } from './run-under-way.ts';
@@ -30,6 +31,8 @@ export interface RunOptions {
    * second run. Default true.
    */
   readonly judgeBug?: boolean;
+  /** Whether a service that exits after a restart is compared with a run without faults. Default true. */
+  readonly judgeRestarts?: boolean;
   /**
    * Default false. True: the same run and the same verdicts in up to a tenth less time. Its hash leaves out what messages, marks and
    * operations hold, and its history is not for a checker that the run itself did not ask.
@@ -47,8 +50,10 @@ export interface RunOptions {
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
   const run = new RunUnderWay(scenario, options);
   run.advance(Infinity);
-  const result = run.finish();
-  const twins = new BugTwins(result, options);
+  const judging = judgeRestarts(run.finish(), options);
+  let step = judging.next();
+  while (step.done !== true) step = judging.next();
+  const twins = new BugTwins(step.value, options);
   while (!twins.advance());
   return withOwnFigures(twins.judged());
 }
@@ -73,6 +78,21 @@ const OWN_FIGURES: PropertyDescriptor = {
 /** Events of one step: a fraction of a second. */
 const STEP_EVENTS = 20_000;
 
+/** Repeats the seed without faults if only that can decide `services-return`. */
+function* judgeRestarts(result: RunResult, options: RunOptions): Generator<NextStep, RunResult> {
+  const isAsked = options.judgeRestarts !== false && options.untilEvent === undefined;
+  const exits = isAsked ? listExitsAfterRestart(result) : [];
+  if (exits.length === 0) return result;
+  const faultFree = new RunUnderWay(result.scenario, { seed: options.seed, schedule: [] });
+  for (let events = STEP_EVENTS; !faultFree.advance(events); events += STEP_EVENTS) yield 'events';
+  const violation = judgeExitsAfterRestart(exits, faultFree.world);
+  if (violation === null) return result;
+  const properties = result.properties.map((old) =>
+    old.name === violation.name ? violation : old,
+  );
+  return Object.assign(new MeasuredRun(result.world, result.history), result, { properties });
+}
+
 /** What comes next: more events, or the verdicts, which may take long in one piece. */
 export type NextStep = 'events' | 'verdicts';
 
@@ -92,7 +112,7 @@ export function* runInSteps(
   yield 'verdicts';
   const result = run.finish();
   yield 'events';
-  const twins = new BugTwins(result, options);
+  const twins = new BugTwins(yield* judgeRestarts(result, options), options);
   while (!twins.advance()) yield 'events';
   return twins.judged();
 }

@@ -41,7 +41,15 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
     problems.throwIfAny();
     throw parsed.error;
   }
-  const { services, clients, faults, model, promises, ...said } = parsed.data;
+  const {
+    services,
+    clients,
+    faults,
+    model: named,
+    promises,
+    expectedStatuses,
+    ...said
+  } = parsed.data;
   const { name, title, duration, liveness, network, disk, ties, seed, ...others } = said;
   const reader = new ServiceReader(dirname(resolve(file)), problems);
   const written = {
@@ -59,8 +67,13 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
       'give the service another name',
     );
   problems.throwIfAny();
+  const model = named === 'none' ? null : named;
   const known = { title, duration, liveness, network, disk, ties, seed, faults, model, promises };
-  const made = simulation({ name, ...written, ...withoutUndefined(known) });
+  const made = simulation({
+    name,
+    ...written,
+    ...withoutUndefined({ ...known, expectedStatuses }),
+  });
   const protocol = { ...made.protocol, name: protocolNameOf(name, file) };
   const scenario = {
     ...made.scenario,

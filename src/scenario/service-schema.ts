@@ -67,6 +67,7 @@ const service = z
 
 const LEVELS = `expected a list of consistency levels, such as [sequential], of: ${CONSISTENCY_LEVELS.join(', ')}`;
 
+const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
 const FAULTS = 'expected default, another profile, { weights: ... }, or a list of faults';
 const { title, duration, faults, ...known } = scenarioSchema.shape;
 const { name, claim, source, tags, seed, network, disk, clocks, ties } = known;
@@ -87,8 +88,12 @@ export const serviceSchema = z
       .describe('who asks the services')
       .optional(),
     model: z
-      .enum(MODEL_TABLE.map(({ name }) => name))
-      .describe('what the clients must have seen, by what they recorded')
+      .enum([...MODEL_TABLE.map(({ name }) => name), 'none'])
+      .describe('checks the recorded operations; default: inferred from them')
+      .optional(),
+    expectedStatuses: z
+      .array(z.int(STATUSES).min(400, STATUSES).max(599, STATUSES), STATUSES)
+      .describe('HTTP statuses of 400 and above that count as success')
       .optional(),
     promises: z
       .array(z.enum(CONSISTENCY_LEVELS), LEVELS)

@@ -13,6 +13,7 @@ import type { TcpEnd } from '../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../sim/tcp/tcp-machine.ts';
 import { because, fact, type Fact } from '../verdict/fact.ts';
 import { doneTwice, type DoneRequest } from './done-twice.ts';
+import { ServiceActivity } from './service-activity.ts';
 import { formatDuration } from './units.ts';
 
 export const REQUESTS_END = 'requests-end';
@@ -134,15 +135,22 @@ export class ServiceWatch {
   }
 
   #waitingOf(machine: TcpMachine): Waiting[] {
-    return machine.asked.flatMap((end) => {
+    const hung = this.#listHungBeforeCrash(machine);
+    return [...machine.asked, ...hung].flatMap((end) => {
       const request = requestOf(end);
       const isProgram = this.#watched.programs.has(machine.host.name);
-      // A client of the simulation has no timeout: nobody can blame a service that lost its power meanwhile.
-      const isHeard = this.#machines.get(end.peer)?.serves(end) ?? false;
+      // A service that lost power is not to blame: the client's keep-alive probes end that request.
+      const isHeard = hung.includes(end) || (this.#machines.get(end.peer)?.serves(end) ?? false);
       if (request === null || (!isHeard && !isProgram)) return [];
       const { sinceUs } = end.unanswered!;
       return [{ from: machine.host.id, to: end.peer, request, sinceUs }];
     });
+  }
+
+  /** A client that throws after a timeout closes its connection, but the request still hung. */
+  #listHungBeforeCrash({ host: { id, simulation } }: TcpMachine): readonly TcpEnd[] {
+    if (simulation.failures.every(({ node }) => node !== id)) return [];
+    return ServiceActivity.find(simulation)?.clients.get(id)?.hung ?? [];
   }
 
   /** By what it asked for last, or called of its files, whichever came later. */

@@ -1,6 +1,7 @@
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import type { Machines } from '../process/machines.ts';
 import type { HttpClient } from '../process/service-client.ts';
 import type { Recorder } from '../protocols/recorder.ts';
 import { SERVERS } from '../servers/catalogue.ts';
@@ -10,6 +11,7 @@ import type { Watchdog } from '../sim/engine/ports.ts';
 import { clusterOf } from './node-source.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from './node-source.ts';
 import type { DoneRequest } from './done-twice.ts';
+import { ServiceActivity, type ServiceSetup } from './service-activity.ts';
 import type { Kernel, Watched } from './service-watch.ts';
 import { parseDurationUs } from './units.ts';
 
@@ -48,6 +50,8 @@ export interface ServiceOptions {
    * are clients.
    */
   readonly clients?: number | readonly string[] | ClientFile;
+  /** HTTP statuses of 400 and above that the test expects, such as `[409]`. They count as success. */
+  readonly expectedStatuses?: readonly number[];
 }
 
 /** Clients as a file of their own. */
@@ -129,17 +133,19 @@ export function nodesOfServices(options: ServiceOptions): NodesOfServices {
   if (taken !== undefined)
     throw new TypeError(`"${taken}" is the name of a client: give the service another name`);
   if (Object.keys(services).length > 0 || client !== undefined) loadInside();
+  const setup = createSetup(options, client !== undefined);
   const started = Object.entries(services).map(([name, source]) => {
     if (typeof source === 'function')
       return [name, 'members' in source ? ([source, source.members] as const) : source] as const;
     if (isCounted(source)) return [name, source];
     const { replicas } = source;
-    return [name, replicas === undefined ? nodeOf(source) : ([nodeOf(source), replicas] as const)];
+    const node = nodeOf(source, setup);
+    return [name, replicas === undefined ? node : ([node, replicas] as const)];
   });
   const asking =
     client === undefined
       ? {}
-      : { [CLIENT]: [clientOf(client), typeof clients === 'number' ? clients : 1] as const };
+      : { [CLIENT]: [clientOf(client, setup), typeof clients === 'number' ? clients : 1] as const };
   const clientNames = [
     ...(typeof clients === 'number' ? [] : clients),
     ...(client === undefined ? [] : [CLIENT]),
@@ -150,6 +156,18 @@ export function nodesOfServices(options: ServiceOptions): NodesOfServices {
     nodes: { ...(Object.fromEntries(started) as NodeSources), ...nodes, ...asking },
     clients: clientNames,
   };
+}
+
+function createSetup(
+  { services = {}, expectedStatuses = [] }: ServiceOptions,
+  hasClients: boolean,
+): ServiceSetup {
+  const isErrorStatus = (status: number): boolean =>
+    Number.isInteger(status) && status >= 400 && status < 600;
+  if (!Array.isArray(expectedStatuses) || !expectedStatuses.every(isErrorStatus))
+    throw new TypeError('expectedStatuses: expected statuses from 400 to 599, such as [409]');
+  const mocks = Object.keys(services).filter((name) => hasRecords(services[name]!));
+  return { hasClients, mocks, expectedStatuses };
 }
 
 /** The first of these names that one of `count` clients has already. */
@@ -217,19 +235,27 @@ function clientIn(file: string): Body {
   };
 }
 
+/** Has the node's activity recorded, and returns the machines that it runs on. */
+function registerNode(env: NodeEnv, role: 'client' | 'service', setup: ServiceSetup): Machines {
+  const machines = inside!.machinesOf(env);
+  const activity = inside!.getActivity(machines.tcp.machineOf(env.id));
+  ServiceActivity.register(machines.tcp, activity, role, setup);
+  return machines;
+}
+
 function pathOf(entry: string | URL): string {
   return entry instanceof URL ? fileURLToPath(entry) : resolve(entry);
 }
 
-function nodeOf({ entry, env = {}, argv = [] }: Service): NodeBuilder {
+function nodeOf({ entry, env = {}, argv = [] }: Service, setup: ServiceSetup): NodeBuilder {
   const file = pathOf(entry);
   return (node) =>
-    inside!.serviceProcess(inside!.machinesOf(node), node, { entry: file, env, argv });
+    inside!.serviceProcess(registerNode(node, 'service', setup), node, { entry: file, env, argv });
 }
 
-function clientOf(body: Body): NodeBuilder {
+function clientOf(body: Body, setup: ServiceSetup): NodeBuilder {
   return (env, record) =>
-    inside!.clientProcess(inside!.machinesOf(env), env, body, (http) => ({
+    inside!.clientProcess(registerNode(env, 'client', setup), env, body, (http) => ({
       id: Number(env.name.slice(CLIENT.length)) - 1,
       http,
       record,

@@ -1,4 +1,5 @@
 import type { PropertyVerdict, RunResult } from '../../scenario/run-result.ts';
+import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
 import { addFigures, mergeFigures, type FigureTallies } from './figure-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
@@ -48,7 +49,7 @@ export interface RunError {
  * What any number of runs add up to; plain data of bounded size that goes between threads and into files. Adding is
  * commutative and associative, so that workers, shards and resumed parts give one and the same sum.
  */
-export interface Tally extends LimitTally {
+export interface Tally extends LimitTally, CoverageTally {
   runs: number;
   passed: number;
   failed: number;
@@ -150,6 +151,7 @@ export function addReport(
   addFaults(tally.faults, result.faults);
   addMarks(tally.marks, report.marks);
   addLimits(tally, scenario, report.seed, result);
+  mergeCoverage(tally, measureCoverage(scenario, result));
   addVerdicts(tally.verdicts, scenario, result.properties);
   if (report.figures !== undefined)
     addFigures((tally.figures ??= {}), scenario, report.seed, report.figures);
@@ -215,6 +217,7 @@ export function mergeTally(total: Tally, part: Tally): void {
     keep(total.outOfMemory.first, part.outOfMemory.first, runName);
   }
   mergeLimits(total, part);
+  mergeCoverage(total, part);
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeFigures((total.figures ??= {}), part.figures);
   keep(total.divergences, part.divergences, (text) => text);

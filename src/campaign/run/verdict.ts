@@ -2,6 +2,7 @@ import { ANY_WORD } from '../../protocols/protocol.ts';
 import { FULLY_SIMULATED, propertyNamed } from '../../scenario/property-names.ts';
 import type { Subject } from '../documents/document.ts';
 import type { CampaignResult } from './campaign.ts';
+import { listCoverageGaps } from './coverage-tally.ts';
 import { UNANSWERED } from './one-run.ts';
 import type { Tally } from './tally.ts';
 
@@ -135,12 +136,13 @@ function passedRuns({ verdicts, buckets }: Tally, scenario: string): number {
 }
 
 /** Properties that some runs left untested and no run judged: `scenario/property`, and how many runs. */
-function neverTested({ failed, verdicts }: Tally): [name: string, runs: number][] {
+function neverTested(tally: Tally): [name: string, runs: number][] {
   // A run that ends at a violation puts little else to the test.
-  if (failed > 0) return [];
-  return Object.entries(verdicts).flatMap(([name, { vacuous = 0, holds, violated }]) =>
-    vacuous > 0 && holds === undefined && violated === undefined ? [[name, vacuous]] : [],
-  );
+  if (tally.failed > 0) return [];
+  const runs = new Map(listCoverageGaps(tally).map((gap) => [gap.name, gap.runs]));
+  for (const [name, { vacuous = 0, holds, violated }] of Object.entries(tally.verdicts))
+    if (vacuous > 0 && holds === undefined && violated === undefined) runs.set(name, vacuous);
+  return [...runs];
 }
 
 function vacuousEverywhere({
@@ -149,9 +151,12 @@ function vacuousEverywhere({
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
   if (tally.failed > 0) return [];
   if (tally.runs === 0) return ['no run came to its end'];
-  const reasons = neverTested(tally).map(
-    ([name, runs]) => `${name} was never put to the test in ${runs} runs`,
-  );
+  const gaps = listCoverageGaps(tally);
+  const reasons = neverTested(tally).map(([name, runs]) => {
+    const gap = gaps.find((one) => one.name === name);
+    const example = gap === undefined ? '' : `. Seed ${gap.seed}: ${gap.reason}`;
+    return `${name} was never put to the test in ${runs} runs${example}`;
+  });
   const silent =
     tally.unsupported === undefined &&
     tally.runs > tally.errorCount + (tally.outOfMemory?.runs ?? 0) &&

@@ -5,10 +5,12 @@ import { nodesOfServices, servicesReady, type ServiceOptions } from '../../scena
 import { EndlessEventError } from '../../sim/engine/endless-event.ts';
 import { firstDivergence } from '../../sim/engine/divergence.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { visible } from '../../text/visible.ts';
 import { divergenceText } from '../run/divergence.ts';
 import { isCollected, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import type { SimWorld, SimWorldOptions } from './sim-world.ts';
+import { TestCoverage } from './test-coverage.ts';
 import { attempt, type Attempt } from './test-run.ts';
 import { fileOfFrame } from './user-frames.ts';
 import {
@@ -72,6 +74,7 @@ export function createSimTest(
       const reached = new Map<string, boolean>();
       const packages = new KeptPackages();
       const printedNotes = new Set<string>();
+      const coverage = new TestCoverage(declaration);
       let ran = 0;
       for (; ran < seeds.count; ran += 1) {
         if (ran > 0 && performance.now() > untilMs) break;
@@ -80,9 +83,12 @@ export function createSimTest(
           reached,
           packages,
           printedNotes,
+          coverage,
         });
         if (problem !== null) throw errorAt(problem.text, declared, problem.thrown);
       }
+      const untested = coverage.describeProblem();
+      if (untested !== null) throw errorAt(visible(untested), declared);
       const missed = [...reached].filter(([, was]) => !was).map(([goal]) => goal);
       if (missed.length > 0)
         throw errorAt(
@@ -112,6 +118,7 @@ async function runSeed(
     readonly reached: Map<string, boolean>;
     readonly packages: KeptPackages;
     readonly printedNotes: Set<string>;
+    readonly coverage: TestCoverage;
   },
 ): Promise<Problem | null> {
   const { name, options } = test;
@@ -122,7 +129,7 @@ async function runSeed(
   const { limit } = told.world;
   if (limit !== null)
     return { text: `? INCONCLUSIVE  ${name}, seed ${seed}: ${limit.message}`, thrown: null };
-  for (const { message } of told.world.result?.notes ?? []) {
+  for (const { message } of verify.coverage.listNotes(told)) {
     if (!verify.printedNotes.has(message)) printNote(name, message);
     verify.printedNotes.add(message);
   }
@@ -151,7 +158,10 @@ async function runSeed(
       text: `! NON-DETERMINISTIC  ${name}: two runs of seed ${seed} differ: ${divergence}`,
       thrown: null,
     };
-  if (error === null) return null;
+  if (error === null) {
+    verify.coverage.add(told);
+    return null;
+  }
   const { timeoutMs = DEFAULT_TIMEOUT_MS, shrink = true } = options;
   const maxMs = shrink ? timeoutMs * SHRINK_SHARE : 0;
   // Async code of the body goes on only there while the run is told.

@@ -29,8 +29,11 @@ export interface SimWorldOptions {
   readonly clients?: readonly string[];
   /** The services among them, which are judged without any rule. */
   readonly watched?: Watched;
-  /** Judges what clients recorded; default: the body alone does. */
-  readonly model?: ModelName | Model;
+  /**
+   * Checks the recorded operations; `null`: only the body does. With services it is inferred from
+   * the operations by default, unless the body reads the run's `history`.
+   */
+  readonly model?: ModelName | Model | null;
   /** The consistency that clients are promised, by which the model judges them. Default: `linearizable`. */
   readonly promises?: readonly ConsistencyLevel[];
 }
@@ -241,6 +244,8 @@ export class SimWorld implements RunningSimulation {
 
   /** Set if the run used an unsupported feature, so that a body that catches the error cannot pass. */
   limit: UnsupportedFeatureError | null = null;
+  /** The body has read the run's history, so it checks the recorded operations itself. */
+  hasReadHistory = false;
   /** What a rule threw, as an `expect` in it does. */
   thrown: unknown = null;
   /** What the model says is wrong with the answers of the run; null: nothing, or there is no model. */
@@ -254,7 +259,7 @@ export class SimWorld implements RunningSimulation {
     if (this.hasRun) throw new Error('this world has run already: one run for each seed');
     this.hasRun = true;
     this.durationUs = durationUs(time);
-    const run = await this.#drive(this);
+    const run = this.#watchHistory(await this.#drive(this));
     this.result = run;
     const wrong = judgeNodes(run).find(({ verdict }) => verdict === 'violated');
     if (wrong === undefined && this.wrongAnswers !== null)
@@ -262,6 +267,14 @@ export class SimWorld implements RunningSimulation {
     if (wrong === undefined) return run;
     const cause = this.thrown ?? run.failures[0]?.error;
     throw new BrokenRule(wrong.name, wrong.sentence, run, cause);
+  }
+
+  #watchHistory(run: SimulatedRun): SimulatedRun {
+    const get = (): SimulatedRun['history'] => {
+      this.hasReadHistory = true;
+      return run.history;
+    };
+    return Object.defineProperty({ ...run }, 'history', { get, enumerable: true });
   }
 
   /** To be called after every event, before the rules are asked. */

@@ -43,6 +43,12 @@ export function testProtocol(
           }))),
       { name: EXPECTATIONS, statement: 'The test is content.', source: name, atEnd: true },
     ],
+    ...(model === undefined && watched !== undefined
+      ? {
+          withoutModel: (watch) =>
+            watch !== null && runs.get(watch)!.world.hasReadHistory ? 'note' : 'infer',
+        }
+      : {}),
     createMonitor: (_servers, _config, _nameOf, report, nowUs, seed = '') => {
       const run = begin(seed);
       const { world } = run;

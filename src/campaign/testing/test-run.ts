@@ -5,13 +5,15 @@ import type { EndedRun, InvariantViolation } from '../../protocols/protocol.ts';
 import { nemesisOf } from '../../scenario/nemesis-entry.ts';
 import { clientNamesOf, nodeNamesOf } from '../../scenario/node-source.ts';
 import { nodesScenario } from '../../scenario/nodes-scenario.ts';
+import { judgeExitsAfterRestart, listExitsAfterRestart } from '../../scenario/restarted-workers.ts';
+import type { PropertyResult, RunResult } from '../../scenario/run-result.ts';
 import { runScenarioInTurns, type RunOptions } from '../../scenario/run.ts';
 import { simulatedRun, type SimulatedRun } from '../../scenario/simulate.ts';
 import { UnsupportedFeatureError } from '../../scenario/unsupported-feature-error.ts';
 import { runPromiseJobs } from '../../sim/engine/promise-jobs.ts';
 import { because, fact, tell } from '../../verdict/fact.ts';
 import type { DeclaredTest } from './declared-test.ts';
-import { SimWorld } from './sim-world.ts';
+import { BrokenRule, SimWorld } from './sim-world.ts';
 import { EXPECTATIONS, testProtocol, type TestRun } from './test-protocol.ts';
 import { testNemesis } from './test-nemesis.ts';
 import { userFrames } from './user-frames.ts';
@@ -23,7 +25,11 @@ export interface Attempt {
   readonly world: SimWorld;
   /** Null: it passed. */
   readonly error: Error | null;
+  /** Null: the body did not come to the end of a run. */
+  readonly result: RunResult | null;
 }
+
+type AttemptOptions = Pick<RunOptions, 'prepare' | 'schedule'>;
 
 /** Runs the body as its test runner does: it calls, and the simulation runs meanwhile. */
 export async function attempt(
@@ -31,20 +37,54 @@ export async function attempt(
   seed: string,
   prepare?: RunOptions['prepare'],
 ): Promise<Attempt> {
-  const world = new SimWorld(seed, (sim) => simulateFor(test, sim, prepare));
+  const ran = await runBody(test, seed, prepare === undefined ? {} : { prepare });
+  const { world, error, result } = ran;
+  if (error !== null || result === null) return ran;
+  // These verdicts have to wait for the end of the body.
+  const late =
+    (world.hasReadHistory ? null : findWrongAnswers(result)) ?? (await judgeRestarts(test, result));
+  if (late === null) return ran;
+  return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
+}
+
+async function runBody(
+  test: DeclaredTest,
+  seed: string,
+  options: AttemptOptions,
+): Promise<Attempt> {
+  let result: RunResult | null = null;
+  const world = new SimWorld(seed, async (sim) => {
+    result = await simulateFor(test, sim, options);
+    return deliverRun(test, sim, result);
+  });
   try {
     await test.body(world);
-    return { world, error: null };
+    return { world, error: null, result };
   } catch (error) {
-    return { world, error: error instanceof Error ? error : new Error(String(error)) };
+    return { world, error: error instanceof Error ? error : new Error(String(error)), result };
   }
+}
+
+/** The run without faults gets a body of its own, because a body's variables belong to one run. */
+async function judgeRestarts(test: DeclaredTest, run: RunResult): Promise<PropertyResult | null> {
+  const exits = listExitsAfterRestart(run);
+  if (exits.length === 0) return null;
+  const { result } = await runBody(test, run.seed, { schedule: [] });
+  return result === null ? null : judgeExitsAfterRestart(exits, result.world);
+}
+
+function findWrongAnswers({ properties }: RunResult): PropertyResult | null {
+  return (
+    properties.find(({ name, verdict }) => isConsistencyLevel(name) && verdict === 'violated') ??
+    null
+  );
 }
 
 async function simulateFor(
   test: DeclaredTest,
   world: SimWorld,
-  prepare: RunOptions['prepare'],
-): Promise<SimulatedRun> {
+  given: AttemptOptions,
+): Promise<RunResult> {
   const { nodes, network, disk, capacity, ties, clients = [] } = test.options;
   const names = clientNamesOf(nodes, clients);
   const durationUs = world.durationUs;
@@ -66,13 +106,15 @@ async function simulateFor(
     seed,
     trace: 'events',
     freeze: true,
-    ...(prepare === undefined ? {} : { prepare }),
+    judgeRestarts: false,
+    ...given,
   };
-  const result = (await runScenarioInTurns(scenario, options, () => true))!;
-  const wrong = result.properties.find(
-    ({ name, verdict }) => isConsistencyLevel(name) && verdict === 'violated',
-  );
-  if (wrong !== undefined) world.wrongAnswers = { rule: wrong.name, message: wrong.sentence };
+  return (await runScenarioInTurns(scenario, options, () => true))!;
+}
+
+function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {
+  const wrong = test.options.model === undefined ? null : findWrongAnswers(result);
+  if (wrong !== null) world.wrongAnswers = { rule: wrong.name, message: wrong.sentence };
   try {
     return simulatedRun(result);
   } catch (error) {
