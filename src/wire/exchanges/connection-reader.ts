@@ -3,7 +3,7 @@ import type { Exchange, ExchangeReader } from './exchange.ts';
 import { Http1Exchanges } from './http1-exchanges.ts';
 import { Http2Exchanges } from './http2-exchanges.ts';
 
-/** A simulated TLS connection starts with one handshake record each way. Plain text follows. */
+/** A simulated TLS connection starts with two handshake records from the client and one from the server. Plain text follows. */
 const TLS_HANDSHAKE = Buffer.from([0x16, 3, 3]);
 const TLS_HEADER_BYTES = 5;
 const HTTP1_START = /^[A-Z-]+ \S+ HTTP\/1\.[01]\r\n/;
@@ -19,6 +19,7 @@ export class ConnectionReader {
   /** Received before that: an HTTP/2 server may send its settings first. */
   #early: Buffer = Buffer.alloc(0);
   #hasData = false;
+  #isTls = false;
   /** What has arrived of the server's TLS handshake. Null: none is expected. */
   #handshake: Buffer | null = null;
 
@@ -53,7 +54,8 @@ export class ConnectionReader {
 
   #recognize(start: Buffer): void {
     if (start.subarray(0, TLS_HANDSHAKE.length).equals(TLS_HANDSHAKE)) {
-      this.#handshake = Buffer.alloc(0);
+      if (!this.#isTls) this.#handshake = Buffer.alloc(0);
+      this.#isTls = true;
       return;
     }
     this.#hasData = true;

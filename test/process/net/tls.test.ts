@@ -4,6 +4,9 @@ import type * as nodeTls from 'node:tls';
 
 import { expect, test } from 'vitest';
 
+import type { TcpMachine } from '../../../src/sim/tcp/tcp-machine.ts';
+import { ConnectionReader } from '../../../src/wire/exchanges/connection-reader.ts';
+import type { Exchange } from '../../../src/wire/exchanges/exchange.ts';
 import { netWorld } from './net-world.ts';
 
 /** Made out to `web`, by itself. */
@@ -49,6 +52,26 @@ test('certificates are checked as users know it', async () => {
   expect(await ask({ ca: CERTIFICATE, servername: 'other' })).toEqual([
     'ERR_TLS_CERT_ALTNAME_INVALID',
   ]);
+});
+
+test('the requests and responses behind the handshake are recognized as HTTP', async () => {
+  const exchanges: Exchange[] = [];
+  const { simulation, hosts } = netWorld({
+    services: {
+      web: (_net, _later, require) => {
+        const { createServer } = require<typeof nodeHttps>('node:https');
+        createServer({ cert: CERTIFICATE }, (_, response) => response.end('hello')).listen(443);
+      },
+      client: (_net, _later, require) => {
+        const reader = new ConnectionReader((exchange) => exchanges.push(exchange));
+        (hosts[1]!.sockets as TcpMachine).createObserver = () =>
+          Object.assign(reader, { connected: () => undefined, peerLost: () => undefined });
+        require<typeof nodeHttps>('node:https').get({ host: 'web', ca: CERTIFICATE });
+      },
+    },
+  });
+  await simulation.runAsync({ untilUs: 1_000_000 });
+  expect(exchanges).toMatchObject([{ method: 'GET', status: 200 }]);
 });
 
 test('it goes through any stream, as through a proxy', async () => {
