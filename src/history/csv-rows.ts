@@ -1,12 +1,16 @@
+import { scanRow } from './csv-cells.ts';
 import { HistoryError } from './history-error.ts';
 import { JsonParser } from './json-parser.ts';
-import { isTimedOperation, type Fields } from './timed-operation.ts';
+import { checkLength } from './limits.ts';
+import { COLUMNS, isTimedOperation, type Fields } from './timed-operation.ts';
 
 const SEPARATORS = [',', ';', '\t'];
 /** A title, an empty line or `sep=;` may stand above the head. */
 const MOST_LINES_ABOVE = 5;
 /** Cells of these columns that are empty say that there was nothing; any other one leaves its field out. */
-const ANSWERS: readonly string[] = ['value', 'output'];
+const ANSWERS: readonly string[] = [...COLUMNS.value, ...COLUMNS.answer];
+const KNOWN: readonly string[] = Object.values(COLUMNS).flat();
+const LINE_BREAK = /\r*\n|\r/;
 
 interface Head {
   readonly separator: string;
@@ -18,13 +22,15 @@ interface Head {
 
 /** Whether a text begins as a table of operations: a line of names, among them an operation's name and its beginning. */
 export function beginsAsTable(text: string): boolean {
-  return text.split('\n', MOST_LINES_ABOVE).some((line) => headOf(line) !== undefined);
+  return text.split(LINE_BREAK, MOST_LINES_ABOVE).some((line) => headOf(line) !== undefined);
 }
 
 function headOf(line: string): Head | undefined {
   for (const separator of SEPARATORS) {
-    const columns = cellsOf(line, separator);
-    const names = columns.map((column) => column.toLowerCase().replaceAll(/[\s_\ufeff]+/g, ''));
+    const scan = scanRow(`${line.replace(/^\ufeff/, '')}\n`, 0, separator);
+    if (scan.kind !== 'row') continue;
+    const columns = scan.cells.map((cell, index) => (cell === '' ? `#${index + 1}` : cell));
+    const names = columns.map((column) => column.toLowerCase().replaceAll(/[\s_-]+/g, ''));
     if (names.length > 2 && isTimedOperation(Object.fromEntries(names.map((name) => [name, null]))))
       return { separator, columns, names };
   }
@@ -39,6 +45,8 @@ export class CsvRows {
   #text = '';
   /** The line that the text begins with. */
   #line = 1;
+  #shortRows = 0;
+  #firstShortRow = '';
 
   constructor(
     file: string | undefined,
@@ -57,46 +65,79 @@ export class CsvRows {
     return this.#line;
   }
 
+  get warnings(): string[] {
+    if (this.#shortRows === 0) return [];
+    const more = this.#shortRows > 1 ? ` (${this.#shortRows} rows are too short)` : '';
+    return [`Warning: ${this.#firstShortRow}${more}. Missing cells were read as empty.`];
+  }
+
+  /** @throws HistoryError when a row does not fit the columns. */
   push(text: string): void {
     this.#text += text;
+    const head = this.#head ?? this.#findHead();
+    if (head === undefined) return;
     let start = 0;
-    let lines = 0;
-    let isQuoted = false;
-    for (let at = 0; at < this.#text.length; at++) {
-      const c = this.#text.charCodeAt(at);
-      if (c === 0x22) isQuoted = !isQuoted;
-      if (c !== 0x0a) continue;
-      lines++;
-      if (isQuoted) continue;
-      this.#row(this.#text.slice(start, at));
-      this.#line += lines;
-      lines = 0;
-      start = at + 1;
+    for (;;) {
+      const scan = scanRow(this.#text, start, head.separator);
+      if (scan.kind === 'incomplete') break;
+      if (scan.kind === 'stray text')
+        this.#refuse(
+          `the cell in the column ${this.#nameOf(scan.cell)} goes on after its closing quote`,
+          'a separator',
+          'Put the whole cell in quotes, and double each quote inside it.',
+        );
+      this.#row(head, scan.cells);
+      this.#line += this.#text.slice(start, scan.end).split(LINE_BREAK).length - 1;
+      start = scan.end;
     }
     this.#text = this.#text.slice(start);
+    checkLength(this.#text.length, { file: this.#file, line: this.#line });
   }
 
   /** @throws HistoryError when a quoted cell is still open. */
   end(): void {
-    if (this.#text.split('"').length % 2 === 0)
-      throw new HistoryError(
-        { file: this.#file, line: this.#line },
-        'a quoted cell that does not end',
-        'a closing quote',
-        'Is the file truncated? Write it again.',
-      );
-    if (this.#text !== '') this.#row(this.#text);
-    this.#text = '';
+    this.push('\n');
+    if (this.#head === undefined || this.#text === '') return;
+    const scan = scanRow(this.#text, 0, this.#head.separator);
+    this.#refuse(
+      `a quoted cell that does not end, in the column ${this.#nameOf(scan.kind === 'row' ? 0 : scan.cell)}`,
+      'a closing quote',
+      'Is the file truncated? Write it again.',
+    );
   }
 
-  #row(row: string): void {
-    if (this.#head === undefined) {
-      this.#head = headOf(row);
-      return;
+  /** Consumes the lines up to the head. */
+  #findHead(): Head | undefined {
+    while (this.#head === undefined) {
+      const end = LINE_BREAK.exec(this.#text);
+      if (end === null) return undefined;
+      this.#head = headOf(this.#text.slice(0, end.index));
+      const { names = [] } = this.#head ?? {};
+      const twice = names.findIndex((name, at) => KNOWN.includes(name) && names.indexOf(name) < at);
+      if (twice >= 0)
+        this.#refuse(
+          `the column ${this.#nameOf(twice)} occurs twice`,
+          'a name of its own for each column',
+          'Rename or remove one of them.',
+        );
+      this.#text = this.#text.slice(end.index + end[0].length);
+      this.#line++;
     }
-    const { separator, names } = this.#head;
-    const cells = cellsOf(row, separator);
+    return this.#head;
+  }
+
+  #row({ names, separator }: Head, cells: readonly string[]): void {
     if (cells.every((cell) => cell === '')) return;
+    const extra = cells.slice(names.length).find((cell) => cell !== '');
+    if (extra !== undefined)
+      this.#refuse(
+        `the cell ${JSON.stringify(extra)} has no column`,
+        `${names.length} cells, as in the first line`,
+        `Put quotes around each cell that contains ${JSON.stringify(separator)}.`,
+      );
+    const lacking = names.findIndex((name, at) => at >= cells.length && KNOWN.includes(name));
+    if (lacking >= 0 && this.#shortRows++ === 0)
+      this.#firstShortRow = `line ${this.#line} has no cell for the column ${this.#nameOf(lacking)}`;
     const fields: Record<string, unknown> = {};
     names.forEach((name, index) => {
       const cell = cells[index] ?? '';
@@ -116,20 +157,12 @@ export class CsvRows {
       return cell;
     }
   }
-}
 
-function cellsOf(row: string, separator: string): string[] {
-  const line = row.endsWith('\r') ? row.slice(0, -1) : row;
-  if (!line.includes('"')) return line.split(separator).map((cell) => cell.trim());
-  const cells: string[] = [];
-  let cell = '';
-  let isQuoted = false;
-  for (const part of line.split(separator)) {
-    cell = isQuoted ? `${cell}${separator}${part}` : part;
-    isQuoted = cell.split('"').length % 2 === 0;
-    if (isQuoted) continue;
-    const inner = /^\s*"([^]*)"\s*$/.exec(cell)?.[1];
-    cells.push(inner === undefined ? cell.trim() : inner.replaceAll('""', '"'));
+  #nameOf(index: number): string {
+    return JSON.stringify(this.#head?.columns[index] ?? `#${index + 1}`);
   }
-  return cells;
+
+  #refuse(problem: string, expected: string, fix: string): never {
+    throw new HistoryError({ file: this.#file, line: this.#line }, problem, expected, fix);
+  }
 }

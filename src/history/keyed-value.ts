@@ -30,7 +30,14 @@ export function keyedMap(value: unknown): KeyedValue | undefined {
 
 /** `[from to]` of a compare-and-set whose fields name them. */
 export function swapIn(fields: Readonly<Record<string, unknown>>): readonly unknown[] | undefined {
-  return PAIRS.find((pair) => pair.every((name) => name in fields))?.map((name) => fields[name]);
+  return swapNames(fields)?.map((name) => fields[name]);
+}
+
+/** The names of the two fields that {@link swapIn} reads. */
+export function swapNames(
+  fields: Readonly<Record<string, unknown>>,
+): readonly string[] | undefined {
+  return PAIRS.find((pair) => pair.every((name) => name in fields));
 }
 
 /** The same, and `[key value]`: for whoever knows that values are keyed. */

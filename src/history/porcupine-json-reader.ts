@@ -10,18 +10,23 @@ import { JsonElements } from './json-elements.ts';
 import { lowerName, withLowerNames } from './json-event.ts';
 import { JsonParser } from './json-parser.ts';
 import { momentOf as timeOf, nanosecondsOf } from './moment.ts';
+import { compareNumerics, toNumeric, type Numeric } from './numeric.ts';
 import type { PorcupineOperation, PorcupineRequest } from './porcupine-operation.ts';
 import type { EventTimes } from './positions-by-time.ts';
-import {
-  asPorcupine,
-  isObject,
-  isTimedOperation,
-  momentNames,
-  type Fields,
-} from './timed-operation.ts';
+import { RowReader } from './row-reader.ts';
+import { isObject, isTimedOperation, momentNames, type Fields } from './timed-operation.ts';
 
 /** Go's largest int64, or what is left of it after a program that has only doubles: the return never came. */
 const NEVER_RETURNS = 9223372036854775000n;
+
+const STRUCT_FIELDS: readonly string[] = [
+  'clientid',
+  'input',
+  'call',
+  'output',
+  'return',
+  'metadata',
+];
 
 /**
  * Reads operations as Porcupine's Go struct has them in JSON (`ClientId`, `Input`, `Call`, `Output`, `Return`): in an object's
@@ -39,6 +44,9 @@ export class PorcupineJsonReader {
   readonly #options: EventOptions;
   #elements: JsonElements | CsvRows | undefined;
   readonly #operations: PorcupineOperation[] = [];
+  readonly #rows = new RowReader();
+  /** Whether the first operation has dates for times. Dates and numbers cannot be compared. */
+  #hasDates: boolean | undefined;
 
   constructor(builder: HistoryBuilder, options: EventOptions) {
     this.#builder = builder;
@@ -57,9 +65,11 @@ export class PorcupineJsonReader {
 
   end(): void {
     this.#elements?.end();
+    this.notes.push(...this.#rows.finish());
+    if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
     const operations = singleKeys(this.#operations);
     // Equal calls keep the order of the file.
-    operations.sort((a, b) => (a.call < b.call ? -1 : a.call > b.call ? 1 : 0));
+    operations.sort((a, b) => compareNumerics(a.call, b.call));
     const overlapping = clientsThatOverlap(operations);
     if (overlapping.size > 0)
       this.notes.push(
@@ -92,19 +102,21 @@ export class PorcupineJsonReader {
   /** `spelled` gives a field's name as the file has it. */
   #operation(named: Fields, line: number, column: number, spelled: (name: string) => string): void {
     const place = { file: this.#options.file, line, column };
-    const fields = isTimedOperation(named) ? asPorcupine(named) : named;
+    const fields = isTimedOperation(named) ? this.#rows.convert(named, place, spelled) : named;
+    if (fields === named) this.#rows.noteIgnored(named, STRUCT_FIELDS, spelled);
     const refuse = (problem: string, expected: string): never => {
       const fix = 'Write it as `splitbrain export --format porcupine` does.';
       throw new HistoryError(place, problem, expected, fix);
     };
     const name = `operation ${this.#operations.length + this.skipped}`;
     if ('operations' in fields) refuse('no operations', '"operations": [...]');
-    const call = momentOf(fields['call']);
-    const returns = returnOf(momentOf(fields['return']));
-    if (!isMoment(call) || !isMoment(returns) || call > returns) {
+    const call = this.#parseTime(fields['call']);
+    const returns =
+      (fields['return'] ?? '') === '' ? Infinity : returnOf(this.#parseTime(fields['return']));
+    if (call === undefined || returns === undefined || compareNumerics(call, returns) > 0) {
       const [first, last] = momentNames(named);
       const [begin, end] = [spelled(first), spelled(last)];
-      const isBackward = isMoment(call) && isMoment(returns);
+      const isBackward = call !== undefined && returns !== undefined;
       throw new HistoryError(
         place,
         `${name} ${isBackward ? 'ends before it begins' : 'does not say when it was'}: "${begin}" is ${shown(fields['call'])}, "${end}" is ${shown(fields['return'])}`,
@@ -142,6 +154,16 @@ export class PorcupineJsonReader {
       line,
       column,
     });
+  }
+
+  /** JSON made by other languages writes an int64 as text, and some programs write dates. Undefined: not a time like the others. */
+  #parseTime(value: unknown): Numeric | undefined {
+    const number = toNumeric(value);
+    if (number !== undefined && returnOf(number) === Infinity) return number;
+    this.#hasDates ??= number === undefined;
+    if (!this.#hasDates) return number;
+    const date = number === undefined ? timeOf(value) : undefined;
+    return date === undefined ? undefined : nanosecondsOf(date);
   }
 
   #record(operation: PorcupineOperation, process: unknown): void {
@@ -212,21 +234,8 @@ function knownNames(fields: Fields): Fields {
   return 'f' in fields || 'status' in fields || 'value' in fields ? fields : withLowerNames(fields);
 }
 
-function returnOf(value: unknown): unknown {
-  if (value === undefined || value === null) return Infinity;
-  return isMoment(value) && value >= NEVER_RETURNS ? Infinity : value;
-}
-
-/** JSON made by other languages writes an int64 as text, and some programs write dates. */
-function momentOf(value: unknown): unknown {
-  if (typeof value !== 'string') return value;
-  if (/^-?\d+$/.test(value)) return BigInt(value);
-  const moment = timeOf(value);
-  return moment === undefined ? value : nanosecondsOf(moment);
-}
-
-function isMoment(value: unknown): value is number | bigint {
-  return typeof value === 'bigint' || (typeof value === 'number' && !Number.isNaN(value));
+function returnOf(time: Numeric | undefined): Numeric | undefined {
+  return time !== undefined && compareNumerics(time, NEVER_RETURNS) >= 0 ? Infinity : time;
 }
 
 function shown(value: unknown): string {
@@ -258,23 +267,24 @@ function singleKeys(operations: readonly PorcupineOperation[]): PorcupineOperati
  * about order.
  */
 function clientsThatOverlap(byCall: readonly PorcupineOperation[]): ReadonlySet<unknown> {
-  const until = new Map<unknown, number | bigint>();
+  const until = new Map<unknown, Numeric>();
   const overlapping = new Set<unknown>();
   for (const { client, call, return: returns, status } of byCall) {
     const last = until.get(client);
-    if (last !== undefined && call < last) overlapping.add(client);
+    if (last !== undefined && compareNumerics(call, last) < 0) overlapping.add(client);
     // Whoever gave up waiting goes on.
-    if (status !== 'info' && (last === undefined || returns > last)) until.set(client, returns);
+    if (status !== 'info' && (last === undefined || compareNumerics(returns, last) > 0))
+      until.set(client, returns);
   }
   return overlapping;
 }
 
 /** Two an operation; numbers where none is too big for one. */
-function momentsOf(operations: readonly PorcupineOperation[]): ArrayLike<number | bigint> {
+function momentsOf(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
   const isPlain = operations.every(
     (operation) => typeof operation.call === 'number' && typeof operation.return === 'number',
   );
-  const moments: ArrayLike<number | bigint> & Record<number, number | bigint> = isPlain
+  const moments: ArrayLike<Numeric> & Record<number, Numeric> = isPlain
     ? new Float64Array(2 * operations.length)
     : [];
   operations.forEach((operation, index) => {
@@ -287,14 +297,14 @@ function momentsOf(operations: readonly PorcupineOperation[]): ArrayLike<number 
 function ranksOf(operations: readonly PorcupineOperation[]): EventTimes {
   const n = operations.length;
   const moments = momentsOf(operations);
-  const order = Uint32Array.from({ length: 2 * n }, (_, event) => event).sort((a, b) =>
-    moments[a]! < moments[b]! ? -1 : moments[a]! > moments[b]! ? 1 : a - b,
+  const order = Uint32Array.from({ length: 2 * n }, (_, event) => event).sort(
+    (a, b) => compareNumerics(moments[a]!, moments[b]!) || a - b,
   );
   const written = operations.flatMap((operation) => operation.written);
   const times = { invoke: new Float64Array(n), complete: new Float64Array(n), written };
   let rank = 0;
   order.forEach((event, index) => {
-    if (index > 0 && moments[order[index - 1]!]! < moments[event]!) rank++;
+    if (index > 0 && compareNumerics(moments[order[index - 1]!]!, moments[event]!) < 0) rank++;
     (event & 1 ? times.complete : times.invoke)[event >> 1] = rank;
   });
   return times;
