@@ -1,14 +1,13 @@
-import { OK, type History } from '../history/history.ts';
+import type { History } from '../history/history.ts';
 import type { CheckOptions } from './check-options.ts';
 import { compileRegisters } from './compile/compile-registers.ts';
 import { refuseUnknownFunctions } from './compile/complain.ts';
 import { modelTasks, registerTasks } from './compile/search-tasks.ts';
 import type { ObjectTask } from './compile/search-tasks.ts';
-import { variantFor } from './models/catalogue.ts';
 import type { Model } from './models/model.ts';
 import { counter, queue, stack } from './models/containers.ts';
-import { appendStore } from './models/kv-store.ts';
 import { lock, mutex } from './models/locks.ts';
+import { prepareModel } from './models/prepare-model.ts';
 import { isRegisterModel } from './models/register.ts';
 import { containerMonitor } from './monitors/container-monitor.ts';
 import type { Discipline } from './monitors/container-monitor.ts';
@@ -32,10 +31,10 @@ import { zoneOrder } from './zones/zone-order.ts';
 const FIRST_FAILURE_BUDGET: Budget = { configurations: 200_000, bytes: 64 * 1024 * 1024 };
 
 /** Routes each object to the cheapest exact procedure and puts their answers together. */
-export function checkLinearizable(history: History, asked: Model, options: CheckOptions): Verdict {
-  const verdict = judged(history, asked, options);
-  if (verdict.verdict === 'holds')
-    return { ...verdict, ...findUntested(history, resolveVariant(history, asked)) };
+export function checkLinearizable(recorded: History, asked: Model, options: CheckOptions): Verdict {
+  const { history, model, searched } = prepareModel(recorded, asked);
+  const verdict = judged(history, searched, options);
+  if (verdict.verdict === 'holds') return { ...verdict, ...findUntested(history, model) };
   if (asked !== mutex || verdict.verdict !== 'violated' || verdict.core.length <= 2) return verdict;
   // Which releases are missing is a matter of counting; that two clients held it at once is the plain fact.
   const owned = judged(history, lock, options);
@@ -53,13 +52,7 @@ export function checkLinearizable(history: History, asked: Model, options: Check
   };
 }
 
-function resolveVariant(history: History, asked: Model): Model {
-  const variant = variantFor(asked, history.columns.functions);
-  return variant === appendStore && onlyCounts(history) ? counter : variant;
-}
-
-function judged(history: History, asked: Model, options: CheckOptions): Verdict {
-  const model = resolveVariant(history, asked);
+function judged(history: History, model: Model, options: CheckOptions): Verdict {
   refuseUnknownFunctions(history, model);
   const budget: Budget = { ...DEFAULT_BUDGET, ...options.budget };
   const maker = new VerdictMaker(history, model, budget);
@@ -86,18 +79,6 @@ function judged(history: History, asked: Model, options: CheckOptions): Verdict 
   if (options.witness === true) zoneOrder(history, registers, zones, maker);
   const tasks = registerTasks(history, registers, new Set(zones.unjudged.keys()));
   return searchAll(tasks, budget, options, maker);
-}
-
-/** Whether the keys of a store are counters: one that nobody has added to yet would answer null. */
-function onlyCounts({ columns, dialect, values }: History): boolean {
-  const { functions, f, status, output } = columns;
-  if (!functions.every((name) => counter.functions.includes(name))) return false;
-  const startsAtNumber = typeof dialect.initial === 'number';
-  return f.every((name, index) => {
-    if (functions[name] === 'add' || status[index] !== OK) return true;
-    const count = values.decode(output[index]!);
-    return typeof count === 'number' && (count !== 0 || startsAtNumber);
-  });
 }
 
 /** In a longer history a monitor's core is told as it is. */

@@ -11,17 +11,26 @@ import { chooseModel } from './recognition/choose-model.ts';
 import { readValues, type Reading } from './recognition/read-values.ts';
 import { takenForGranted } from './recognition/silent-reads.ts';
 import { namingTheRightModel, refuseTransactions } from './recognition/right-model.ts';
+import { validateOptionNames, validateOptions } from './validate-options.ts';
 import type { Verdict } from './verdict.ts';
 import { budgetsFor } from './work-budgets.ts';
 import { dataTypeOf, workloadNamed } from './workloads/catalogue.ts';
 import { checkWorkload } from './workloads/check-workload.ts';
 
+const OPTION_NAMES: readonly (keyof CheckOptions)[] = [
+  ...(['consistency', 'model', 'initial', 'nilRead', 'casFail'] as const),
+  ...(['independent', 'allowNegative', 'budget', 'witness'] as const),
+];
+
 /**
  * Judges a history: a data type for linearizability, transactions for serializability, a workload by its own rules. Exact: `holds`
  * and `violated` are never guesses; when the budget runs out the verdict is `inconclusive`.
- * @throws CheckError when the history is empty, or has operations or values that the model does not know.
+ * @throws CheckError when the history is empty, or has operations or values that the model does not know, or an option does not apply.
  */
 export function check(history: History, options: CheckOptions = {}): Verdict {
+  validateOptionNames('check', options, OPTION_NAMES);
+  if (![undefined, 'linearizable'].includes(options.consistency))
+    refuseConsistency(options.consistency);
   const model = typeof options.model === 'object' ? Specification.of(options.model) : options.model;
   const entry = typeof model === 'string' ? modelEntry(model) : undefined;
   if (typeof model === 'string' && entry === undefined) refuseModel(model);
@@ -32,6 +41,7 @@ export function check(history: History, options: CheckOptions = {}): Verdict {
       'at least one invocation',
       'Nothing was judged: record some operations first.',
     );
+  if (typeof model === 'object') validateOptions(history, model, options);
   // A specification of one's own gets its values as they are.
   if (typeof model === 'object' && options.independent === undefined)
     return checkLinearizable(inDialect(history, options), model, options);
@@ -40,9 +50,7 @@ export function check(history: History, options: CheckOptions = {}): Verdict {
   const taken = takenForGranted(reading, read);
   if (typeof model === 'object') return checkLinearizable(read, model, options);
   if (entry !== undefined) {
-    const verdict = namingTheRightModel(read, entry.name, () =>
-      judge({ ...reading, history: read }, entry.name, options),
-    );
+    const verdict = judge({ ...reading, history: read }, entry.name, options);
     const told =
       KINDS_OF_TRANSACTIONS.includes(model!) && verdict.model !== model
         ? [`Judged as ${verdict.model}, which its values are, not ${model}.`]
@@ -79,8 +87,21 @@ function modelOf(history: History, { model, independent }: CheckOptions): string
   return name === undefined ? undefined : modelEntry(name)?.name;
 }
 
-function judge({ history, transactions }: Reading, asked: string, options: CheckOptions): Verdict {
+function judge(reading: Reading, asked: string, options: CheckOptions): Verdict {
+  const { history } = reading;
   const name = (options.consistency === 'linearizable' ? dataTypeOf(asked) : undefined) ?? asked;
+  validateOptions(history, name, options);
+  const verdict = namingTheRightModel(history, asked, () => runChecker(reading, name, options));
+  // Only the analysis tells lists from registers, and their initial states differ.
+  if (name === 'transactions') validateOptions(history, verdict.model, options);
+  return verdict;
+}
+
+function runChecker(
+  { history, transactions }: Reading,
+  name: string,
+  options: CheckOptions,
+): Verdict {
   if (name === 'transactions') {
     const configurations = options.budget?.configurations;
     return checkTransactions(
@@ -97,6 +118,15 @@ function judge({ history, transactions }: Reading, asked: string, options: Check
 
 /** Names of one model: which of the two a history is, its values say. */
 const KINDS_OF_TRANSACTIONS: readonly string[] = ['list-append', 'rw-register'];
+
+function refuseConsistency(name: unknown): never {
+  throw new CheckError(
+    {},
+    `check does not support the consistency ${JSON.stringify(name)}`,
+    '"linearizable"',
+    'Use checkAll(history, { only: [level] }) for the other levels.',
+  );
+}
 
 function refuseModel(name: string): never {
   throw new CheckError(

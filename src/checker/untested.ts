@@ -1,5 +1,6 @@
 import { canonicalJson } from '../history/canonical-json.ts';
 import type { Dialect, History, Operation } from '../history/history.ts';
+import { isNumeric } from '../history/numeric.ts';
 import type { Call, Model } from './models/model.ts';
 import { isRegisterModel } from './models/register.ts';
 import { Specification } from './models/specification.ts';
@@ -114,7 +115,7 @@ function classifyCall(op: Operation, model: Model, dialect: Dialect): Contributi
 function reportsState({ f, input, output }: Call): boolean {
   if (['cas', 'acquire', 'lock', 'release', 'unlock'].includes(f)) return true;
   const counts = ['add', 'increment', 'inc', 'decrement', 'dec', 'append'].includes(f);
-  return counts && typeof output === 'number' && output !== input;
+  return counts && isNumeric(output) && output !== input;
 }
 
 function fitsInitialState(call: Call, model: Model, { initial }: Dialect): boolean {

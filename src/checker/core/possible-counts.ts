@@ -47,7 +47,7 @@ export function possibleCounts(task: SearchTask, read: number): Possible | undef
   for (let i = 0; i < task.op.length && task.invoke[i]! < end; i++) {
     const call = machine.call(task.action[i]!);
     if (machine.isPure(task.action[i]!)) continue;
-    const by = counter.step(0, { ...call, output: undefined })!;
+    const by = Number(counter.step(0, { ...call, output: undefined }));
     if (by < 0) onlyUp = false;
     if (task.complete[i]! < begin) {
       before.push(i);

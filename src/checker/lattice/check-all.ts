@@ -10,6 +10,7 @@ import {
 import { mayBeQueue, MODEL_NAMES, modelEntry } from '../model-table.ts';
 import { modelNamed, variantFor } from '../models/catalogue.ts';
 import type { Model } from '../models/model.ts';
+import { prepareModel } from '../models/prepare-model.ts';
 import { Specification } from '../models/specification.ts';
 import { isRegisterModel } from '../models/register.ts';
 import { chooseModel } from '../recognition/choose-model.ts';
@@ -21,6 +22,7 @@ import { analyseTransactions } from '../transactions/analysis.ts';
 import type { Anomaly } from '../transactions/anomaly.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../transactions/isolation.ts';
 import { findUntested, type Untested } from '../untested.ts';
+import { validateOptionNames, validateOptions } from '../validate-options.ts';
 import type { Verdict } from '../verdict.ts';
 import { dataTypeOf } from '../workloads/catalogue.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
@@ -56,6 +58,17 @@ export interface CheckAllOptions {
   readonly onVerdict?: (verdict: ModelVerdict) => void;
 }
 
+const OPTION_NAMES: readonly (keyof CheckAllOptions)[] = [
+  ...(['only', 'model', 'initial', 'nilRead', 'casFail', 'independent', 'quietFrom'] as const),
+  ...([
+    'memoryBudget',
+    'linearizableBudget',
+    'independently',
+    'transactionWork',
+    'onVerdict',
+  ] as const),
+];
+
 export interface LatticeReport {
   readonly operations: number;
   /** The data type that was judged. */
@@ -75,6 +88,15 @@ export interface LatticeReport {
  * @throws LatticeContradiction when two verdicts contradict each other, which is a mistake in the checker.
  */
 export function checkAll(history: History, options: CheckAllOptions = {}): LatticeReport {
+  validateOptionNames('checkAll', options, OPTION_NAMES);
+  const unknown = options.only?.find((name) => !CONSISTENCIES.includes(name));
+  if (unknown !== undefined)
+    throw new CheckError(
+      {},
+      `the option only names the unknown consistency ${JSON.stringify(unknown)}`,
+      `one of ${CONSISTENCIES.join(', ')}`,
+      'Correct it.',
+    );
   if (history.length === 0)
     throw new CheckError(
       { file: history.columns.file },
@@ -98,13 +120,15 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
   const model = transactional
     ? 'transactions'
     : modelFor(read, options.model, reading?.transactions ?? false);
+  if (typeof model === 'object') validateOptions(read, model, options);
+  const prepared = typeof model === 'object' ? prepareModel(read, model) : undefined;
   // Asked when something holds: by then every value is known to have the right shape.
   let untested: Untested | undefined;
   const complete = (verdict: ModelVerdict): ModelVerdict => {
     if (verdict.verdict === 'not judged') return verdict;
     const told = evidence.length === 0 ? verdict : { ...verdict, evidence };
     if (verdict.verdict !== 'holds') return told;
-    untested ??= findUntested(read, model as Model | 'transactions');
+    untested ??= findUntested(prepared?.history ?? read, prepared?.model ?? 'transactions');
     return { ...told, ...untested };
   };
   const known: Known = (verdict) => {
@@ -146,6 +170,7 @@ function transactionParts(
 ): Parts {
   const analysis = analyseTransactions(history);
   const model = analysis.kind === 'not judged' ? 'transactions' : analysis.kind;
+  validateOptions(history, model, options);
   const words =
     analysis.kind === 'not judged'
       ? new VerdictWords(history, model)
@@ -190,7 +215,11 @@ function objectParts(
     verdicts.push(
       known(
         linearizable(
-          check(history, { ...options, model, budget: options.linearizableBudget ?? {} }),
+          check(history, {
+            model,
+            budget: options.linearizableBudget ?? {},
+            ...(options.independent === undefined ? {} : { independent: options.independent }),
+          }),
         ),
       ),
     );
@@ -213,14 +242,15 @@ function objectParts(
       anomalies: [],
       window: inconsistencyWindow(history, memory.memory),
     };
+  const { history: parsed, searched } = prepareModel(history, model);
   for (const consistency of left) {
     if (consistency === 'linearizable') continue;
     verdicts.push(
       consistency === 'sequential'
         ? judgeSequential({
-            history,
-            model,
-            tasks: modelTasks(history, model, history.dialect),
+            history: parsed,
+            model: searched,
+            tasks: modelTasks(parsed, searched, parsed.dialect),
             budget,
             words,
             independently: options.independently ?? false,

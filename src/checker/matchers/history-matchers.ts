@@ -4,6 +4,7 @@ import { checkAll, type CheckAllOptions, type LatticeReport } from '../lattice/c
 import { CONSISTENCIES, consistencyNamed, type Consistency } from '../lattice/consistency.ts';
 import type { ModelVerdict } from '../lattice/model-verdict.ts';
 import type { Anomaly } from '../transactions/anomaly.ts';
+import type { Untested } from '../untested.ts';
 import { WORKLOADS, workloadNamed } from '../workloads/catalogue.ts';
 import { historyOf } from './history-input.ts';
 
@@ -91,6 +92,7 @@ function satisfies(
   const report = checkAll(historyOf(received), { ...options, only: [consistency] });
   const verdict = report.verdicts[0]!;
   refuseUndecided(verdict, report);
+  refuseFailedOperations(consistency, verdict);
   return {
     pass: verdict.verdict === 'holds',
     message: () =>
@@ -101,10 +103,9 @@ function satisfies(
 }
 
 function followsRules(received: unknown, model: string, options: MatcherOptions): MatcherResult {
-  const { verdict, operations, procedure, summary, explanation } = check(historyOf(received), {
-    ...options,
-    model,
-  });
+  const checked = check(historyOf(received), { ...options, model });
+  refuseFailedOperations(model, checked);
+  const { verdict, operations, procedure, summary, explanation } = checked;
   if (verdict === 'inconclusive')
     throw new Error(`${model} is inconclusive for these ${operations} operations: ${summary}`);
   return {
@@ -114,6 +115,12 @@ function followsRules(received: unknown, model: string, options: MatcherOptions)
         ? `expected a history that breaks the rules of ${model}, but it does not (${operations} operations, ${procedure})`
         : `expected a history that follows the rules of ${model}, but it does not:\n\n${explanation}`,
   };
+}
+
+/** A history in which every read or every write failed satisfies any model, so it must not pass a test. */
+function refuseFailedOperations(name: string, { vacuous, vacuousCause }: Untested): void {
+  if (vacuous !== undefined && vacuousCause !== 'nothing-to-compare')
+    throw new Error(`${name} is vacuous for this history: ${vacuous}`);
 }
 
 /** Neither `expect` nor `expect.not` may pass on a verdict that says nothing. */

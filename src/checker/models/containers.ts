@@ -1,42 +1,49 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
-import type { Model } from './model.ts';
+import {
+  addNumerics,
+  isNumeric,
+  negate,
+  numericsMatch,
+  toNumeric,
+  type Numeric,
+} from '../../history/numeric.ts';
+import type { Call, Model } from './model.ts';
 
 const same = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
 const sortedTexts = (values: readonly unknown[]): string[] =>
   values.map(canonicalJson).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
+/** A change that answers with its own argument (Jepsen style) or with nothing says nothing about the value. */
+const reportedCount = ({ input, output }: Call): Numeric | undefined =>
+  toNumeric(output) === toNumeric(input) ? undefined : toNumeric(output);
+
 /**
  * A counter that starts at 0: `add`, `increment`, `decrement` (argument defaults to 1), `read`. A number answered by a change is
  * the counter's value after it.
  */
-export const counter: Model<number> = {
+export const counter: Model<Numeric> = {
   name: 'counter',
   functions: ['add', 'increment', 'inc', 'decrement', 'dec', 'read', 'get'],
   usesInitial: true,
-  init: (initial) => (typeof initial === 'number' ? initial : 0),
+  init: (initial) => toNumeric(initial) ?? 0,
   identity: String,
   isPure: (call) => call.f === 'read' || call.f === 'get',
-  commutes: (call) =>
-    call.f !== 'read' &&
-    call.f !== 'get' &&
-    (typeof call.output !== 'number' || call.output === call.input),
+  commutes: (call) => call.f !== 'read' && call.f !== 'get' && reportedCount(call) === undefined,
   step(state, call) {
-    if (call.f === 'read' || call.f === 'get')
-      return call.output === undefined || call.output === state ? state : undefined;
-    const by = typeof call.input === 'number' ? call.input : 1;
-    const after = call.f === 'decrement' || call.f === 'dec' ? state - by : state + by;
-    // A change that answers with its own argument (Jepsen style) or with nothing says nothing about the value.
-    if (typeof call.output !== 'number' || call.output === call.input) return after;
-    return call.output === after ? after : undefined;
+    if (call.f === 'read' || call.f === 'get') {
+      const count = call.output === undefined ? state : toNumeric(call.output);
+      return count !== undefined && numericsMatch(count, state) ? state : undefined;
+    }
+    const by = toNumeric(call.input) ?? 1;
+    const after = addNumerics(state, call.f === 'decrement' || call.f === 'dec' ? negate(by) : by);
+    return numericsMatch(reportedCount(call) ?? after, after) ? after : undefined;
   },
   complaint(call) {
     if (call.f === 'read' || call.f === 'get')
-      return call.output === undefined || typeof call.output === 'number' || call.outcome !== 'ok'
+      return call.output === undefined || isNumeric(call.output) || call.outcome !== 'ok'
         ? undefined
         : 'a read of a counter answers a number';
-    return call.input === null || call.input === undefined || typeof call.input === 'number'
-      ? undefined
-      : `${call.f} carries a number, or nothing for 1`;
+    return isNumeric(call.input ?? 1) ? undefined : `${call.f} carries a number, or nothing for 1`;
   },
 };
 
@@ -50,8 +57,8 @@ export const set: Model<readonly string[]> = {
   observes: (call) => typeof call.output === 'boolean' || Array.isArray(call.output),
   step(state, call) {
     if (call.f === 'read' || call.f === 'get') {
-      if (call.output === undefined || call.output === null) return state;
-      const seen = [...new Set(sortedTexts(call.output as unknown[]))];
+      if (call.output === undefined) return state;
+      const seen = [...new Set(sortedTexts((call.output ?? []) as unknown[]))];
       return seen.length === state.length && seen.every((text, i) => text === state[i])
         ? state
         : undefined;

@@ -1,9 +1,17 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
+import { addNumerics, isNumeric, numericsMatch, toNumeric } from '../../history/numeric.ts';
 import type { Call, Model } from './model.ts';
 import { tellingTexts } from './shown-text.ts';
 import { casWasRefused, isPair, plainStoreDefinition } from './register.ts';
 
 const same = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
+
+/** A sum is the same number in any spelling. Text that was put or appended must come back as it is. */
+function isReadAs(state: unknown, output: unknown): boolean {
+  const isSum = typeof state === 'number' || typeof state === 'bigint';
+  const count = isSum ? toNumeric(output) : undefined;
+  return isSum && count !== undefined ? numericsMatch(state, count) : same(state, output);
+}
 
 const BLIND: readonly string[] = ['put', 'write', 'w', 'set', 'delete'];
 
@@ -28,11 +36,11 @@ export const appendStore: Model = {
       case 'get':
       case 'read':
       case 'r':
-        return call.output === undefined || same(state, call.output) ? state : undefined;
+        return call.output === undefined || isReadAs(state, call.output) ? state : undefined;
       case 'append':
         return `${typeof state === 'string' ? state : ''}${call.input as string}`;
       case 'add':
-        return (typeof state === 'number' ? state : 0) + (call.input as number);
+        return addNumerics(toNumeric(state) ?? 0, toNumeric(call.input)!);
       case 'delete':
         return null;
       case 'cas': {
@@ -47,7 +55,7 @@ export const appendStore: Model = {
   },
   complaint(call: Call) {
     if (call.f === 'append' && typeof call.input !== 'string') return 'append carries a string';
-    if (call.f === 'add' && typeof call.input !== 'number') return 'add carries a number';
+    if (call.f === 'add' && !isNumeric(call.input)) return 'add carries a number';
     return plainStoreDefinition.complaint?.(call);
   },
 };

@@ -12,7 +12,7 @@ export const mutex: Model<boolean> = {
 /** Holder's name (null: free) and the highest fencing token given out. */
 interface LockState {
   readonly holder: number | string | null;
-  readonly token: number;
+  readonly token: number | bigint;
 }
 
 /**
@@ -29,7 +29,8 @@ export const lock: Model<LockState> = {
     if (!isAcquire(call))
       return state.holder === call.process ? { holder: null, token: state.token } : undefined;
     if (state.holder !== null) return undefined;
-    if (typeof call.output !== 'number') return { holder: call.process, token: state.token };
+    if (typeof call.output !== 'number' && typeof call.output !== 'bigint')
+      return { holder: call.process, token: state.token };
     return call.output > state.token ? { holder: call.process, token: call.output } : undefined;
   },
 };

@@ -57,6 +57,12 @@ function appended(state: LogState, entry: unknown): LogState {
   return after;
 }
 
+export function listEntries(state: LogState): unknown[] {
+  const entries: unknown[] = [];
+  for (let at = state; at.before !== undefined; at = at.before) entries.push(at.entry);
+  return entries.reverse();
+}
+
 /** Null beyond the end. */
 function entryAt(state: LogState, offset: number): unknown {
   if (offset < 0 || offset >= state.length) return null;

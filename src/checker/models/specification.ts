@@ -93,6 +93,21 @@ export class Specification implements Model {
     return canonicalJson(state);
   }
 
+  /** Whether `init` declares no parameter and starts from some other state than `initial`. */
+  ignoresInitial(initial: unknown): boolean {
+    if (this.#model.init.length > 0) return false;
+    const state = this.init(initial);
+    return (
+      this.identity(state) === this.identity(this.init(null)) &&
+      plainText(state) !== plainText(initial)
+    );
+  }
+
+  /** Whether the model can tell a refused operation from one that did not happen. */
+  get handlesRefusals(): boolean {
+    return this.#model.refuses !== undefined;
+  }
+
   /** Whether the call is possible in the initial state and leaves it unchanged. */
   keepsInitialState(call: Call, initial: unknown): boolean {
     const state = this.init(initial);

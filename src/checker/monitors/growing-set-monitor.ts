@@ -24,7 +24,9 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
   const reads: { operation: number; size: number }[] = [];
   const elementsOf = (i: number): ReadonlySet<number> =>
     new Set(
-      (values.decode(output[ops[i]!]!) as unknown[]).map((value) => values.intern(value ?? null)),
+      ((values.decode(output[ops[i]!]!) ?? []) as unknown[]).map((value) =>
+        values.intern(value ?? null),
+      ),
     );
   for (let i = 0; i < ops.length; i++) {
     const op = ops[i]!;
@@ -40,7 +42,7 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
       return { outcome: 'not-judged', because: `the set also knows ${name}` };
     else if (must(i) && complete[op] !== NEVER) {
       const seen = values.decode(output[op]!);
-      if (seen === undefined || seen === null) continue;
+      if (seen === undefined) continue;
       reads.push({ operation: i, size: elementsOf(i).size });
     }
   }

@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import { OK, type History } from '../../history/history.ts';
+import { isNumeric } from '../../history/numeric.ts';
 
 /** The model that a history's operations tell, and what told it. */
 export interface Choice {
@@ -122,7 +123,7 @@ const TOLD: Readonly<Record<Answer, string>> = {
 };
 
 function answerOf(value: unknown): Answer {
-  if (typeof value === 'number' || typeof value === 'bigint') return 'number';
+  if (isNumeric(value)) return 'number';
   if (Array.isArray(value)) {
     const [first] = value as readonly unknown[];
     const row = typeof first === 'object' && first !== null && !Array.isArray(first);

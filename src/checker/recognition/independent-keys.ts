@@ -76,7 +76,7 @@ function signOf(history: History, index: number): Sign {
   const code = columns.input[index]!;
   if ((code & 1) === 0 || code === NULL_VALUE || code === ABSENT) return 'plain';
   const pair = values.decode(code);
-  if (!isPair(pair)) return 'plain';
+  if (!isPair(pair) || isKafkaList(columns.functions[columns.f[index]!]!, pair)) return 'plain';
   const answer = values.decode(columns.output[index]!);
   const [key, value] = pair;
   if (columns.status[index] === OK && isPair(answer) && !same(answer[0], key)) return 'plain';
@@ -89,6 +89,12 @@ function signOf(history: History, index: number): Sign {
   if (columns.functions[columns.f[index]!] !== 'cas') return 'either';
   if (!isPair(value)) return 'plain';
   return isPair(key) || key === null ? 'either' : 'hint';
+}
+
+/** A Kafka operation carries a list of keys or of steps, which may happen to have two items. */
+function isKafkaList(f: string, [first]: readonly unknown[]): boolean {
+  if (f === 'assign' || f === 'subscribe') return true;
+  return Array.isArray(first) && (first[0] === 'send' || first[0] === 'poll');
 }
 
 /** The history with the key that each value names, in a pair or a map, as the operation's key. */

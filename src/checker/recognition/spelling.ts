@@ -1,3 +1,5 @@
+import { canonicalJson } from '../../history/canonical-json.ts';
+import { exactNumber } from '../../history/exact-number.ts';
 import { History } from '../../history/history.ts';
 import { ABSENT, NULL_VALUE, type ValueTable } from '../../history/value-table.ts';
 
@@ -33,7 +35,7 @@ export function withOneSpelling(history: History): { history: History; taken?: s
     const spelling = spellingOf(value);
     if (spelling === undefined || spelling === written) return value;
     others.push(value);
-    return written === 'number' ? Number(value) : String(value);
+    return written === 'number' ? exactNumber(value as string) : String(value);
   };
   const ofAnswer = (code: number, index: number): number => {
     if (code === NULL_VALUE || code === ABSENT || (written === 'number' && (code & 1) === 0))
@@ -54,7 +56,7 @@ export function withOneSpelling(history: History): { history: History; taken?: s
   // Most histories stay as they are: nothing is copied for them.
   if (!columns.output.some((code, index) => ofAnswer(code, index) !== code)) return { history };
   const output = columns.output.map(ofAnswer);
-  const example = JSON.stringify(others[0]);
+  const example = canonicalJson(others[0]);
   const taken =
     written === 'number'
       ? `Numbers were written, and answers are text (${example}): taken as the same numbers.`
@@ -62,7 +64,7 @@ export function withOneSpelling(history: History): { history: History; taken?: s
   return { history: new History({ ...columns, output }, dialect), taken };
 }
 
-/** How all that was written is spelled; `undefined` when it differs, or is more than whole numbers. */
+/** How all that was written is spelled; `undefined` when it differs, or is more than numbers. */
 function spellingOfWrites({ columns, values }: History): Spelling | undefined {
   const seen = new Set<number>();
   let found: Spelling | undefined;
@@ -94,11 +96,11 @@ function hasOnlyIntegers(values: ValueTable, code: number): boolean {
   return id !== undefined && values.transactions.everyValue(id, isIntegerOrNull);
 }
 
-const WHOLE = /^(?:0|-?[1-9]\d{0,14})$/;
+const DECIMAL = /^(?!-0$)-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
 
 function spellingOf(value: unknown): Spelling | undefined {
-  if (typeof value === 'number') return Number.isSafeInteger(value) ? 'number' : undefined;
-  return typeof value === 'string' && WHOLE.test(value) ? 'text' : undefined;
+  if (typeof value === 'bigint' || Number.isFinite(value)) return 'number';
+  return typeof value === 'string' && DECIMAL.test(value) ? 'text' : undefined;
 }
 
 const isRead = (step: readonly unknown[]): boolean => /^:?r(?:ead)?$/i.test(String(step[0]));

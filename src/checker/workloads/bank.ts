@@ -1,8 +1,19 @@
 import type { Operation } from '../../history/history.ts';
+import {
+  addNumerics,
+  isBelow,
+  isNumeric,
+  negate,
+  numericsMatch,
+  sumNumerics,
+  toNumeric,
+  type Numeric,
+} from '../../history/numeric.ts';
 import { fact } from '../../verdict/fact.ts';
-import { finding } from './finding.ts';
-import { isMap } from './identity.ts';
-import { counted, idOf, listed, text } from './words.ts';
+import { noWriteSucceeded, vacuous, type Untested } from '../untested.ts';
+import { finding, indicesOf } from './finding.ts';
+import { groupByValue, groupOf, isMap } from './identity.ts';
+import { counted, idOf, listed, text, toParameter } from './words.ts';
 import {
   isFailed,
   isOk,
@@ -12,16 +23,19 @@ import {
   type Workload,
 } from './workload.ts';
 
-/** Sums of fractions differ in the last digits. */
-const RELATIVE_ERROR = 1e-9;
-
 /** Looking for the transfer behind a wrong total costs a pass over all of them. */
 const MOST_EXPLAINED = 100;
 
+const ACCOUNT_COLUMN = /^(?:_?id|account|account_?id|name|key)$/i;
+const BALANCE_COLUMNS = [/^balance$/i, /^(?:amount|value|val)$/i];
+
+/** A null balance: the read did not find the account. */
+type Balance = readonly [account: string, balance: Numeric | null];
+
 interface Read {
   readonly op: Operation;
-  readonly balances: ReadonlyMap<string, unknown>;
-  readonly total: number;
+  readonly balances: readonly Balance[];
+  readonly total: Numeric;
 }
 
 /**
@@ -31,29 +45,35 @@ interface Read {
 export const bank: Workload = {
   name: 'bank',
   functions: ['transfer', 'read'],
+  initial: {
+    expected: 'the total, or the balance of each account',
+    accepts: (value) => parseTotal(value) !== undefined,
+  },
   complaint(op) {
     if (op.f === 'transfer')
-      return isMap(op.input) && 'amount' in op.input
+      return isMap(op.input) &&
+        'amount' in op.input &&
+        (isFailed(op) || isNumeric(op.input['amount']))
         ? undefined
-        : 'a transfer carries {from, to, amount}';
-    const { output } = op;
-    return !isOk(op) || isMap(output) || Array.isArray(output)
+        : 'a transfer carries {from, to, amount}, and the amount is a number';
+    return !isOk(op) || parseBalances(op.output) !== undefined
       ? undefined
-      : 'a read answers the balance of each account: {account balance}';
+      : 'a read returns a number for each account: {account: balance} or [{id, balance}, ...]';
   },
   judge(operations, options): Judgement {
-    const reads = operations.filter((op) => op.f === 'read' && isOk(op)).map(readOf);
-    const transfers = operations.filter((op) => op.f === 'transfer' && !isFailed(op));
-    const known = totalOf(options.initial);
-    const total = known ?? commonTotal(reads);
+    const reads = operations.filter((op) => op.f === 'read' && isOk(op)).map(parseRead);
+    const attempts = operations.filter((op) => op.f === 'transfer');
+    const transfers = attempts.filter((op) => !isFailed(op));
     const procedure = `the totals of ${counted(reads.length, 'read')}`;
-    if (total === undefined || reads.length === 0)
+    if (reads.length === 0)
       return { procedure, findings: [], notes: [], undecided: 'no read of the balances succeeded' };
+    const known = parseTotal(options.initial);
+    const total = known ?? findCommonTotal(reads);
     const findings: Finding[] = [];
-    const right = reads.filter((read) => equal(read.total, total));
+    const right = reads.filter((read) => numericsMatch(read.total, total));
     for (const read of reads) {
-      const missing = [...read.balances].filter(([, balance]) => balance === null);
-      const negative = [...read.balances].filter(([, balance]) => Number(balance) < 0);
+      const missing = read.balances.filter(([, balance]) => balance === null);
+      const negative = read.balances.filter(([, balance]) => isBelow(balance ?? 0, 0));
       if (missing.length > 0)
         findings.push(
           finding(
@@ -62,7 +82,7 @@ export const bank: Workload = {
             fact`${idOf(read.op)} found no balance for account ${listed(missing, accountName)}.`,
           ),
         );
-      else if (!equal(read.total, total))
+      else if (!numericsMatch(read.total, total))
         findings.push(
           findings.length < MOST_EXPLAINED
             ? wrongTotal(read, total, known === undefined ? right : [], transfers)
@@ -82,63 +102,106 @@ export const bank: Workload = {
     }
     const share =
       known === undefined ? ` (as in ${right.length} of ${counted(reads.length, 'read')})` : '';
-    return { procedure, findings, notes: [`The total is ${total}${share}.`] };
+    return {
+      procedure,
+      findings,
+      notes: [`The total is ${total}${share}.`],
+      untested: findUntested(reads, attempts, known !== undefined),
+    };
   },
 };
 
-const accountName = ([account]: readonly [string, unknown]): string => account;
-const balanceOf = ([account, balance]: readonly [string, unknown]): string =>
-  `${account} at ${text(balance)}`;
+const accountName = ([account]: Balance): string => account;
+const balanceOf = ([account, balance]: Balance): string => `${account} at ${String(balance)}`;
 
-function readOf(op: Operation): Read {
-  const value = op.output as Readonly<Record<string, unknown>> | readonly unknown[];
-  const balances = new Map(Object.entries(value));
-  return { op, balances, total: sum([...balances.values()]) };
+function findUntested(
+  reads: readonly Read[],
+  attempts: readonly Operation[],
+  isTotalKnown: boolean,
+): Untested | undefined {
+  if (reads.every(({ balances }) => balances.length === 0))
+    return vacuous('reads-failed', 'no read returned a balance');
+  if (reads.length === 1 && !isTotalKnown)
+    return vacuous(
+      'nothing-to-compare',
+      'only one read succeeded, so its total cannot be compared. Pass the total with --initial',
+    );
+  const states = new Set(reads.map(({ balances }) => groupOf(balances.map(balanceOf))));
+  if (states.size > 1) return undefined;
+  const first = attempts.find(isOk);
+  if (first === undefined) return noWriteSucceeded(attempts.length, 'transfer');
+  return reads.every(({ op }) => precedes(op, first))
+    ? vacuous('nothing-to-compare', 'every read ended before the first successful transfer')
+    : undefined;
 }
 
-const sum = (balances: readonly unknown[]): number =>
-  balances.reduce((total: number, balance) => total + Number(balance ?? 0), 0);
+/** Accepts a map, or a list of balances, of `[account, balance]` pairs or of rows. Returns undefined for any other shape. */
+function parseBalances(value: unknown): Balance[] | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  const balances: Balance[] = [];
+  for (const [place, item] of Object.entries(value)) {
+    const [account, written] = splitRow(place, item);
+    const balance = written === null ? null : toNumeric(written);
+    if (balance === undefined) return undefined;
+    balances.push([typeof account === 'string' ? account : text(account), balance]);
+  }
+  return balances;
+}
 
-const equal = (a: number, b: number): boolean =>
-  Math.abs(a - b) <= RELATIVE_ERROR * Math.max(1, Math.abs(a), Math.abs(b));
+function splitRow(place: string, row: unknown): readonly unknown[] {
+  if (Array.isArray(row) && row.length === 2) return row as readonly unknown[];
+  if (!isMap(row)) return [place, row];
+  const cell = (pattern: RegExp): unknown =>
+    Object.entries(row).find(([column]) => pattern.test(column))?.[1];
+  return [
+    cell(ACCOUNT_COLUMN) ?? place,
+    BALANCE_COLUMNS.map(cell).find((one) => one !== undefined),
+  ];
+}
 
-function totalOf(initial: unknown): number | undefined {
-  if (typeof initial === 'number') return initial;
-  if (typeof initial !== 'object' || initial === null) return undefined;
-  return sum(Object.values(initial));
+const sumBalances = (balances: readonly Balance[]): Numeric =>
+  sumNumerics(balances.map(([, balance]) => balance ?? 0));
+
+function parseRead(op: Operation): Read {
+  const balances = parseBalances(op.output)!;
+  return { op, balances, total: sumBalances(balances) };
+}
+
+function parseTotal(initial: unknown): Numeric | undefined {
+  const balances = parseBalances(initial);
+  return balances === undefined ? toNumeric(initial) : sumBalances(balances);
 }
 
 /** What most reads show; of several, the earliest. */
-function commonTotal(reads: readonly Read[]): number | undefined {
-  const times = new Map<number, number>();
-  for (const { total } of reads) times.set(total, (times.get(total) ?? 0) + 1);
-  const most = [...times.values()].reduce((a, b) => Math.max(a, b), 0);
-  return [...times].find(([, count]) => count === most)?.[0];
+function findCommonTotal(reads: readonly Read[]): Numeric {
+  const groups = [...groupByValue(reads, ({ total }) => total).values()];
+  return groups.reduce((a, b) => (b.length > a.length ? b : a))[0]!.total;
 }
 
 function wrongTotal(
   read: Read,
-  total: number,
+  total: Numeric,
   right: readonly Read[],
   transfers: readonly Operation[],
 ): Finding {
-  const difference = read.total - total;
-  const half = halfSeen(read.op, Math.abs(difference), transfers);
+  const difference = addNumerics(read.total, negate(total));
+  const isShort = isBelow(difference, 0);
+  const amount = isShort ? negate(difference) : difference;
+  const half = halfSeen(read.op, amount, transfers);
   const other = right.findLast((one) => one.op.invoke < read.op.invoke) ?? right[0];
   const than = other === undefined ? `, not ${total}` : `; ${idOf(other.op)} adds up to ${total}`;
   const because =
     half === undefined
       ? []
       : [
-          `The difference of ${text(Math.abs(difference))} is the amount of ${idOf(half)}, ` +
+          `The difference of ${amount} is the amount of ${idOf(half)}, ` +
             `a transfer ${precedes(half, read.op) ? 'before it' : 'at the same time'}: it looks as if only its ` +
-            `${difference < 0 ? 'withdrawal' : 'deposit'} was seen.`,
+            `${isShort ? 'withdrawal' : 'deposit'} was seen.`,
         ];
-  const shown = [half, other?.op, read.op].flatMap((op) => (op === undefined ? [] : [op.index]));
   return finding(
     'wrong total',
-    shown.sort((a, b) => a - b),
-    fact`The balances that ${idOf(read.op)} read add up to ${read.total}${than}.`,
+    indicesOf([half, other?.op, read.op]),
+    fact`The balances that ${idOf(read.op)} read add up to ${toParameter(read.total)}${than}.`,
     because,
   );
 }
@@ -146,13 +209,13 @@ function wrongTotal(
 /** A transfer of that amount that the read may have seen half of: one under way, else the latest. */
 function halfSeen(
   read: Operation,
-  amount: number,
+  amount: Numeric,
   transfers: readonly Operation[],
 ): Operation | undefined {
   const begun = transfers.filter(
     (op) =>
       op.invoke < read.complete &&
-      equal(Number((op.input as Readonly<Record<string, unknown>>)['amount']), amount),
+      numericsMatch(toNumeric((op.input as Readonly<Record<string, unknown>>)['amount'])!, amount),
   );
   return begun.findLast((op) => !precedes(op, read)) ?? begun.at(-1);
 }

@@ -1,60 +1,120 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
-import { finding } from './finding.ts';
-import { identityOf } from './identity.ts';
-import { counted, idOf, text } from './words.ts';
-import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
+import { noWriteSucceeded } from '../untested.ts';
+import { describeCycle, finding, indicesOf } from './finding.ts';
+import { groupByValue, identityOf } from './identity.ts';
+import { OrderGraph } from './order-graph.ts';
+import { counted, idOf, listed, text } from './words.ts';
+import {
+  isFailed,
+  isOk,
+  precedes,
+  type Finding,
+  type Judgement,
+  type Workload,
+} from './workload.ts';
 
-/** What a client knows of the register: the number of the newest write it made or saw, and how. */
-interface Knowledge {
-  readonly version: number;
-  readonly by: Operation;
+/** The version that an operation wrote or read. `write` is undefined for the initial value. */
+interface Sight {
+  readonly op: Operation;
+  readonly write: Operation | undefined;
 }
 
+const valueOf = (op: Operation): unknown => (op.f === 'write' ? op.input : op.output);
+
 /**
- * One client at a time writes 1, 2, ... to a register and reads in between; `read-init` comes first. Whoever has written or read a
- * value never reads an older one.
+ * Clients write distinct values to a register and read in between; `read-init` comes first. The writes must have one order that
+ * respects real time, and a client that has written or read a value never reads an older one.
  */
 export const causalRegister: Workload = {
   name: 'causal-register',
   functions: ['read-init', 'read', 'write'],
-  judge(operations): Judgement {
-    const writes = operations.filter((op) => op.f === 'write' && !isFailed(op));
-    const version = new Map(writes.map((op, at) => [identityOf(op.input), at + 1]));
-    const reads = operations.filter((op) => op.f !== 'write' && isOk(op) && op.output !== null);
-    const initial = identityOf(reads[0]?.f === 'read-init' ? reads[0].output : 0);
-    if (!version.has(initial)) version.set(initial, 0);
-    const known = new Map<number | string, Knowledge>();
+  initial: { expected: 'the value before the first write', accepts: () => true },
+  judge(operations, options): Judgement {
+    const attempts = operations.filter(({ f }) => f === 'write');
+    const writes = attempts.filter((op) => !isFailed(op));
+    const writers = groupByValue(writes, valueOf);
+    const isSilent = ({ output }: Operation): boolean =>
+      output === undefined || (output === null && options.nilRead === 'unknown');
+    const reads = operations.filter((op) => op.f !== 'write' && isOk(op) && !isSilent(op));
+    const initial = identityOf(
+      options.initial ?? (reads[0]?.f === 'read-init' ? reads[0].output : 0),
+    );
+    const graph = new OrderGraph<readonly [Operation, Operation]>(writes);
+    graph.requireRealTime();
+    const known = new Map<number | string, Sight>();
     const findings: Finding[] = [];
+    let ambiguous: Operation | undefined;
+    let isWriteSeen = false;
     for (const op of operations) {
-      if (!isOk(op) || (op.f !== 'write' && op.output === null)) continue;
-      const value = op.f === 'write' ? op.input : op.output;
-      const at = version.get(identityOf(value));
-      const before = known.get(op.process);
-      const shown = writes[(at ?? 0) - 1];
-      if (at === undefined || (shown !== undefined && shown.invoke > op.complete))
-        findings.push(
-          finding(
-            'unexpected',
-            [op.index],
-            fact`${idOf(op)} read ${text(value)}, which nobody had written by then.`,
+      if (!isOk(op) || (op.f !== 'write' && isSilent(op))) continue;
+      const id = identityOf(valueOf(op));
+      const sources =
+        op.f === 'write' ? [op] : (writers.get(id) ?? []).filter((write) => !precedes(op, write));
+      const isInitial = op.f !== 'write' && (id === initial || op.output === null);
+      // Without --initial, a history may as well count its writes from 0.
+      const mayBeBoth = isInitial && options.initial !== undefined;
+      if (sources.length + (mayBeBoth ? 1 : 0) > 1) ambiguous ??= op;
+      else if (sources.length === 0 && !isInitial) findings.push(unexpected(op));
+      else {
+        const [write] = sources;
+        const before = known.get(op.process);
+        isWriteSeen ||= write !== undefined;
+        if (before?.write !== undefined && before.write !== write) {
+          if (write === undefined || precedes(write, before.write)) {
+            findings.push(wentBack(before.op, op));
+            continue;
+          }
+          graph.require(before.write, write, [before.op, op]);
+        }
+        known.set(op.process, { op, write });
+      }
+    }
+    for (const cycle of graph.findCycles()) {
+      const shown = cycle.flatMap(({ from, reason }) =>
+        typeof reason === 'symbol' ? [from] : [from, ...reason],
+      );
+      const values = cycle.map(({ from }) => from.input);
+      findings.push(
+        finding(
+          'went back',
+          indicesOf(shown),
+          fact`The writes of ${listed(values)} have no order in which every client moves forward.`,
+          describeCycle(
+            cycle,
+            (a, b, [first, second]) =>
+              fact`One client saw ${text(a.input)} in ${idOf(first)} and then ${text(b.input)} in ${idOf(second)}.`,
           ),
-        );
-      else if (before !== undefined && at < before.version)
-        findings.push(
-          finding(
-            'went back',
-            [before.by.index, op.index],
-            fact`${idOf(op)} read ${text(value)}, although the same client had ${before.by.f === 'write' ? 'written' : 'read'} the newer ${text(before.by.f === 'write' ? before.by.input : before.by.output)} in ${idOf(before.by)}.`,
-          ),
-        );
-      else known.set(op.process, { version: at, by: op });
+        ),
+      );
     }
     return {
       procedure: `what each client knew at ${counted(reads.length, 'read')}`,
       findings,
       notes: [],
-      undecided: reads.length === 0 ? 'nothing was read' : undefined,
+      undecided:
+        ambiguous !== undefined
+          ? `${idOf(ambiguous)} read ${text(ambiguous.output)}, which the register held more than once; this workload needs a distinct value for every write`
+          : reads.length === 0
+            ? 'nothing was read'
+            : undefined,
+      untested: isWriteSeen ? undefined : noWriteSucceeded(attempts.length),
     };
   },
 };
+
+function unexpected(read: Operation): Finding {
+  return finding(
+    'unexpected',
+    [read.index],
+    fact`${idOf(read)} read ${text(read.output)}, which nobody had written by then.`,
+  );
+}
+
+function wentBack(before: Operation, read: Operation): Finding {
+  return finding(
+    'went back',
+    [before.index, read.index],
+    fact`${idOf(read)} read ${text(valueOf(read))}, although the same client had ${before.f === 'write' ? 'written' : 'read'} the newer ${text(valueOf(before))} in ${idOf(before)}.`,
+  );
+}

@@ -1,9 +1,12 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
+import { noWriteSucceeded, vacuous } from '../untested.ts';
 import { finding } from './finding.ts';
 import { identityOf } from './identity.ts';
+import { INITIAL_ELEMENTS, initialElementLost, listInitialElements } from './initial-elements.ts';
 import { counted, idOf, text } from './words.ts';
 import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
+import { WriteIndex } from './write-index.ts';
 
 const listOf = (op: Operation): readonly unknown[] => (op.output ?? []) as readonly unknown[];
 
@@ -14,20 +17,28 @@ const listOf = (op: Operation): readonly unknown[] => (op.output ?? []) as reado
 export const causalReverse: Workload = {
   name: 'causal-reverse',
   functions: ['write', 'read'],
+  initial: INITIAL_ELEMENTS,
   complaint: (op) =>
     op.f === 'read' && isOk(op) && op.output !== null && !Array.isArray(op.output)
       ? 'a read answers the list of all values'
       : undefined,
-  judge(operations): Judgement {
+  judge(operations, options): Judgement {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
-    const writes = new Map<string | number, Operation>();
-    for (const op of operations) if (op.f === 'write') writes.set(identityOf(op.input), op);
-    const acknowledged = [...writes.values()].filter(isOk).sort((a, b) => a.complete - b.complete);
+    const attempts = operations.filter(({ f }) => f === 'write');
+    const writes = new WriteIndex(attempts);
+    const acknowledged = attempts.filter(isOk).sort((a, b) => a.complete - b.complete);
+    const initial = listInitialElements(options);
+    const initialIds = new Set(initial.map(identityOf));
+    const listWritten = (read: Operation): readonly unknown[] =>
+      listOf(read).filter((value) => !initialIds.has(identityOf(value)));
     const findings = reads.flatMap((read): Finding[] => {
       const seen = new Set(listOf(read).map(identityOf));
+      const gone = initial.filter((value) => !seen.has(identityOf(value)));
+      if (gone.length > 0) return [initialElementLost(gone[0], read)];
       let latest: Operation | undefined;
-      for (const value of listOf(read)) {
-        const write = writes.get(identityOf(value));
+      for (const value of listWritten(read)) {
+        // Of several writes of one value, the first has the fewest predecessors.
+        const write = writes.find(value, read);
         if (write === undefined || isFailed(write)) return [fromNowhere(read, value, write)];
         if (latest === undefined || write.invoke > latest.invoke) latest = write;
       }
@@ -43,6 +54,11 @@ export const causalReverse: Workload = {
       findings,
       notes: [],
       undecided: reads.length === 0 ? 'nothing was read' : undefined,
+      untested: reads.some((read) => listWritten(read).length > 0)
+        ? undefined
+        : acknowledged.length > 0
+          ? vacuous('nothing-to-compare', 'no read saw any write')
+          : noWriteSucceeded(attempts.length),
     };
   },
 };
@@ -52,7 +68,7 @@ function fromNowhere(read: Operation, value: unknown, write: Operation | undefin
     write === undefined ? 'unexpected' : 'failed, yet there',
     [...(write === undefined ? [] : [write.index]), read.index].sort((a, b) => a - b),
     write === undefined
-      ? fact`${idOf(read)} shows ${text(value)}, which nobody wrote.`
+      ? fact`${idOf(read)} shows ${text(value)}, but no operation had written that value by then.`
       : fact`${idOf(read)} shows ${text(value)}, but its write (${idOf(write)}) had failed.`,
   );
 }

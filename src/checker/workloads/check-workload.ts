@@ -1,13 +1,16 @@
 import { NO_KEY, type History, type Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
+import type { CheckOptions } from '../check-options.ts';
 import { complain, refuseUnknownFunctions } from '../compile/complain.ts';
 import { keyText } from '../../history/operation-text.ts';
 import { operationLines } from '../core/operation-text.ts';
 import { explanationText } from '../explanation-text.ts';
+import { READS } from '../recognition/independent-keys.ts';
 import type { Verdict } from '../verdict.ts';
 import { finding } from './finding.ts';
+import { addToGroup } from './identity.ts';
 import { listed } from './words.ts';
-import type { Finding, Judgement, Workload, WorkloadOptions } from './workload.ts';
+import type { Finding, Judgement, Workload } from './workload.ts';
 
 /** So many findings are told by name; all are counted. */
 export const MOST_FINDINGS = 100;
@@ -19,12 +22,17 @@ export const MOST_FINDINGS = 100;
 export function checkWorkload(
   history: History,
   workload: Workload,
-  options: WorkloadOptions,
+  options: CheckOptions,
 ): Verdict {
   refuseUnknownFunctions(history, workload);
-  const judged = [...objectsOf(history, workload)].map(([key, operations]) => ({
+  const { initial, nilRead } = history.dialect;
+  // The empty string is the default of one file format, and says nothing about a workload.
+  const known = options.initial ?? (initial === null || initial === '' ? undefined : initial);
+  const settings = { initial: known, allowNegative: options.allowNegative, nilRead };
+  const objects = objectsOf(history, workload, options.nilRead === 'unknown');
+  const judged = [...objects].map(([key, operations]) => ({
     object: key === NO_KEY ? undefined : keyText(history.columns.keys[key]),
-    judgement: workload.judge(operations, options),
+    judgement: workload.judge(operations, settings),
   }));
   const findings = judged.flatMap(({ object, judgement }) =>
     judgement.findings.map((one) =>
@@ -38,6 +46,16 @@ export function checkWorkload(
   );
   const decided = judged.filter(({ judgement }) => judgement.undecided === undefined);
   const undecided = decided.length === 0 ? judged[0]!.judgement.undecided : undefined;
+  const skipped = judged.filter(
+    ({ judgement }) => (judgement.undecided ?? judgement.untested) !== undefined,
+  );
+  const isVacuous = findings.length === 0 && skipped.length === judged.length;
+  const [example] = skipped.filter(({ judgement }) => judgement.findings.length === 0);
+  if (example !== undefined && skipped.length < judged.length)
+    notes.push(
+      `${skipped.length} of ${judged.length} keys were not fully checked. For ${example.object ?? 'operations without a key'}, ` +
+        `${example.judgement.undecided ?? example.judgement.untested!.vacuous!}.`,
+    );
   const counts: Record<string, number> = {};
   for (const { kind } of findings) counts[kind] = (counts[kind] ?? 0) + 1;
   const [first] = findings;
@@ -61,6 +79,7 @@ export function checkWorkload(
     inconclusive: undefined,
     work: history.length,
     zone: undefined,
+    ...(isVacuous ? decided[0]?.judgement.untested : {}),
     findings: findings.slice(0, MOST_FINDINGS),
     counts,
     notes,
@@ -70,16 +89,19 @@ export function checkWorkload(
 const about = (object: string | undefined, sentence: string): string =>
   object === undefined ? sentence : `${object}: ${sentence}`;
 
-function objectsOf(history: History, workload: Workload): Map<number, Operation[]> {
+function objectsOf(
+  history: History,
+  workload: Workload,
+  skipsNullReads: boolean,
+): Map<number, Operation[]> {
   const objects = new Map<number, Operation[]>();
   for (let index = 0; index < history.length; index++) {
-    const op = history.operation(index);
+    const recorded = history.operation(index);
+    const isSkipped = skipsNullReads && READS.includes(recorded.f) && recorded.output === null;
+    const op: Operation = isSkipped ? { ...recorded, status: 'fail' } : recorded;
     const complaint = workload.complaint?.(op);
     if (complaint !== undefined) complain(history, index, complaint);
-    const key = history.columns.key[index]!;
-    const known = objects.get(key);
-    if (known === undefined) objects.set(key, [op]);
-    else known.push(op);
+    addToGroup(objects, history.columns.key[index]!, op);
   }
   return objects;
 }

@@ -1,7 +1,21 @@
 import type { Operation } from '../../history/history.ts';
+import {
+  addNumerics,
+  compareNumerics,
+  isBelow,
+  isNumeric,
+  negate,
+  numericsMatch,
+  sumNumerics,
+  toNumeric,
+  type Numeric,
+} from '../../history/numeric.ts';
 import { fact } from '../../verdict/fact.ts';
-import { finding } from './finding.ts';
-import { counted, idOf, listed } from './words.ts';
+import { noWriteSucceeded, type Untested } from '../untested.ts';
+import { countLeading } from './count-leading.ts';
+import { finding, indicesOf } from './finding.ts';
+import { groupByValue, identityOf } from './identity.ts';
+import { counted, idOf, listed, toParameter } from './words.ts';
 import {
   isFailed,
   isOk,
@@ -9,23 +23,53 @@ import {
   type Finding,
   type Judgement,
   type Workload,
+  type WorkloadOptions,
 } from './workload.ts';
 
 const DOWN: readonly string[] = ['decrement', 'dec'];
 const READS: readonly string[] = ['read', 'get'];
-const FUNCTIONS: readonly string[] = ['add', 'increment', 'inc', ...DOWN, ...READS];
 /** Sums of unanswered changes are told apart up to so many; beyond, only their bounds count. */
 const MOST_SUMS = 100_000;
+const MOST_SHOWN = 8;
 
-const amountOf = ({ f, input }: Operation): number =>
-  (DOWN.includes(f) ? -1 : 1) * (input === null || input === undefined ? 1 : Number(input));
+function amountOf({ f, input }: Operation): Numeric {
+  const amount = toNumeric(input ?? 1)!;
+  return DOWN.includes(f) ? negate(amount) : amount;
+}
 
-function complaint(op: Operation): string | undefined {
-  if (READS.includes(op.f))
-    return isOk(op) && typeof op.output !== 'number'
-      ? 'a read of a counter answers a number'
-      : undefined;
-  return Number.isFinite(amountOf(op)) ? undefined : `${op.f} carries a number, or nothing for 1`;
+const countOf = (read: Operation): Numeric => toNumeric(read.output)!;
+const increaseOf = (op: Operation): Numeric => (isBelow(0, amountOf(op)) ? amountOf(op) : 0);
+const decreaseOf = (op: Operation): Numeric => (isBelow(amountOf(op), 0) ? amountOf(op) : 0);
+
+const COUNTER = {
+  functions: ['add', 'increment', 'inc', ...DOWN, ...READS],
+  initial: { expected: 'a number', accepts: isNumeric },
+  complaint(op: Operation): string | undefined {
+    if (READS.includes(op.f))
+      return isOk(op) && !isNumeric(op.output) ? 'a read of a counter answers a number' : undefined;
+    return isNumeric(op.input ?? 1) ? undefined : `${op.f} carries a number, or nothing for 1`;
+  },
+};
+
+interface Counter {
+  readonly start: Numeric;
+  readonly reads: readonly Operation[];
+  /** The changes that took effect or may have. */
+  readonly changes: readonly Operation[];
+  readonly untested: Untested | undefined;
+}
+
+function parseCounter(operations: readonly Operation[], { initial }: WorkloadOptions): Counter {
+  const start = toNumeric(initial) ?? 0;
+  const reads = operations.filter((op) => READS.includes(op.f) && isOk(op));
+  const attempts = operations.filter((op) => !READS.includes(op.f));
+  const hasChanged = attempts.some(isOk) || reads.some((op) => !numericsMatch(countOf(op), start));
+  return {
+    start,
+    reads,
+    changes: attempts.filter((op) => !isFailed(op)),
+    untested: hasChanged ? undefined : noWriteSucceeded(attempts.length),
+  };
 }
 
 /**
@@ -34,88 +78,60 @@ function complaint(op: Operation): string | undefined {
  */
 export const counterBounds: Workload = {
   name: 'counter-bounds',
-  functions: FUNCTIONS,
-  complaint,
-  judge(operations): Judgement {
-    const reads = operations.filter((op) => READS.includes(op.f) && isOk(op));
-    const changes = operations.filter((op) => !READS.includes(op.f) && !isFailed(op));
-    const bounds = boundsOf(reads, changes);
-    const findings = reads.flatMap((read, index): Finding[] => {
-      const { lowest, highest } = bounds[index]!;
-      const value = Number(read.output);
-      return value >= lowest && value <= highest
-        ? []
-        : [outside(read, value < lowest ? lowest : highest, changes)];
+  ...COUNTER,
+  judge(operations, options): Judgement {
+    const { start, reads, changes, untested } = parseCounter(operations, options);
+    const acknowledged = changes.filter(isOk);
+    const upsBegun = runningSum(changes.map((op) => [op.invoke, increaseOf(op)]));
+    const downsBegun = runningSum(changes.map((op) => [op.invoke, decreaseOf(op)]));
+    const upsEnded = runningSum(acknowledged.map((op) => [op.complete, increaseOf(op)]));
+    const downsEnded = runningSum(acknowledged.map((op) => [op.complete, decreaseOf(op)]));
+    const findings = reads.flatMap((read): Finding[] => {
+      const lowest = sumNumerics([start, upsEnded(read.invoke), downsBegun(read.complete)]);
+      const highest = sumNumerics([start, upsBegun(read.complete), downsEnded(read.invoke)]);
+      if (isBelow(countOf(read), lowest)) return [outside(read, lowest, changes)];
+      return isBelow(highest, countOf(read)) ? [outside(read, highest, changes)] : [];
     });
     return {
       procedure: `bounds of ${counted(reads.length, 'read')}`,
       findings,
-      notes: [],
+      notes: describeStart(start),
       undecided: reads.length === 0 ? 'the counter was never read' : undefined,
+      untested,
     };
   },
 };
 
-interface Bounds {
-  readonly lowest: number;
-  readonly highest: number;
-}
-
-/** One sweep over the events: what is settled when a read begins, and what may have happened by its end. */
-function boundsOf(reads: readonly Operation[], changes: readonly Operation[]): Bounds[] {
-  const settledBefore = runningSum(changes.filter(isOk).map((op) => [op.complete, amountOf(op)]));
-  const upsBegun = runningSum(changes.map((op) => [op.invoke, Math.max(0, amountOf(op))]));
-  const downsBegun = runningSum(changes.map((op) => [op.invoke, Math.min(0, amountOf(op))]));
-  const upsSettled = runningSum(
-    changes.filter(isOk).map((op) => [op.complete, Math.max(0, amountOf(op))]),
-  );
-  return reads.map(({ invoke, complete }) => {
-    const settled = settledBefore(invoke);
-    const up = upsBegun(complete) - upsSettled(invoke);
-    const down = downsBegun(complete) - (settled - upsSettled(invoke));
-    return { lowest: settled + down, highest: settled + up };
-  });
-}
+const describeStart = (start: Numeric): string[] =>
+  start === 0 ? [] : [`All counts include the initial value ${start}.`];
 
 /** The sum of all amounts at positions before the one asked for. */
 function runningSum(
-  entries: (readonly [position: number, amount: number])[],
-): (at: number) => number {
+  entries: (readonly [position: number, amount: Numeric])[],
+): (at: number) => Numeric {
   const sorted = entries.toSorted(([a], [b]) => a - b);
-  const sums = [0];
-  for (const [, amount] of sorted) sums.push(sums.at(-1)! + amount);
-  return (at) => {
-    let low = 0;
-    let high = sorted.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (sorted[middle]![0] < at) low = middle + 1;
-      else high = middle;
-    }
-    return sums[low]!;
-  };
+  const sums: Numeric[] = [0];
+  for (const [, amount] of sorted) sums.push(addNumerics(sums.at(-1)!, amount));
+  return (at) => sums[countLeading(sorted, ([position]) => position < at)]!;
 }
 
-function outside(read: Operation, bound: number, changes: readonly Operation[]): Finding {
-  const value = Number(read.output);
-  const tooLow = value < bound;
-  const known = changes.filter((op) =>
-    tooLow ? isOk(op) && precedes(op, read) : op.invoke < read.complete,
+function outside(read: Operation, bound: Numeric, changes: readonly Operation[]): Finding {
+  const tooLow = isBelow(countOf(read), bound);
+  const counts = changes.filter((op) =>
+    tooLow ? isOk(op) && precedes(op, read) && increaseOf(op) !== 0 : op.invoke < read.complete,
   );
-  const counts = known.filter((op) => amountOf(op) > 0 === tooLow || !tooLow);
+  const [value, limit] = [toParameter(countOf(read)), toParameter(bound)];
   return finding(
     tooLow ? 'too low' : 'too high',
-    [...counts.slice(-MOST_SHOWN), read].map(({ index }) => index).sort((a, b) => a - b),
+    indicesOf([...counts.slice(-MOST_SHOWN), read]),
     tooLow
-      ? fact`${idOf(read)} read ${value}, but ${bound} had been acknowledged before it began.`
-      : fact`${idOf(read)} read ${value}, but no more than ${bound} had been attempted before it ended.`,
+      ? fact`${idOf(read)} read ${value}, but ${limit} had been acknowledged before it began.`
+      : fact`${idOf(read)} read ${value}, but no more than ${limit} had been attempted before it ended.`,
     counts.length === 0
       ? [fact`Nothing had been added by then.`]
       : [fact`${tooLow ? 'Acknowledged' : 'Attempted'} by then: ${listed(counts, idOf)}.`],
   );
 }
-
-const MOST_SHOWN = 8;
 
 /**
  * A counter that may be behind, but arrives: reads marked as final show all acknowledged changes, and any of those without
@@ -123,51 +139,70 @@ const MOST_SHOWN = 8;
  */
 export const eventualCounter: Workload = {
   name: 'eventual-counter',
-  functions: FUNCTIONS,
-  complaint,
-  judge(operations): Judgement {
-    const changes = operations.filter((op) => !READS.includes(op.f) && !isFailed(op));
-    const acknowledged = changes.filter(isOk);
-    const sure = acknowledged.reduce((sum, op) => sum + amountOf(op), 0);
-    const ended = acknowledged.reduce((last, op) => Math.max(last, op.complete), -1);
-    const reads = operations.filter((op) => READS.includes(op.f) && isOk(op));
+  ...COUNTER,
+  judge(operations, options): Judgement {
+    const { start, reads, changes, untested } = parseCounter(operations, options);
+    const ended = changes.filter(isOk).reduce((last, op) => Math.max(last, op.complete), -1);
     const marked = operations.some((op) => op.final === true);
     const lastReads = marked
       ? reads.filter((op) => op.final === true)
       : lastOfEach(reads.filter((op) => op.invoke > ended));
-    const unknown = changes.filter((op) => !isOk(op));
-    const possible = sumsOf(unknown.map(amountOf));
-    const findings = lastReads
-      .filter((read) => !possible(Number(read.output) - sure))
-      .map((read): Finding =>
-        finding(
-          'wrong in the end',
-          [...acknowledged.slice(-MOST_SHOWN), ...unknown.slice(-MOST_SHOWN), read]
-            .map(({ index }) => index)
-            .sort((a, b) => a - b),
-          fact`${idOf(read)} read ${Number(read.output)} after all changes had ended, but ${sure} was acknowledged.`,
-          [
-            acknowledged.length === 0
-              ? fact`No change was acknowledged.`
-              : fact`Acknowledged: ${listed(acknowledged, idOf)}.`,
-            ...(unknown.length === 0
-              ? []
-              : [
-                  fact`No choice of the changes without answer (${listed(unknown, idOf)}) explains the difference.`,
-                ]),
-          ],
-        ),
-      );
+    const findings: Finding[] = [];
+    const notes = new Set(describeStart(start));
+    // Final reads usually follow the same changes, so their sums are listed once.
+    const ends = changes.map(({ complete }) => complete).sort(compareNumerics);
+    const groups = groupByValue(lastReads, (read) => [
+      countLeading(ends, (end) => end < read.invoke),
+      countLeading(changes, ({ invoke }) => invoke < read.complete),
+    ]);
+    for (const group of groups.values()) {
+      const first = group[0]!;
+      const acknowledged = changes.filter((op) => precedes(op, first));
+      const open = changes.filter((op) => !precedes(op, first) && !precedes(first, op));
+      const sure = addNumerics(start, sumNumerics(acknowledged.map(amountOf)));
+      const sums = listSums(sure, open);
+      if (sums === undefined)
+        notes.add(
+          `${counted(open.length, 'change')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
+        );
+      for (const read of group)
+        if (!(sums === undefined ? isWithinBounds(read, sure, open) : isAmong(read, sums)))
+          findings.push(wrongInTheEnd(read, sure, acknowledged, open));
+    }
     return {
       procedure: marked
         ? counted(lastReads.length, 'final read')
         : `the last reads of ${counted(lastReads.length, 'client')}`,
       findings,
-      notes: [],
+      notes: [...notes],
       undecided: lastReads.length === 0 ? unread(marked) : undefined,
+      untested,
     };
   },
 };
+
+function wrongInTheEnd(
+  read: Operation,
+  sure: Numeric,
+  acknowledged: readonly Operation[],
+  open: readonly Operation[],
+): Finding {
+  return finding(
+    'wrong in the end',
+    indicesOf([...acknowledged.slice(-MOST_SHOWN), ...open.slice(-MOST_SHOWN), read]),
+    fact`${idOf(read)} read ${toParameter(countOf(read))} after all changes had ended, but ${toParameter(sure)} was acknowledged.`,
+    [
+      acknowledged.length === 0
+        ? fact`No change was acknowledged.`
+        : fact`Acknowledged: ${listed(acknowledged, idOf)}.`,
+      ...(open.length === 0
+        ? []
+        : [
+            fact`No choice of the changes without answer (${listed(open, idOf)}) explains the difference.`,
+          ]),
+    ],
+  );
+}
 
 function lastOfEach(reads: readonly Operation[]): Operation[] {
   return [...new Map(reads.map((op) => [op.process, op])).values()];
@@ -176,16 +211,30 @@ function lastOfEach(reads: readonly Operation[]): Operation[] {
 const unread = (marked: boolean): string =>
   marked ? 'no final read was answered' : 'no read began after the last change had ended';
 
-/** Whether a number is the sum of some of the amounts; beyond many sums, whether it lies between the lowest and the highest. */
-function sumsOf(amounts: readonly number[]): (sum: number) => boolean {
-  let sums = new Set([0]);
-  for (const amount of amounts) {
-    sums = new Set([...sums, ...[...sums].map((sum) => sum + amount)]);
-    if (sums.size > MOST_SUMS) {
-      const lowest = amounts.reduce((sum, one) => sum + Math.min(0, one), 0);
-      const highest = amounts.reduce((sum, one) => sum + Math.max(0, one), 0);
-      return (sum) => sum >= lowest && sum <= highest;
+/** `start` plus each subset of the changes, in ascending order. Returns undefined if there are too many sums. */
+function listSums(start: Numeric, changes: readonly Operation[]): Numeric[] | undefined {
+  const sums = new Map([[identityOf(start), start]]);
+  for (const equal of groupByValue(changes, amountOf).values()) {
+    // Adding the same amount again can only extend the sums that the previous round found.
+    let fresh = [...sums.values()];
+    for (const change of equal) {
+      fresh = fresh
+        .map((sum) => addNumerics(sum, amountOf(change)))
+        .filter((sum) => !sums.has(identityOf(sum)));
+      for (const sum of fresh) sums.set(identityOf(sum), sum);
+      if (sums.size > MOST_SUMS) return undefined;
     }
   }
-  return (sum) => sums.has(sum);
+  return [...sums.values()].sort(compareNumerics);
+}
+
+function isAmong(read: Operation, sums: readonly Numeric[]): boolean {
+  const nearest = sums[countLeading(sums, (sum) => isBelow(sum, countOf(read)))];
+  return nearest !== undefined && numericsMatch(nearest, countOf(read));
+}
+
+function isWithinBounds(read: Operation, start: Numeric, changes: readonly Operation[]): boolean {
+  const lowest = addNumerics(start, sumNumerics(changes.map(decreaseOf)));
+  const highest = addNumerics(start, sumNumerics(changes.map(increaseOf)));
+  return !isBelow(countOf(read), lowest) && !isBelow(highest, countOf(read));
 }

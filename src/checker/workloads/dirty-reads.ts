@@ -1,40 +1,51 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
-import { finding } from './finding.ts';
-import { identityOf } from './identity.ts';
+import { noWriteSucceeded, vacuous } from '../untested.ts';
+import { finding, indicesOf } from './finding.ts';
+import { groupByValue, identityOf } from './identity.ts';
+import { INITIAL_ELEMENTS, initialElementLost } from './initial-elements.ts';
 import { counted, idOf, listed, text } from './words.ts';
-import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
+import {
+  isFailed,
+  isOk,
+  precedes,
+  type Finding,
+  type Judgement,
+  type Workload,
+} from './workload.ts';
+import { WriteIndex } from './write-index.ts';
 
-const listOf = (op: Operation): readonly unknown[] =>
-  Array.isArray(op.output) ? (op.output as readonly unknown[]) : [];
-const indicesOf = (...ops: readonly (Operation | undefined)[]): number[] =>
-  [...new Set(ops.flatMap((op) => (op === undefined ? [] : [op.index])))].sort((a, b) => a - b);
+const listOf = (value: unknown): readonly unknown[] =>
+  Array.isArray(value) ? (value as readonly unknown[]) : [];
 
 /** A write sets all rows to one value, a read answers all rows. What a failed write had wanted to write must not be seen. */
 export const dirtyReads: Workload = {
   name: 'dirty-reads',
   functions: ['write', 'read'],
-  judge(operations): Judgement {
-    const failed = new Map<string | number, Operation>();
-    for (const op of operations)
-      if (op.f === 'write' && isFailed(op)) failed.set(identityOf(op.input), op);
-    // A value that another write wrote, too, may be that one's.
-    for (const op of operations)
-      if (op.f === 'write' && !isFailed(op)) failed.delete(identityOf(op.input));
+  initial: { expected: 'the value of the rows before the first write', accepts: () => true },
+  complaint: (op) =>
+    op.f === 'read' && isOk(op) && op.output !== null && !Array.isArray(op.output)
+      ? 'a read returns the list of all rows'
+      : undefined,
+  judge(operations, { initial }): Judgement {
+    const attempts = operations.filter(({ f }) => f === 'write');
+    const writes = new WriteIndex(attempts);
+    const initialRows = new Set((Array.isArray(initial) ? initial : [initial]).map(identityOf));
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
-    const findings = reads.flatMap((read): Finding[] => {
-      const value = listOf(read).find((row) => failed.has(identityOf(row)));
-      if (value === undefined) return [];
-      const write = failed.get(identityOf(value))!;
-      return [
-        finding(
-          'dirty read',
-          indicesOf(write, read),
-          fact`${idOf(read)} shows ${text(value)}, but its write (${idOf(write)}) had failed.`,
-        ),
-      ];
-    });
-    const mixed = reads.filter((read) => new Set(listOf(read).map(identityOf)).size > 1);
+    const findings: Finding[] = [];
+    let isWriteSeen = false;
+    for (const read of reads)
+      for (const value of listOf(read.output)) {
+        if (initial !== undefined && initialRows.has(identityOf(value))) continue;
+        const write = writes.find(value, read);
+        const isExplained = write !== undefined && !isFailed(write);
+        isWriteSeen ||= isExplained;
+        // Unless the initial value is known, it may be any value that no write had tried yet.
+        if (isExplained || (write === undefined && initial === undefined)) continue;
+        findings.push(uncommitted(read, value, write));
+        break;
+      }
+    const mixed = reads.filter((read) => new Set(listOf(read.output).map(identityOf)).size > 1);
     return {
       procedure: `${counted(reads.length, 'read')} compared with the writes that failed`,
       findings,
@@ -43,59 +54,115 @@ export const dirtyReads: Workload = {
           ? []
           : [`${listed(mixed, idOf)} saw rows of different writes: these reads were not atomic.`],
       undecided: reads.length === 0 ? 'nothing was read' : undefined,
+      untested: reads.every((read) => listOf(read.output).length === 0)
+        ? vacuous('reads-failed', 'no read returned a row')
+        : isWriteSeen || attempts.some(isOk)
+          ? undefined
+          : noWriteSucceeded(attempts.length),
     };
   },
 };
 
+function uncommitted(read: Operation, value: unknown, failed: Operation | undefined): Finding {
+  return finding(
+    failed === undefined ? 'unexpected' : 'dirty read',
+    indicesOf([failed, read]),
+    failed === undefined
+      ? fact`${idOf(read)} shows ${text(value)}, but no operation had written that value by then.`
+      : fact`${idOf(read)} shows ${text(value)}, but its write (${idOf(failed)}) had failed.`,
+  );
+}
+
 /**
- * A `read` asks for one value and succeeds if it is there; a `strong-read` at the end answers everything. What was written or read
- * before must be in the strong reads, and these must agree.
+ * A `read` asks for one value and succeeds if it is there; a `strong-read` returns every value. A strong read contains what was
+ * written or read before it began, and the strong reads after the last write agree.
  */
 export const strongReads: Workload = {
   name: 'strong-reads',
   functions: ['write', 'read', 'strong-read', 'refresh'],
-  judge(operations): Judgement {
-    const ok = operations.filter(isOk);
-    const strong = ok.filter((op) => op.f === 'strong-read');
-    const first = strong[0];
-    if (first === undefined)
-      return {
-        procedure: 'strong reads',
-        findings: [],
-        notes: [],
-        undecided: 'there was no strong read',
-      };
-    const sets = strong.map((op) => new Set(listOf(op).map(identityOf)));
-    const inSome = new Set(sets.flatMap((set) => [...set]));
+  initial: INITIAL_ELEMENTS,
+  complaint: (op) =>
+    op.f === 'strong-read' && isOk(op) && op.output !== null && !Array.isArray(op.output)
+      ? 'a strong read returns the list of all values'
+      : undefined,
+  judge(operations, options): Judgement {
+    const attempts = operations.filter(({ f }) => f === 'write');
+    const writes = new WriteIndex(attempts);
+    const initial = groupByValue(listOf(options.initial), (value) => value);
+    const strong = operations.filter((op) => op.f === 'strong-read' && isOk(op));
+    const sets = strong.map((op) => new Set(listOf(op.output).map(identityOf)));
+    const sights = operations
+      .filter(isOk)
+      .sort((a, b) => a.complete - b.complete)
+      .flatMap((op) => listConfirmed(op).map((value) => ({ op, value })));
     const findings: Finding[] = [];
-    for (const op of ok) {
-      if (op.f !== 'write' && op.f !== 'read') continue;
-      if (inSome.has(identityOf(op.output ?? op.input))) continue;
-      const value = text(op.output ?? op.input);
-      const writer = operations.find((one) => one.f === 'write' && text(one.input) === value);
-      findings.push(
-        finding(
-          op.f === 'write' ? 'lost' : 'dirty read',
-          indicesOf(writer, op, first),
-          op.f === 'write'
-            ? fact`${value} was written and acknowledged (${idOf(op)}), but no strong read shows it.`
-            : fact`${idOf(op)} read ${value}, but no strong read shows it: it was never committed.`,
-        ),
-      );
+    for (const [id, [value]] of initial) {
+      const without = strong.find((_, at) => !sets[at]!.has(id));
+      if (without !== undefined) findings.push(initialElementLost(value, without));
     }
-    for (const [at, op] of strong.entries()) {
-      const missing = [...inSome].find((id) => !sets[at]!.has(id));
-      if (missing === undefined) continue;
-      const other = strong[sets.findIndex((set) => set.has(missing))]!;
-      const value = listOf(other).find((one) => identityOf(one) === missing);
-      findings.push(
-        finding(
-          'disagreement',
-          indicesOf(other, op),
-          fact`Strong reads disagree: ${idOf(other)} shows ${text(value)}, ${idOf(op)} does not.`,
-        ),
-      );
+    const quiet = attempts
+      .filter((op) => !isFailed(op))
+      .reduce((last, op) => Math.max(last, isOk(op) ? op.complete : op.invoke), -1);
+    for (const [id, ofValue] of groupByValue(sights, ({ value }) => value)) {
+      if (initial.has(id)) continue;
+      const { op, value } = ofValue[0]!;
+      const write = writes.find(value, op);
+      const final = ofValue.find((one) => one.op.f === 'strong-read' && one.op.invoke > quiet)?.op;
+      const lacking = strong.filter((_, at) => !sets[at]!.has(id));
+      const later = lacking.find((read) => precedes(op, read));
+      const other = lacking.find((read) => read.invoke > quiet);
+      if (final !== undefined && other !== undefined) findings.push(disagree(final, other, value));
+      else if (later !== undefined)
+        findings.push(missing(op, later, value, write, lacking.length === strong.length));
+      else if (write === undefined || isFailed(write)) findings.push(uncommitted(op, value, write));
     }
-    return { procedure: `${counted(strong.length, 'strong read')} compared`, findings, notes: [] };
+    const [first] = sights;
+    return {
+      procedure: `${counted(strong.length, 'strong read')} compared`,
+      findings,
+      notes: [],
+      undecided: strong.length === 0 ? 'there was no strong read' : undefined,
+      untested: sights.every(({ op, value }) => op.f !== 'write' && initial.has(identityOf(value)))
+        ? noWriteSucceeded(attempts.length)
+        : strong.some((read) => read === first!.op || !precedes(read, first!.op))
+          ? undefined
+          : vacuous('nothing-to-compare', 'every strong read ended before the first write'),
+    };
   },
 };
+
+/** The values that a successful operation shows to be present. A read may also return true or false. */
+function listConfirmed({ f, input, output }: Operation): readonly unknown[] {
+  if (f === 'strong-read') return listOf(output);
+  if (f === 'write' || output === true) return [input];
+  const value = output ?? input ?? null;
+  return f === 'refresh' || output === false || value === null ? [] : [value];
+}
+
+function disagree(shows: Operation, lacks: Operation, value: unknown): Finding {
+  return finding(
+    'disagreement',
+    indicesOf([shows, lacks]),
+    fact`Strong reads disagree: ${idOf(shows)} shows ${text(value)}, ${idOf(lacks)} does not.`,
+  );
+}
+
+function missing(
+  op: Operation,
+  strong: Operation,
+  value: unknown,
+  write: Operation | undefined,
+  isInNone: boolean,
+): Finding {
+  const absent = isInNone
+    ? 'no strong read shows it'
+    : `${idOf(strong)}, which began later, does not show it`;
+  const isDirty = op.f === 'read' && isInNone && (write === undefined || !isOk(write));
+  return finding(
+    isDirty ? 'dirty read' : 'lost',
+    indicesOf([write, op, strong]),
+    op.f === 'write'
+      ? fact`${text(value)} was written and acknowledged (${idOf(op)}), but ${absent}.`
+      : fact`${idOf(op)} read ${text(value)}, but ${absent}${isDirty ? ': it was never committed' : ''}.`,
+  );
+}

@@ -1,4 +1,7 @@
-import { factOf, tell, type Sentence } from '../../verdict/fact.ts';
+import type { Operation } from '../../history/history.ts';
+import { fact, factOf, tell, type Fact, type Sentence } from '../../verdict/fact.ts';
+import { REAL_TIME, type Step } from './order-graph.ts';
+import { idOf } from './words.ts';
 import type { Finding } from './workload.ts';
 
 /** A finding, as data and in words. `operations`: indexes of the few that show it. */
@@ -9,4 +12,20 @@ export function finding(
   because: readonly Sentence[] = [],
 ): Finding {
   return { kind, operations, ...tell({ ...factOf(sentence), kind }, because.map(factOf)) };
+}
+
+/** The distinct indices of the operations, in ascending order. */
+export const indicesOf = (operations: readonly (Operation | undefined)[]): number[] =>
+  [...new Set(operations.flatMap((op) => op?.index ?? []))].sort((a, b) => a - b);
+
+/** One sentence for each step of a cycle. */
+export function describeCycle<Reason>(
+  cycle: readonly Step<Reason>[],
+  describe: (from: Operation, to: Operation, reason: Reason) => Fact,
+): Fact[] {
+  return cycle.map(({ from, to, reason }) =>
+    reason === REAL_TIME
+      ? fact`${idOf(from)} ended before ${idOf(to)} began.`
+      : describe(from, to, reason),
+  );
 }

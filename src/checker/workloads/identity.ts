@@ -1,8 +1,16 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 
-/** What a value is told apart by in a Map or a Set: itself, or the text of a list or an object. */
+/** Only the usual spelling counts: "007" and "1e3" are names. */
+const PLAIN_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d*[1-9])?$/;
+
+/** The key of a value in a Map or a Set. A number and its text, such as 7 and "7", have the same key. */
 export function identityOf(value: unknown): string | number {
-  if (typeof value === 'number' || typeof value === 'string') return value;
+  if (typeof value === 'number') return value;
+  if (typeof value === 'bigint' || (typeof value === 'string' && PLAIN_NUMBER.test(value))) {
+    const isDouble = String(Number(value)) === String(value);
+    return isDouble ? Number(value) : String(value);
+  }
+  if (typeof value === 'string') return value;
   // No text begins with this character, so a list never equals the string that spells it.
   return `\u0000${canonicalJson(value ?? null)}`;
 }
@@ -17,3 +25,20 @@ export const groupOf = (keys: Iterable<string | number>): string =>
     .map(String)
     .sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
     .join('\u0000');
+
+/** Appends `item` to the list under `key`. */
+export function addToGroup<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [item]);
+  else group.push(item);
+}
+
+/** Groups items by the identity of a value, keeping their order. */
+export function groupByValue<Item>(
+  items: readonly Item[],
+  valueOf: (item: Item) => unknown,
+): Map<string | number, Item[]> {
+  const groups = new Map<string | number, Item[]>();
+  for (const item of items) addToGroup(groups, identityOf(valueOf(item)), item);
+  return groups;
+}

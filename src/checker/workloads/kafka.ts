@@ -1,256 +1,194 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
-import { finding } from './finding.ts';
-import { identityOf, isMap } from './identity.ts';
-import { counted, idOf, listed, text } from './words.ts';
+import { countLeading } from './count-leading.ts';
+import { describeCycle, finding, indicesOf } from './finding.ts';
+import { addToGroup, groupByValue } from './identity.ts';
+import { KafkaLog } from './kafka-log.ts';
+import { parseTransaction, type Message, type Offset, type Transaction } from './kafka-messages.ts';
+import { OrderGraph } from './order-graph.ts';
+import { counted, idOf, listed, text, toParameter } from './words.ts';
 import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
-
-interface Message {
-  readonly value: unknown;
-  readonly offset: number | undefined;
-}
-
-/** A message somebody sent or polled. */
-interface Sighting extends Message {
-  readonly op: Operation;
-}
-
-/** One key's log, as all clients together know it. */
-interface Log {
-  readonly key: string;
-  /** By value: who sent it. */
-  readonly sends: Map<string | number, Sighting>;
-  /** By value: who polled it first. */
-  readonly polls: Map<string | number, Sighting>;
-  /** By offset: the first message seen there. */
-  readonly at: Map<number, Sighting>;
-  /** Offsets that are known to hold two messages. */
-  readonly clashes: Set<number>;
-}
 
 const STARTS_OVER: readonly string[] = ['assign', 'subscribe', 'crash'];
 
+type Logs = ReadonlyMap<string, KafkaLog>;
+
 /**
  * Logs as Kafka keeps them: `[:send key value]` answers `[:send key [offset value]]`, `[:poll]` answers `[:poll {key [[offset value] ...]}]`.
- * An offset holds one message, a message has one offset; below the highest message that was polled none that was acknowledged is
- * missing; and a consumer that assigned its keys itself neither goes back nor skips.
+ * An offset holds one message, and each send has one offset. A producer's offsets grow. No committed message below the highest
+ * polled offset is missing. Polls see only committed messages. A consumer that assigned its own keys neither goes back nor skips.
+ * An operation with an unknown outcome counts as committed, with all its sends, once one of its messages is polled.
+ * The anomalies are those of Jepsen's Kafka workload (jepsen.tests.kafka).
  */
 export const kafka: Workload = {
   name: 'kafka',
   functions: ['send', 'poll', 'txn', 'debug-topic-partitions', ...STARTS_OVER],
+  complaint(op) {
+    const parsed = parseTransaction(op);
+    return typeof parsed === 'string' ? parsed : undefined;
+  },
   judge(operations): Judgement {
-    const logs = new Map<string, Log>();
-    const findings: Finding[] = [];
-    const logOf = (key: string): Log => {
-      const known = logs.get(key);
-      if (known !== undefined) return known;
-      const log: Log = {
-        key,
-        sends: new Map(),
-        polls: new Map(),
-        at: new Map(),
-        clashes: new Set(),
-      };
-      logs.set(key, log);
-      return log;
-    };
-    const place = (log: Log, sighting: Sighting): void => {
-      if (sighting.offset === undefined || isFailed(sighting.op)) return;
-      const known = log.at.get(sighting.offset);
-      if (known === undefined) log.at.set(sighting.offset, sighting);
-      else if (
-        identityOf(known.value) !== identityOf(sighting.value) &&
-        !log.clashes.has(sighting.offset)
-      ) {
-        log.clashes.add(sighting.offset);
-        findings.push(twoAtOffset(log.key, known, sighting));
-      }
-    };
-    for (const op of operations)
-      for (const { key, message } of sentBy(op)) {
-        const log = logOf(key);
-        log.sends.set(identityOf(message.value), { ...message, op });
-        place(log, { ...message, op });
-      }
-    const polling = operations.filter((op) => isOk(op) && polledBy(op).length > 0);
-    for (const op of polling)
-      for (const { key, messages } of polledBy(op)) {
-        const log = logOf(key);
-        for (const message of messages) {
-          const id = identityOf(message.value);
-          const before = log.polls.get(id) ?? log.sends.get(id);
-          if (
-            before?.offset !== undefined &&
-            message.offset !== undefined &&
-            before.offset !== message.offset
-          )
-            findings.push(twoOffsets(log.key, before, { ...message, op }));
-          if (!log.polls.has(id)) log.polls.set(id, { ...message, op });
-          place(log, { ...message, op });
-        }
-      }
-    for (const log of logs.values())
-      for (const finding of fromNowhere(log).concat(lost(log))) findings.push(finding);
-    const rebalanced = operations.some(({ f }) => f === 'subscribe');
-    for (const finding of inOrder(operations, logs, !rebalanced)) findings.push(finding);
+    const transactions = operations.map((op) => parseTransaction(op) as Transaction);
+    const logs = buildLogs(transactions);
+    const all = [...logs.values()];
+    const sources = all.flatMap((log) => [...log.sources]);
+    const committed = new Set([...operations.filter(isOk), ...sources.map(([, send]) => send.op)]);
+    const unpolled = all.map((log) => log.findUnpolled(committed));
+    const unseen = unpolled.flatMap((found) => found.unseen);
+    const polling = transactions.filter(({ op, polled }) => isOk(op) && polled.length > 0);
+    const notes: string[] = [];
+    if (unseen.length > 0)
+      notes.push(
+        `${counted(unseen.length, 'committed message')} never reached a consumer (unseen): ${listed(unseen, describeSend)}. ` +
+          'End the test by polling every key to its end, so that a loss can be detected.',
+      );
+    if (all.some((log) => log.isAmbiguous))
+      notes.push(
+        'Some values were sent to a key more than once, so not every poll could be traced to its send. Send distinct values to check more.',
+      );
+    if (polling.some(({ polled }) => polled.some(({ offset }) => offset === undefined)))
+      notes.push('Some polled messages have no offset, so their order was not checked.');
     return {
       procedure: `${counted(logs.size, 'log')}, ${counted(polling.length, 'poll')} with messages`,
-      findings,
-      notes: [],
+      findings: [
+        ...all.flatMap((log) => log.findClashes(committed)),
+        ...all.flatMap((log) => log.findings),
+        ...unpolled.flatMap((found) => found.lost),
+        ...checkConsumers(transactions, logs, committed),
+        ...checkProducers(transactions, logs, committed),
+        ...checkCommitOrder(sources, committed),
+      ],
+      notes,
       undecided: polling.length === 0 ? 'no message was ever polled' : undefined,
     };
   },
 };
 
-const microsOf = (op: Operation): readonly (readonly unknown[])[] => {
-  const value = isOk(op) ? op.output : (op.output ?? op.input);
-  return Array.isArray(value)
-    ? value.filter((micro): micro is unknown[] => Array.isArray(micro))
-    : [];
-};
+const describeSend = ({ op, key, value }: Message): string =>
+  `${text(value)} in key ${text(key)} (${idOf(op)})`;
 
-function sentBy(op: Operation): { key: string; message: Message }[] {
-  return microsOf(op).flatMap(([f, key, value]) => {
-    if (f !== 'send') return [];
-    const asked = !isOk(op) && op.output === undefined;
-    const placed = !asked && Array.isArray(value) && value.length === 2;
-    const [offset, sent] = placed ? (value as unknown[]) : [undefined, value];
-    return [{ key: nameOf(key), message: messageOf(offset, sent) }];
-  });
-}
-
-function polledBy(op: Operation): { key: string; messages: Message[] }[] {
-  return microsOf(op).flatMap(([f, found]) =>
-    f === 'poll' && isMap(found)
-      ? Object.entries(found).map(([key, pairs]) => ({
-          key,
-          messages: (Array.isArray(pairs) ? (pairs as unknown[]) : []).map((pair) => {
-            const [offset, value] = Array.isArray(pair) ? (pair as unknown[]) : [undefined, pair];
-            return messageOf(offset, value);
-          }),
-        }))
-      : [],
+function buildLogs(transactions: readonly Transaction[]): Logs {
+  const sent = new Map<string, Message[]>();
+  const polled = new Map<string, Message[]>();
+  for (const transaction of transactions) {
+    for (const message of transaction.sent) addToGroup(sent, message.key, message);
+    for (const message of transaction.polled) addToGroup(polled, message.key, message);
+  }
+  const keys = new Set([...sent.keys(), ...polled.keys()]);
+  return new Map(
+    [...keys].map((key) => [key, new KafkaLog(sent.get(key) ?? [], polled.get(key) ?? [])]),
   );
-}
-
-const nameOf = (key: unknown): string => (typeof key === 'string' ? key : text(key));
-const messageOf = (offset: unknown, value: unknown): Message => ({
-  value,
-  offset: typeof offset === 'number' ? offset : undefined,
-});
-const byIndex = (...ops: readonly Operation[]): number[] =>
-  [...new Set(ops.map(({ index }) => index))].sort((a, b) => a - b);
-
-function twoAtOffset(key: string, a: Sighting, b: Sighting): Finding {
-  return finding(
-    'two messages at one offset',
-    byIndex(a.op, b.op),
-    fact`Offset ${a.offset!} of key ${key} holds ${text(a.value)} for ${idOf(a.op)} and ${text(b.value)} for ${idOf(b.op)}.`,
-  );
-}
-
-function twoOffsets(key: string, a: Sighting, b: Sighting): Finding {
-  return finding(
-    'duplicated',
-    byIndex(a.op, b.op),
-    fact`${text(a.value)} is in key ${key} twice: at offset ${a.offset!} (${idOf(a.op)}) and at ${b.offset!} (${idOf(b.op)}).`,
-  );
-}
-
-function fromNowhere({ key, sends, polls }: Log): Finding[] {
-  return [...polls].flatMap(([id, poll]): Finding[] => {
-    const send = sends.get(id);
-    if (send !== undefined && !isFailed(send.op)) return [];
-    return [
-      finding(
-        send === undefined ? 'unexpected' : 'failed, yet there',
-        byIndex(...(send === undefined ? [] : [send.op]), poll.op),
-        send === undefined
-          ? fact`${idOf(poll.op)} polled ${text(poll.value)} from key ${key}, which nobody sent.`
-          : fact`${idOf(poll.op)} polled ${text(poll.value)} from key ${key}, but its send (${idOf(send.op)}) had failed.`,
-      ),
-    ];
-  });
-}
-
-/** Whoever polled a message had the chance to poll all before it; what nobody ever did is gone. */
-function lost({ key, sends, polls }: Log): Finding[] {
-  let highest: Sighting | undefined;
-  for (const poll of polls.values())
-    if (poll.offset !== undefined && poll.offset > (highest?.offset ?? -1)) highest = poll;
-  if (highest === undefined) return [];
-  const top = highest;
-  return [...sends]
-    .filter(
-      ([id, { op, offset }]) =>
-        isOk(op) && offset !== undefined && offset < top.offset! && !polls.has(id),
-    )
-    .map(([, send]): Finding =>
-      finding(
-        'lost',
-        byIndex(send.op, top.op),
-        fact`${text(send.value)} was sent to key ${key} and acknowledged at offset ${send.offset!} (${idOf(send.op)}), but nobody polled it.`,
-        [fact`${idOf(top.op)} polled offset ${top.offset!}, which comes after it.`],
-      ),
-    );
 }
 
 /** A consumer's offsets grow without leaving out a message that is known to be there, until it is assigned anew. */
-function inOrder(
-  operations: readonly Operation[],
-  logs: ReadonlyMap<string, Log>,
-  acrossOperations: boolean,
+function checkConsumers(
+  transactions: readonly Transaction[],
+  logs: Logs,
+  committed: ReadonlySet<Operation>,
 ): Finding[] {
   const findings: Finding[] = [];
-  const reached = new Map<string, { readonly offset: number; readonly op: Operation }>();
-  const offsets = new Map(
-    [...logs].map(([key, { at, polls }]) => [
-      key,
-      [...at]
-        .filter(([, { op, value }]) => isOk(op) || polls.has(identityOf(value)))
-        .map(([offset]) => offset)
-        .sort((a, b) => a - b),
-    ]),
-  );
-  for (const op of operations) {
-    if (STARTS_OVER.includes(op.f))
-      for (const consumer of [...reached.keys()])
-        if (consumer.startsWith(`${op.process}\u0000`)) reached.delete(consumer);
-    if (!isOk(op)) continue;
-    for (const { key, messages } of polledBy(op))
-      for (const { offset } of messages) {
-        if (offset === undefined) continue;
-        const consumer = `${op.process}\u0000${key}`;
-        const before = reached.get(consumer);
-        reached.set(consumer, { offset, op });
-        if (before === undefined || (before.op !== op && !acrossOperations)) continue;
-        const skipped = between(offsets.get(key)!, before.offset, offset);
-        if (offset > before.offset && skipped.length === 0) continue;
-        const same = before.op === op ? 'in one operation' : `after ${idOf(before.op)}`;
-        findings.push(
-          finding(
-            offset > before.offset ? 'skipped' : 'went back',
-            byIndex(before.op, op),
-            offset > before.offset
-              ? fact`${idOf(op)} polled offset ${offset} of key ${key} right after ${before.offset} (${same}) and skipped ${listed(skipped)}.`
-              : fact`${idOf(op)} polled offset ${offset} of key ${key} after ${before.offset} (${same}): the consumer went back.`,
-          ),
-        );
+  const offsets = new Map([...logs].map(([key, log]) => [key, log.listOffsets(committed)]));
+  // A consumer that never says how it got its keys may be in a group, if any other one is.
+  const hasGroups = transactions.some(({ op }) => op.f === 'subscribe');
+  for (const own of groupByValue(transactions, ({ op }) => op.process).values()) {
+    const reached = new Map<string, Message>();
+    let mayRebalance = hasGroups;
+    for (const { op, polled } of own) {
+      if (isFailed(op)) continue;
+      if (STARTS_OVER.includes(op.f) || !isOk(op)) {
+        reached.clear();
+        mayRebalance = hasGroups && !(op.f === 'assign' && isOk(op));
+        continue;
       }
+      for (const message of polled) {
+        if (message.offset === undefined) continue;
+        const before = reached.get(message.key);
+        reached.set(message.key, message);
+        if (before === undefined || (before.op !== op && mayRebalance)) continue;
+        const found = checkStep(before, message, offsets.get(message.key)!);
+        if (found !== undefined) findings.push(found);
+      }
+    }
   }
   return findings;
 }
 
-/** Those of the sorted numbers that lie between two others. */
-function between(sorted: readonly number[], after: number, before: number): number[] {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle]! <= after) low = middle + 1;
-    else high = middle;
+function checkStep(before: Message, next: Message, known: readonly Offset[]): Finding | undefined {
+  const [from, to] = [before.offset!, next.offset!];
+  const skipped = known.slice(
+    countLeading(known, (offset) => offset <= from),
+    countLeading(known, (offset) => offset < to),
+  );
+  if (to > from && skipped.length === 0) return undefined;
+  const same = before.op === next.op ? 'in one operation' : `after ${idOf(before.op)}`;
+  const polled = fact`${idOf(next.op)} polled offset ${toParameter(to)} of key ${next.key}`;
+  return finding(
+    to > from ? 'skipped' : 'went back',
+    indicesOf([before.op, next.op]),
+    to > from
+      ? fact`${polled} right after ${toParameter(from)} (${same}) and skipped ${listed(skipped)}.`
+      : fact`${polled} after ${toParameter(from)} (${same}): the consumer went back.`,
+  );
+}
+
+/** Equal offsets are left to the check for clashes: an idempotent producer gets the same offset for a retry. */
+function checkProducers(
+  transactions: readonly Transaction[],
+  logs: Logs,
+  committed: ReadonlySet<Operation>,
+): Finding[] {
+  const sends = transactions
+    .flatMap(({ op, sent }) => (committed.has(op) ? sent : []))
+    .map((send) => ({ ...send, offset: logs.get(send.key)!.findOffset(send) }))
+    .filter(({ offset }) => offset !== undefined);
+  return [...groupByValue(sends, ({ op, key }) => [op.process, key]).values()].flatMap((own) =>
+    own.flatMap((next, at) => {
+      const before = own[at - 1];
+      if (before === undefined || before.offset! <= next.offset!) return [];
+      // A send that timed out may still arrive after the producer's next one.
+      if (before.op !== next.op && !isOk(before.op)) return [];
+      return finding(
+        'nonmonotonic send',
+        indicesOf([before.op, next.op]),
+        fact`One producer sent ${text(before.value)} (${idOf(before.op)}) and then ${text(next.value)} (${idOf(next.op)}) to key ${next.key}, but they have the offsets ${toParameter(before.offset!)} and ${toParameter(next.offset!)}.`,
+      );
+    }),
+  );
+}
+
+/** A message is visible only after its transaction commits, so each sender commits before the transactions that poll from it. */
+function checkCommitOrder(
+  sources: readonly (readonly [poll: Message, send: Message])[],
+  committed: ReadonlySet<Operation>,
+): Finding[] {
+  const graph = new OrderGraph<Message>([...committed]);
+  const findings: Finding[] = [];
+  for (const [poll, send] of sources) {
+    if (poll.op !== send.op) graph.require(send.op, poll.op, poll);
+    else
+      findings.push(
+        finding(
+          'precommitted read',
+          [poll.op.index],
+          fact`${idOf(poll.op)} polled its own message ${text(poll.value)} from key ${poll.key} before it had committed.`,
+        ),
+      );
   }
-  const found: number[] = [];
-  for (let at = low; at < sorted.length && sorted[at]! < before; at++) found.push(sorted[at]!);
-  return found;
+  graph.requireRealTime();
+  for (const cycle of graph.findCycles()) {
+    const operations = cycle.map(({ from }) => from);
+    findings.push(
+      finding(
+        'G1c',
+        indicesOf(operations),
+        fact`Circular information flow (G1c): ${listed(operations, idOf)} cannot have committed in any order.`,
+        describeCycle(
+          cycle,
+          (sender, poller, { key, value }) =>
+            fact`${idOf(poller)} polled ${text(value)} from key ${key}, which ${idOf(sender)} sent.`,
+        ),
+      ),
+    );
+  }
+  return findings;
 }

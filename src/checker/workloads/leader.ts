@@ -1,5 +1,6 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
+import { vacuous } from '../untested.ts';
 import { finding } from './finding.ts';
 import { identityOf, isMap } from './identity.ts';
 import { counted, idOf, text } from './words.ts';
@@ -57,6 +58,10 @@ export const leaderElection: Workload = {
       findings,
       notes: [],
       undecided: told === 0 ? 'nobody ever heard of a leader' : undefined,
+      untested:
+        told > 1
+          ? undefined
+          : vacuous('nothing-to-compare', 'only one operation returned a leader'),
     };
   },
 };

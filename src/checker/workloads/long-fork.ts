@@ -1,56 +1,82 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
-import { finding } from './finding.ts';
-import { groupOf, identityOf } from './identity.ts';
-import { counted, idOf, text } from './words.ts';
-import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
+import { noWriteSucceeded, vacuous, type Untested } from '../untested.ts';
+import { describeCycle, finding, indicesOf } from './finding.ts';
+import { addToGroup, groupByValue, groupOf, identityOf } from './identity.ts';
+import { OrderGraph, type Step } from './order-graph.ts';
+import { counted, idOf, listed, text } from './words.ts';
+import {
+  isFailed,
+  isOk,
+  precedes,
+  type Finding,
+  type Judgement,
+  type Workload,
+} from './workload.ts';
 
 type Micro = readonly [f: string, key: unknown, value?: unknown];
 
-const isRead = ([f]: Micro): boolean => f === 'r' || f === 'read';
-const steps = (value: unknown): readonly Micro[] =>
-  Array.isArray(value) ? (value as Micro[]) : [];
-const isReadOnly = (op: Operation): boolean => steps(op.input).every(isRead);
-
-interface GroupRead {
+/** One key that an operation read or wrote. */
+interface Access {
   readonly op: Operation;
-  /** By key: what was found, null for nothing. */
-  readonly found: ReadonlyMap<string | number, { readonly key: unknown; readonly value: unknown }>;
-  readonly size: number;
+  readonly key: unknown;
+  readonly value: unknown;
 }
 
+type Writes = ReadonlyMap<string | number, readonly Access[]>;
+
+const isRead = ([f]: Micro): boolean => f === 'r' || f === 'read';
+const isSteps = (value: unknown): value is readonly Micro[] =>
+  Array.isArray(value) && value.every(Array.isArray);
+const isReadOnly = (op: Operation): boolean => isSteps(op.input) && op.input.every(isRead);
+const accessesOf = (op: Operation, steps: readonly Micro[]): Access[] =>
+  steps.map(([, key, value]) => ({ op, key, value: value ?? null }));
+
 /**
- * Each key is written once, and groups of keys are read together. Two reads of a group must be comparable: one that sees x but
- * not y, and one that sees y but not x, order the two writes differently.
+ * Each key is written once, and groups of keys are read together. The writes must have one order of which every read sees a
+ * prefix: a read that sees x but not y, and one that sees y but not x, order the two writes differently.
  */
 export const longFork: Workload = {
   name: 'long-fork',
   functions: ['txn'],
-  judge(operations): Judgement {
-    const reads = operations.filter((op) => isOk(op) && isReadOnly(op)).map(groupRead);
-    const writers = writersOf(operations);
-    const findings: Finding[] = [];
-    for (const read of reads) {
-      const dirty = [...read.found].find(
-        ([id, { value }]) => value !== null && writers.get(id)?.every(isFailed) === true,
-      );
-      if (dirty === undefined) continue;
-      const writer = writers.get(dirty[0])![0]!;
-      findings.push(
-        finding(
-          'failed, yet there',
-          [writer.index, read.op.index].sort((a, b) => a - b),
-          fact`${idOf(read.op)} read ${text(dirty[1].key)}, but its write (${idOf(writer)}) had failed.`,
-        ),
+  initial: { expected: 'the value of a key that was not written', accepts: () => true },
+  complaint: (op) =>
+    isSteps(op.input) && (!isOk(op) || !isReadOnly(op) || isSteps(op.output))
+      ? undefined
+      : 'a transaction is a list of [r key value] or [w key value], and a read returns that list',
+  judge(operations, { initial }): Judgement {
+    const reads = operations.filter((op) => isOk(op) && isReadOnly(op));
+    const seen = reads.flatMap((op) => accessesOf(op, op.output as Micro[]));
+    const attempts = operations.flatMap((op) =>
+      accessesOf(
+        op,
+        (op.input as Micro[]).filter((step) => !isRead(step)),
+      ),
+    );
+    const writes = groupByValue(attempts, ({ key }) => key);
+    const isWritten = ({ value }: Access): boolean =>
+      value !== null && identityOf(value) !== identityOf(initial);
+    const graph = new OrderGraph<string | number>(reads);
+    const byKey = groupByValue(seen, ({ key }) => key);
+    const findings = seen.filter(isWritten).flatMap((read) => findUnexplained(read, writes));
+    for (const [id, accesses] of byKey) {
+      const ranks = new Map<Operation, number[]>();
+      for (const access of accesses) addToGroup(ranks, access.op, isWritten(access) ? 1 : 0);
+      for (const [op, both] of ranks)
+        if (new Set(both).size > 1) findings.push(readTwoWays(op, accesses[0]!.key));
+      graph.requireAscending(
+        [...ranks].map(([op, [rank]]) => [op, rank!]),
+        id,
       );
     }
-    const groups = new Map<string, GroupRead[]>();
-    for (const read of reads) {
-      const group = groupOf(read.found.keys());
-      groups.set(group, [...(groups.get(group) ?? []), read]);
-    }
-    for (const group of groups.values()) findings.push(...forks(group, writers));
-    const twice = [...writers.values()].find((ops) => ops.length > 1);
+    for (const cycle of graph.findCycles())
+      findings.push(fork(cycle, (id) => text(byKey.get(id)![0]!.key), writes));
+    const twice = [...writes.values()]
+      .map((ofKey) => ofKey.filter(({ op }) => !isFailed(op)))
+      .find((ofKey) => ofKey.length > 1);
+    const groups = new Set(
+      reads.map((op) => groupOf((op.output as Micro[]).map(([, key]) => identityOf(key)))),
+    );
     return {
       procedure: `${counted(reads.length, 'read')} of ${counted(groups.size, 'group')} compared`,
       findings,
@@ -60,63 +86,76 @@ export const longFork: Workload = {
           ? reads.length === 0
             ? 'no group of keys was read'
             : undefined
-          : `a key was written by ${idOf(twice[0]!)} and again by ${idOf(twice[1]!)}; this rule needs keys that are written once (--model transactions does not)`,
+          : `a key was written by ${idOf(twice[0]!.op)} and again by ${idOf(twice[1]!.op)}; this rule needs keys that are written once (--model transactions does not)`,
+      untested: findUntested(reads, attempts, seen.some(isWritten)),
     };
   },
 };
 
-function groupRead(op: Operation): GroupRead {
-  const found = new Map(
-    steps(op.output).map(([, key, value]) => [identityOf(key), { key, value: value ?? null }]),
+function findUntested(
+  reads: readonly Operation[],
+  writes: readonly Access[],
+  isWriteSeen: boolean,
+): Untested | undefined {
+  if (!isWriteSeen && !writes.some(({ op }) => isOk(op))) return noWriteSucceeded(writes.length);
+  return reads.length < 2
+    ? vacuous('nothing-to-compare', 'only one read succeeded, and a fork takes two')
+    : undefined;
+}
+
+/** Some histories record no writes, so a key without any is not an anomaly. */
+function findUnexplained({ op, key, value }: Access, writes: Writes): Finding[] {
+  const ofKey = writes.get(identityOf(key));
+  if (ofKey === undefined) return [];
+  const sources = ofKey.filter(
+    (write) => identityOf(write.value) === identityOf(value) && !precedes(op, write.op),
   );
-  return { op, found, size: [...found.values()].filter(({ value }) => value !== null).length };
+  if (sources.some((write) => !isFailed(write.op))) return [];
+  const failed = sources[0]?.op;
+  return [
+    finding(
+      failed === undefined ? 'unexpected' : 'failed, yet there',
+      indicesOf([failed, op]),
+      failed === undefined
+        ? fact`${idOf(op)} read ${text(value)} from ${text(key)}, but no operation had written that value by then.`
+        : fact`${idOf(op)} read ${text(key)}, but its write (${idOf(failed)}) had failed.`,
+    ),
+  ];
 }
 
-function writersOf(operations: readonly Operation[]): Map<string | number, Operation[]> {
-  const writers = new Map<string | number, Operation[]>();
-  for (const op of operations)
-    for (const step of steps(op.input)) {
-      if (isRead(step)) continue;
-      const id = identityOf(step[1]);
-      const known = writers.get(id);
-      if (known === undefined) writers.set(id, [op]);
-      else known.push(op);
-    }
-  return writers;
+function readTwoWays(op: Operation, key: unknown): Finding {
+  return finding(
+    'non-repeatable read',
+    [op.index],
+    fact`${idOf(op)} read ${text(key)} twice and saw its write only once.`,
+  );
 }
 
-/** Sorted by how much they saw, reads that agree on an order each see all that the one before saw. */
-function forks(
-  reads: readonly GroupRead[],
-  writers: ReadonlyMap<string | number, readonly Operation[]>,
-): Finding[] {
-  const sorted = reads.toSorted((a, b) => a.size - b.size);
-  const findings: Finding[] = [];
-  for (let at = 1; at < sorted.length; at++) {
-    const [less, more] = [sorted[at - 1]!, sorted[at]!];
-    const missing = keysOnlyIn(less, more);
-    if (missing === undefined) continue;
-    const other = keysOnlyIn(more, less)!;
-    const wrote = [missing, other].flatMap(
-      ([id]) => writers.get(id)?.map(({ index }) => index) ?? [],
-    );
-    const [x, y] = [text(missing[1]), text(other[1])];
-    findings.push(
-      finding(
-        'long fork',
-        [...wrote, less.op.index, more.op.index].sort((a, b) => a - b),
-        fact`${idOf(less.op)} saw the write of ${x} but not that of ${y}; ${idOf(more.op)} saw that of ${y} but not that of ${x}.`,
-        [
-          fact`For ${idOf(less.op)} ${x} was written first, for ${idOf(more.op)} ${y}: no order of the two writes fits both.`,
-        ],
+function fork(
+  cycle: readonly Step<string | number>[],
+  nameOf: (key: string | number) => string,
+  writes: Writes,
+): Finding {
+  const reads = cycle.map(({ from }) => from);
+  const keys = cycle.map(({ reason }) => reason as string | number);
+  const writers = keys.flatMap((key) => (writes.get(key) ?? []).map(({ op }) => op));
+  const shown = indicesOf([...writers, ...reads]);
+  if (cycle.length > 2)
+    return finding(
+      'long fork',
+      shown,
+      fact`No order of the writes explains what ${listed(reads, idOf)} saw.`,
+      describeCycle(
+        cycle,
+        (a, b, key) => fact`${idOf(b)} saw the write of ${nameOf(key)}, and ${idOf(a)} did not.`,
       ),
     );
-  }
-  return findings;
-}
-
-function keysOnlyIn(a: GroupRead, b: GroupRead): [string | number, unknown] | undefined {
-  for (const [id, { key, value }] of a.found)
-    if (value !== null && b.found.get(id)!.value === null) return [id, key];
-  return undefined;
+  const [a, b] = reads.map(idOf) as [string, string];
+  const [y, x] = keys.map(nameOf) as [string, string];
+  return finding(
+    'long fork',
+    shown,
+    fact`${a} saw the write of ${x} but not that of ${y}; ${b} saw that of ${y} but not that of ${x}.`,
+    [fact`For ${a} ${x} was written first, for ${b} ${y}: no order of the two writes fits both.`],
+  );
 }

@@ -1,6 +1,8 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
+import { noWriteSucceeded, vacuous } from '../untested.ts';
 import { finding } from './finding.ts';
+import { groupByValue, identityOf } from './identity.ts';
 import { counted, idOf, text } from './words.ts';
 import { isOk, type Finding, type Judgement, type Workload } from './workload.ts';
 
@@ -24,14 +26,15 @@ export const sequentialParts: Workload = {
       : undefined,
   judge(operations): Judgement {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
+    const attempts = operations.filter(({ f }) => f === 'write');
+    const writes = groupByValue(attempts, ({ input }) => input);
+    const isWriteSeen = reads.some((read) => partsOf(read)!.some((part) => part !== null));
     const findings = reads.flatMap((read): Finding[] => {
       const parts = partsOf(read)!;
       const found = parts.findIndex((part) => part !== null);
       const missing = parts.findIndex((part, at) => at > found && part === null);
       if (found < 0 || missing < 0) return [];
-      const write = operations.find(
-        (op) => op.f === 'write' && text(op.input) === text(read.input),
-      );
+      const write = writes.get(identityOf(read.input))?.[0];
       return [
         finding(
           'out of order',
@@ -48,6 +51,11 @@ export const sequentialParts: Workload = {
       findings,
       notes: [],
       undecided: reads.length === 0 ? 'nothing was read' : undefined,
+      untested: isWriteSeen
+        ? undefined
+        : attempts.some(isOk)
+          ? vacuous('nothing-to-compare', 'no read found any part')
+          : noWriteSucceeded(attempts.length),
     };
   },
 };

@@ -1,14 +1,24 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
+import { noWriteSucceeded } from '../untested.ts';
 import { finding } from './finding.ts';
 import { identityOf } from './identity.ts';
+import { INITIAL_ELEMENTS, initialElementLost, listInitialElements } from './initial-elements.ts';
 import { counted, idOf, listed, text } from './words.ts';
-import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
+import {
+  isFailed,
+  isOk,
+  precedes,
+  type Finding,
+  type Judgement,
+  type Workload,
+} from './workload.ts';
 
 /** All that is known of one element. */
 interface Element {
   readonly value: unknown;
   readonly adds: Operation[];
+  isInitial: boolean;
   /** The first reads to show it, and the last one to begin. */
   firstSeen: Operation | undefined;
   lastSeen: Operation | undefined;
@@ -37,9 +47,10 @@ interface Nouns {
 export const setFull: Workload = {
   name: 'set-full',
   functions: ['add', 'read'],
+  initial: INITIAL_ELEMENTS,
   complaint: complaintOfRead,
-  judge: (operations) =>
-    judgeSet(operations, 'add', {
+  judge: (operations, options) =>
+    judgeSet(operations, listInitialElements(options), 'add', {
       element: 'element',
       added: 'added',
       add: 'add',
@@ -51,9 +62,10 @@ export const setFull: Workload = {
 export const broadcast: Workload = {
   name: 'broadcast',
   functions: ['broadcast', 'read'],
+  initial: INITIAL_ELEMENTS,
   complaint: complaintOfRead,
-  judge: (operations) =>
-    judgeSet(operations, 'broadcast', {
+  judge: (operations, options) =>
+    judgeSet(operations, listInitialElements(options), 'broadcast', {
       element: 'message',
       added: 'broadcast',
       add: 'broadcast',
@@ -67,14 +79,19 @@ function complaintOfRead(op: Operation): string | undefined {
     : 'a read answers the list of all elements';
 }
 
-function judgeSet(operations: readonly Operation[], add: string, nouns: Nouns): Judgement {
+function judgeSet(
+  operations: readonly Operation[],
+  initial: readonly unknown[],
+  add: string,
+  nouns: Nouns,
+): Judgement {
   const reads = operations
     .filter((op) => op.f !== add && isOk(op))
     .map((op): ReadSet => ({
       op,
       elements: new Set(((op.output ?? []) as readonly unknown[]).map(identityOf)),
     }));
-  const elements = elementsOf(operations, add, reads);
+  const elements = elementsOf(operations, initial, add, reads);
   const findings: Finding[] = [];
   const stale: { element: Element; read: Operation }[] = [];
   const unread: Element[] = [];
@@ -83,21 +100,22 @@ function judgeSet(operations: readonly Operation[], add: string, nouns: Nouns): 
   const latestFirst = reads.toSorted((a, b) => b.op.invoke - a.op.invoke);
   for (const [id, element] of elements) {
     const added = element.adds.filter((op) => !isFailed(op));
-    if (element.firstSeen !== undefined && added.length === 0) {
+    const { firstSeen, isInitial } = element;
+    if (!isInitial && firstSeen !== undefined && added.every((op) => precedes(firstSeen, op))) {
       findings.push(fromNowhere(element, nouns));
       continue;
     }
     const known = knownSince(element);
     if (known === undefined) continue;
-    if (element.firstSeen !== undefined && !added.some(isOk)) recovered.push(element);
+    if (!isInitial && firstSeen !== undefined && !added.some(isOk)) recovered.push(element);
     const missing = latestFirst.find(
       ({ op, elements: seen }) => op.invoke < known || !seen.has(id),
     )?.op;
     const absent = missing !== undefined && missing.invoke > known ? missing : undefined;
     const lastSeen = element.lastSeen?.invoke ?? -1;
     if (absent === undefined) {
-      if (element.lastSeen !== undefined) stable++;
-      else unread.push(element);
+      if (element.lastSeen === undefined) unread.push(element);
+      else if (!isInitial || added.length > 0) stable++;
     } else if (absent.invoke > lastSeen) findings.push(lost(element, absent, nouns));
     else {
       stable++;
@@ -125,11 +143,16 @@ function judgeSet(operations: readonly Operation[], add: string, nouns: Nouns): 
     notes.push(
       `No read began after ${listed(unread.map(({ value }) => value))} ${unread.length === 1 ? 'was' : 'were'} ${nouns.added}, so nobody knows whether ${unread.length === 1 ? 'it is' : 'they are'} there.`,
     );
+  const attempts = operations.filter(({ f }) => f === add);
   return {
     procedure: `${counted(elements.size, nouns.element)} followed through ${counted(reads.length, 'read')}`,
     findings,
     notes,
     undecided: undecidedBy(reads, elements, stable),
+    untested:
+      attempts.some(isOk) || recovered.length > 0
+        ? undefined
+        : noWriteSucceeded(attempts.length, add),
   };
 }
 
@@ -145,6 +168,7 @@ function undecidedBy(
 
 function elementsOf(
   operations: readonly Operation[],
+  initial: readonly unknown[],
   add: string,
   reads: readonly ReadSet[],
 ): Map<string | number, Element> {
@@ -156,6 +180,7 @@ function elementsOf(
     const element: Element = {
       value,
       adds: [],
+      isInitial: false,
       firstSeen: undefined,
       lastSeen: undefined,
       repeated: 0,
@@ -163,6 +188,7 @@ function elementsOf(
     elements.set(id, element);
     return element;
   };
+  for (const value of initial) elementFor(value).isInitial = true;
   for (const op of operations) if (op.f === add) elementFor(op.input).adds.push(op);
   for (const { op, elements: distinct } of reads) {
     const shown = (op.output ?? []) as readonly unknown[];
@@ -181,7 +207,8 @@ function elementsOf(
 }
 
 /** When an element is there for certain: from the answer to its add, or to the first read that shows it. */
-function knownSince({ adds, firstSeen }: Element): number | undefined {
+function knownSince({ adds, firstSeen, isInitial }: Element): number | undefined {
+  if (isInitial) return -1;
   const since = Math.min(
     ...adds.filter(isOk).map((op) => op.complete),
     firstSeen?.complete ?? Infinity,
@@ -190,8 +217,15 @@ function knownSince({ adds, firstSeen }: Element): number | undefined {
 }
 
 function fromNowhere({ value, adds, firstSeen }: Element, nouns: Nouns): Finding {
-  const [failed] = adds;
   const read = firstSeen!;
+  const later = adds.find((op) => !isFailed(op));
+  if (later !== undefined)
+    return finding(
+      'unexpected',
+      [read.index, later.index],
+      fact`${idOf(read)} shows ${text(value)}, but it ended before the ${nouns.add} (${idOf(later)}) began.`,
+    );
+  const [failed] = adds;
   return finding(
     failed === undefined ? 'unexpected' : 'failed, yet there',
     [...(failed === undefined ? [] : [failed.index]), read.index].sort((a, b) => a - b),
@@ -201,7 +235,12 @@ function fromNowhere({ value, adds, firstSeen }: Element, nouns: Nouns): Finding
   );
 }
 
-function lost({ value, adds, lastSeen }: Element, absent: Operation, nouns: Nouns): Finding {
+function lost(
+  { value, adds, lastSeen, isInitial }: Element,
+  absent: Operation,
+  nouns: Nouns,
+): Finding {
+  if (isInitial) return initialElementLost(value, absent);
   const add = adds.find(isOk);
   const known =
     add === undefined

@@ -1,7 +1,9 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
-import { finding } from './finding.ts';
+import { noWriteSucceeded } from '../untested.ts';
+import { finding, indicesOf } from './finding.ts';
 import { identityOf } from './identity.ts';
+import { INITIAL_ELEMENTS, listInitialElements } from './initial-elements.ts';
 import { counted, idOf, listed, text } from './words.ts';
 import {
   isFailed,
@@ -17,7 +19,11 @@ const PUTS: readonly string[] = ['enqueue', 'add', 'send'];
 /** All that is known of one element. */
 interface Element {
   readonly value: unknown;
+  /** Copies in the queue before the first operation. */
+  initial: number;
+  /** In order of invocation. */
   readonly puts: Operation[];
+  /** In order of completion. */
   readonly takes: Operation[];
 }
 
@@ -29,53 +35,46 @@ function totalQueue(name: string, once: boolean): Workload {
   return {
     name,
     functions: [...PUTS, 'dequeue', 'poll', 'drain'],
+    initial: INITIAL_ELEMENTS,
     complaint: (op) =>
       op.f === 'drain' && isOk(op) && !Array.isArray(op.output)
         ? 'a drain answers the list of what it took out'
         : undefined,
-    judge: (operations) => judgeQueue(operations, once),
+    judge: (operations, options) => judgeQueue(operations, listInitialElements(options), once),
   };
 }
 
 export const exactlyOnceQueue = totalQueue('total-queue', true);
 export const atLeastOnceQueue = totalQueue('at-least-once-queue', false);
 
-function judgeQueue(operations: readonly Operation[], once: boolean): Judgement {
-  const elements = elementsOf(operations);
+function judgeQueue(
+  operations: readonly Operation[],
+  initial: readonly unknown[],
+  once: boolean,
+): Judgement {
+  const elements = elementsOf(operations, initial);
   const emptied = operations.filter((op) => isOk(op) && isEmptying(op));
-  const lastEmptied = emptied.reduce((last, op) => Math.max(last, op.invoke), -1);
-  const unanswered = operations.filter((op) => !PUTS.includes(op.f) && op.status === 'info');
+  const last = emptied.at(-1);
+  const unanswered = operations.filter(
+    (op) => isUnknownTake(op) && last !== undefined && !precedes(last, op),
+  );
   const findings: Finding[] = [];
   const missing: Element[] = [];
   let copies = 0;
   const repeated: Finding[] = [];
-  const recovered: Element[] = [];
-  for (const element of elements.values()) {
-    const { value, puts, takes } = element;
-    const possible = puts.filter((op) => !isFailed(op));
-    const [take] = takes;
-    const early = takes.find((op) => possible.every((put) => op.complete < put.invoke));
-    if (early !== undefined) findings.push(fromNowhere(element, early));
-    else if (takes.length > possible.length)
-      repeated.push(
-        finding(
-          'duplicated',
-          [...new Set([...possible, ...takes].map(({ index }) => index))],
-          `${text(value)} came out ${times(takes.length)} (${listed(takes, idOf)}), ` +
-            `but was enqueued ${times(possible.length)} (${listed(possible, idOf)}).`,
-          once
-            ? [
-                fact`If this queue may deliver again what it delivered before, judge it as --model at-least-once-queue.`,
-              ]
-            : [],
-        ),
-      );
-    const acknowledged = puts.filter((op) => isOk(op) && op.complete < lastEmptied);
-    if (acknowledged.length > takes.length) {
-      missing.push(element);
-      copies += acknowledged.length - takes.length;
-    }
-    if (take !== undefined && possible.length > 0 && !possible.some(isOk)) recovered.push(element);
+  for (const element of elements) {
+    const { takes } = element;
+    const possible = element.puts.filter((op) => !isFailed(op));
+    const isUnsupplied = (take: Operation, at: number): boolean => {
+      const put = possible[at - element.initial];
+      return at >= element.initial && (put === undefined || precedes(take, put));
+    };
+    const excess = takes.findIndex(isUnsupplied);
+    if (excess === 0) findings.push(fromNowhere(element, takes[0]!));
+    else if (excess > 0) repeated.push(duplicated(element, possible, excess, once));
+    const undelivered = last === undefined ? 0 : countUndelivered(element, last);
+    if (undelivered > 0) missing.push(element);
+    copies += undelivered;
   }
   const notes: string[] = [];
   // Whoever got no answer may have taken an element with it, and a drain any number.
@@ -90,34 +89,71 @@ function judgeQueue(operations: readonly Operation[], once: boolean): Judgement 
   if (once) for (const finding of repeated) findings.push(finding);
   else if (repeated.length > 0)
     notes.push(`${counted(repeated.length, 'element')} came out more than once.`);
+  const recovered = elements.filter(
+    ({ initial, puts, takes }) =>
+      takes.length > initial && !puts.every(isFailed) && !puts.some(isOk),
+  );
   if (recovered.length > 0)
     notes.push(
       `${listed(recovered.map(({ value }) => value))} came out although the enqueue got no answer.`,
     );
+  const attempts = operations.filter((op) => PUTS.includes(op.f));
+  const acknowledged = attempts.filter(isOk);
+  const unchecked = elements.filter(({ puts, takes }) => takes.length === 0 && puts.some(isOk));
+  const late = unchecked.filter(
+    ({ puts }) => last !== undefined && !puts.some((op) => isOk(op) && precedes(op, last)),
+  );
+  if (late.length > 0)
+    notes.push(
+      `The queue was not emptied after the enqueue of ${listed(late.map(({ value }) => value))}, so a loss could not be detected.`,
+    );
+  const isEmptiedTooEarly =
+    late.length > 0 && initial.length === 0 && !acknowledged.some((op) => precedes(op, last!));
   return {
-    procedure: `what went in (${counted(elements.size, 'element')}) compared with what came out`,
+    procedure: `what went in (${counted(elements.length, 'element')}) compared with what came out`,
     findings,
     notes,
     undecided:
-      emptied.length === 0
+      last === undefined
         ? 'the queue was never emptied, by a drain or down to a dequeue that found nothing, so nobody knows what it still holds'
-        : undefined,
+        : isEmptiedTooEarly
+          ? 'the queue was not emptied after any enqueue. End the history with a drain'
+          : undefined,
+    untested:
+      acknowledged.length + recovered.length > 0
+        ? undefined
+        : noWriteSucceeded(attempts.length, 'enqueue'),
   };
 }
 
 const isEmptying = (op: Operation): boolean =>
   op.f === 'drain' || (!PUTS.includes(op.f) && op.output === null);
 
-function elementsOf(operations: readonly Operation[]): Map<string | number, Element> {
+const isUnknownTake = (op: Operation): boolean =>
+  !PUTS.includes(op.f) && (op.status === 'info' || (isOk(op) && op.output === undefined));
+
+/** Counts the copies that were in the queue before `emptied` began and that no take of their own returned. */
+function countUndelivered({ initial, puts, takes }: Element, emptied: Operation): number {
+  const due = puts.filter((op) => isOk(op) && precedes(op, emptied));
+  let delivered = 0;
+  for (const take of takes) {
+    const put = due[delivered - initial];
+    if (delivered < initial || (put !== undefined && !precedes(take, put))) delivered++;
+  }
+  return initial + due.length - delivered;
+}
+
+function elementsOf(operations: readonly Operation[], initial: readonly unknown[]): Element[] {
   const elements = new Map<string | number, Element>();
   const elementFor = (value: unknown): Element => {
     const id = identityOf(value);
     const known = elements.get(id);
     if (known !== undefined) return known;
-    const element: Element = { value, puts: [], takes: [] };
+    const element: Element = { value, initial: 0, puts: [], takes: [] };
     elements.set(id, element);
     return element;
   };
+  for (const value of initial) elementFor(value).initial++;
   for (const op of operations) {
     if (PUTS.includes(op.f)) elementFor(op.input).puts.push(op);
     // A drain that broke off may still tell what it had taken.
@@ -126,17 +162,43 @@ function elementsOf(operations: readonly Operation[]): Map<string | number, Elem
     else if (op.f !== 'drain' && isOk(op) && op.output !== null && op.output !== undefined)
       elementFor(op.output).takes.push(op);
   }
-  return elements;
+  for (const { takes } of elements.values())
+    takes.sort((a, b) => (a.complete === b.complete ? 0 : a.complete - b.complete));
+  return [...elements.values()];
 }
 
 const times = (count: number): string =>
   count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 
+/** `excess` is the position of the first take for which no copy was left. */
+function duplicated(
+  { value, initial, takes }: Element,
+  possible: readonly Operation[],
+  excess: number,
+  once: boolean,
+): Finding {
+  const isTooEarly = takes.length <= initial + possible.length;
+  const shown = isTooEarly ? takes.slice(0, excess + 1) : takes;
+  const puts = isTooEarly ? possible.slice(0, excess - initial) : possible;
+  const sources = [...(initial > 0 ? ['the initial state'] : []), ...puts.map(idOf)];
+  return finding(
+    'duplicated',
+    indicesOf([...puts, ...shown]),
+    `${text(value)} came out ${times(shown.length)} (${listed(shown, idOf)}), ` +
+      `but was enqueued ${times(initial + puts.length)}${isTooEarly ? ' by then' : ''} (${listed(sources, String)}).`,
+    once
+      ? [
+          fact`If this queue may deliver again what it delivered before, judge it as --model at-least-once-queue.`,
+        ]
+      : [],
+  );
+}
+
 function fromNowhere({ value, puts }: Element, take: Operation): Finding {
   const failed = puts.every(isFailed) ? puts[0] : undefined;
   return finding(
     failed === undefined ? 'unexpected' : 'failed, yet there',
-    [...(failed === undefined ? [] : [failed.index]), take.index].sort((a, b) => a - b),
+    indicesOf([failed, take]),
     failed === undefined
       ? fact`${text(value)} came out (${idOf(take)}), but nobody had enqueued it by then.`
       : fact`${text(value)} came out (${idOf(take)}), but its enqueue (${idOf(failed)}) had failed.`,
@@ -148,13 +210,13 @@ function lost(
   emptied: readonly Operation[],
   unanswered: readonly Operation[],
 ): Finding {
-  const put = puts.filter(isOk).reduce((a, b) => (b.complete < a.complete ? b : a));
-  const after = emptied.find((op) => precedes(put, op))!;
+  const put = puts.findLast((op) => isOk(op) && precedes(op, emptied.at(-1)!));
+  const after = emptied.find((op) => put === undefined || precedes(put, op))!;
   const found = after.f === 'drain' ? 'emptied the queue' : 'found the queue empty';
   return finding(
     'lost',
-    [put.index, after.index],
-    fact`${text(value)} was enqueued (${idOf(put)}) and ${takes.length === 0 ? 'never came out' : 'came out less often'}, although ${idOf(after)} ${found} later.`,
+    indicesOf([put, after]),
+    fact`${text(value)} was enqueued (${put === undefined ? 'the initial state' : idOf(put)}) and ${takes.length === 0 ? 'never came out' : 'came out less often'}, although ${idOf(after)} ${found} later.`,
     unanswered.length === 0
       ? []
       : [

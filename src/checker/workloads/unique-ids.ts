@@ -1,7 +1,7 @@
-import type { Operation } from '../../history/history.ts';
 import { fact } from '../../verdict/fact.ts';
+import { vacuous } from '../untested.ts';
 import { finding } from './finding.ts';
-import { identityOf } from './identity.ts';
+import { groupByValue } from './identity.ts';
 import { counted, idOf, listed, text } from './words.ts';
 import { isOk, type Finding, type Workload } from './workload.ts';
 
@@ -9,15 +9,10 @@ import { isOk, type Finding, type Workload } from './workload.ts';
 export const uniqueIds: Workload = {
   name: 'unique-ids',
   functions: ['generate'],
+  complaint: (op) => (isOk(op) && op.output === undefined ? 'generate returns an id' : undefined),
   judge(operations) {
-    const givenOut = new Map<string | number, Operation[]>();
     const answered = operations.filter(isOk);
-    for (const op of answered) {
-      const id = identityOf(op.output);
-      const before = givenOut.get(id);
-      if (before === undefined) givenOut.set(id, [op]);
-      else before.push(op);
-    }
+    const givenOut = groupByValue(answered, ({ output }) => output);
     const findings = [...givenOut.values()]
       .filter((ops) => ops.length > 1)
       .map((ops): Finding =>
@@ -32,6 +27,10 @@ export const uniqueIds: Workload = {
       findings,
       notes: [],
       undecided: answered.length === 0 ? 'no id was given out' : undefined,
+      untested:
+        answered.length > 1
+          ? undefined
+          : vacuous('nothing-to-compare', 'only one id was generated, and a duplicate takes two'),
     };
   },
 };

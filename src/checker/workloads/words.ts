@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Operation } from '../../history/history.ts';
+import type { Numeric } from '../../history/numeric.ts';
 
 const MOST_NAMED = 8;
 
@@ -19,3 +20,7 @@ export function listed(values: readonly unknown[], show: (value: never) => strin
 /** `1 element`, `2 elements`. */
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** A number as the parameter of a fact. Facts are written as JSON, which has no bigint. */
+export const toParameter = (value: Numeric): number | string =>
+  typeof value === 'bigint' ? String(value) : value;

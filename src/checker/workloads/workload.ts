@@ -1,5 +1,6 @@
-import type { Operation } from '../../history/history.ts';
+import type { Dialect, Operation } from '../../history/history.ts';
 import type { Anomaly, Fact } from '../../verdict/fact.ts';
+import type { Untested } from '../untested.ts';
 
 /** One thing that went wrong, as a plain fact. */
 export interface Finding {
@@ -25,12 +26,23 @@ export interface Judgement {
   readonly notes: readonly string[];
   /** Why nothing could be judged, if so. Findings count nevertheless. */
   readonly undecided?: string | undefined;
+  /** Set if the rules hold only because no result could have been wrong. Findings and `undecided` take precedence. */
+  readonly untested?: Untested | undefined;
 }
 
 export interface WorkloadOptions {
   /** The state before the first operation, if it is known: a bank's total or balances. */
   readonly initial?: unknown;
   readonly allowNegative?: boolean | undefined;
+  /** What the format of the history says about a read of null. */
+  readonly nilRead?: Dialect['nilRead'];
+}
+
+/** The values of the `initial` option that a model can start from. */
+export interface InitialState {
+  /** Completes "expected ..." in an error message. */
+  readonly expected: string;
+  readonly accepts: (value: unknown) => boolean;
 }
 
 /** A workload that is judged by rules of its own, not as a data type under a consistency. */
@@ -38,6 +50,8 @@ export interface Workload {
   readonly name: string;
   /** Operations it knows; any other is refused, never passed over. */
   readonly functions: readonly string[];
+  /** Absent if the workload has no initial state. The `initial` option is then rejected. */
+  readonly initial?: InitialState;
   /** What is wrong with an operation's values; `undefined` when they have the right shape. */
   complaint?(operation: Operation): string | undefined;
   judge(operations: readonly Operation[], options: WorkloadOptions): Judgement;

@@ -14,9 +14,11 @@ import { budgetsFor } from '../../checker/work-budgets.ts';
 import { HISTORY_FORMATS, type HistoryFormat } from '../../history/detect-format.ts';
 import type { History } from '../../history/history.ts';
 import { HistoryError } from '../../history/history-error.ts';
+import { JsonParser } from '../../history/json-parser.ts';
 import { readHistory } from '../../history/read-history.ts';
 import { namedByClient } from '../../scenario/client-names.ts';
 import type { RunOutcome } from '../../scenario/run-result.ts';
+import { visible } from '../../text/visible.ts';
 import { clientsBehind } from '../clients-behind.ts';
 import { CODE_WORD } from '../code-word.ts';
 import { CommandError, EXIT, exitFor, summaryLine } from '../exit-codes.ts';
@@ -200,6 +202,14 @@ function judge(history: History, options: Asked, known: ModelVerdict[]): readonl
         witness: options.witness ?? false,
       }),
     ];
+  if (allowNegative === true)
+    throw new CommandError(
+      '--allow-negative applies only to the model "bank", which has no consistency levels; remove it or --consistency',
+    );
+  if (options.witness === true)
+    throw new CommandError(
+      '--witness prints a linearization of a data type; remove it, or use it with --consistency linearizable alone',
+    );
   const onVerdict = (verdict: ModelVerdict): number => known.push(verdict);
   return checkAll(history, { ...asked, ...budgets, only, onVerdict }).verdicts;
 }
@@ -216,7 +226,8 @@ function consistenciesNamed(name: string): readonly Consistency[] {
 
 function parseInitial(text: string): unknown {
   try {
-    return JSON.parse(text);
+    // Unlike JSON.parse, this keeps integers beyond 2^53 exact.
+    return new JsonParser(text, undefined, 1).parse();
   } catch {
     throw new CommandError(`--initial ${text}: expected JSON, such as 0, null or '"text"'`);
   }
@@ -233,12 +244,12 @@ function printVerdict(file: string, verdict: JudgedVerdict): void {
     return;
   }
   const notes = 'notes' in verdict ? (verdict.notes ?? []) : [];
-  for (const line of verdict.evidence ?? []) print(`  ${line}`);
+  for (const line of verdict.evidence ?? []) print(`  ${visible(line)}`);
   print(`  ${verdict.operations} operations, judged by ${verdict.procedure}`);
-  for (const note of notes) print(`  ${note}`);
+  for (const note of notes) print(`  ${visible(note)}`);
   if (verdict.verdict !== 'holds') {
     print('');
-    for (const line of verdict.explanation.split('\n')) print(`  ${line}`.trimEnd());
+    for (const line of verdict.explanation.split('\n')) print(`  ${visible(line)}`.trimEnd());
     print('');
   }
   if ('certificate' in verdict && verdict.certificate?.kind === 'order')

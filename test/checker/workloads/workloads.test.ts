@@ -159,7 +159,7 @@ const CASES: readonly Case[] = [
     model: 'unique-ids',
     good: [
       [0, 'generate', 'nil', '7'],
-      [1, 'generate', 'nil', '"7"'],
+      [1, 'generate', 'nil', '"007"'],
       [2, 'generate', 'nil', 'nil', 'info'],
     ],
     bad: [

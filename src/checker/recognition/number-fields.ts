@@ -1,0 +1,54 @@
+import { History, OK } from '../../history/history.ts';
+import { toNumeric } from '../../history/numeric.ts';
+import { complain } from '../compile/complain.ts';
+import type { Model } from '../models/model.ts';
+
+interface NumberFields {
+  readonly inputs: readonly string[];
+  readonly outputs: readonly string[];
+}
+
+const CHANGES: readonly string[] = ['add', 'increment', 'inc', 'decrement', 'dec'];
+const TOKENS: NumberFields = { inputs: [], outputs: ['acquire', 'lock'] };
+
+/** By data type, the operations whose argument or result is a number: an amount, a count, an offset or a fencing token. */
+const NUMBER_FIELDS: Readonly<Record<string, NumberFields>> = {
+  counter: { inputs: CHANGES, outputs: [...CHANGES, 'read', 'get'] },
+  kv: { inputs: ['add'], outputs: [] },
+  log: { inputs: ['read', 'get'], outputs: ['append', 'length'] },
+  lock: TOKENS,
+  mutex: TOKENS,
+};
+
+/**
+ * Converts text to numbers wherever the built-in `model` expects a number.
+ * @throws CheckError if the length of a log is not a number.
+ */
+export function parseNumberFields(history: History, model: Model): History {
+  const fields = NUMBER_FIELDS[model.name];
+  const { columns, values, dialect } = history;
+  if (fields === undefined) return history;
+  const named = [...fields.inputs, ...fields.outputs];
+  if (!columns.functions.some((f) => named.includes(f))) return history;
+  const parse = (code: number): number => {
+    const value = values.decode(code);
+    return typeof value === 'string' ? values.intern(toNumeric(value) ?? value) : code;
+  };
+  const nameOf = (index: number): string => columns.functions[columns.f[index]!]!;
+  const input = columns.input.map((code, index) =>
+    fields.inputs.includes(nameOf(index)) ? parse(code) : code,
+  );
+  const output = columns.output.map((code, index) => {
+    if (!fields.outputs.includes(nameOf(index))) return code;
+    const isLength = nameOf(index) === 'length' && columns.status[index] === OK;
+    if (isLength && toNumeric(values.decode(code) ?? 0) === undefined)
+      complain(history, index, 'length returns a number');
+    // A result that repeats the argument carries no number of its own.
+    return code === columns.input[index] ? input[index]! : parse(code);
+  });
+  const initial = model.name === 'counter' ? toNumeric(dialect.initial) : undefined;
+  return new History(
+    { ...columns, input, output },
+    { ...dialect, initial: initial ?? dialect.initial },
+  );
+}

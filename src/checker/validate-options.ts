@@ -1,0 +1,121 @@
+import { canonicalJson } from '../history/canonical-json.ts';
+import type { History } from '../history/history.ts';
+import { isNumeric } from '../history/numeric.ts';
+import { CheckError } from './check-error.ts';
+import type { CheckOptions } from './check-options.ts';
+import { modelEntry } from './model-table.ts';
+import { modelNamed } from './models/catalogue.ts';
+import type { Model } from './models/model.ts';
+import { Specification } from './models/specification.ts';
+import { READS } from './recognition/independent-keys.ts';
+import { workloadNamed } from './workloads/catalogue.ts';
+import { INITIAL_ELEMENTS } from './workloads/initial-elements.ts';
+import type { InitialState } from './workloads/workload.ts';
+
+const CHOICES: Readonly<Record<string, readonly unknown[]>> = {
+  nilRead: ['value', 'unknown'],
+  casFail: ['no-effect', 'compare-failed', 'compare-if-said'],
+  independent: [true, false],
+  allowNegative: [true, false],
+  witness: [true, false],
+};
+
+const ANY_VALUE: InitialState = { expected: 'any value', accepts: () => true };
+
+/** The initial states of the models that are not workloads. Locks have none: they start unlocked. */
+const INITIAL_STATES: Readonly<Record<string, InitialState>> = {
+  register: ANY_VALUE,
+  'cas-register': ANY_VALUE,
+  kv: ANY_VALUE,
+  'multi-register': ANY_VALUE,
+  counter: { expected: 'a number', accepts: isNumeric },
+  set: INITIAL_ELEMENTS,
+  queue: INITIAL_ELEMENTS,
+  stack: INITIAL_ELEMENTS,
+  log: INITIAL_ELEMENTS,
+  'rw-register': ANY_VALUE,
+  'list-append': INITIAL_ELEMENTS,
+  transactions: ANY_VALUE,
+};
+
+/** @throws CheckError for an option that is not among `known`, or whose value is not one of its choices. */
+export function validateOptionNames(
+  caller: string,
+  options: object,
+  known: readonly string[],
+): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined) continue;
+    if (!known.includes(name))
+      throw new CheckError(
+        {},
+        `${caller} has no option ${JSON.stringify(name)}`,
+        `one of ${known.join(', ')}`,
+        'Correct or remove it.',
+      );
+    const choices = CHOICES[name];
+    if (choices?.includes(value) === false)
+      throw new CheckError(
+        {},
+        `the option ${name} is ${canonicalJson(value)}`,
+        `one of ${choices.map(canonicalJson).join(', ')}`,
+        'Correct it.',
+      );
+  }
+}
+
+/**
+ * Rejects the options that `model` would ignore. `nilRead: 'value'` and `casFail: 'compare-if-said'` pass everywhere: they
+ * describe what every model does anyway, and each exported EDN file recommends them.
+ * @throws CheckError
+ */
+export function validateOptions(
+  history: History,
+  model: string | Model,
+  { initial, nilRead, casFail, allowNegative, witness, consistency }: CheckOptions,
+): void {
+  const name = typeof model === 'string' ? model : model.name;
+  const custom = model instanceof Specification ? model : undefined;
+  const reject = (flag: string, option: string, expected: string): never => {
+    throw new CheckError(
+      { file: history.columns.file },
+      `${flag} (${option} in the library) does not apply to the model "${name}"`,
+      expected,
+      'Remove the option, or choose another model with --model.',
+    );
+  };
+  const workload = custom === undefined ? workloadNamed(name) : undefined;
+  const dataType = custom ?? modelNamed(name);
+  const functions = (dataType ?? workload)?.functions ?? [];
+  if (initial !== undefined && initial !== null) {
+    const state = custom === undefined ? (workload?.initial ?? INITIAL_STATES[name]) : ANY_VALUE;
+    if (custom?.ignoresInitial(initial) === true)
+      reject('--initial', 'initial', 'a model whose init(initial) uses its argument');
+    if (state === undefined) reject('--initial', 'initial', 'a model that has an initial state');
+    else if (!state.accepts(initial))
+      throw new CheckError(
+        { file: history.columns.file },
+        `--initial (initial in the library) is ${canonicalJson(initial)}, which is not a state of the model "${name}"`,
+        state.expected,
+        'Correct the value.',
+      );
+  }
+  if (nilRead === 'unknown' && !functions.some((f) => READS.includes(f)))
+    reject('--nil-read unknown', 'nilRead', 'a model with a read or get operation');
+  // A history of a cas-register that happens to contain no cas is recognized as a register.
+  const hasCas = custom?.handlesRefusals ?? (functions.includes('cas') || name === 'register');
+  if (casFail !== undefined && casFail !== 'compare-if-said' && !hasCas)
+    reject(`--cas-fail ${casFail}`, 'casFail', 'a model that checks a failed cas');
+  if (allowNegative === true && workload?.name !== 'bank')
+    reject('--allow-negative', 'allowNegative', 'the model "bank"');
+  if (witness === true && dataType === undefined)
+    reject('--witness', 'witness', 'a data type, such as register or queue');
+  if (consistency !== undefined && dataType === undefined)
+    reject(
+      `--consistency ${consistency}`,
+      'consistency',
+      modelEntry(name)?.kind === 'transactions'
+        ? 'an isolation level, which checkAll(history, { only: [level] }) checks'
+        : 'a data type, such as register or queue',
+    );
+}

@@ -1,0 +1,75 @@
+import type { Operation } from '../../history/history.ts';
+import { toNumeric } from '../../history/numeric.ts';
+import { identityOf, isMap } from './identity.ts';
+import { text } from './words.ts';
+import { isOk } from './workload.ts';
+
+export type Offset = number | bigint;
+
+/** A message that an operation sent or polled. */
+export interface Message {
+  readonly op: Operation;
+  readonly key: string;
+  readonly value: unknown;
+  /** Undefined if the client did not learn it. */
+  readonly offset: Offset | undefined;
+}
+
+/** The messages of one operation, in the order of its steps. */
+export interface Transaction {
+  readonly op: Operation;
+  readonly sent: readonly Message[];
+  readonly polled: readonly Message[];
+}
+
+const WITH_STEPS: readonly string[] = ['send', 'poll', 'txn'];
+const STEPS_RULE = 'a list of [send key value] and [poll]';
+const POLL_RULE = 'a poll returns [poll {key [[offset value] ...]}]';
+const OFFSET_RULE = 'an offset is an integer, or null if it is unknown';
+
+/** Reads the steps of an operation. Returns the rule that it breaks if it has another shape. */
+export function parseTransaction(op: Operation): Transaction | string {
+  const sent: Message[] = [];
+  const polled: Message[] = [];
+  if (!WITH_STEPS.includes(op.f)) return { op, sent, polled };
+  // A failed operation may carry an error in place of its steps.
+  const steps = (isOk(op) || Array.isArray(op.output) ? op.output : undefined) ?? op.input ?? [];
+  if (!Array.isArray(steps) || !steps.every(Array.isArray)) return STEPS_RULE;
+  const asked = Array.isArray(op.input) ? (op.input as readonly unknown[]) : [];
+  const add = (list: Message[], key: unknown, [place, value]: readonly unknown[]): boolean => {
+    const offset = parseOffset(place);
+    if (offset !== null)
+      list.push({ op, key: typeof key === 'string' ? key : text(key), value, offset });
+    return offset !== null;
+  };
+  for (const [at, [f, target, result]] of (steps as readonly (readonly unknown[])[]).entries()) {
+    if (f === 'send') {
+      const isEcho = identityOf(steps[at]) === identityOf(asked[at]);
+      // In a history of completions alone, the request is a copy of the result.
+      const isPlaced =
+        isPair(result) &&
+        (!isEcho || (isOk(op) && steps === op.output && parseOffset(result[0]) !== null));
+      if (!add(sent, target, isPlaced ? result : [null, result])) return OFFSET_RULE;
+    } else if (f !== 'poll') return STEPS_RULE;
+    else if (target !== undefined && target !== null) {
+      if (!isMap(target)) return POLL_RULE;
+      for (const [key, found] of Object.entries(target)) {
+        if (found !== null && !Array.isArray(found)) return POLL_RULE;
+        for (const entry of (found ?? []) as readonly unknown[])
+          if (!add(polled, key, isPair(entry) ? entry : [null, entry])) return OFFSET_RULE;
+      }
+    }
+  }
+  return { op, sent, polled };
+}
+
+const isPair = (value: unknown): value is readonly unknown[] =>
+  Array.isArray(value) && value.length === 2;
+
+/** Returns undefined for an unknown offset, which Kafka reports as -1, and null for a value that is no offset. */
+function parseOffset(value: unknown): Offset | undefined | null {
+  if (value === null || value === undefined) return undefined;
+  const offset = toNumeric(value);
+  if (typeof offset !== 'bigint' && !Number.isInteger(offset)) return null;
+  return offset === -1 ? undefined : (offset as Offset);
+}

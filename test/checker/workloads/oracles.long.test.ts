@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+
+import { WORKLOADS } from '../../../src/checker/workloads/catalogue.ts';
+import { compareWithOracle, ORACLES } from './oracles/compare.ts';
+
+/** Set ORACLE_HISTORIES for a longer run. */
+const HISTORIES = Number(process.env['ORACLE_HISTORIES'] ?? 1000);
+
+it('every workload has an oracle', () => {
+  expect(new Set(ORACLES.map(({ model }) => model))).toEqual(
+    new Set(WORKLOADS.map(({ name }) => name)),
+  );
+});
+
+it.each(ORACLES)('$model agrees with a search for an execution', (oracle) => {
+  const { holds, violated, differences } = compareWithOracle(oracle, HISTORIES);
+  expect(differences.slice(0, 1)).toEqual([]);
+  expect(Math.min(holds, violated)).toBeGreaterThan(HISTORIES / 10);
+});
