@@ -37,6 +37,14 @@ describe('charts of two short bursts', () => {
     },
   );
 
+  it('end each of several concurrent operations at its own answer', () => {
+    const { model } = open;
+    const { operations } = model.data.head;
+    expect(operations.map(({ completeRow }) => model.timeUs(completeRow))).toEqual(
+      operations.map(({ completeUs }) => completeUs),
+    );
+  });
+
   it('show both bursts and nothing else in the report', () => {
     const { series, binUs } = metricsOf(open.model);
     const overlaps = (bin: number, startUs: number): boolean =>

@@ -12,17 +12,18 @@ export interface OperationRows {
 /** The rows of every operation of the history, by its number there. */
 export function operationRows(trace: Trace): readonly OperationRows[] {
   const operations: OperationRows[] = [];
-  const open = new Map<number, OperationRows>();
+  // A client may have several operations open. Both rows of one carry the same token.
+  const open = new Map<string, OperationRows>();
   for (let index = 0; index < trace.keptRows(); index += 1) {
-    const { kind, node } = trace.row(index);
+    const { kind, node, a: token } = trace.row(index);
     if (kind === INVOKE) {
       const operation: OperationRows = { node, invokeRow: index, completeRow: -1 };
       operations.push(operation);
-      open.set(node, operation);
+      open.set(`${node} ${token}`, operation);
     } else if (kind === COMPLETE) {
-      const operation = open.get(node);
+      const operation = open.get(`${node} ${token}`);
       if (operation !== undefined) operation.completeRow = index;
-      open.delete(node);
+      open.delete(`${node} ${token}`);
     }
   }
   return operations;
