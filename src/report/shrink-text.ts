@@ -80,16 +80,22 @@ function indented(text: string, columns: number): string[] {
   return wrap(text, WIDTH - columns, '  ').map((line) => margin + line);
 }
 
+const NOT_NEEDED = {
+  same: 'not needed alone: without it this run still fails',
+  different: 'not proven to be needed: without it this run has a different violation',
+  unknown: 'not proven to be needed: without it this scenario has no verdict',
+};
+
 /** `needed: without it 0 of 20 other seeds fail, with it 14   begins within [1.2 s, 1.9 s]`. */
 export function necessityText(fault: FaultNecessity): string {
-  const { needed, failWith, failWithout, seedsTried, slack } = fault;
+  const { needed, unproven, failWith, failWithout, seedsTried, slack } = fault;
   const others =
     seedsTried === 0
       ? ''
       : `, and ${failWithout} of ${seedsTried} other seeds fail (with it ${failWith})`;
   const need = needed
     ? `needed: without it this run passes${others}`
-    : 'not needed alone: without it this run still fails';
+    : NOT_NEEDED[unproven ?? 'same'];
   return [need, ...slack.map(slackText)].join('; ');
 }
 

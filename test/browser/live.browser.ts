@@ -57,7 +57,7 @@ describe('a report that runs again', () => {
     );
     const without = await ask<{ hash: string; faults: unknown[] }>(page, 'facts()');
     expect([other.faults.length, without.faults.length]).toEqual([1, 0]);
-    expect(await page.getByTestId('cli-text').textContent()).toContain('three-nodes');
+    expect(await page.getByTestId('cli-text').textContent()).toContain(without.hash.slice(0, 8));
   });
 
   it('carries the simulator, every protocol and the scenario in less than 800 kB', () => {

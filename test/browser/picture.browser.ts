@@ -201,7 +201,10 @@ describe('the violation', () => {
     const { page } = await browser.open(await reports.write('keys', ['showcase']), {
       hash: '#e=1',
     });
+    expect(await page.getByTestId('cause').textContent()).toMatch(/^Proven cause: cut\./);
     await page.keyboard.press('n');
+    await drawn(page);
+    expect(await page.locator('.fault-line').textContent()).toContain('proven cause: cut');
     await page.keyboard.press('f');
     await drawn(page);
     expect(await page.getByTestId('inspected').textContent()).toContain('fault begins: cut');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { causeOf, cone, FUTURE, PAST, whyChain } from '../../src/page/model/causality.ts';
-import { faultBehind, faultOfLoss } from '../../src/page/model/fault-behind.ts';
+import { guessRelatedFault, faultOfLoss } from '../../src/page/model/related-faults.ts';
 import * as Kind from '../../src/sim/engine/event-kind.ts';
 import { causalPastOf } from './causal-past.ts';
 import { collected, collectedOf } from './collected-run.ts';
@@ -54,9 +54,9 @@ describe('causes', () => {
   });
 });
 
-describe('the fault behind a violation', () => {
+describe('the guess at a related fault', () => {
   it('is the isolation of the leader that answered the stale read', () => {
-    expect(faultBehind(model, model.data.head.violationRow)?.id).toBe('cut');
+    expect(guessRelatedFault(model, model.data.head.violationRow)?.id).toBe('cut');
   });
 
   it('is the crash from which a server starts again, whatever began since', () => {
@@ -65,7 +65,8 @@ describe('the fault behind a violation', () => {
     const { kind } = faulty.data.rows;
     const ends = faults.filter(({ endRow }) => endRow >= 0 && kind[endRow + 1] === Kind.START);
     expect(ends.length).toBeGreaterThan(2);
-    for (const fault of ends) expect(faultBehind(faulty, fault.endRow + 1)?.id).toBe(fault.id);
+    for (const fault of ends)
+      expect(guessRelatedFault(faulty, fault.endRow + 1)?.id).toBe(fault.id);
   });
 
   it('is the crash that took the server down, where another kept it down', () => {
@@ -83,11 +84,11 @@ duration: 3s
     const second = twice.data.head.faults.find(({ id }) => id === 'second')!;
     expect(second.effect).toBe(0);
     expect(twice.data.rows.kind[second.endRow + 1]).toBe(Kind.START);
-    expect(faultBehind(twice, second.endRow + 1)?.id).toBe('first');
+    expect(guessRelatedFault(twice, second.endRow + 1)?.id).toBe('first');
   });
 
   it('is nothing before any fault began', () => {
-    expect(faultBehind(model, 5)).toBeNull();
+    expect(guessRelatedFault(model, 5)).toBeNull();
   });
 
   it('is named for a message that it cut', () => {

@@ -62,8 +62,9 @@ export async function recordWhileLoading<T>(load: () => Promise<T>): Promise<T> 
 }
 
 function recordPath(kind: InputKind, target: unknown): void {
-  const isFileUrl = target instanceof URL && target.protocol === 'file:';
-  if (typeof target !== 'string' && !isFileUrl) return;
-  const path = isFileUrl ? fileURLToPath(target) : resolve(target);
+  const name =
+    target instanceof URL && target.protocol === 'file:' ? fileURLToPath(target) : target;
+  if (typeof name !== 'string') return;
+  const path = resolve(name);
   if (!path.startsWith(OWN_CODE)) recordInput(kind, path);
 }

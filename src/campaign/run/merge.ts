@@ -120,7 +120,7 @@ function requireSameCode(one: Named, other: Named): void {
 function mergeInputs(
   results: readonly ShardResult[],
 ): Pick<CampaignResult, 'inputs' | 'hasUnknownInputs'> {
-  const known = results.flatMap(({ inputs }) => inputs ?? []);
+  const known = results.map(({ inputs }) => inputs).filter((inputs) => inputs !== undefined);
   if (known.length === 0) return {};
   return {
     inputs: Object.assign({}, ...known) as InputFingerprints,

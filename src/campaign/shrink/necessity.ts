@@ -20,6 +20,8 @@ export interface FaultNecessity {
   readonly id: string;
   /** Without it this run does not fail. */
   readonly needed: boolean;
+  /** Why it is not known whether it is needed: the run without it has another violation, or no verdict. */
+  readonly unproven?: 'different' | 'unknown';
   /** Of other seeds, with and without it: how many fail. */
   readonly failWith: number;
   readonly failWithout: number;
@@ -60,9 +62,8 @@ export function necessityOf(
   };
   try {
     for (const [index, { id }] of faults.entries()) {
-      // What does not even compile without it (a step that waits for it) needs it too.
-      const needed = !trials.stillFails(without[index]!);
-      known.push({ id, needed, failWith: 0, failWithout: 0, seedsTried: 0, slack: [] });
+      const need = checkNeed(without[index]!, trials);
+      known.push({ id, ...need, failWith: 0, failWithout: 0, seedsTried: 0, slack: [] });
     }
     onPart([...known]);
     if (faults.length > 0) askOtherSeeds(document, without, trials, change, known);
@@ -77,6 +78,17 @@ export function necessityOf(
     if (!(error instanceof TimeSpent)) throw error;
     return { necessity: known, finished: false };
   }
+}
+
+function checkNeed(
+  without: ScenarioDocument,
+  trials: Trials,
+): Pick<FaultNecessity, 'needed' | 'unproven'> {
+  const trial = trials.runInTime(without);
+  if (trial !== null && trial.failure !== null) return { needed: false };
+  const outcome = trials.classify(trial?.result ?? null);
+  if (outcome === 'gone') return { needed: true };
+  return { needed: false, unproven: outcome === 'unknown' ? outcome : 'different' };
 }
 
 /** Seed by seed, so that what is counted when the time ends was counted of all. */

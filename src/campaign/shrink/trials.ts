@@ -11,6 +11,7 @@ import {
 } from '../documents/document.ts';
 import { SearchRuns } from '../run/search-runs.ts';
 import { violationsOf, type Failure } from '../run/signature.ts';
+import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
 /** A document that was run, and the failure looked for in it: null when it is not there. */
 export interface Trial {
@@ -121,11 +122,24 @@ export class Trials {
 
   /** As {@link run}, for who explains: whether it fails. @throws TimeSpent instead of an answer that nobody knows. */
   stillFails(document: ScenarioDocument, seed: string = this.seed): boolean {
+    const trial = this.runInTime(document, seed);
+    return trial !== null && trial.failure !== null;
+  }
+
+  /** Returns what a run without the failure shows about it, compared with the smallest failing run. */
+  classify(result: RunResult | null): RerunOutcome {
+    const { result: failing, failure } = this.best;
+    const violation = failing.properties.find(({ name }) => name === failure?.property)!;
+    return classifyRerun(failing, violation, result);
+  }
+
+  /** Like {@link run}. @throws TimeSpent if the time ends first. */
+  runInTime(document: ScenarioDocument, seed: string = this.seed): Trial | null {
     if (this.isTimeUp) throw new TimeSpent();
     const trial = this.run(document, seed);
     // The run itself takes time.
     if (trial === null && this.isDeadlinePast()) throw new TimeSpent();
-    return trial !== null && trial.failure !== null;
+    return trial;
   }
 
   /** Null when the change made it a scenario that cannot be. */

@@ -44,6 +44,7 @@ export function nearestTwin(
     if (failing === null || passing === null) continue;
     const [left, right] = [traced(failing, trials), traced(passing, trials)];
     if (left === null || right === null) return null;
+    if (trials.classify(right) !== 'gone') continue;
     const divergence = firstActing(left.trace, right.trace);
     if (divergence === null) continue;
     const names = [...failing.servers, ...failing.clients];

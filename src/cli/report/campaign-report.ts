@@ -1,4 +1,5 @@
 import type { Tally } from '../../campaign/run/tally.ts';
+import { addCause } from '../../report/html/cause-data.ts';
 import type { CampaignData, RunData } from '../../report/html/report-data.ts';
 import { listCampaignNotes } from '../../report/note-lines.ts';
 import { writeScenario } from '../../campaign/documents/write-scenario.ts';
@@ -12,6 +13,8 @@ import { traceRun, type ReportParts } from './run-report.ts';
 
 /** Of the failures of a campaign so many are shown as runs; all are listed. */
 const MOST_RUNS = 12;
+/** For each failure in the report. */
+const MAX_RERUN_MS = 5_000;
 const FORMAT = 'splitbrain-fuzz/1';
 
 /** What `splitbrain fuzz --json` prints; only the fields that are used here. */
@@ -164,5 +167,5 @@ function bucketRun(
     return {
       note: `runs differently now (trace ${result.hash.slice(0, 8)}, then ${hash.slice(0, 8)}): the code changed`,
     };
-  return { data, note: '' };
+  return { data: addCause(data, result, { maxMs: MAX_RERUN_MS }), note: '' };
 }

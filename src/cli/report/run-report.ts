@@ -7,6 +7,7 @@ import {
   sharedScenarioWord,
 } from '../../report/reproduce.ts';
 import { shellWord } from '../../report/reproduce-words.ts';
+import { addCause } from '../../report/html/cause-data.ts';
 import { collectRun } from '../../report/html/collect-run.ts';
 import type { LiveData, ReportData, RunData } from '../../report/html/report-data.ts';
 import { RunProbe } from '../../report/html/run-probe.ts';
@@ -123,10 +124,11 @@ export async function runReport(arg: string, options: ReportOptions): Promise<Re
     isLong && needsSecondRun(opened)
       ? await traceTwice(opened)
       : ([traceRun(opened), null] as const);
-  const shrunk = options.shrink === true ? shrunkSchedule(opened) : null;
+  const shrunk = options.shrink === true ? await shrunkSchedule(opened) : null;
   const difference = differenceOf(first, secondHash);
   const told = difference === null ? first : traceRun(opened, { nondeterminism: difference.text });
-  const { head } = told.data;
+  // Reruns prove nothing about a run that does not repeat.
+  const { head } = difference === null ? addCause(told.data, told.result) : told.data;
   const data = { ...told.data, head: { ...head, schedule: { ...head.schedule, shrunk } } };
   const { scenario, seed } = opened;
   return {

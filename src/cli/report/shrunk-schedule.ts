@@ -2,34 +2,37 @@ import { readSubject } from '../../campaign/documents/document.ts';
 import { compileDocument, withDocument } from '../../campaign/documents/document.ts';
 import { writeScenario } from '../../campaign/documents/write-scenario.ts';
 import { withProtocolFile } from '../../campaign/modules/protocol-file.ts';
-import { shrink } from '../../campaign/shrink/shrink.ts';
 import { describeFault } from '../../report/describe-fault.ts';
 import type { ScheduleData } from '../../report/html/report-data.ts';
 import { necessityText, shrinkNotes } from '../../report/shrink-text.ts';
+import { Background } from '../background/background.ts';
+import { shrinkInBackground } from '../background/shrink-in-background.ts';
+import { CommandError, EXIT } from '../exit-codes.ts';
 import type { OpenedRun } from '../open-run.ts';
 import { ProgressPrinter } from '../progress.ts';
 
+const SHRINK_TIME_MS = 45_000;
+
 /** The smallest run that still fails, with the necessity and slack of each of its faults. @throws CampaignError when none fails. */
-export function shrunkSchedule({
+export async function shrunkSchedule({
   scenario,
   scenarioText,
   seed,
   schedule,
-}: OpenedRun): ScheduleData['shrunk'] {
+}: OpenedRun): Promise<ScheduleData['shrunk']> {
   const subject = readSubject(scenarioText, scenario.file ?? scenario.name);
   const progress = new ProgressPrinter('auto', false);
-  const shrunk = shrink({
-    subject,
-    seed,
-    schedule,
-    limits: { maxMs: 45_000, explainMs: 15_000 },
-    onStep: (size, runs) => {
-      progress.show(
-        `shrinking: ${size.faults} faults, ${size.operations} operations after ${runs} runs`,
-      );
-    },
-  });
+  const background = new Background(new AbortController().signal);
+  const job = { subject, seed, schedule, timeMs: SHRINK_TIME_MS };
+  const { shrunk } = await shrinkInBackground(background, job, (line) => {
+    progress.show(line);
+  }).finally(() => background.close());
   progress.clear();
+  if (shrunk === null)
+    throw new CommandError(
+      '--shrink: no run finished in time. Use `splitbrain shrink --time` to give it longer.',
+      EXIT.inconclusive,
+    );
   const { before, after, minimal, twin, document, necessity } = shrunk;
   const faults = compileDocument(withDocument(subject, document)).faults;
   return {

@@ -85,7 +85,12 @@ export const KEYS: readonly Key[] = [
     act: step(causeRow),
   },
   { keys: ['e'], shown: 'e', what: 'effect: what this row made happen', act: step(effectRow) },
-  { keys: ['f'], shown: 'f', what: 'the fault behind what happened here', act: step(faultRow) },
+  {
+    keys: ['f'],
+    shown: 'f',
+    what: 'the proven cause, or else the nearest fault',
+    act: step(faultRow),
+  },
   {
     keys: ['['],
     shown: '[',

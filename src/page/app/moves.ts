@@ -1,6 +1,7 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import { causeOf, effectsOf } from '../model/causality.ts';
-import { faultBehind } from '../model/fault-behind.ts';
+import { guessRelatedFault } from '../model/related-faults.ts';
+import { listProvenFaults } from '../model/stated-cause.ts';
 import type { OpenRun } from './open-run.ts';
 
 /** Steps of the cursor: given a row, the row to go to, or -1. Shared by keys, buttons and the transport's slider. */
@@ -89,7 +90,9 @@ export function effectRow({ model }: OpenRun, row: number): number {
   return effectsOf(model, row, 1)[0] ?? -1;
 }
 
-/** The fault that bent what happened here; its first row. */
+/** Returns the first row of the violation's proven cause, or else of the nearest fault. */
 export function faultRow({ model }: OpenRun, row: number): number {
-  return faultBehind(model, row)?.startRow ?? -1;
+  const { head } = model.data;
+  const [proven] = row === head.violationRow ? listProvenFaults(head) : [];
+  return (proven ?? guessRelatedFault(model, row))?.startRow ?? -1;
 }

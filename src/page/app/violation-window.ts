@@ -1,4 +1,5 @@
 import type { RunModel } from '../model/run-model.ts';
+import { listProvenFaults } from '../model/stated-cause.ts';
 
 /** What is judged when the run is over, such as a test's expectation, may have its reason anywhere; the likeliest are the faults. */
 function faultWindow({ data }: RunModel, endUs: number): [number, number] {
@@ -10,13 +11,14 @@ function faultWindow({ data }: RunModel, endUs: number): [number, number] {
   return [Math.max(0, from - span), Math.min(endUs, to + span)];
 }
 
-/** Where to look first; -1: nothing is wrong. Of a verdict when the run is over that is the last fault that did something. */
+/** Where to look first; -1: nothing is wrong. For a verdict at the end of the run, that is its proven cause, or else the last fault with an effect. */
 export function firstLook({ data }: RunModel): number {
   const { faults, violationRow } = data.head;
   if (violationRow < 0 || data.rows.node[violationRow]! >= 0) return violationRow;
-  return (
-    faults.findLast(({ effect, startRow }) => effect > 0 && startRow >= 0)?.startRow ?? violationRow
-  );
+  const fault =
+    listProvenFaults(data.head).at(-1) ??
+    faults.findLast(({ effect, startRow }) => effect > 0 && startRow >= 0);
+  return fault?.startRow ?? violationRow;
 }
 
 /** Around the witness and the faults that were on, with a little room; never less than a fiftieth of the run. */

@@ -1,4 +1,5 @@
 import './no-eval.ts';
+import { addCause } from '../../report/html/cause-data.ts';
 import { collectRun } from '../../report/html/collect-run.ts';
 import type { LiveData, RunData } from '../../report/html/report-data.ts';
 import { RunProbe } from '../../report/html/run-probe.ts';
@@ -9,6 +10,9 @@ import { runScenario } from '../../scenario/run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { parseSchedule } from '../../scenario/schedule-file.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
+
+/** The page does not respond during reruns. */
+const MAX_RERUN_MS = 2_000;
 
 /** Runs the scenario of a live report in this page: the very code that ran it in Node. */
 export class LiveRunner {
@@ -48,6 +52,6 @@ export class LiveRunner {
       prepare: probe.attach,
     });
     const reproduce = reproduceWords(this.#word, seed, without, result.hash);
-    return collectRun(result, probe, { reproduce });
+    return addCause(collectRun(result, probe, { reproduce }), result, { maxMs: MAX_RERUN_MS });
   }
 }

@@ -18,10 +18,11 @@ export function mountHeader(
   actions: HeaderActions,
 ): void {
   const element = byId('head');
-  let shown = -1;
-  store.listen(({ run }) => {
-    if (run === shown) return;
-    shown = run;
+  let shown: unknown = null;
+  store.listen(() => {
+    // A live report replaces the run under the same index.
+    if (store.current === shown) return;
+    shown = store.current;
     const { head } = store.current.model.data;
     const { mood, sign, badge } = headlineOf(head);
     replace(

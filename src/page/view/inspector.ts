@@ -1,9 +1,11 @@
 import type { LaneValue } from '../../protocols/lane.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { Fields } from '../../report/html/state-delta.ts';
+import type { FaultData } from '../../report/html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { effectsOf, whyChain } from '../model/causality.ts';
-import { faultBehind, faultOfLoss } from '../model/fault-behind.ts';
+import { guessRelatedFault, faultOfLoss } from '../model/related-faults.ts';
+import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { operationText } from '../model/operation-words.ts';
 import { byId, foreign, h, replace, visible } from './dom.ts';
@@ -53,13 +55,11 @@ export function mountInspector(store: Store): void {
       payloadPart(model, row),
     );
   };
+  let shown: unknown = null;
   store.listen((state, before) => {
-    if (
-      state.cursor !== before.cursor ||
-      state.run !== before.run ||
-      element.childElementCount === 0
-    )
-      render();
+    if (state.cursor === before.cursor && store.current === shown) return;
+    shown = store.current;
+    render();
   });
 }
 
@@ -126,7 +126,6 @@ function operationPart(store: Store, row: number): HTMLElement | null {
 function whyPart(store: Store, row: number): HTMLElement {
   const { model } = store.current;
   const chain = whyChain(model, row);
-  const fault = faultBehind(model, row);
   return h(
     'section',
     {},
@@ -139,16 +138,37 @@ function whyPart(store: Store, row: number): HTMLElement {
       { class: 'chain', 'data-testid': 'why' },
       ...chain.map((one) => h('li', {}, rowLink(store, one))),
     ),
-    fault === null || fault.startRow < 0
-      ? null
-      : h(
-          'p',
-          { class: 'fault-line' },
-          '⚡ fault behind it: ',
-          faultLink(store, fault.startRow, fault.text),
-          h('kbd', {}, 'f'),
-        ),
+    ...createFaultLines(store, row),
   );
+}
+
+/** At the violation, only what reruns have proven. Elsewhere a guess that is marked as one. */
+function createFaultLines(store: Store, row: number): HTMLElement[] {
+  const { model } = store.current;
+  const { head } = model.data;
+  const createLine = (label: string, { startRow, text }: FaultData, index = 0): HTMLElement =>
+    h(
+      'p',
+      { class: 'fault-line' },
+      `⚡ ${label}: `,
+      faultLink(store, startRow, text),
+      index === 0 ? h('kbd', {}, 'f') : null,
+    );
+  const cause = row === head.violationRow ? getCause(head) : null;
+  const proven = listProvenFaults(head);
+  if (cause !== null)
+    return proven.length === 0
+      ? [h('p', { class: 'fault-line' }, visible(cause.sentence))]
+      : proven.map((fault, index) => createLine('proven cause', fault, index));
+  const guess = guessRelatedFault(model, row);
+  if (guess === null || guess.startRow < 0) return [];
+  const isOwnStart = guess.startRow === row && proven.includes(guess);
+  return [
+    createLine(
+      isOwnStart ? 'proven cause of the violation' : 'nearest fault (a guess, not a proven cause)',
+      guess,
+    ),
+  ];
 }
 
 function effectPart(store: Store, row: number): HTMLElement | null {

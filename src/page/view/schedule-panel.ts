@@ -72,7 +72,7 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
                         'tr',
                         {},
                         h('td', {}, visible(text)),
-                        h('td', {}, needed ? '● needed' : '○ not alone'),
+                        h('td', {}, needed ? '● needed' : '○ not proven'),
                         h('td', {}, necessity),
                       ),
                     ),

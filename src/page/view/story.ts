@@ -1,6 +1,7 @@
 import type { RunHead } from '../../report/html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { headlineOf } from '../model/headline.ts';
+import { getCause } from '../model/stated-cause.ts';
 import { byId, h, replace, visible } from './dom.ts';
 
 /**
@@ -9,10 +10,11 @@ import { byId, h, replace, visible } from './dom.ts';
  */
 export function mountStory(store: Store, difference?: string): void {
   const element = byId('story-text');
-  let shown = -1;
-  store.listen(({ run }) => {
-    if (run === shown) return;
-    shown = run;
+  let shown: unknown = null;
+  store.listen(() => {
+    // A live report replaces the run under the same index.
+    if (store.current === shown) return;
+    shown = store.current;
     const { head } = store.current.model.data;
     replace(element, ...head.text.flatMap((line, index) => lineNodes(store, head, line, index)));
     mountHeadline(store, head, difference);
@@ -25,6 +27,10 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
   const headline = byId('headline');
   headline.className = mood;
   headline.textContent = visible(difference ?? sentence);
+  // Below the difference of two runs, it would read as the cause of that difference.
+  const cause = difference === undefined ? getCause(head) : null;
+  byId('cause').hidden = cause === null;
+  byId('cause').textContent = visible(cause?.sentence ?? '');
   const claim = byId('claim');
   claim.hidden = head.claim === '';
   replace(

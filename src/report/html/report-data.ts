@@ -228,6 +228,13 @@ export interface FigureData {
   readonly sentence: string;
 }
 
+/** What reruns showed about the cause of the violation. */
+export interface CauseData {
+  /** Ids of the faults without which the violation disappears. Empty: none was proven. */
+  readonly faults: readonly string[];
+  readonly sentence: string;
+}
+
 export interface RunHead {
   readonly scenario: string;
   readonly title: string;
@@ -253,6 +260,8 @@ export interface RunHead {
   readonly culprit: number | null;
   /** The row to look at first: the culprit's answer, or the event at which an invariant broke. */
   readonly violationRow: number;
+  /** Absent: it was not checked. */
+  readonly cause?: CauseData;
   readonly faults: readonly FaultData[];
   readonly operations: readonly OperationData[];
   readonly clocks: readonly ClockPoint[];

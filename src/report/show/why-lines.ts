@@ -1,5 +1,6 @@
 import type { Message } from '../../sim/engine/env.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
+import type { FaultBegun } from '../../sim/faults/fault.ts';
 import { describeFaultBegun } from '../describe-fault.ts';
 import { describeRow } from '../describe-row.ts';
 import { clip, counted, paint, visible } from '../format.ts';
@@ -70,6 +71,10 @@ export function* whyLines(run: RecordedRun, why: Why, options: ShowOptions): Gen
   }
   yield* leftOut();
   yield `The chain ends at ${ENDS[why.end]}.`;
+  if (why.end === 'fault' && why.steps[0]!.row === violationRow(run)) {
+    const { fault } = trace.row(why.steps.at(-1)!.row).payload as FaultBegun;
+    yield `That does not prove that it caused the violation: check with replay --without ${visible(fault.id)}.`;
+  }
   if (meanwhile.length === 0) return;
   yield 'Since before that, among these nodes:';
   for (const { fault, targets, startEvent, endEvent } of meanwhile)

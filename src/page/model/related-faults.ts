@@ -7,11 +7,11 @@ import { cone, PAST, whyChain } from './causality.ts';
 import type { RunModel } from './run-model.ts';
 
 /**
- * The fault that most likely bent what happened at a row: the one that the chain of causes ends at, as when a server starts
- * again. Else it had begun and bitten, and the nodes it was about had a part in the row. Those about the node that served the client count more than those about others, and later ones more than
- * earlier ones. Null when no fault had begun.
+ * Guesses which fault is most closely related to a row. This is for navigation and must never be presented as a cause.
+ * Prefers the fault at which the row's chain of events starts, then faults on the node that served the client, then later
+ * faults. Returns null if no fault had an effect yet.
  */
-export function faultBehind(model: RunModel, row: number): FaultData | null {
+export function guessRelatedFault(model: RunModel, row: number): FaultData | null {
   const { faults } = model.data.head;
   const first = whyChain(model, row).at(-1);
   const cause = faults.find(({ startRow }) => startRow === first);

@@ -1,0 +1,36 @@
+import {
+  proveCause,
+  type CauseProof,
+  type RerunLimits,
+} from '../../campaign/shrink/prove-cause.ts';
+import type { RunResult } from '../../scenario/run-result.ts';
+import type { RunData } from './report-data.ts';
+
+/** Adds what reruns show about the cause of the run's violation. Call it last: reruns reset the run's database servers. */
+export function addCause(data: RunData, result: RunResult, limits?: Partial<RerunLimits>): RunData {
+  const violation = result.properties[data.head.told];
+  if (violation?.verdict !== 'violated') return data;
+  const proof = proveCause(result, violation, limits);
+  const cause = { faults: proof?.faults ?? [], sentence: describeProof(proof) };
+  return { ...data, head: { ...data.head, cause } };
+}
+
+function describeProof(proof: CauseProof | null): string {
+  if (proof === null) return 'No fault began before the violation.';
+  const { faults, isReduced, occursWithoutFaults, candidates, checked } = proof;
+  if (occursWithoutFaults)
+    return 'No fault was proven to be the cause: a rerun without any fault has the same kind of violation.';
+  if (checked === 0)
+    return 'The cause was not checked: this run is too long to repeat for each fault.';
+  const rest =
+    checked === candidates
+      ? ''
+      : ` ${candidates - checked} of ${candidates} faults were not checked, because the limit for reruns was reached.`;
+  if (faults.length === 0)
+    return `No single fault was proven to be the cause: no rerun without one fault showed that the property holds.${rest}`;
+  const [label, which] = faults.length === 1 ? ['cause', 'it'] : ['causes', 'any one of them'];
+  const evidence = isReduced
+    ? `The same violation occurs without the unrelated faults, and disappears when ${which} is left out too. The other faults cause a different violation.`
+    : `The violation disappears in a rerun without ${which}.`;
+  return `Proven ${label}: ${faults.join(', ')}. ${evidence}${rest}`;
+}
