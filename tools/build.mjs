@@ -24,6 +24,7 @@ const ENTRIES = [
   'cli/main',
   'cli/background/worker',
   'cli/run-hash-worker',
+  'cli/self-test-process',
   'campaign/pool/worker',
   'process/web-crypto/thread',
   'servers/postgres/pglite/thread',
@@ -34,7 +35,7 @@ const ENTRIES = [
   'campaign/bench/checker-case',
 ];
 /** Modules that are whole by themselves: what loads the others, and what runs in simulated worlds. */
-const PLAIN = ['start/load', 'servers/gateway/program'];
+const PLAIN = ['start/load', 'servers/gateway/program', 'process/self-test/program'];
 const DECLARED = [...LIBRARY, 'vitest'];
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');

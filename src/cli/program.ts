@@ -279,7 +279,9 @@ Examples:
 function addDoctor(program: Command, setExit: SetExit): void {
   program
     .command('doctor')
-    .description('prove on this machine that equal seeds give equal runs, and that leaks are found')
+    .description(
+      'check that equal seeds give equal runs, that leaks are found, and that services run on this Node.js release',
+    )
     .addOption(jsonOption())
     .addHelpText('after', '\nExample:\n  $ splitbrain doctor')
     .action(async (options: { json?: boolean }) => {

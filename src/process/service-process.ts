@@ -2,6 +2,7 @@ import { reportMissingPartsTo } from '../node-internals/library/missing-parts.ts
 import type { NodeEnv, NodeProgram } from '../sim/engine/env.ts';
 import { PRINT } from '../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../sim/engine/guard.ts';
+import { IncarnationEnv } from '../sim/engine/node-env.ts';
 import { settle } from '../sim/engine/settle.ts';
 import { Trace } from '../sim/engine/trace.ts';
 import { BuiltIns } from './built-ins.ts';
@@ -23,6 +24,7 @@ import { ProcessLife } from './process-life.ts';
 import { processObject, type ProcessStart } from './process-object.ts';
 import { SharedRealm } from './shared-realm.ts';
 import { rejectFeature } from './refusals.ts';
+import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
 import { Site } from './site.ts';
 
 /** A program of Node's and how it is started. */
@@ -174,6 +176,9 @@ export class ServiceProcess implements NodeProgram {
       },
       onEnd: () => {
         this.#lines.end();
+        // Codes above 128 stand for signals.
+        const code = life.exitCode ?? 0;
+        if (code > 0 && code <= 128) checkRuntimeAfterFailure(host);
         activity.recordExit(life.exitCode ?? 1);
       },
     });
@@ -309,7 +314,12 @@ export function serviceProcess(
   env: NodeEnv,
   start: ServiceStart,
 ): ServiceProcess {
-  return machines.kept?.start(machines, env, start) ?? new ServiceProcess(machines, env, start);
+  try {
+    return machines.kept?.start(machines, env, start) ?? new ServiceProcess(machines, env, start);
+  } catch (error) {
+    checkRuntimeAfterFailure(IncarnationEnv.hostOf(env));
+    throw error;
+  }
 }
 
 // Reports say of a node what class its program is of.

@@ -55,7 +55,7 @@ export class HostThread {
 }
 
 /** Threads run what is built, also when the sources themselves are run. */
-function moduleOf(name: string): URL {
+export function moduleOf(name: string): URL {
   const here = import.meta.url;
   return new URL(here.endsWith('.ts') ? `../../dist/${name}.js` : `../${name}.js`, here);
 }

@@ -3,6 +3,8 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 
+import { isTestedRelease } from '../../node-internals/releases.ts';
+import { describeSelfTestFailure, runSelfTest } from '../../process/self-test/run-self-test.ts';
 import { EXIT } from '../exit-codes.ts';
 import { readText } from '../find-scenarios.ts';
 import { print } from '../output.ts';
@@ -21,7 +23,7 @@ const SCENARIO = fileURLToPath(
 );
 const WORKER = fileURLToPath(new URL('../run-hash-worker.js', import.meta.url));
 
-/** `splitbrain doctor`: proves determinism on the spot. Returns the exit code. */
+/** `splitbrain doctor`: proves determinism and runs the service self-test. Returns the exit code. */
 export async function doctor(options: { readonly json?: boolean }): Promise<number> {
   const job: HashJob = { text: readText(SCENARIO), file: 'default-faults.yaml', seed: 'doctor' };
   const hash = runHash(job);
@@ -63,13 +65,27 @@ export async function doctor(options: { readonly json?: boolean }): Promise<numb
           : describeDivergence(leak, ['n1', 'n2', 'n3']),
     },
   ];
+  const services = checkServices();
+  const isDeterministic = findings.every(({ ok }) => ok);
+  findings.push(services);
   if (options.json === true) print(JSON.stringify({ findings, hash }, null, 2));
   else
     for (const { name, ok, detail } of findings) {
       print(`${ok ? '✓' : '✗'} ${name}`);
       print(`    ${detail}`);
     }
-  return findings.every(({ ok }) => ok) ? EXIT.ok : EXIT.nondeterministic;
+  if (!isDeterministic) return EXIT.nondeterministic;
+  return services.ok ? EXIT.ok : EXIT.inconclusive;
+}
+
+function checkServices(): Finding {
+  const name = 'services run on this Node.js release';
+  const failure = runSelfTest();
+  if (failure !== null) return { name, ok: false, detail: describeSelfTestFailure(failure) };
+  const caveat = isTestedRelease(process.version)
+    ? ''
+    : `, but splitbrain was not tested on Node.js ${process.version}`;
+  return { name, ok: true, detail: `the self-test passed${caveat}` };
 }
 
 function firstFrames(error: Error): string {

@@ -3,7 +3,7 @@ import { executionAsyncId } from 'node:async_hooks';
 import { withoutDeprecationWarnings } from './deprecations.ts';
 
 /** Runs `work` with access to the host's timers. */
-type Unguarded = (work: () => unknown) => unknown;
+export type Unguarded = (work: () => unknown) => unknown;
 type PopContext = (asyncId: number) => unknown;
 
 interface HostProcess {
@@ -22,7 +22,7 @@ export function unwindAsyncContexts(outside: number, unguarded: Unguarded): void
   if (executionAsyncId() === outside) return;
   const host = process as unknown as HostProcess;
   const pop = popContextOf(host);
-  if (pop === undefined) leaveAllContexts(host, unguarded);
+  if (pop === undefined) leaveAllContexts(unguarded);
   else while (executionAsyncId() !== outside) if (pop(executionAsyncId()) !== true) return;
 }
 
@@ -35,8 +35,9 @@ function popContextOf(host: HostProcess): PopContext | undefined {
   }
 }
 
-/** `AsyncLocalStorage` does not depend on them where this is needed. */
-function leaveAllContexts(host: HostProcess, unguarded: Unguarded): void {
+/** Empties the stack of async contexts, as Node.js does after an uncaught exception. */
+export function leaveAllContexts(unguarded: Unguarded): void {
+  const host = process as unknown as HostProcess;
   if (host._fatalException === undefined || host.hasUncaughtExceptionCaptureCallback?.() === true)
     return;
   host.setUncaughtExceptionCaptureCallback(() => undefined);

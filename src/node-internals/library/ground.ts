@@ -132,9 +132,12 @@ class NotTransferable {}
 const nothing = (): undefined => undefined;
 const never = (): boolean => false;
 
+/** The default of `--max-http-header-size`. */
+export const MAX_HEADER_BYTES = 16_384;
+
 /** What Node is told on its command line, where its own JavaScript needs an answer. */
 const OPTIONS: Readonly<Record<string, unknown>> = {
-  '--max-http-header-size': 16_384,
+  '--max-http-header-size': MAX_HEADER_BYTES,
   '--network-family-autoselection': true,
   '--network-family-autoselection-attempt-timeout': 250,
 };

@@ -4,6 +4,7 @@ import { METHODS } from 'node:http';
 import { Forgotten, weakly } from '../host/originals.ts';
 import type { Scope } from './context-hooks.ts';
 import type { EventLoop } from './event-loop.ts';
+import { MAX_HEADER_BYTES } from './ground.ts';
 import { hostModule } from './node-library.ts';
 
 type Callback = (this: Parser, ...given: unknown[]) => unknown;
@@ -95,7 +96,8 @@ class Parser {
     // Who connects and says nothing is waited for as well.
     this.#begin();
     outside.runInAsyncScope(() => {
-      this.native.initialize(type, {}, maxHeaderBytes, lenient);
+      // With 0 the parser would use the host's --max-http-header-size.
+      this.native.initialize(type, {}, maxHeaderBytes || MAX_HEADER_BYTES, lenient);
     });
   }
 

@@ -15,8 +15,7 @@ export function rejectMissingPart(part: string, cause?: Error): never {
   const host = globals === null ? undefined : hostsByGlobals.get(globals);
   const message =
     `splitbrain does not implement ${part}, which Node.js ${process.version} uses internally` +
-    `${host === undefined ? '' : ` in ${host.name}`}. This is a limit of splitbrain, not a bug in the service. ` +
-    'Update splitbrain, or use another Node.js release.';
+    `${host === undefined ? '' : ` in ${host.name}`}. Update splitbrain, or use another Node.js release.`;
   host?.simulation.limits.reject({ node: host.name, feature: part, message });
   throw Object.assign(new Error(message, cause && { cause }), { code: 'ERR_NOT_SIMULATED' });
 }

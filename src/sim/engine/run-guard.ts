@@ -1,4 +1,5 @@
-import { AmbientAccessError, type AmbientGuard } from './guard.ts';
+import { suspendStrictRejections } from '../../node-internals/host/strict-rejections.ts';
+import { AmbientAccessError, AmbientGuard } from './guard.ts';
 import { forgetRejections, listenToRejections } from './promise-jobs.ts';
 
 /** What programs share beyond the world: put in place while their simulation goes on. */
@@ -17,6 +18,7 @@ export class RunGuard {
   readonly #onRejection: (reason: unknown, promise: unknown) => void;
   /** Null: it is down. */
   #stopListening: (() => void) | null = null;
+  #resumeStrictRejections: (() => void) | null = null;
   #realm: Realm | null = null;
 
   /** `guard`: null: nothing is refused. `onRejection` hears of promises of simulated code that nobody waits for. */
@@ -55,6 +57,7 @@ export class RunGuard {
       // The guard has kept it and ends the run with it.
       if (!(reason instanceof AmbientAccessError)) this.#onRejection(reason, promise);
     });
+    this.#resumeStrictRejections = suspendStrictRejections((work) => AmbientGuard.asTool(work));
     this.#realm = realm;
     realm?.enter();
   }
@@ -64,6 +67,7 @@ export class RunGuard {
     if (this.#stopListening === null) return;
     this.#realm?.leave();
     this.#guard?.uninstall();
+    this.#resumeStrictRejections?.();
     this.#stopListening();
     this.#stopListening = null;
     if (this.#guard?.violation != null)

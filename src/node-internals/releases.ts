@@ -1,0 +1,20 @@
+/** For each supported major version of Node.js, the newest release that splitbrain was tested on. */
+export const NEWEST_TESTED_RELEASES: readonly string[] = [
+  '20.20.2',
+  '22.24.0',
+  '24.24.0',
+  '26.15.1',
+];
+
+/** False for a release that is newer than the newest tested one of its major version, and for any other major version. */
+export function isTestedRelease(version: string): boolean {
+  const [major, minor, patch] = parseVersion(version);
+  return NEWEST_TESTED_RELEASES.map(parseVersion).some(
+    (tested) => major === tested[0] && (minor - tested[1] || patch - tested[2]) <= 0,
+  );
+}
+
+function parseVersion(version: string): [major: number, minor: number, patch: number] {
+  const [major = NaN, minor = NaN, patch = NaN] = version.match(/\d+/g)?.map(Number) ?? [];
+  return [major, minor, patch];
+}
