@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { basename, relative } from 'node:path';
 
 import type { RecordedSubject } from '../campaign/documents/document.ts';
 import { fileOfProtocol } from '../scenario/registry.ts';
 import { readTextFile } from '../text/decode-text.ts';
+import { CODE_WORD } from './code-word.ts';
 
 /** What of a campaign's file says where its code was. */
 export interface CodeOfSubject {
@@ -46,6 +47,10 @@ export function codeMissing(
  */
 export function scenarioFileNow(recorded: string, protocol: string): string {
   const code = fileOfProtocol(protocol);
-  if (code === null || !/\.ya?ml$/.test(code) || existsSync(recorded)) return recorded;
-  return relative(process.cwd(), code);
+  if (code === null) return recorded;
+  const current = relative(process.cwd(), code);
+  const [, program] = CODE_WORD.exec(recorded) ?? [];
+  if (program !== undefined && basename(program) === basename(code))
+    return current + recorded.slice(program.length);
+  return /\.ya?ml$/.test(code) && !existsSync(recorded) ? current : recorded;
 }

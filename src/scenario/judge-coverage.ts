@@ -28,7 +28,8 @@ export function judgeCoverage(world: World, history: History, shown: boolean): J
 
 function judgeOperations(world: World, history: History, shown: boolean): Judgement | null {
   const { requireOkDuringFaults } = world.scenario;
-  if (asksNothing(world))
+  // A shrunk run often has no clients left, and its violation is what it shows.
+  if (asksNothing(world) && !shown)
     return {
       verdict: 'vacuous',
       sentence:

@@ -9,9 +9,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
 
 import { afterAll, describe, expect, it } from 'vitest';
 
+import { unpackReport } from '../../src/report/html/container.ts';
 import { BIN, Workshop, type CliResult } from './cli.ts';
 
 const workshop = new Workshop();
@@ -101,6 +103,11 @@ function commandAfter(label: string, output: string): string {
   return new RegExp(`${label} +(.*)`).exec(output)![1]!;
 }
 
+function reportCommand(html: string): string {
+  const [, data] = />\s*([\w+/=]{1000,})\s*</.exec(html)!;
+  return unpackReport(inflateRawSync(Buffer.from(data!, 'base64'))).runs[0]!.head.reproduce;
+}
+
 function expectReproduced({ code, stdout, stderr }: CliResult): void {
   expect(stdout, stderr).toContain('verified: the runs are equal');
   expect(code).toBe(1);
@@ -128,7 +135,7 @@ describe.each([
     expectReproduced(project.paste(reproduce));
     expectReproduced(project.paste(commandAfter('Reproduce', shrink)));
     expect(project.cli('report fuzz.json -o report.html').code).toBe(0);
-    expect(project.read('report.html')).not.toMatch(/npx splitbrain \w+ '?\//);
+    expect(reportCommand(project.read('report.html'))).toBe(reproduce);
     expect(project.paste(`${commandAfter('Keep', shrink)} --name ids`).code).toBe(0);
     const markdown = project.cli('export corpus/ids.yaml --format markdown').stdout;
     expect(markdown).toContain("This run needs the project's code");
@@ -164,8 +171,8 @@ it('names a missing protocolFile, takes --protocol instead, and never overwrites
   project.cli('corpus add "my app/ids.yaml"');
   renameSync(join(project.folder, 'my app'), join(project.folder, 'app'));
   const missing = project.cli('corpus verify');
-  expect(missing.stderr).toContain(
-    'corpus/ids.yaml: cannot find its protocolFile, my app/ids.yaml',
+  expect(missing.stderr).toMatch(
+    /corpus.ids\.yaml:\d+:1: protocolFile: cannot find my app\/ids\.yaml/,
   );
   expect(missing.code).toBe(64);
   expect(project.cli('corpus verify --protocol app/ids.yaml').stdout).toContain('still failing');
@@ -202,6 +209,7 @@ it('campaign() takes names and exports, and its failure gives commands that work
   expect(stdout).toContain('clients 1 -> 0');
   expect(stdout).not.toContain('VACUOUS');
   project.move('test runner, moved');
+  expect(project.cli('replay last-failed').stdout).toMatch(/^✗ planted(?![^]*VACUOUS)/);
   const look = project.paste(commandAfter('Look', stdout));
   expect(look.code, look.stderr).toBe(0);
 });

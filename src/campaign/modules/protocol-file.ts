@@ -5,6 +5,7 @@ import { parseDocument } from 'yaml';
 
 import { hasProtocolFile, hasServices } from '../../scenario/has-services.ts';
 import { fileOfProtocol, markSelfContained } from '../../scenario/registry.ts';
+import { ScenarioError } from '../../scenario/scenario-error.ts';
 import { readTextFile } from '../../text/decode-text.ts';
 import { isInside, realPath } from '../../text/paths.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
@@ -62,7 +63,7 @@ function definesProtocol(file: string): boolean {
 
 /**
  * Loads the code that a scenario file names under `protocolFile`, unless one of `overrides` (the `--protocol` files) defines its protocol.
- * @throws ModuleError, or ScenarioError for a services file
+ * @throws ScenarioError
  */
 export async function loadProtocolFile(
   scenarioFile: string,
@@ -76,18 +77,28 @@ export async function loadProtocolFile(
   if (typeof protocol !== 'string' || typeof stored !== 'string') return;
   const loaded = fileOfProtocol(protocol);
   if (overrides.some((file) => resolve(file) === loaded)) return;
+  const problem = (message: string, fix: string): ScenarioError => {
+    const line = text.split('\n').findIndex(hasProtocolFile) + 1;
+    return new ScenarioError(scenarioFile, [
+      { line, column: 1, path: 'protocolFile', message, fix },
+    ]);
+  };
   const code = findProtocolFile(stored, scenarioFile);
   if (code === undefined)
-    throw new ModuleError(
-      scenarioFile,
-      `cannot find its protocolFile, ${stored}. Run the command in the project that has this file, correct the path, or pass --protocol <file>`,
+    throw problem(
+      `cannot find ${stored}`,
+      'run the command in the project that has this file, correct the path, or pass --protocol <file>',
     );
   if (loaded === null || realPath(loaded) !== realPath(code)) {
-    const { protocols } = await loadOwnModule(relative(process.cwd(), code));
+    const { protocols } = await loadOwnModule(relative(process.cwd(), code)).catch(
+      (error: unknown) => {
+        throw error instanceof ModuleError ? problem(error.message, '') : error;
+      },
+    );
     if (!protocols.includes(protocol))
-      throw new ModuleError(
-        scenarioFile,
-        `its protocolFile, ${stored}, does not define "${protocol}". Set protocol to one of: ${protocols.join(', ')}`,
+      throw problem(
+        `${stored} does not define "${protocol}"`,
+        `set protocol to one of: ${protocols.join(', ')}`,
       );
   }
   markSelfContained(resolve(scenarioFile));
