@@ -108,7 +108,7 @@ function formatSite(site: NodeJS.CallSite, base: string | null): string {
   if (base === null) return text;
   // The origin of evaluated code holds a path too.
   if (file === null) return text.replace(/eval at .*, (?=<anonymous>)/, '');
-  // Where a package is installed depends on the package manager.
+  // The location of a package depends on the package manager.
   const packageAt = file.lastIndexOf(`${sep}node_modules${sep}`);
   const path = packageAt < 0 ? relative(base, file) : file.slice(packageAt + 1);
   const shown = site.getScriptNameOrSourceURL() ?? file;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { isFolder } from '../run/make-folder.ts';
 
-/** Where people's own scenario files lie. */
+/** The directory of the user's scenario files. */
 export const OWN_SCENARIOS = 'scenarios';
 
 /** The scenario files below a folder. */

@@ -86,7 +86,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   return interrupted ? signals.exitCode() : EXIT.violated;
 }
 
-/** What a command takes to run it again. */
+/** The arguments with which a command runs a shrunk file. */
 export function shrunkWords({ document }: ShrunkRun, file: string): string {
   return shellWord(projectPath(file)) + protocolOption(document.protocol, file);
 }
