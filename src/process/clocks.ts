@@ -7,6 +7,7 @@ import type { Site } from './site.ts';
 const FREE_LOOKS = 1_000;
 const LOOK_US = 10;
 const LONGEST_EVENT_US = 600_000_000;
+const UTC_NAMES = /^:?(?:(?:Etc\/)?(?:UTC|GMT|UCT|Universal|Zulu)[+-]?0?)?$/i;
 
 /** The clocks of one machine, as JavaScript reads them. */
 export class Clocks {
@@ -56,6 +57,15 @@ export class Clocks {
     return this.#site.env.monotonicUs();
   }
 
+  /** Called with each value of `TZ`. All simulated machines share the time zone of the thread. */
+  requestTimeZone(zone: string): void {
+    if (UTC_NAMES.test(zone)) return;
+    const { name: node, simulation } = this.#site.host;
+    const message = `${node} sets TZ to ${JSON.stringify(zone)}, which is not simulated: local time is always UTC. Set TZ to UTC, or pass a timeZone to Intl.`;
+    const error = new Error(message);
+    simulation.limits.tolerate({ node, feature: 'TZ', message, error, isProbe: false });
+  }
+
   /** Lets a busy loop come to its end: time passes for it alone, and its process is busy for so long. */
   #look(): void {
     const { events } = this.#site.host.simulation.trace;
@@ -91,24 +101,4 @@ export function dateOf({ nowMs }: Clocks): DateConstructor {
     return value === hostNow ? nowMs : value;
   };
   return new Proxy(HostDate, { construct, apply, get });
-}
-
-/** `Atomics` whose `wait` takes simulated time. No other thread ever wakes the one that waits. */
-export function atomicsOf(clocks: Clocks): Atomics {
-  const wait = (
-    cells: Int32Array | BigInt64Array,
-    at: number,
-    expected: number | bigint,
-    timeoutMs = Infinity,
-  ): string => {
-    if (Atomics.load(cells as Int32Array, at) !== expected) return 'not-equal';
-    const forUs = Math.max(0, Math.ceil(timeoutMs * 1_000));
-    clocks.wait(Number.isNaN(forUs) ? Infinity : forUs);
-    return 'timed-out';
-  };
-  const own = Object.getOwnPropertyDescriptors(Atomics);
-  return Object.create(Object.prototype, {
-    ...own,
-    wait: { ...own.wait, value: wait },
-  }) as Atomics;
 }

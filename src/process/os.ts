@@ -22,7 +22,7 @@ function describeInterface(address: string, internal: boolean): hostOs.NetworkIn
 /** Node's `os` on a simulated machine: a run on another host is the same run. */
 export function osOf(site: Site, clocks: Clocks): typeof hostOs {
   const user = { username: 'node', uid: 1000, gid: 1000, shell: '/bin/sh', homedir: '/root' };
-  return {
+  const os: typeof hostOs = {
     ...hostOs,
     hostname: () => site.env.name,
     uptime: () => clocks.monotonicUs / 1e6,
@@ -47,4 +47,11 @@ export function osOf(site: Site, clocks: Clocks): typeof hostOs {
     getPriority: () => 0,
     setPriority: () => undefined,
   };
+  // In Node.js, `${os.hostname}` gives the result of the function.
+  for (const [name, value] of Object.entries<unknown>(os)) {
+    const original = Reflect.get(hostOs, name) as object;
+    if (value !== original && Symbol.toPrimitive in original)
+      Reflect.set(value as object, Symbol.toPrimitive, value);
+  }
+  return os;
 }

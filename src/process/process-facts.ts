@@ -9,11 +9,24 @@ const MEMORY = {
   external: 2_000_000,
   arrayBuffers: 100_000,
 };
+const RESOURCE_COUNTERS = [
+  ...['sharedMemorySize', 'unsharedDataSize', 'unsharedStackSize', 'minorPageFault'],
+  ...['majorPageFault', 'swappedOut', 'fsRead', 'fsWrite', 'ipcSent', 'ipcReceived'],
+  ...['signalsCount', 'voluntaryContextSwitches', 'involuntaryContextSwitches'],
+];
 const USER = 1000;
 const AVAILABLE_BYTES = 4_000_000_000;
 
 /** Facts that are Node's, and not the host's: a program may choose its ways by them. */
 export const OF_NODE = ['version', 'versions', 'release', 'features'] as const;
+
+/** The process does not run as root, so it can only keep its user and group. */
+function createIdSetter(syscall: string): (id: number | string) => void {
+  return (id) => {
+    if (id === USER || id === 'node') return;
+    throw Object.assign(new Error('EPERM, Operation not permitted'), { code: 'EPERM', syscall });
+  };
+}
 
 export function processFacts(clocks: Clocks): Readonly<Record<string, unknown>> {
   const header = {
@@ -46,12 +59,20 @@ export function processFacts(clocks: Clocks): Readonly<Record<string, unknown>> 
     availableMemory: () => AVAILABLE_BYTES,
     cpuUsage,
     threadCpuUsage: cpuUsage,
-    resourceUsage: () => ({ userCPUTime: cpuUsage().user, systemCPUTime: 0, maxRSS: MEMORY.rss }),
+    resourceUsage: () => ({
+      userCPUTime: cpuUsage().user,
+      systemCPUTime: 0,
+      maxRSS: Math.round(MEMORY.rss / 1_024),
+      ...Object.fromEntries(RESOURCE_COUNTERS.map((name) => [name, 0])),
+    }),
     getuid: () => USER,
     geteuid: () => USER,
     getgid: () => USER,
     getegid: () => USER,
     getgroups: () => [USER],
+    ...Object.fromEntries(
+      ['setuid', 'seteuid', 'setgid', 'setegid'].map((name) => [name, createIdSetter(name)]),
+    ),
     getActiveResourcesInfo: () => [],
     _getActiveHandles: () => [],
     _getActiveRequests: () => [],

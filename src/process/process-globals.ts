@@ -1,4 +1,5 @@
-import { atomicsOf, dateOf, type Clocks } from './clocks.ts';
+import { createAtomics } from './atomics.ts';
+import { dateOf, type Clocks } from './clocks.ts';
 import { getBlobClasses } from './blobs.ts';
 import { compressionStreams } from './compression-streams.ts';
 import { webAssembly } from './web-assembly.ts';
@@ -47,7 +48,7 @@ export function processGlobals(parts: GlobalParts): Values {
     process,
     Date: dateOf(clocks),
     Math: mathOf(parts.chance),
-    Atomics: atomicsOf(clocks),
+    Atomics: createAtomics(clocks, timers['setTimeout'] as typeof setTimeout),
     // reflect-metadata adds a dozen properties here, too many to swap at every event.
     Reflect: moduleWith(Reflect, {}),
     performance: parts.performance,
@@ -77,6 +78,7 @@ export function processGlobals(parts: GlobalParts): Values {
     if (name in host && !(name in own)) define(names, name, host[name]);
   for (const [name, value] of Object.entries(own)) define(names, name, value);
   for (const name of ['globalThis', 'global']) define(names, name, world);
+  Object.defineProperty(names, Symbol.toStringTag, { value: 'global', configurable: true });
   return { ...own, globalThis: world, global: world };
 }
 

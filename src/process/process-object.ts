@@ -58,6 +58,7 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
   const fs = (): typeof nodeFs => doors.builtIn('fs') as typeof nodeFs;
   const state = { ...first };
   const env: Record<string, string> = { ...start.env };
+  clocks.requestTimeZone(env['TZ'] ?? '');
   const hrtime = (from?: readonly [number, number]): [number, number] => {
     const us = clocks.monotonicUs;
     const [seconds, nanos] = [Math.floor(us / 1e6), (us % 1e6) * 1e3];
@@ -69,7 +70,7 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
   Reflect.apply(EventEmitter, self, []);
   const own: Record<string, unknown> = {
     ...processFacts(clocks),
-    env: environmentOf(env),
+    env: environmentOf(env, clocks),
     argv: [...start.argv],
     pid: doors.pid,
     nextTick: doors.nextTick,
@@ -128,6 +129,7 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
   for (const name of OF_NODE) own[name] = process[name];
   for (const name of NEWER) if (!(name in process)) Reflect.deleteProperty(own, name);
   Object.defineProperties(self, Object.getOwnPropertyDescriptors(own));
+  Object.defineProperty(self, Symbol.toStringTag, { value: 'process', writable: true });
   defineExitCode(self);
   Object.defineProperty(self, 'stdin', { get: lazily(noInput), configurable: true });
   const properties = Object.getOwnPropertyDescriptors(self);
@@ -140,6 +142,7 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
     self.argv.splice(0, Infinity, ...start.argv);
     for (const name of Object.keys(env)) Reflect.deleteProperty(env, name);
     Object.assign(env, start.env);
+    clocks.requestTimeZone(env['TZ'] ?? '');
     Object.assign(state, first);
     capture.reset();
   };
@@ -156,10 +159,15 @@ function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, u
 }
 
 /** As Node has it: all that is put in becomes text. */
-function environmentOf(given: Record<string, string>): Record<string, string> {
-  const set = (target: object, name: string, value: unknown): boolean =>
-    Reflect.set(target, name, String(value));
-  return new Proxy<Record<string, string>>(given, { set });
+function environmentOf(given: Record<string, string>, clocks: Clocks): Record<string, string> {
+  const set = (target: object, name: string, value: unknown): boolean => {
+    if (name === 'TZ') clocks.requestTimeZone(String(value));
+    return Reflect.set(target, name, String(value));
+  };
+  return new Proxy<Record<string, string>>(given, {
+    set,
+    defineProperty: (target, name: string, { value }) => set(target, name, value),
+  });
 }
 
 /** As Node has it: whole numbers, also as text. */
@@ -174,7 +182,7 @@ function defineExitCode(self: object): void {
         ? Object.assign(new RangeError(message), { code: 'ERR_OUT_OF_RANGE' })
         : Object.assign(new TypeError(message), { code: 'ERR_INVALID_ARG_TYPE' });
     }
-    state.code = code;
+    state.code = number ?? undefined;
   };
   Object.defineProperty(self, 'exitCode', { get: () => state.code, set, enumerable: true });
 }

@@ -52,6 +52,8 @@ export class SharedRealm implements Realm {
   /** From now on `patches` are in place whenever the process with these globals runs. */
   register(globals: object, patches: RealmPatches): void {
     this.#patchesByGlobals.set(globals, patches);
+    const own = globals as typeof globalThis;
+    if (patches.standIns.length === 0) patches.standIns = [own.Date, own.AbortSignal];
     this.activate(patches);
   }
 

@@ -95,6 +95,22 @@ test('ECDH keys, UUIDs and file dates follow the seed and the simulated clock', 
   expect(await run(createWorld({ app }))).toEqual(lines);
 });
 
+test('a time zone other than UTC is reported, whether it is given or assigned', async () => {
+  const worlds = [
+    createWorld({ app: '' }, { TZ: 'Asia/Tokyo' }),
+    createWorld({ app: `process.env.TZ = 'Europe/Paris';` }),
+    createWorld({ app: '' }, { TZ: 'Etc/UTC' }),
+  ];
+  for (const world of worlds) await run(world);
+  expect(
+    worlds.map(({ simulation }) => simulation.limits.notes.map(({ message }) => message)),
+  ).toEqual([
+    [expect.stringContaining('TZ to "Asia/Tokyo"')],
+    [expect.stringContaining('TZ to "Europe/Paris"')],
+    [],
+  ]);
+});
+
 describe('Unix domain sockets', () => {
   test('listening is rejected with the path and the line, even if the service would retry', async () => {
     const world = createWorld({
@@ -116,7 +132,7 @@ describe('Unix domain sockets', () => {
     ],
   ])('connecting is rejected if the service then %s', async (_, app) => {
     const world = createWorld({ app });
-    await run(world, 0.01);
+    await run(world, 0.0001);
     expect(listRejections(world)).toEqual([expect.stringContaining('"/run/db.sock" at app.cjs:1')]);
   });
 

@@ -94,7 +94,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       const local = unmap(address);
       if (!(isWildcard(local) || isLoopback(local) || local === site.tcp.address))
         return errorNumber('EADDRNOTAVAIL');
-      this.#place = { address: local, port, flags };
+      this.#place = { address: local, port: port || site.tcp.pickFreePort(), flags };
       this.#isIpv6 = isIpv6(address);
       return 0;
     }
@@ -213,8 +213,8 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
 
     getsockname(name: Name): number {
       if (this.#end === null) {
-        const port = this.#listener?.port ?? this.#place.port;
-        return port === 0 ? errorNumber('EBADF') : this.#fillName(name, this.#place.address, port);
+        const { address, port } = this.#place;
+        return port === 0 ? errorNumber('EBADF') : this.#fillName(name, address, port);
       }
       const { fromClient, fromPort, serverAddress } = this.#end.route;
       const address = fromClient ? this.#sourceAddress(serverAddress) : serverAddress;

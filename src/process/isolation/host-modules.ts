@@ -123,7 +123,14 @@ export class HostModules {
     };
     const styleText = (format: unknown, text: unknown, options?: object): unknown =>
       Reflect.apply(host.styleText, host, [format, text, { stream: process.stdout, ...options }]);
-    return copyOf('util', { debuglog, debug: debuglog, styleText });
+    const timed = ['debounce', 'throttle'].filter((name) => name in host);
+    const advice = 'It would use real timers. Use setTimeout() or a package such as lodash.';
+    return copyOf('util', {
+      ...this.#reject('util', timed, advice),
+      debuglog,
+      debug: debuglog,
+      styleText,
+    });
   }
 
   #createV8(): Exports {

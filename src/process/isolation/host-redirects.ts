@@ -105,4 +105,12 @@ function redirectHostProcess(replacements: Replacements): void {
       own.emitWarning(...args);
   };
   replacements.setValue(hostProcess, 'emitWarning', emitWarning);
+  const forwardHandled = (promise: Promise<unknown>): void => {
+    (AmbientGuard.ownGlobals as typeof globalThis | null)?.process.emit(
+      'rejectionHandled',
+      promise,
+    );
+  };
+  hostProcess.on('rejectionHandled', forwardHandled);
+  replacements.onUndo(() => hostProcess.off('rejectionHandled', forwardHandled));
 }

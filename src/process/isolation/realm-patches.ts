@@ -11,12 +11,22 @@ export interface PatchOwner {
   readonly onLock?: (api: string) => void;
 }
 
+export interface StandIn {
+  readonly prototype: object;
+}
+
 /** What one process has changed in shared objects and settings. */
 export class RealmPatches {
   static #baselineSettings: readonly unknown[] = [];
   readonly owner: PatchOwner;
   /** Polyfills run while files load, and they also use symbols as keys. */
   needsThoroughCheck = false;
+  /**
+   * The process's own stand-ins for shared classes, such as its `Date`. While it is active, each is the
+   * `constructor` of its instances.
+   */
+  standIns: readonly StandIn[] = [];
+  #replacedConstructors: readonly (readonly [prototype: object, constructor: unknown])[] = [];
   /** Up to date whenever the process is not active. */
   #patches: readonly Patch[] = [];
   /** By position in SHARED_SETTINGS. Null: those of the baseline. */
@@ -43,11 +53,19 @@ export class RealmPatches {
   putOn(): void {
     for (const patch of this.#patches) patch.target.apply(patch);
     if (this.#settings !== null) writeSettings(this.#settings);
+    this.#replacedConstructors = this.standIns.map((standIn) => {
+      const { prototype } = standIn;
+      const { constructor } = prototype;
+      Reflect.set(prototype, 'constructor', standIn);
+      return [prototype, constructor];
+    });
     this.owner.onActivate?.();
   }
 
   takeOff(): void {
     this.owner.onDeactivate?.();
+    for (const [prototype, constructor] of this.#replacedConstructors)
+      Reflect.set(prototype, 'constructor', constructor);
     const patches: Patch[] = [];
     for (const watched of WATCHED) watched.takePatches(patches, this.needsThoroughCheck);
     this.#patches = patches;

@@ -17,6 +17,8 @@ const WEB = [
   ...['TextDecoderStream', 'TextEncoder', 'TextEncoderStream', 'TransformStream'],
   ...['TransformStreamDefaultController', 'URL', 'URLPattern', 'URLSearchParams'],
   ...['WritableStream', 'WritableStreamDefaultController', 'WritableStreamDefaultWriter'],
+  ...['Crypto', 'SubtleCrypto', 'Navigator', 'QuotaExceededError'],
+  ...['Performance', 'PerformanceObserverEntryList', 'PerformanceResourceTiming'],
   ...['atob', 'btoa', 'structuredClone'],
 ] as const;
 

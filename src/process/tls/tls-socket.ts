@@ -59,7 +59,7 @@ export interface TlsSocketNeeds {
   readonly StreamSocket: StreamSocketClass;
   readonly contexts: SecureContexts;
   readonly nowMs: () => number;
-  readonly rejectOption: (option: string, advice: string) => void;
+  readonly rejectOption: (option: string, advice: string) => Error;
   readonly note: (text: string) => void;
 }
 
@@ -69,6 +69,7 @@ interface SocketInternals {
   _writeGeneric(isMany: boolean, data: unknown, encoding: string, done: Done): void;
 }
 
+const NO_KEYS = 'No keys are exchanged: turn channel binding off in the simulation.';
 const NO_BYTES = Buffer.alloc(0);
 
 /** Defines `tls.TLSSocket`: it performs the simulated handshake and then sends plain bytes. */
@@ -352,13 +353,36 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
       this.servername = name;
     }
 
+    getTLSTicket(): undefined {
+      return undefined;
+    }
+
+    setSession(): void {
+      // Every connection makes a full handshake, as with a server that does not resume sessions.
+    }
+
+    setMaxSendFragment(): boolean {
+      return true;
+    }
+
+    exportKeyingMaterial(): never {
+      throw needs.rejectOption('exportKeyingMaterial()', NO_KEYS);
+    }
+
+    getFinished(): never {
+      throw needs.rejectOption('getFinished()', NO_KEYS);
+    }
+
+    getPeerFinished(): never {
+      throw needs.rejectOption('getPeerFinished()', NO_KEYS);
+    }
+
     disableRenegotiation(): void {
       // Renegotiation is never possible.
     }
 
-    renegotiate(): boolean {
-      needs.rejectOption('renegotiate()', 'Set `requestCert` on the server instead.');
-      return false;
+    renegotiate(): never {
+      throw needs.rejectOption('renegotiate()', 'Set `requestCert` on the server instead.');
     }
 
     setKeyCert(context: SecureContextOptions | SecureContext): void {

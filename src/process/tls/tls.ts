@@ -7,6 +7,7 @@ import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls
 import type { StreamSocketClass } from '../../node-internals/library/stream-socket.ts';
 import type { Clocks } from '../clocks.ts';
 import { moduleWith } from '../module-with.ts';
+import { rejectFeature } from '../refusals.ts';
 import type { Site } from '../site.ts';
 import { splitPem, type Pem } from './certificates.ts';
 import { SecureContexts } from './secure-contexts.ts';
@@ -31,13 +32,8 @@ const HANDSHAKE_TIMEOUT_MS = 120_000;
 /** Creates the `tls` module of one process. */
 export function createTls(site: Site, parts: TlsParts): object {
   const { net, process } = parts;
-  const rejectOption = (option: string, advice: string): void => {
-    const { name: node, simulation } = site.host;
-    const line = site.findUserLine();
-    const place = line === null ? '' : ` at ${line}`;
-    const message = `${node} uses the TLS option \`${option}\`${place}, which is not simulated. ${advice}`;
-    simulation.limits.reject({ node, feature: `tls ${option}`, message });
-  };
+  const rejectOption = (option: string, advice: string): Error =>
+    rejectFeature(site, `\`${option}\` of node:tls`, advice);
   const note = (text: string): void => {
     site.host.simulation.limits.note({ kind: 'tls', message: `${site.host.name} ${text}` });
   };

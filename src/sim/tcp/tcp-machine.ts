@@ -100,7 +100,7 @@ export class TcpMachine implements SocketFaults {
     backlog: number,
     onConnection: (end: TcpEnd) => void,
   ): TcpListener | null {
-    const port = place.port === 0 ? this.#freePort() : place.port;
+    const port = place.port === 0 ? this.pickFreePort() : place.port;
     const listener = new TcpListener(this, { ...place, port }, backlog, onConnection);
     if (this.#listeners.some((other) => other.conflictsWith(listener))) return null;
     // Promise jobs of a process that has just ended still run, and must leave nothing behind.
@@ -128,7 +128,7 @@ export class TcpMachine implements SocketFaults {
     const route = {
       connection: this.#doors.nextConnection(),
       fromClient: true,
-      fromPort: localPort === 0 ? this.#freePort() : localPort,
+      fromPort: localPort === 0 ? this.pickFreePort() : localPort,
       toPort: port,
       serverAddress: address,
     };
@@ -144,7 +144,7 @@ export class TcpMachine implements SocketFaults {
     return end;
   }
 
-  #freePort(): number {
+  pickFreePort(): number {
     const isTaken = (port: number): boolean =>
       this.#listeners.some((listener) => listener.port === port) ||
       [...this.#ends.values()].some(({ route }) => route.fromClient && route.fromPort === port);

@@ -1,4 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
+import { platform } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { attempt, print } from '../support/helpers.mjs';
@@ -33,3 +34,17 @@ rmSync('test.env');
 const timer = setTimeout(() => {}, 1);
 process.unref?.(timer);
 print(timer.hasRef(), process.connected, typeof process.execve, typeof process.finalization);
+
+Object.defineProperty(process.env, 'DEFINED', {
+  value: 1,
+  writable: true,
+  enumerable: true,
+  configurable: true,
+});
+print(process.env.DEFINED === '1', String(process), String(globalThis), `${platform}`);
+print(Object.keys(process.resourceUsage()), await attempt(() => process.setuid(process.getuid())));
+process.once('unhandledRejection', () => print('unhandled'));
+process.once('rejectionHandled', (promise) => print('handled later', promise === rejected));
+const rejected = Promise.reject(new Error('late'));
+await sleep(10);
+await rejected.catch(() => sleep(10));
