@@ -16,8 +16,9 @@ function shopWith(name, server) {
         await wait('200ms');
         const ordering = record('add', 'mails', `${id}-${number}`);
         try {
-          await http.post('shop', '/orders', `${id}-${number}`);
-          ordering.ok();
+          const { status } = await http.post('shop', '/orders', `${id}-${number}`);
+          if (status === 201) ordering.ok();
+          else ordering.info(`status ${status}`);
         } catch {
           ordering.info('no answer');
         }

@@ -5,8 +5,9 @@ export async function client({ http, record, wait }) {
     if (Math.random() < 0.8) {
       const reading = record('read');
       try {
-        const { body } = await http.get('bank', '/accounts');
-        reading.ok(body);
+        const { status, body } = await http.get('bank', '/accounts');
+        if (status === 200) reading.ok(body);
+        else reading.fail(`status ${status}`);
       } catch {
         reading.fail('no answer');
       }
@@ -14,8 +15,9 @@ export async function client({ http, record, wait }) {
       const transfer = { from: 'alice', to: 'bob', amount: 1 };
       const sending = record('transfer', null, transfer);
       try {
-        await http.post('bank', '/transfers', transfer);
-        sending.ok();
+        const { status } = await http.post('bank', '/transfers', transfer);
+        if (status < 300) sending.ok();
+        else sending.info(`status ${status}`);
       } catch {
         sending.info('no answer');
       }

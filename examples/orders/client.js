@@ -5,8 +5,9 @@ export async function client({ id, http, record, wait }) {
     const order = `${id}-${number}`;
     const ordering = record('add', 'orders', order);
     try {
-      await http.post('shop', '/orders', order);
-      ordering.ok();
+      const { status } = await http.post('shop', '/orders', order);
+      if (status === 201) ordering.ok();
+      else ordering.info(`status ${status}`);
     } catch {
       ordering.info('no answer'); // it may have been taken all the same
     }
@@ -14,8 +15,9 @@ export async function client({ id, http, record, wait }) {
   await wait('3s');
   const reading = record('read', 'orders');
   try {
-    const { body } = await http.get('shop', '/orders');
-    reading.ok(body);
+    const { status, body } = await http.get('shop', '/orders');
+    if (status === 200) reading.ok(body);
+    else reading.fail(`status ${status}`);
   } catch {
     reading.fail('no answer');
   }

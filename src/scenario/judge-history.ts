@@ -15,6 +15,7 @@ import {
   type Judgement,
 } from './judgement.ts';
 import { LINEARIZABLE } from './property-names.ts';
+import { isShipped } from './registry.ts';
 import type { Scenario } from './scenario.ts';
 import { mayBeAimedAt } from './service-coverage.ts';
 import type { World } from './world.ts';
@@ -46,7 +47,7 @@ export function judgeHistory(world: World, history: History): Findings {
   const judged =
     model === null ? judgeWithInferredModel(history, levels, judgeWith, limits) : judgeWith(model);
   const findings = levels.map((level) => {
-    const judgement = allowExpectedFailure(world, level, judged.get(level)!);
+    const judgement = allowExpectedFailure(world, judged.get(level)!);
     for (const message of judgement.notes ?? []) limits.note({ kind: UNTESTED_HISTORY, message });
     // Where clients only wrote, any order explains what they were told: what a file declares of it is true.
     if (isUntested(judgement) && scenario.declared[level] !== undefined)
@@ -59,14 +60,20 @@ export function judgeHistory(world: World, history: History): Findings {
   return [...findings.reverse(), ...unpromised];
 }
 
-/** Reads or writes that all fail are no gap in the test if the scenario is about that failure. */
-function allowExpectedFailure(world: World, level: Consistency, judgement: Judgement): Judgement {
+/**
+ * Reads or writes that all fail are no gap in the test if the scenario is about that failure, as a
+ * script or a demonstration of a built-in protocol may be, or if the run has found its cause.
+ */
+function allowExpectedFailure(world: World, judgement: Judgement): Judgement {
   const { failure } = judgement;
   if (failure === undefined) return judgement;
-  const { declared, protocol } = world.scenario;
+  const { script, protocol } = world.scenario;
   const isExpected =
+    script.length > 0 ||
+    isShipped(protocol) ||
     world.required.tellsWhatHappens ||
-    (declared[level] !== undefined && protocol.asksItself !== true) ||
+    world.endedAtViolation ||
+    world.simulation.failures.length > 0 ||
     (failure.cause === 'writes-failed' && areWritesInterrupted(world));
   return isExpected ? skip(failure.reason) : judgement;
 }

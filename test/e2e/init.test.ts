@@ -70,7 +70,7 @@ it('a scenario names its schema where the package is installed, also above the f
   );
 });
 
-it('`fuzz` says when the service never answered anybody: every run passes then', async () => {
+it('`fuzz` says when the service never answered anybody', async () => {
   shop.write('package.json', '{ "type": "module" }');
   shop.write(
     'mute.js',

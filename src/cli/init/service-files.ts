@@ -78,10 +78,11 @@ ${calls.join('\n')}
   }
 }
 
-/** Under faults a request may stay without an answer, and that is no mistake. */
+/** Returns the response, or null if the request failed. Under faults, some requests do. */
 async function ask(request) {
   try {
-    return await request();
+    const response = await request();
+    return response.status < 400 ? response : null;
   } catch {
     return null;
   }
