@@ -3,6 +3,7 @@
 import { machinesOf } from './process/machines.ts';
 import type { NodeBuilder } from './scenario/node-source.ts';
 import { serverNamed } from './scenario/services.ts';
+import { checkRoutes, checkServerOptions } from './servers/check-options.ts';
 import type { EtcdServerOptions } from './servers/etcd/index.ts';
 import type { GatewayOptions } from './servers/gateway/index.ts';
 import { http as httpServer } from './servers/http/index.ts';
@@ -46,21 +47,25 @@ function beside(server: Server): NodeBuilder {
 
 /** A Redis server, found at `redis://<its name>:6379`. */
 export function redis(options: RedisServerOptions = {}): NodeBuilder {
+  checkServerOptions('redis', options);
   return beside(redisServer(options));
 }
 
 /** A PostgreSQL server, found at `postgres://<its name>`. */
 export function postgres(options: PostgresOptions = {}): NodeBuilder {
+  checkServerOptions('postgres', options);
   return beside(postgresServer(options));
 }
 
 /** The MariaDB server that is installed, found at `mysql://<its name>/test`. */
 export function mysql(options: MysqlOptions = {}): NodeBuilder {
+  checkServerOptions('mysql', options);
   return serverNamed('mysql', options);
 }
 
 /** A MongoDB server, found at `mongodb://<its name>`. */
 export function mongodb(options: MongodbOptions = {}): NodeBuilder {
+  checkServerOptions('mongodb', options);
   return beside(mongodbServer(options));
 }
 
@@ -69,6 +74,7 @@ export function mongodb(options: MongodbOptions = {}): NodeBuilder {
  * etcd3, each of which can be killed and cut off.
  */
 export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
+  checkServerOptions('etcd', options);
   return serverNamed('etcd', options);
 }
 
@@ -77,21 +83,25 @@ export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
  * replicas of a service, and has the parts that `protocol: tiers` has between its tiers.
  */
 export function gateway(options: GatewayOptions): NodeBuilder {
+  checkServerOptions('gateway', options);
   return serverNamed('gateway', options);
 }
 
 /** A Kafka broker, found at `<its name>:9092`. */
 export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
+  checkServerOptions('kafka', options);
   return serverNamed('kafka', options);
 }
 
 /** A RabbitMQ server, found at `amqp://<its name>`. */
 export function rabbitmq(options: RabbitmqServerOptions = {}): NodeBuilder {
+  checkServerOptions('rabbitmq', options);
   return serverNamed('rabbitmq', options);
 }
 
 /** A ZooKeeper server, found at `<its name>:2181`. With `members: 3` an ensemble, as {@link etcd}'s. */
 export function zookeeper(options: ZookeeperServerOptions = {}): NodeBuilder {
+  checkServerOptions('zookeeper', options);
   return serverNamed('zookeeper', options);
 }
 
@@ -100,6 +110,8 @@ export function zookeeper(options: ZookeeperServerOptions = {}): NodeBuilder {
  * afterwards what it did, whether or not anybody heard of it.
  */
 export function http(routes: HttpRoutes, options: HttpOptions = {}): HttpService {
+  checkRoutes(routes);
+  checkServerOptions('http', options);
   const server = httpServer(routes, options);
   return Object.assign(beside(server), { requests: server.requests, done: server.done });
 }

@@ -1,7 +1,7 @@
 import type { LatencyModel } from '../sim/network/latency.ts';
 import type { LinkProfile } from '../sim/network/link.ts';
 import type { DiskOptions } from '../sim/storage/disk-array.ts';
-import type { LatencyEntry, LinkEntry } from './schema.ts';
+import type { LatencyEntry, LinkEntry, ScenarioFile } from './schema.ts';
 import { parseDurationUs, parsePercentPpm } from './units.ts';
 
 /** A latency as written, as a model. A range written the wrong way round is reported through `complain`. */
@@ -47,6 +47,19 @@ export const DEFAULT_DISK = {
   unsynced: 'prefix',
   tornPpm: 0,
 } as const satisfies DiskOptions;
+
+/** A disk as written; what it leaves out comes from `base`. */
+export function compileDisk(
+  { sync, unsynced, torn }: NonNullable<ScenarioFile['disk']>,
+  base: Required<DiskOptions>,
+  complain: (message: string) => void,
+): DiskOptions {
+  return {
+    syncLatency: sync === undefined ? base.syncLatency : compileLatency(sync, complain),
+    unsynced: unsynced ?? base.unsynced,
+    tornPpm: torn === undefined ? base.tornPpm : parsePercentPpm(torn),
+  };
+}
 
 /** A link as written; what it leaves out comes from `base`. */
 export function compileLink(

@@ -1,6 +1,5 @@
 import { ANY_WORD, type ProtocolDefinition } from '../protocols/protocol.ts';
 import type { Fault } from '../sim/faults/fault.ts';
-import type { DiskOptions } from '../sim/storage/disk-array.ts';
 import { reportCircles } from './circles.ts';
 import { compileBug } from './compile-bug.ts';
 import { compileCapacity } from './compile-capacity.ts';
@@ -11,7 +10,7 @@ import { MomentCompiler } from './compile-moment.ts';
 import { compileLiveness } from './compile-liveness.ts';
 import { compileQuorumCommits } from './compile-quorum-commits.ts';
 import { compileNemesis } from './compile-nemesis.ts';
-import { compileLatency, compileLink, DEFAULT_DISK } from './compile-network.ts';
+import { compileDisk, compileLink, DEFAULT_DISK } from './compile-network.ts';
 import { warnOfIdleKeys } from './idle-keys.ts';
 import { compileRequire } from './compile-require.ts';
 import { compileWorkload } from './compile-workload.ts';
@@ -26,7 +25,7 @@ import type { Declared, Scenario, ScriptStep } from './scenario.ts';
 import { scenarioSchema, type ScenarioFile } from './schema.ts';
 import { keysAt } from './schema-keys.ts';
 import { YamlSource, type Path } from './source-map.ts';
-import { parseDurationUs, parsePercentPpm } from './units.ts';
+import { parseDurationUs } from './units.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
 /** `queue.sim.js`, or `queue.sim.js:two-workers`. */
@@ -178,7 +177,7 @@ class Compilation {
       const complain = this.#complainAt(['network', 'links', index, 'latency']);
       return { from: entry.from, to: entry.to, profile: compileLink(entry, network, complain) };
     });
-    const disk = this.#disk();
+    const disk = compileDisk(file.disk ?? {}, DEFAULT_DISK, this.#complainAt(['disk', 'sync']));
     const profiles = [network, ...links.map(({ profile }) => profile)];
     const around = surroundingsOf(file, servers.length, clients, profiles, disk);
     const recovery = recoveryBound(protocol, config, around);
@@ -255,18 +254,6 @@ class Compilation {
     );
     this.#problems.throwIfAny();
     throw new Error('unreachable');
-  }
-
-  #disk(): DiskOptions {
-    const { sync, unsynced, torn } = this.#file.disk ?? {};
-    return {
-      syncLatency:
-        sync === undefined
-          ? DEFAULT_DISK.syncLatency
-          : compileLatency(sync, this.#complainAt(['disk', 'sync'])),
-      unsynced: unsynced ?? DEFAULT_DISK.unsynced,
-      tornPpm: torn === undefined ? DEFAULT_DISK.tornPpm : parsePercentPpm(torn),
-    };
   }
 
   #required(protocol: ProtocolDefinition): readonly string[] {

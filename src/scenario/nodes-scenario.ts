@@ -15,6 +15,7 @@ export interface NodesRun {
   /** How long the run goes on after the heal; default 0. */
   readonly healUs?: number;
   readonly network?: LinkProfile | undefined;
+  readonly links?: Scenario['links'] | undefined;
   readonly disk?: DiskOptions | undefined;
   readonly capacity?: Scenario['capacity'];
   readonly ties?: Scenario['ties'] | undefined;
@@ -46,7 +47,7 @@ export function nodesScenario(run: NodesRun): Scenario {
     servers: serversOf(nodes, clients),
     clients,
     network: run.network ?? DEFAULT_LINK,
-    links: [],
+    links: run.links ?? [],
     disk: { ...DEFAULT_DISK, ...disk },
     capacity,
     clocks: [],

@@ -10,6 +10,8 @@ import type {
   ServerContext,
 } from '../protocols/protocol.ts';
 import type { NodeEnv, NodeId, NodeProgram } from '../sim/engine/env.ts';
+import { checkKeys, type KeySet } from './check-keys.ts';
+import { checkSize, SERVICE_OPTION_KEYS } from './check-services.ts';
 import {
   clientNamesOf,
   nodeBuilders,
@@ -18,7 +20,7 @@ import {
   type NodeSources,
 } from './node-source.ts';
 import { serversOf } from './nodes-scenario.ts';
-import type { ScenarioFile } from './schema.ts';
+import type { FaultEntry, ScenarioFile } from './schema.ts';
 import { SERVICE_INVARIANTS, ServiceWatch, type Watched } from './service-watch.ts';
 import {
   nodesOfServices,
@@ -59,6 +61,9 @@ export interface PlantedNodes {
   readonly nodes: NodeSources;
 }
 
+/** A fault as in a scenario file. Without an `id` it is called f1, f2, ... by its position. */
+export type PlannedFault = Omit<FaultEntry, 'id'> & { readonly id?: string | undefined };
+
 type Said = 'title' | 'duration' | 'liveness' | 'network' | 'disk' | 'capacity' | 'ties' | 'seed';
 
 /** Nodes of one's own, and what must be so. `duration`, `network` and the like are written as in a scenario file. */
@@ -72,7 +77,7 @@ export interface SimulationDefinition extends Partial<Pick<ScenarioFile, Said>>,
    */
   readonly clients?: number | readonly string[] | ClientFile;
   /** Faults drawn from each seed, as `nemesis:` in a scenario file: `'default'`, `{ weights }`; or a list of these, as `faults:` there. */
-  readonly faults?: ScenarioFile['nemesis'] | ScenarioFile['faults'];
+  readonly faults?: ScenarioFile['nemesis'] | PlannedFault[];
   /** Must hold after every event, from when all nodes have started. */
   readonly always?: Rules;
   /** Must be so at some time after the faults have ended; the run goes on for at most `liveness` (default 10 s) until it is. */
@@ -87,6 +92,18 @@ export interface SimulationDefinition extends Partial<Pick<ScenarioFile, Said>>,
   readonly bugs?: Readonly<Record<string, PlantedNodes>>;
 }
 
+const DEFINITION_KEYS: KeySet<SimulationDefinition> = {
+  ...SERVICE_OPTION_KEYS,
+  ...{ name: true, title: true, duration: true, liveness: true, seed: true, ties: true },
+  ...{ network: true, disk: true, capacity: true, faults: true },
+  ...{ always: true, eventually: true, model: true, promises: true, bugs: true },
+};
+const BUG_KEYS: KeySet<PlantedNodes> = { mutation: true, nodes: true };
+const ADVICE = {
+  nemesis: 'write its value under `faults`',
+  seeds: 'pass --seeds to `splitbrain fuzz`',
+};
+
 /** A simulation that the command line can run, and everything that runs scenarios. */
 export interface OwnSimulation {
   readonly protocol: ProtocolDefinition;
@@ -96,15 +113,24 @@ export interface OwnSimulation {
 /**
  * A simulation of one's own nodes, for a file that `splitbrain run` is given.
  * @throws RangeError when clients are named that are no nodes, or stand before servers.
+ * @throws TypeError for an unknown option.
  */
 export function simulation(written: SimulationDefinition): OwnSimulation {
+  checkKeys('simulation()', written, DEFINITION_KEYS, ADVICE);
+  checkSize(written);
   const definition = { ...written, ...nodesOfServices(written) };
+  for (const [id, bug] of Object.entries(written.bugs ?? {})) {
+    checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
+    checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);
+  }
   const { name, nodes, faults, title = name, duration = '5s', liveness = '10s' } = definition;
   const names = Object.keys(nodeBuilders(nodes));
   const clients = clientNamesOf(nodes, definition.clients);
   const servers = serversOf(names, clients);
   const { network, disk, capacity, ties, seed } = definition;
-  const planned = Array.isArray(faults) ? { faults } : { nemesis: nemesisOfNodes(faults, written) };
+  const planned = Array.isArray(faults)
+    ? { faults: assignIds(faults) }
+    : { nemesis: nemesisOfNodes(faults, written) };
   const said = Object.entries({ network, disk, capacity, ties, seed, ...planned });
   return {
     protocol: { ...nodesProtocol(definition), withoutModel: () => chooseFallback(written) },
@@ -125,6 +151,16 @@ function chooseFallback(written: SimulationDefinition): 'infer' | 'note' {
   const { model, services, always, eventually } = written;
   const hasRulesInstead = services === undefined && (always ?? eventually) !== undefined;
   return model === null || hasRulesInstead ? 'note' : 'infer';
+}
+
+function assignIds(faults: readonly PlannedFault[]): FaultEntry[] {
+  const taken = new Set(faults.map(({ id }) => id));
+  return faults.map(({ id, ...fault }, index) => {
+    let number = index + 1;
+    while (id === undefined && taken.has(`f${number}`)) number += 1;
+    taken.add(id ?? `f${number}`);
+    return { id: id ?? `f${number}`, ...fault };
+  });
 }
 
 /**

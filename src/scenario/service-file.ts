@@ -4,12 +4,19 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { suggest } from '../protocols/nearest.ts';
 import { SERVERS } from '../servers/catalogue.ts';
 import { ROUTE } from '../servers/http/routes.ts';
+import { MAX_SERVERS } from './check-services.ts';
 import { checkTranslated } from './compile.ts';
 import { simulation, type OwnSimulation } from './own-simulation.ts';
 import { OWN_WORDS, Problems } from './problems.ts';
 import { keysAt } from './schema-keys.ts';
+import { findUnsupportedVariables } from './service-environment.ts';
 import { serverNamed, takenByClient, type Service } from './services.ts';
-import { serviceSchema, type ServiceEntry, type ServiceFile } from './service-schema.ts';
+import {
+  serviceSchema,
+  serviceSchemaWithFaultList,
+  type ServiceEntry,
+  type ServiceFile,
+} from './service-schema.ts';
 import { YamlSource, type Path } from './source-map.ts';
 import type { NodeBuilder } from './node-source.ts';
 
@@ -35,7 +42,11 @@ const INSTEAD: Readonly<Record<string, string>> = {
 export function simulationOfFile(text: string, file: string, hasLines = true): OwnSimulation {
   const source = new YamlSource(text, file);
   const problems = new Problems(file, source, { hasLines });
-  const parsed = serviceSchema.safeParse(source.value, OWN_WORDS);
+  const hasFaultList = isMapping(source.value) && Array.isArray(source.value['faults']);
+  const parsed = (hasFaultList ? serviceSchemaWithFaultList : serviceSchema).safeParse(
+    source.value,
+    OWN_WORDS,
+  );
   if (!parsed.success) {
     problems.addSchemaIssues(parsed.error.issues, (path) => keysAt(path, serviceSchema), INSTEAD);
     problems.throwIfAny();
@@ -58,6 +69,13 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
       ? {}
       : { clients: { ...clients, entry: reader.file(clients.entry, ['clients', 'entry']) } }),
   };
+  const nodeCount = Object.values(services).reduce((sum, entry) => sum + countNodes(entry), 0);
+  if (nodeCount === 0 || nodeCount > MAX_SERVERS)
+    problems.add(
+      ['services'],
+      `expected 1 to ${MAX_SERVERS} services, counting each replica and member (got ${nodeCount})`,
+      nodeCount === 0 ? 'add one: api: { entry: ./server.js }' : 'lower `replicas` or `members`',
+    );
   const taken =
     clients === undefined ? undefined : takenByClient(Object.keys(services), clients.count ?? 1);
   if (taken !== undefined)
@@ -84,6 +102,13 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
   checkTranslated(scenario, protocol, untold);
   untold.throwIfAny();
   return { protocol, scenario };
+}
+
+function countNodes(entry: ServiceEntry): number {
+  if (typeof entry === 'string') return 1;
+  if (isProgram(entry)) return entry.replicas ?? 1;
+  const [{ members }] = Object.values(entry) as [{ readonly members?: unknown }];
+  return typeof members === 'number' ? members : 1;
 }
 
 /** Where the file says what stands at a path of the scenario that it is translated to. */
@@ -173,6 +198,8 @@ class ServiceReader {
     if (typeof written === 'string') return serverNamed(written, {});
     if (isProgram(written)) {
       const { entry, replicas, env = {}, argv } = written;
+      for (const { variable, message, fix } of findUnsupportedVariables(env))
+        this.#problems.add([...path, 'env'], message, fix, variable);
       const texts = Object.entries(env).map(([key, value]) => [key, String(value)] as const);
       return {
         entry: this.file(entry, [...path, 'entry']),

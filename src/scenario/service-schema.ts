@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { CONSISTENCY_LEVELS } from '../checker/lattice/consistency.ts';
 import { MODEL_TABLE } from '../checker/model-table.ts';
 import { SERVERS, type OptionType } from '../servers/catalogue.ts';
+import { MAX_CLIENTS, MAX_SERVERS } from './check-services.ts';
 import { nemesisEntry, scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
 
@@ -11,6 +12,11 @@ const share = z.number(SHARE).min(0, SHARE).max(1, SHARE);
 const MILLISECONDS = 'expected milliseconds, or the least and the greatest: [5, 50]';
 const milliseconds = z.number(MILLISECONDS).nonnegative(MILLISECONDS);
 const TEXT = 'expected text';
+
+function countUpTo(max: number, what: string): z.ZodInt {
+  const expected = `expected a number of ${what} from 1 to ${max}`;
+  return z.int(expected).min(1, expected).max(max, expected);
+}
 
 const WRITTEN = {
   text: z.string(TEXT),
@@ -51,7 +57,9 @@ const environment = z.record(
 );
 const program = z.strictObject({
   entry: entry.describe('the file that `node` is given, relative to this one'),
-  replicas: count.describe('under `api` the nodes api1, api2, ...').optional(),
+  replicas: countUpTo(MAX_SERVERS, 'replicas')
+    .describe('under `api` the nodes api1, api2, ...')
+    .optional(),
   env: environment.describe('its environment variables; it has none of the host').optional(),
   argv: z.array(z.string(TEXT)).optional(),
 });
@@ -70,6 +78,7 @@ const LEVELS = `expected a list of consistency levels, such as [sequential], of:
 const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
 const FAULTS = 'expected default, another profile, { weights: ... }, or a list of faults';
 const { title, duration, faults, ...known } = scenarioSchema.shape;
+const faultList = z.array(faults.unwrap().element.partial({ id: true }));
 const { name, claim, source, tags, seed, network, disk, clocks, ties } = known;
 const { liveness, maxEvents, require, properties } = known;
 
@@ -83,7 +92,7 @@ export const serviceSchema = z
     clients: z
       .strictObject({
         entry: entry.describe('a file that exports `client`, relative to this one'),
-        count: count.describe('how many clients; default 1').optional(),
+        count: countUpTo(MAX_CLIENTS, 'clients').describe('how many clients; default 1').optional(),
       })
       .describe('who asks the services')
       .optional(),
@@ -100,13 +109,16 @@ export const serviceSchema = z
       .describe('the consistency that clients are promised; default: [linearizable]')
       .optional(),
     faults: z
-      .union([nemesisEntry, faults.unwrap()], FAULTS)
+      .union([nemesisEntry, faultList], FAULTS)
       .describe('drawn from each seed (`default`), or these')
       .optional(),
     ...{ duration: duration.optional(), liveness, network, disk, clocks, ties, maxEvents },
     ...{ require, properties },
   })
   .describe('A splitbrain scenario with services');
+
+/** For a file whose `faults` is a list: errors then name the key of the fault that is wrong. */
+export const serviceSchemaWithFaultList = serviceSchema.extend({ faults: faultList });
 
 export type ServiceFile = z.infer<typeof serviceSchema>;
 export type ServiceEntry = z.infer<typeof service>;

@@ -8,10 +8,12 @@ import { SERVERS } from '../servers/catalogue.ts';
 import type { Server } from '../servers/server.ts';
 import type { NodeEnv } from '../sim/engine/env.ts';
 import type { Watchdog } from '../sim/engine/ports.ts';
+import { checkServices } from './check-services.ts';
 import { clusterOf } from './node-source.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from './node-source.ts';
 import type { DoneRequest } from './done-twice.ts';
 import { ServiceActivity, type ServiceSetup } from './service-activity.ts';
+import { listIgnoredSettings } from './service-environment.ts';
 import type { Kernel, Watched } from './service-watch.ts';
 import { parseDurationUs } from './units.ts';
 
@@ -123,6 +125,7 @@ export function serverNamed(name: string, options: object): NodeBuilder {
 }
 
 export function nodesOfServices(options: ServiceOptions): NodesOfServices {
+  checkServices(options);
   const { services = {}, nodes = {} } = options;
   const { client, clients } = askersIn(options);
   const names = [...Object.keys(services), ...Object.keys(nodes)];
@@ -139,7 +142,7 @@ export function nodesOfServices(options: ServiceOptions): NodesOfServices {
       return [name, 'members' in source ? ([source, source.members] as const) : source] as const;
     if (isCounted(source)) return [name, source];
     const { replicas } = source;
-    const node = nodeOf(source, setup);
+    const node = nodeOf(name, source, setup);
     return [name, replicas === undefined ? node : ([node, replicas] as const)];
   });
   const asking =
@@ -247,10 +250,22 @@ function pathOf(entry: string | URL): string {
   return entry instanceof URL ? fileURLToPath(entry) : resolve(entry);
 }
 
-function nodeOf({ entry, env = {}, argv = [] }: Service, setup: ServiceSetup): NodeBuilder {
+function nodeOf(
+  name: string,
+  { entry, env = {}, argv = [] }: Service,
+  setup: ServiceSetup,
+): NodeBuilder {
   const file = pathOf(entry);
-  return (node) =>
-    inside!.serviceProcess(registerNode(node, 'service', setup), node, { entry: file, env, argv });
+  const ignored = listIgnoredSettings(env);
+  return (node) => {
+    const machines = registerNode(node, 'service', setup);
+    if (ignored.length > 0)
+      machines.tcp.simulation.limits.note({
+        kind: 'ignored-setting',
+        message: `These settings of ${name} have no effect in a simulation: ${ignored.join(', ')}.`,
+      });
+    return inside!.serviceProcess(machines, node, { entry: file, env, argv });
+  };
 }
 
 function clientOf(body: Body, setup: ServiceSetup): NodeBuilder {

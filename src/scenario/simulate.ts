@@ -4,12 +4,12 @@ import type { NodeProgram } from '../sim/engine/env.ts';
 import type { TraceLevel } from '../sim/engine/trace.ts';
 import type { Fault } from '../sim/faults/fault.ts';
 import type { Capacity } from '../sim/capacity/capacity.ts';
-import type { LinkProfile } from '../sim/network/link.ts';
-import type { DiskOptions } from '../sim/storage/disk-array.ts';
+import { checkKeys, describeValue, type KeySet } from './check-keys.ts';
 import type { NodeBuilder } from './node-source.ts';
 import { nodesScenario } from './nodes-scenario.ts';
 import { nodesProtocol, type Rule } from './own-simulation.ts';
 import { outcomeOf, type RunResult } from './run-result.ts';
+import { resolveSettings, type DiskSetting, type NetworkSetting } from './run-settings.ts';
 import { runScenario, runScenarioInTurns, type RunOptions } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import { UnsupportedFeatureError } from './unsupported-feature-error.ts';
@@ -23,9 +23,9 @@ export interface SimulateOptions {
   /** Default 0. */
   readonly healUs?: number;
   /** Default: every message takes 1 to 10 ms, none is lost. */
-  readonly network?: LinkProfile;
+  readonly network?: NetworkSetting;
   /** Default: a sync takes 0.5 to 3 ms. */
-  readonly disk?: DiskOptions;
+  readonly disk?: DiskSetting;
   /** How much nodes can do at a time, by name. Default: they answer at once, however much it is. */
   readonly capacity?: Readonly<Record<string, Capacity>>;
   readonly faults?: readonly Fault[];
@@ -39,6 +39,16 @@ export interface SimulateOptions {
   readonly ties?: 'fifo' | 'shuffled';
   readonly trace?: TraceLevel;
 }
+
+const OPTION_KEYS: KeySet<SimulateOptions> = {
+  ...{ seed: true, nodes: true, clients: true, durationUs: true, healUs: true, faults: true },
+  ...{ network: true, disk: true, capacity: true, always: true, ties: true, trace: true },
+};
+const ADVICE = {
+  duration: 'write `durationUs`, in microseconds',
+  model: 'pass the model to judge(run, { model })',
+  services: 'use simTest() or simulation() to run services',
+};
 
 /** The programs that run now, by node name; a node that is down is absent. */
 export type RunningNodes = ReadonlyMap<string, NodeProgram>;
@@ -79,13 +89,45 @@ function runOptions({ seed, trace = 'events' }: SimulateOptions): RunOptions {
 }
 
 function scenarioOf(options: SimulateOptions): Scenario {
-  const { nodes, clients = [], always = {} } = options;
+  checkKeys('simulate()', options, OPTION_KEYS, ADVICE);
+  const {
+    nodes,
+    clients = [],
+    always = {},
+    durationUs,
+    faults = [],
+    network,
+    disk,
+    ...others
+  } = options;
+  if (typeof durationUs !== 'number' || !(durationUs >= 0))
+    throw new TypeError(
+      `simulate(): durationUs: expected a number of microseconds, got ${describeValue(durationUs)}`,
+    );
+  if (!Array.isArray(faults) || !(faults as readonly object[]).every((fault) => 'action' in fault))
+    throw new TypeError(
+      'simulate(): faults: expected an array of { id, start, end, action }. simulation() takes faults as a scenario file writes them.',
+    );
+  const { capacity, ties } = options;
+  const settings = resolveSettings(
+    'simulate()',
+    { network, disk, capacity, ties },
+    Object.keys(nodes),
+  );
   const rules = Object.entries(always).map(([name, holds]): [string, Rule] => [
     name,
     ({ running }) => holds(running),
   ]);
   const protocol = nodesProtocol({ name: 'simulate', nodes, always: Object.fromEntries(rules) });
-  return nodesScenario({ ...options, protocol, nodes: Object.keys(nodes), clients });
+  return nodesScenario({
+    ...others,
+    ...settings,
+    durationUs,
+    faults,
+    protocol,
+    nodes: Object.keys(nodes),
+    clients,
+  });
 }
 
 /** What {@link simulate} returns of a run. */

@@ -1,3 +1,4 @@
+import { checkKeys, type KeySet } from '../../scenario/check-keys.ts';
 import type { RunResult } from '../../scenario/run-result.ts';
 import type { ServiceFile } from '../../scenario/service-schema.ts';
 import { runScenario } from '../../scenario/run.ts';
@@ -61,6 +62,17 @@ export interface CampaignTestOptions extends SeedOptions {
   readonly change?: Partial<ScenarioDocument> | Partial<ServiceFile>;
 }
 
+const OPTION_KEYS: KeySet<CampaignTestOptions> = {
+  ...{ seeds: true, freshSeeds: true, file: true, protocols: true, swarm: true },
+  ...{ timeoutMs: true, shrink: true, requireCoverage: true, change: true },
+};
+const ADVICE = Object.fromEntries(
+  ['duration', 'faults', 'nemesis', 'network', 'model'].map((key) => [
+    key,
+    `write it under \`change\`: { change: { ${key}: ... } }`,
+  ]),
+);
+
 /**
  * `campaign(name, scenario, options)` for a test runner: one test that runs a scenario (its YAML text, a name, a file, or
  * `file:export`) under many seeds and fails with the smallest story of the first failure. `SPLITBRAIN_SEED` (one) and `SPLITBRAIN_SEEDS` (a range)
@@ -72,6 +84,7 @@ export function createCampaignTest(
   env: Environment,
 ): (name: string, scenario: string | URL, options?: CampaignTestOptions) => void {
   return function campaign(name, scenario, options = {}) {
+    checkKeys('campaign()', options, OPTION_KEYS, ADVICE);
     const declared = declaredAt(campaign);
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const body = async (): Promise<void> => {

@@ -1,9 +1,10 @@
+import type { ResolvedSettings } from '../../scenario/run-settings.ts';
 import type { SimWorld, SimWorldOptions } from './sim-world.ts';
 
 /** What a `simTest` was declared with. */
 export interface DeclaredTest {
   readonly name: string;
-  readonly options: SimWorldOptions;
+  readonly options: Omit<SimWorldOptions, keyof ResolvedSettings> & ResolvedSettings;
   readonly body: (sim: SimWorld) => Promise<void>;
 }
 

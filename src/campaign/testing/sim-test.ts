@@ -1,6 +1,10 @@
 import { performance } from 'node:perf_hooks';
 
+import { checkKeys, type KeySet } from '../../scenario/check-keys.ts';
+import { SERVICE_OPTION_KEYS } from '../../scenario/check-services.ts';
 import { KeptPackages } from '../../scenario/kept-packages.ts';
+import { nodeNamesOf } from '../../scenario/node-source.ts';
+import { resolveSettings } from '../../scenario/run-settings.ts';
 import { nodesOfServices, servicesReady, type ServiceOptions } from '../../scenario/services.ts';
 import { EndlessEventError } from '../../sim/engine/endless-event.ts';
 import { firstDivergence } from '../../sim/engine/divergence.ts';
@@ -38,6 +42,37 @@ export interface SimTestOptions
   readonly shrink?: boolean;
 }
 
+const OPTION_KEYS: KeySet<SimTestOptions> = {
+  ...SERVICE_OPTION_KEYS,
+  ...{ network: true, disk: true, capacity: true, ties: true, faults: true },
+  ...{ model: true, promises: true, watched: true },
+  ...{ seed: true, seeds: true, freshSeeds: true, timeoutMs: true, shrink: true },
+};
+const ADVICE = {
+  duration: "pass it to sim.run('5s') in the body",
+  always: 'call sim.always(name, rule) in the body',
+  eventually: 'assert it in the body, after sim.run()',
+  nemesis: 'write its value under `faults`',
+};
+
+/** Checks the options, and returns them as the runs need them. */
+function resolveOptions(
+  options: SimTestOptions,
+): DeclaredTest['options'] & Pick<SimTestOptions, 'timeoutMs' | 'shrink'> {
+  checkKeys('simTest()', options, OPTION_KEYS, ADVICE);
+  if (Array.isArray(options.faults))
+    throw new TypeError(
+      'simTest(): faults: expected a profile or { weights }. Plan single faults in the body, with sim.at() or sim.when().',
+    );
+  const { network, disk, ...others } = options;
+  const nodes = nodesOfServices(options);
+  return {
+    ...others,
+    ...nodes,
+    ...resolveSettings('simTest()', { ...others, network, disk }, nodeNamesOf(nodes.nodes)),
+  };
+}
+
 /** What a seed did that failed. */
 export interface FailedSeed {
   readonly name: string;
@@ -61,7 +96,7 @@ export function createSimTest(
 ): (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>) => void {
   return function simTest(name, options, body) {
     const declared = declaredAt(simTest);
-    const declaration = { name, options: { ...options, ...nodesOfServices(options) }, body };
+    const declaration = { name, options: resolveOptions(options), body };
     if (isCollected(declaration)) return;
     const file = fileOfFrame(declared) ?? name;
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;

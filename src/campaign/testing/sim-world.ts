@@ -1,10 +1,12 @@
 import type { ConsistencyLevel } from '../../checker/lattice/consistency.ts';
 import type { ModelName } from '../../checker/model-table.ts';
 import type { Model } from '../../checker/models/model.ts';
+import { checkKeys } from '../../scenario/check-keys.ts';
 import type { NemesisEntry } from '../../scenario/nemesis-entry.ts';
 import { judgeNodes } from '../../scenario/judged.ts';
 import { programsNamed, type NodeSources } from '../../scenario/node-source.ts';
 import type { Rule, RunningSimulation } from '../../scenario/own-simulation.ts';
+import type { DiskSetting, NetworkSetting } from '../../scenario/run-settings.ts';
 import type { SimulatedRun } from '../../scenario/simulate.ts';
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../../scenario/units.ts';
 import type { UnsupportedFeatureError } from '../../scenario/unsupported-feature-error.ts';
@@ -12,14 +14,12 @@ import type { NodeProgram } from '../../sim/engine/env.ts';
 import type { Fault, FaultAction, Moment, Trigger } from '../../sim/faults/fault.ts';
 import type { Watched } from '../../scenario/service-watch.ts';
 import type { Capacity } from '../../sim/capacity/capacity.ts';
-import type { LinkProfile } from '../../sim/network/link.ts';
-import type { DiskOptions } from '../../sim/storage/disk-array.ts';
 
 export interface SimWorldOptions {
   /** By name; `[Client, 2]` under `c` are the nodes c1 and c2. */
   readonly nodes: NodeSources;
-  readonly network?: LinkProfile;
-  readonly disk?: DiskOptions;
+  readonly network?: NetworkSetting;
+  readonly disk?: DiskSetting;
   /** How much nodes can do at a time, by name. Default: they answer at once, however much it is. */
   readonly capacity?: Readonly<Record<string, Capacity>>;
   readonly ties?: 'fifo' | 'shuffled';
@@ -134,7 +134,34 @@ function named(node: string): { readonly kind: 'nodes'; readonly names: readonly
   return { kind: 'nodes', names: [node] };
 }
 
+/** The further keys of each kind of happening, and the values of its `on`. */
+const HAPPENINGS: Readonly<Record<string, { readonly keys: string[]; readonly on: string[] }>> = {
+  mark: { keys: ['node', 'where'], on: [] },
+  operation: { keys: ['on'], on: ['invoked', 'completed'] },
+  request: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered', 'answered'] },
+  message: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered'] },
+};
+
+function checkHappening(happening: Happening): void {
+  const kinds = Object.keys(HAPPENINGS);
+  const kind = kinds.find((key) => key in happening);
+  if (kind === undefined)
+    throw new TypeError(`sim.when(): expected one of the keys ${kinds.join(', ')}`);
+  const { keys, on } = HAPPENINGS[kind]!;
+  checkKeys(
+    'sim.when()',
+    happening,
+    Object.fromEntries([kind, 'nth', ...keys].map((key) => [key, true])),
+  );
+  const given = (happening as { readonly on?: string }).on;
+  if (given !== undefined && !on.includes(given))
+    throw new TypeError(
+      `sim.when(): on: expected one of ${on.join(', ')}, got ${JSON.stringify(given)}`,
+    );
+}
+
 function triggerOf(happening: Happening): Trigger {
+  checkHappening(happening);
   const { nth = 1 } = happening;
   if ('mark' in happening) {
     const { mark, node = null, where = {} } = happening;

@@ -17,10 +17,11 @@ const LONGEST_NAME = 60;
 
 /** The run of a test's body as a scenario, under a protocol that has the test's name. `world`: one that has come to `sim.run`. */
 export function testDocument({ name, options }: DeclaredTest, world: SimWorld): ScenarioDocument {
-  const { nodes, network, disk, capacity, ties } = options;
+  const { nodes, network, links = [], disk, capacity, ties } = options;
   const clients = clientNamesOf(nodes, options.clients ?? []);
   const servers = serversOf(nodeNamesOf(nodes), clients);
   const nemesis = testNemesis(options, world.durationUs);
+  const ownLinks = links.map(({ from, to, profile }) => ({ from, to, ...linkEntry(profile) }));
   return {
     name: plainName(name, LONGEST_NAME) || 'test',
     title: name,
@@ -28,7 +29,9 @@ export function testDocument({ name, options }: DeclaredTest, world: SimWorld): 
     topology: { servers, ...(clients.length === 0 ? {} : { clients }) },
     duration: writeDuration(world.durationUs),
     liveness: 'none',
-    ...(network === undefined ? {} : { network: linkEntry(network) }),
+    ...(network === undefined
+      ? {}
+      : { network: { ...linkEntry(network), ...(links.length === 0 ? {} : { links: ownLinks }) } }),
     ...(disk === undefined ? {} : { disk: diskEntry(disk) }),
     ...(capacity === undefined ? {} : { capacity: capacityEntry(capacity) }),
     ...(ties === undefined ? {} : { ties }),

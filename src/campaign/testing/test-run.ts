@@ -85,7 +85,7 @@ async function simulateFor(
   world: SimWorld,
   given: AttemptOptions,
 ): Promise<RunResult> {
-  const { nodes, network, disk, capacity, ties, clients = [] } = test.options;
+  const { nodes, network, links, disk, capacity, ties, clients = [] } = test.options;
   const names = clientNamesOf(nodes, clients);
   const durationUs = world.durationUs;
   const nemesis = testNemesis(test.options, durationUs);
@@ -95,6 +95,7 @@ async function simulateFor(
     clients: names,
     durationUs,
     network,
+    links,
     disk,
     capacity,
     ties,
