@@ -141,13 +141,13 @@ class ChromeTrace {
 
   *#rows(): Generator<Fields> {
     const { trace } = this.#run.result;
-    const open = new Map<number, { id: number; name: string }>();
+    const open = new Map<string, { node: number; id: number; name: string }>();
     let invoked = 0;
     for (let index = 0; index < trace.keptRows(); index += 1) {
       const row = trace.row(index);
       if (row.kind === Kind.INVOKE) {
         const name = operationText(row.payload as OperationRequest);
-        open.set(row.node, { id: invoked, name });
+        open.set(`${row.node} ${row.a}`, { node: row.node, id: invoked, name });
         yield { ph: 'b', name, ts: row.timeUs, ...operationFields(row, invoked) };
         invoked += 1;
       } else if (row.kind === Kind.COMPLETE) {
@@ -155,8 +155,8 @@ class ChromeTrace {
           operation: OperationRequest;
           outcome: Outcome;
         };
-        const { id, name } = open.get(row.node)!;
-        open.delete(row.node);
+        const { id, name } = open.get(`${row.node} ${row.a}`)!;
+        open.delete(`${row.node} ${row.a}`);
         yield {
           ph: 'e',
           name,
@@ -166,7 +166,7 @@ class ChromeTrace {
         };
       } else yield* this.#event(index, row);
     }
-    for (const [node, { id, name }] of open)
+    for (const { node, id, name } of open.values())
       yield {
         ph: 'e',
         name,
