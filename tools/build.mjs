@@ -35,7 +35,12 @@ const ENTRIES = [
   'campaign/bench/checker-case',
 ];
 /** Modules that are whole by themselves: what loads the others, and what runs in simulated worlds. */
-const PLAIN = ['start/load', 'servers/gateway/program', 'process/self-test/program'];
+const PLAIN = [
+  'start/load',
+  'servers/gateway/program',
+  'threads/worker-host',
+  'process/self-test/program',
+];
 const DECLARED = [...LIBRARY, 'vitest'];
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');

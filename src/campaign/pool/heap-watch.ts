@@ -1,5 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 
+import { OUT_OF_HEAP_CODE } from '../../threads/isolated-worker.ts';
+
 const MB = 1 << 20;
 /** Shares of the room that was free after the first run. They differ so that a collection is not forced after every run. */
 const COLLECT_AT = 0.6;
@@ -23,12 +25,12 @@ export function describeHeapExhaustion(what: string): string {
 }
 
 export function isOutOfHeap(error: Error): boolean {
-  return (error as NodeJS.ErrnoException).code === 'ERR_WORKER_OUT_OF_MEMORY';
+  return (error as NodeJS.ErrnoException).code === OUT_OF_HEAP_CODE;
 }
 
 /**
  * Notices that this thread's heap is filling up, while there is still time to stop. Running out is worse: V8 collects
- * garbage for a long time first, and it aborts the whole process in the main thread or on a very large allocation.
+ * garbage for a long time first, and the main thread cannot survive it.
  */
 export class HeapWatch {
   readonly #limitBytes = getHeapLimitBytes();

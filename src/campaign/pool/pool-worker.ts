@@ -1,7 +1,6 @@
-import { Worker } from 'node:worker_threads';
-
-import { ownFiles } from '../modules/loaded-modules.ts';
+import type { WorkerLike } from '../../threads/isolated-worker.ts';
 import { isOutOfHeap } from './heap-watch.ts';
+import { startWorker } from './start-worker.ts';
 import type { OnPart, Task, TaskContext } from './tasks.ts';
 
 export type WorkerReply =
@@ -26,7 +25,7 @@ export class PoolWorker {
   /** How many threads ended for lack of heap. */
   replaced = 0;
   readonly #workerData: object;
-  #thread: Worker | null = null;
+  #thread: WorkerLike | null = null;
   #job: Job | null = null;
   #isClosed = false;
 
@@ -34,7 +33,6 @@ export class PoolWorker {
     this.#workerData = {
       subjects: subjects.map(({ document, file }) => ({ document, file })),
       plan,
-      modules: ownFiles(),
     };
   }
 
@@ -53,10 +51,8 @@ export class PoolWorker {
     await this.#thread?.terminate();
   }
 
-  #start(): Worker {
-    const thread = new Worker(new URL('./worker.js', import.meta.url), {
-      workerData: this.#workerData,
-    });
+  #start(): WorkerLike {
+    const thread = startWorker(new URL('./worker.js', import.meta.url), this.#workerData);
     let cause: Error | 'retired' | null = null;
     thread.on('message', (reply: WorkerReply) => {
       if ('part' in reply) this.#job?.onPart(reply.part);
@@ -71,7 +67,7 @@ export class PoolWorker {
       cause ??= error;
     });
     // By now all its messages have arrived and its own threads have ended, which stops their database servers.
-    thread.on('exit', (code) => {
+    thread.on('exit', (code: number) => {
       this.#onExit(cause ?? new Error(`a worker thread exited with code ${code} during a run`));
     });
     return thread;

@@ -1,7 +1,6 @@
-import { Worker } from 'node:worker_threads';
-
-import { ownFiles } from '../../campaign/modules/loaded-modules.ts';
 import { describeHeapExhaustion, isOutOfHeap } from '../../campaign/pool/heap-watch.ts';
+import { startWorker } from '../../campaign/pool/start-worker.ts';
+import type { WorkerLike } from '../../threads/isolated-worker.ts';
 import { CommandError, EXIT } from '../exit-codes.ts';
 import type { JobInput, JobName, JobResult } from './jobs.ts';
 
@@ -44,7 +43,7 @@ export class HeapExhaustedError extends CommandError {
  */
 export class Background {
   readonly #signal: AbortSignal;
-  #worker: Worker | null = null;
+  #worker: WorkerLike | null = null;
 
   constructor(signal: AbortSignal) {
     this.#signal = signal;
@@ -85,9 +84,7 @@ export class Background {
       ) => Promise<JobResult<N>>;
       return { ended: 'done', value: await job(input, onPart) };
     }
-    const worker = (this.#worker ??= new Worker(new URL('./worker.js', import.meta.url), {
-      workerData: { modules: ownFiles() },
-    }));
+    const worker = (this.#worker ??= startWorker(new URL('./worker.js', import.meta.url)));
     return new Promise((resolve, reject) => {
       const end = (ended: 'interrupted' | 'time'): void => {
         settle();
@@ -108,7 +105,7 @@ export class Background {
       };
       const onError = (error: Error): void => {
         settle();
-        this.#worker = null;
+        void this.close();
         reject(error);
       };
       const timer =
@@ -120,13 +117,15 @@ export class Background {
       const settle = (): void => {
         if (timer !== null) clearTimeout(timer);
         this.#signal.removeEventListener('abort', onAbort);
-        worker.off('message', onMessage).off('error', onError);
+        worker.off('message', onMessage);
+        worker.off('error', onError);
         // An idle thread keeps no command from ending, also one that ends with an error.
         worker.unref();
       };
       this.#signal.addEventListener('abort', onAbort);
       worker.ref();
-      worker.on('message', onMessage).on('error', onError);
+      worker.on('message', onMessage);
+      worker.on('error', onError);
       worker.postMessage({ name, input } satisfies JobMessage);
     });
   }
