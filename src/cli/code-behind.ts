@@ -52,5 +52,5 @@ export function scenarioFileNow(recorded: string, protocol: string): string {
   const [, program] = CODE_WORD.exec(recorded) ?? [];
   if (program !== undefined && basename(program) === basename(code))
     return current + recorded.slice(program.length);
-  return /\.ya?ml$/.test(code) && !existsSync(recorded) ? current : recorded;
+  return /\.ya?ml$/i.test(code) && !existsSync(recorded) ? current : recorded;
 }

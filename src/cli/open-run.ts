@@ -82,6 +82,11 @@ export function openRun(
     throw new CommandError(
       '--set is for scenarios: a run folder has what was run; name its scenario',
     );
+  const isDrawn = swarm === true || (strategy ?? 'random') !== 'random';
+  if (isDrawn && existsSync(join(folder, 'run.json')))
+    throw new CommandError(
+      '--swarm and --strategy have no effect on a recorded run: remove them, or name the scenario',
+    );
   if (existsSync(folder) && statSync(folder).isDirectory()) {
     if (existsSync(join(folder, 'run.json'))) return openFolder(folder, seed);
     if (folder !== arg || existsSync(join(folder, 'schedule.json')))
@@ -95,7 +100,7 @@ export function openRun(
     throw new CommandError(`"${arg}" means ${entries.length} scenarios; name one of them`);
   const { file } = withChanges(entries, set)[0]!;
   const plan = { ...DEFAULT_PLAN, swarm: swarm ?? false, strategy: strategy ?? 'random' };
-  if (plan.swarm || plan.strategy !== 'random') return openDrawn(file, seed, plan);
+  if (isDrawn) return openDrawn(file, seed, plan);
   const scenario = loadScenario(file);
   return {
     ...UNRECORDED,

@@ -11,6 +11,7 @@ import type { SweepOptions } from './commands/sweep.ts';
 import type { RunCommandOptions } from './commands/run.ts';
 import { inHostTurn } from '../sim/engine/promise-jobs.ts';
 import { exitForError } from './exit-for-error.ts';
+import { checkFlagCombinations } from './flag-combinations.ts';
 import { EXIT } from './exit-codes.ts';
 import { print, tell } from './output.ts';
 import { addCampaignCommands } from './registration/campaign.ts';
@@ -71,6 +72,7 @@ export function createProgram(setExit: SetExit): Command {
         .default([], 'none'),
     )
     .hook('preAction', async (_, command) => {
+      checkFlagCombinations(command);
       // It writes about a service's file, which must not be started here.
       if (command.name() === 'init') return;
       // It adds up what was run elsewhere, and runs nothing.

@@ -22,7 +22,7 @@ export function describeReproduction(
   if (code === null) return { scenarioText: writeScenario(exact) };
   const copy = copyGeneratedServices(code, '.');
   const file = sharedPath(copy?.file ?? code);
-  const isServices = /\.ya?ml$/.test(code);
+  const isServices = /\.ya?ml$/i.test(code);
   return {
     scenarioText: writeScenario({ ...exact, protocolFile: file }),
     project: {

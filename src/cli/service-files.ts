@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { yamlFiles } from '../campaign/documents/yaml-files.ts';
 import { hasProtocolFile, hasServices } from '../scenario/has-services.ts';
+import { readTextFile } from '../text/decode-text.ts';
 
 export { OWN_SCENARIOS, yamlFiles } from '../campaign/documents/yaml-files.ts';
 
@@ -28,6 +29,15 @@ function scenarioFilesWhere(word: string, matches: (text: string) => boolean): s
   const stats = statSync(word, { throwIfNoEntry: false });
   const files = stats?.isDirectory() === true ? yamlFiles(word) : [word];
   return files.filter(
-    (file) => /\.ya?ml$/.test(file) && existsSync(file) && matches(readFileSync(file, 'utf8')),
+    (file) => /\.ya?ml$/i.test(file) && existsSync(file) && matches(readOrEmpty(file)),
   );
+}
+
+/** A file that is not text is reported later, by the command that selects it. */
+function readOrEmpty(file: string): string {
+  try {
+    return readTextFile(file);
+  } catch {
+    return '';
+  }
 }

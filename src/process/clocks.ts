@@ -62,8 +62,7 @@ export class Clocks {
     if (UTC_NAMES.test(zone)) return;
     const { name: node, simulation } = this.#site.host;
     const message = `${node} sets TZ to ${JSON.stringify(zone)}, which is not simulated: local time is always UTC. Set TZ to UTC, or pass a timeZone to Intl.`;
-    const error = new Error(message);
-    simulation.limits.tolerate({ node, feature: 'TZ', message, error, isProbe: false });
+    simulation.limits.tolerate({ node, feature: 'TZ', message });
   }
 
   /** Lets a busy loop come to its end: time passes for it alone, and its process is busy for so long. */

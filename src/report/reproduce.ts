@@ -65,7 +65,7 @@ export function scenarioWord(
   if (!whole.startsWith(bundled)) return written(whole);
   return paths
     .relative(bundled, whole)
-    .replace(/\.ya?ml$/, '')
+    .replace(/\.ya?ml$/i, '')
     .split(paths.sep)
     .join('/');
 }

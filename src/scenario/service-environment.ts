@@ -57,11 +57,6 @@ const UNSUPPORTED_VARIABLES: ReadonlyMap<string, readonly [RegExp, string]> = ne
   ['NODE_PATH', [/^$/, 'Import by relative path, or from node_modules']],
   ['NODE_PRESERVE_SYMLINKS', [/^0$/, 'Symbolic links are always resolved']],
   ['NODE_USE_ENV_PROXY', [/^0$/, 'Services always connect directly']],
-  ['NODE_EXTRA_CA_CERTS', [/^$/, 'Pass `ca` to the connection in the code']],
-  [
-    'NODE_TLS_REJECT_UNAUTHORIZED',
-    [/^(?!0$)/, 'Pass `rejectUnauthorized: false` to the connection in the code'],
-  ],
 ]);
 
 /** Finds the settings that would change what the service does under Node.js, but not in a simulation. */

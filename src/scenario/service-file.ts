@@ -119,12 +119,12 @@ function writtenAt([first, ...rest]: Path): Path {
 }
 
 /** Of `shop.yaml` with some keys changed, as a file of its own: `shop-4bc32617`. */
-const CHANGED = /^(.+)-[\da-f]{8}\.ya?ml$/;
+const CHANGED = /^(.+)-[\da-f]{8}\.ya?ml$/i;
 
 /** A changed copy is called as its scenario, but its protocol as the copy: a command may load both. */
 function protocolNameOf(name: string, file: string): string {
   const copy = basename(file);
-  return CHANGED.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/, '') : name;
+  return CHANGED.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/i, '') : name;
 }
 
 /** A file with services as it has to be written in another folder: it finds there by their paths the same files. */

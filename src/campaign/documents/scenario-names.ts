@@ -26,7 +26,7 @@ export function listScenarioFiles(): ScenarioEntry[] {
   const entries = new Map<string, ScenarioEntry>();
   for (const root of roots)
     for (const file of yamlFiles(root)) {
-      const below = file.slice(root.length + 1).replace(/\.ya?ml$/, '');
+      const below = file.slice(root.length + 1).replace(/\.ya?ml$/i, '');
       const qualifiedName = below.split(sep).join('/');
       if (!entries.has(qualifiedName))
         entries.set(qualifiedName, {

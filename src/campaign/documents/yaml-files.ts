@@ -18,6 +18,6 @@ function yamlFilesBelow(folder: string): string[] {
     const path = before + entry.name;
     if (entry.isDirectory() || (entry.isSymbolicLink() && isFolder(path)))
       return entry.name === 'node_modules' ? [] : yamlFilesBelow(path);
-    return /\.ya?ml$/.test(entry.name) ? [path] : [];
+    return /\.ya?ml$/i.test(entry.name) ? [path] : [];
   });
 }

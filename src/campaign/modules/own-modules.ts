@@ -23,7 +23,7 @@ export async function loadOwnModule(path: string): Promise<OwnModule> {
   const file = resolve(path);
   const known = ownModule(file);
   if (known !== undefined) return known;
-  const { exported, tests } = /\.ya?ml$/.test(file)
+  const { exported, tests } = /\.ya?ml$/i.test(file)
     ? { exported: { default: simulationOfFile(readTextFile(file), path) }, tests: [] }
     : await importTests(path);
   const values = valuesOf(exported);

@@ -58,7 +58,7 @@ function findProtocolFile(stored: string, scenarioFile: string): string | undefi
 /** A corpus entry can have the name of the services file that it came from. */
 function definesProtocol(file: string): boolean {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
-  return !/\.ya?ml$/.test(file) || hasServices(readTextFile(file));
+  return !/\.ya?ml$/i.test(file) || hasServices(readTextFile(file));
 }
 
 /**

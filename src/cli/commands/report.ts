@@ -60,28 +60,40 @@ async function partsOf(args: readonly string[], options: ReportOptions): Promise
     return compareReport(first, second, options);
   }
   if (isFile(first) && codeFile(first) === null) {
-    if (options.set !== undefined && !/\.ya?ml$/.test(first))
+    if (options.set !== undefined && !/\.ya?ml$/i.test(first))
       throw new CommandError('--set is for scenarios: this file has what was run');
     const kind = resultKind(first);
-    if (kind === 'campaign') return campaignReport(first);
+    if (kind === 'campaign') {
+      rejectRunFlags(options, 'a campaign');
+      return campaignReport(first);
+    }
     refuseResults(first, 'report');
-    if (kind === null && !/\.ya?ml$/.test(first)) return historyReport(first);
+    if (kind === null && !/\.ya?ml$/i.test(first)) {
+      rejectRunFlags(options, 'a history');
+      return historyReport(first);
+    }
   }
   return runReport(first, options);
+}
+
+function rejectRunFlags(options: ReportOptions, subject: string): void {
+  const flag = (['seed', 'live', 'shrink'] as const).find((name) => options[name] !== undefined);
+  if (flag !== undefined)
+    throw new CommandError(`--${flag} has no effect on the report of ${subject}: remove it`);
 }
 
 /** A folder that is neither a run nor holds scenarios is a mistake that deserves its own words. */
 function refuseForeignFolder(arg: string): void {
   const folder = resolveRunFolder(arg);
   if (!existsSync(folder)) {
-    if (/[/\\]/.test(folder) && !/\.ya?ml$/.test(folder) && folder.includes('.splitbrain'))
+    if (/[/\\]/.test(folder) && !/\.ya?ml$/i.test(folder) && folder.includes('.splitbrain'))
       throw new CommandError(
         `there is no folder ${folder}: run the scenario again, or name the scenario`,
       );
     return;
   }
   if (!statSync(folder).isDirectory() || existsSync(join(folder, 'run.json'))) return;
-  if (readdirSync(folder, { recursive: true }).some((name) => /\.ya?ml$/.test(String(name))))
+  if (readdirSync(folder, { recursive: true }).some((name) => /\.ya?ml$/i.test(String(name))))
     return;
   throw new CommandError(
     `${folder} is a folder without run.json: expected one that \`splitbrain run\` wrote (.splitbrain/runs/<scenario>/<id>), or a scenario`,
