@@ -4,9 +4,11 @@ import hostCrypto from 'node:crypto';
 
 import type { RandomStream } from '../sim/engine/random.ts';
 import type { Clocks } from './clocks.ts';
-import { createKeyAgreement } from './key-agreement.ts';
 import { keyCalls } from './key-calls.ts';
 import { moduleWith } from './module-with.ts';
+import { createKeyAgreement } from './seeded-crypto/key-agreement.ts';
+import { SeededOperations } from './seeded-crypto/seeded-operations.ts';
+import { createSigningExports } from './seeded-crypto/signing.ts';
 import type { Site } from './site.ts';
 import { subtleOf } from './web-crypto/subtle.ts';
 
@@ -119,10 +121,17 @@ export function cryptoOf(
   const getRandomValues = <T extends ArrayBufferView>(target: T): T => fill(target);
   const randomUUID = (): string => chance.uuid();
   const bytesOf = (size: number): Buffer => randomBytes(size)!;
-  const subtle = subtleOf(bytesOf, later);
+  const seeded = new SeededOperations(bytesOf, (operation) => {
+    site.host.simulation.limits.note({
+      kind: 'host-randomness',
+      message: `${site.env.name} uses ${operation}, which takes randomness from the host. A run that depends on the result may not repeat.`,
+    });
+  });
+  const subtle = subtleOf(seeded, later);
   return moduleWith(hostCrypto, {
-    ...keyCalls(bytesOf, later),
-    ...createKeyAgreement(site, bytesOf),
+    ...keyCalls(seeded, later),
+    ...createSigningExports(seeded),
+    ...createKeyAgreement(site, seeded),
     ...('randomUUIDv7' in hostCrypto && { randomUUIDv7: () => chance.uuid(clocks.nowMs()) }),
     randomBytes,
     pseudoRandomBytes: randomBytes,

@@ -2,7 +2,8 @@ import hostCrypto from 'node:crypto';
 import { promisify } from 'node:util';
 
 import { AmbientGuard } from '../sim/engine/guard.ts';
-import { privateJwk } from './web-crypto/seeded-keys.ts';
+import { privateJwk } from './seeded-crypto/keys.ts';
+import type { SeededOperations } from './seeded-crypto/seeded-operations.ts';
 
 type Later = (name: string, tell: () => void) => void;
 type Work = (...given: unknown[]) => unknown;
@@ -10,6 +11,8 @@ type Done = (error: Error | null, ...values: unknown[]) => void;
 
 interface PairOptions {
   readonly namedCurve?: string;
+  readonly modulusLength?: number;
+  readonly publicExponent?: number;
   readonly publicKeyEncoding?: hostCrypto.KeyExportOptions<'pem'>;
   readonly privateKeyEncoding?: hostCrypto.KeyExportOptions<'pem'>;
 }
@@ -24,7 +27,8 @@ const CURVE_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** What `crypto` does with keys: where Node would do it in a thread, it is done at once and told later. */
-export function keyCalls(random: (bytes: number) => Buffer, later: Later): Record<string, Work> {
+export function keyCalls(seeded: SeededOperations, later: Later): Record<string, Work> {
+  const { random } = seeded;
   const toldLater =
     (name: string, work: Work, valuesOf = (value: unknown): unknown[] => [value]): Work =>
     (...given) => {
@@ -46,10 +50,17 @@ export function keyCalls(random: (bytes: number) => Buffer, later: Later): Recor
   };
   const generateKeyPairSync: Work = (...given) => {
     const [type, options = {}] = given as [string, PairOptions?];
-    const { namedCurve = '' } = options;
+    const { namedCurve = '', modulusLength, publicExponent = 0x1_0001 } = options;
     const name = type === 'ec' ? 'ECDSA' : type;
-    const jwk = privateJwk({ name, namedCurve: CURVE_NAMES[namedCurve] ?? namedCurve }, random);
-    if (jwk === null) return onHost('generateKeyPairSync', given);
+    const curve = CURVE_NAMES[namedCurve] ?? namedCurve;
+    const algorithm = { name, namedCurve: curve, modulusLength, publicExponent };
+    // A JWK cannot hold the restrictions of an RSA-PSS key.
+    const jwk = type === 'rsa-pss' ? null : privateJwk(algorithm, random);
+    if (jwk === null) {
+      const pair = onHost('generateKeyPairSync', given);
+      seeded.onUnseeded(`a new key of type ${type}`);
+      return pair;
+    }
     const privateKey = hostCrypto.createPrivateKey({ key: jwk, format: 'jwk' });
     const publicKey = hostCrypto.createPublicKey(privateKey);
     const { publicKeyEncoding: open, privateKeyEncoding: secret } = options;
@@ -81,7 +92,10 @@ export function keyCalls(random: (bytes: number) => Buffer, later: Later): Recor
     generateKey: toldLater('generateKey', generateKeySync),
     generateKeyPairSync,
     generateKeyPair: Object.assign(generateKeyPair, { [promisify.custom]: promised }),
-    sign: toldLater('sign', (...given) => onHost('sign', given)),
+    sign: toldLater('sign', (...given) => {
+      const ofHost = onHost('sign', given);
+      return seeded.sign(...(given as [string, Buffer, unknown])) ?? ofHost;
+    }),
     diffieHellman: toldLater('diffieHellman', (...given) => onHost('diffieHellman', given)),
     verify: toldLater('verify', (...given) => onHost('verify', given)),
   };

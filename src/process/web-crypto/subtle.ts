@@ -1,7 +1,8 @@
 import hostCrypto, { type webcrypto } from 'node:crypto';
 
 import { HostThread } from '../../threads/host-thread.ts';
-import { seededKey } from './seeded-keys.ts';
+import { seededKey } from '../seeded-crypto/keys.ts';
+import type { SeededOperations } from '../seeded-crypto/seeded-operations.ts';
 import type { SubtleAnswer, SubtleCall, SubtleFailure } from './thread.ts';
 
 type Later = (name: string, tell: () => void) => void;
@@ -13,11 +14,14 @@ const shared: { thread: HostThread | null } = { thread: null };
  * `crypto.subtle` of one process. The host has only a version that works in threads: the run waits for these, and the process hears of
  * it in an event of its own, however long it took.
  */
-export function subtleOf(random: (bytes: number) => Buffer, later: Later): webcrypto.SubtleCrypto {
+export function subtleOf(seeded: SeededOperations, later: Later): webcrypto.SubtleCrypto {
   const host = Object.getPrototypeOf(hostCrypto.webcrypto.subtle) as object;
   const answer = (method: string, given: readonly unknown[]): unknown => {
-    const imports = method === 'generateKey' ? seededKey(given, random) : null;
-    if (imports === null) return inThread(method, given);
+    const imports = method === 'generateKey' ? seededKey(given, seeded.random) : null;
+    if (imports === null) {
+      const ofHost = inThread(method, given);
+      return seeded.repeatSubtle(method, given) ?? ofHost;
+    }
     if ('secret' in imports) return inThread('importKey', imports.secret);
     return {
       publicKey: inThread('importKey', imports.publicKey),

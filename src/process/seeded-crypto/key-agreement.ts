@@ -1,7 +1,8 @@
 import hostCrypto from 'node:crypto';
 
-import { rejectFeature } from './refusals.ts';
-import type { Site } from './site.ts';
+import { rejectFeature } from '../refusals.ts';
+import type { Site } from '../site.ts';
+import type { SeededOperations } from './seeded-operations.ts';
 
 type Encoding = hostCrypto.BinaryToTextEncoding;
 
@@ -15,14 +16,14 @@ const UNSEEDED: Readonly<Record<string, string>> = {
 /** The parts of `crypto` for key agreement: ECDH keys follow the seed, and what cannot is rejected. */
 export function createKeyAgreement(
   site: Site,
-  randomBytes: (size: number) => Buffer,
+  { random, onUnseeded }: SeededOperations,
 ): Record<string, unknown> {
   const createECDH = (curve: string): hostCrypto.ECDH => {
     const ecdh = hostCrypto.createECDH(curve);
     const generateKeys = (encoding?: Encoding, format?: hostCrypto.ECDHKeyFormat): unknown => {
       // Any public key shows the size of the curve.
       ecdh.setPrivateKey(Buffer.of(1));
-      const key = randomBytes((ecdh.getPublicKey().length - 1) / 2);
+      const key = random((ecdh.getPublicKey().length - 1) / 2);
       // Callers expect a key of full length where the curve's order allows one.
       key[0] = 1;
       try {
@@ -42,5 +43,14 @@ export function createKeyAgreement(
         throw rejectFeature(site, `crypto.${name}`, advice);
       },
     ]);
-  return { createECDH, ...Object.fromEntries(rejected) };
+  const noted = (
+    ['createDiffieHellman', 'createDiffieHellmanGroup', 'getDiffieHellman'] as const
+  ).map((name): [string, unknown] => [
+    name,
+    (...args: unknown[]): unknown => {
+      onUnseeded(`crypto.${name}`);
+      return Reflect.apply(hostCrypto[name], hostCrypto, args);
+    },
+  ]);
+  return { createECDH, ...Object.fromEntries([...rejected, ...noted]) };
 }

@@ -1,6 +1,7 @@
-import { createECDH, createPrivateKey, type JsonWebKey } from 'node:crypto';
+import { createECDH, createPrivateKey, createPublicKey, type JsonWebKey } from 'node:crypto';
 
-type Random = (bytes: number) => Buffer;
+import { toInteger, type RandomBytes } from './integers.ts';
+import { generateRsaKey } from './rsa.ts';
 
 /** How a key is imported whose bytes the process has drawn: one call of `importKey` for each key. */
 export type Imports =
@@ -12,8 +13,11 @@ interface KeyAlgorithm {
   readonly length?: number;
   readonly hash?: string | { readonly name: string };
   readonly namedCurve?: string;
+  readonly modulusLength?: number | undefined;
+  readonly publicExponent?: number | Uint8Array;
 }
 
+const PUBLIC_USAGES: readonly unknown[] = ['verify', 'encrypt', 'wrapKey'];
 const AES_BITS = [128, 192, 256];
 /** A block of the hash, as the standard has it for HMAC. */
 const HMAC_BITS: Readonly<Record<string, number>> = {
@@ -33,8 +37,8 @@ const PKCS8: Readonly<Record<string, string>> = {
   X25519: '302e020100300506032b656e04220420',
 };
 
-/** `generateKey` from a process's own chance. Null: the host's has to do, as for RSA, or the arguments are wrong. */
-export function seededKey(given: readonly unknown[], random: Random): Imports | null {
+/** `generateKey` from the process's seed. Null for other algorithms, and for invalid arguments. */
+export function seededKey(given: readonly unknown[], random: RandomBytes): Imports | null {
   const [wanted, extractable, usages] = given;
   const algorithm = (typeof wanted === 'string' ? { name: wanted } : wanted) as KeyAlgorithm | null;
   if (typeof algorithm?.name !== 'string' || !Array.isArray(usages)) return null;
@@ -42,12 +46,12 @@ export function seededKey(given: readonly unknown[], random: Random): Imports | 
   if (bits !== null) return { secret: ['raw', random(bits / 8), algorithm, extractable, usages] };
   const jwk = privateJwk(algorithm, random);
   if (jwk === null) return null;
-  const { d, ...open } = jwk;
-  const verifies = (usage: unknown): boolean => usage === 'verify';
-  const signs = usages.filter((usage) => !verifies(usage));
+  const open = createPublicKey({ key: jwk, format: 'jwk' }).export({ format: 'jwk' });
+  const isPublic = (usage: unknown): boolean => PUBLIC_USAGES.includes(usage);
+  const privateUsages = usages.filter((usage) => !isPublic(usage));
   return {
-    privateKey: ['jwk', { ...open, d }, algorithm, extractable, signs],
-    publicKey: ['jwk', open, algorithm, true, usages.filter(verifies)],
+    privateKey: ['jwk', jwk, algorithm, extractable, privateUsages],
+    publicKey: ['jwk', open, algorithm, true, usages.filter(isPublic)],
   };
 }
 
@@ -61,9 +65,14 @@ function secretBits({ name, length, hash }: KeyAlgorithm): number | null {
 
 /** Null: for other kinds of keys. */
 export function privateJwk(
-  { name, namedCurve = '' }: KeyAlgorithm,
-  random: Random,
+  { name, namedCurve = '', modulusLength = 0, publicExponent = 0 }: KeyAlgorithm,
+  random: RandomBytes,
 ): JsonWebKey | null {
+  if (/^rsa/i.test(name)) {
+    const isNumber = typeof publicExponent === 'number';
+    const exponent = isNumber ? BigInt(publicExponent) : toInteger(Buffer.from(publicExponent));
+    return generateRsaKey(modulusLength, exponent, random);
+  }
   const prefix = PKCS8[name.toUpperCase()];
   if (prefix !== undefined) {
     const key = Buffer.concat([Buffer.from(prefix, 'hex'), random(32)]);

@@ -1,0 +1,110 @@
+import hostCrypto, { KeyObject, type webcrypto } from 'node:crypto';
+
+import { signEcdsa } from './ecdsa.ts';
+import type { RandomBytes } from './integers.ts';
+import { encryptOaep, encryptPkcs1, signPss } from './rsa.ts';
+
+type Data = string | ArrayBufferView | ArrayBufferLike;
+
+/** The options that `crypto.sign` and `crypto.publicEncrypt` take beside a key. */
+interface KeyOptions {
+  readonly key?: unknown;
+  readonly padding?: number;
+  readonly saltLength?: number;
+  readonly dsaEncoding?: string;
+  readonly oaepHash?: string;
+  readonly oaepLabel?: Data;
+  readonly encoding?: BufferEncoding;
+}
+
+interface SubtleAlgorithm {
+  readonly name: string;
+  readonly hash?: string | { readonly name: string };
+  readonly saltLength?: number;
+  readonly label?: Data;
+}
+
+const { RSA_NO_PADDING, RSA_PKCS1_PADDING, RSA_PKCS1_PSS_PADDING } = hostCrypto.constants;
+const DETERMINISTIC_KEYS: readonly unknown[] = ['rsa', 'ed25519', 'ed448'];
+
+/**
+ * Repeats an operation of OpenSSL with the process's seed. The host runs it first, so that invalid
+ * arguments fail as in Node.js. Each method returns null where the host's result is to be used.
+ */
+export class SeededOperations {
+  readonly random: RandomBytes;
+  /** Reports that a result holds randomness of the host. */
+  readonly onUnseeded: (operation: string) => void;
+
+  constructor(random: RandomBytes, onUnseeded: (operation: string) => void) {
+    this.random = random;
+    this.onUnseeded = onUnseeded;
+  }
+
+  sign(algorithm: string | null | undefined, data: Data, given: unknown): Buffer | null {
+    const { padding, saltLength, dsaEncoding } = Object(given) as KeyOptions;
+    const key = toKeyObject(given, hostCrypto.createPrivateKey);
+    const type = key.asymmetricKeyType;
+    const isPss = type === 'rsa' && padding === RSA_PKCS1_PSS_PADDING;
+    if (!isPss && DETERMINISTIC_KEYS.includes(type)) return null;
+    const hash = algorithm ?? 'sha256';
+    const digest = hostCrypto.createHash(hash).update(toBuffer(data)).digest();
+    const signature = isPss
+      ? signPss(key, digest, { hash, saltLength }, this.random)
+      : signEcdsa(key, digest, dsaEncoding === 'ieee-p1363', this.random);
+    if (signature === null) this.onUnseeded(`a signature with a key of type ${String(type)}`);
+    return signature;
+  }
+
+  encrypt(given: unknown, data: Data): Buffer | null {
+    const { padding, oaepHash = 'sha1', oaepLabel = '', encoding } = Object(given) as KeyOptions;
+    if (padding === RSA_NO_PADDING) return null;
+    const key = toKeyObject(given, hostCrypto.createPublicKey);
+    const message = toBuffer(data, encoding);
+    if (padding === RSA_PKCS1_PADDING) return encryptPkcs1(key, message, this.random);
+    const label = toBuffer(oaepLabel, encoding);
+    return encryptOaep(key, message, { hash: oaepHash, label }, this.random);
+  }
+
+  /** For a method of `crypto.subtle` that has succeeded on the host. */
+  repeatSubtle(method: string, args: readonly unknown[]): ArrayBuffer | null {
+    const bytes = this.#repeatSubtle(method, args);
+    return bytes === null ? null : new Uint8Array(bytes).buffer;
+  }
+
+  #repeatSubtle(method: string, args: readonly unknown[]): Buffer | null {
+    const [given, key, data] = args as [SubtleAlgorithm | string, webcrypto.CryptoKey, Data];
+    const algorithm = Object(given) as SubtleAlgorithm;
+    if (method === 'sign' || method === 'encrypt') {
+      const { name, hash = algorithm.hash } = key.algorithm as SubtleAlgorithm;
+      const hashName = (typeof hash === 'string' ? hash : hash?.name) ?? '';
+      const { saltLength, label } = algorithm;
+      if (name === 'ECDSA') return this.sign(hashName, data, { key, dsaEncoding: 'ieee-p1363' });
+      if (name === 'RSA-PSS')
+        return this.sign(hashName, data, { key, padding: RSA_PKCS1_PSS_PADDING, saltLength });
+      if (name === 'RSA-OAEP')
+        return this.encrypt({ key, oaepHash: hashName, oaepLabel: label }, data);
+      if (name.startsWith('ML-')) this.onUnseeded(`subtle.${method} with ${name}`);
+    }
+    const wrapsWithRsa =
+      method === 'wrapKey' && (args[2] as webcrypto.CryptoKey).algorithm.name === 'RSA-OAEP';
+    if (wrapsWithRsa || /^(?:generateKey|encapsulate)/.test(method))
+      this.onUnseeded(`subtle.${method} with this algorithm`);
+    return null;
+  }
+}
+
+export function toBuffer(data: Data, encoding?: BufferEncoding): Buffer {
+  if (typeof data === 'string') return Buffer.from(data, encoding);
+  return ArrayBuffer.isView(data)
+    ? Buffer.from(data.buffer, data.byteOffset, data.byteLength)
+    : Buffer.from(data);
+}
+
+/** `given`: a key in any form, alone or as the `key` of its options. */
+function toKeyObject(given: unknown, parse: (encoded: never) => KeyObject): KeyObject {
+  const key = (Object(given) as KeyOptions).key ?? given;
+  if (key instanceof KeyObject) return key;
+  const isCryptoKey = Object.prototype.toString.call(key) === '[object CryptoKey]';
+  return isCryptoKey ? KeyObject.from(key as webcrypto.CryptoKey) : parse(given as never);
+}

@@ -1,0 +1,35 @@
+import hostCrypto from 'node:crypto';
+
+import { toBuffer, type SeededOperations } from './seeded-operations.ts';
+
+/** The exports of `crypto` that sign a stream or encrypt with a public key. */
+export function createSigningExports(seeded: SeededOperations): Record<string, unknown> {
+  /** Keeps the data, because the host's digest cannot be read. */
+  function createSign(algorithm: string, options?: object): hostCrypto.Sign {
+    const host = hostCrypto.createSign(algorithm, options);
+    const chunks: Buffer[] = [];
+    const update = (data: string, encoding?: BufferEncoding): hostCrypto.Sign => {
+      hostCrypto.Sign.prototype.update.call(host, data, encoding!);
+      chunks.push(Buffer.from(toBuffer(data, encoding)));
+      return host;
+    };
+    const write = (data: string, encoding: BufferEncoding, done: () => void): void => {
+      update(data, encoding);
+      done();
+    };
+    const sign = (key: hostCrypto.KeyObject, encoding?: BufferEncoding | 'buffer'): unknown => {
+      const ofHost = Reflect.apply(Reflect.get(hostCrypto.Sign.prototype, 'sign'), host, [
+        key,
+      ]) as Buffer;
+      const signature = seeded.sign(algorithm, Buffer.concat(chunks), key) ?? ofHost;
+      return !encoding || encoding === 'buffer' ? signature : signature.toString(encoding);
+    };
+    return Object.assign(host, { update, _write: write, sign });
+  }
+
+  const publicEncrypt = (key: hostCrypto.KeyObject, data: Buffer): Buffer => {
+    const ofHost = hostCrypto.publicEncrypt(key, data);
+    return seeded.encrypt(key, data) ?? ofHost;
+  };
+  return { createSign, publicEncrypt };
+}
