@@ -16,6 +16,8 @@ export interface ServiceWorldOptions extends Omit<WorldOptions, 'nodes'> {
   readonly servers?: Readonly<Record<string, Server>>;
   /** Of the host, to be read by the services. */
   readonly project: string;
+  /** More directories of the host that the services can read. */
+  readonly readable?: readonly string[];
   /** Which lines of the services ask for what. */
   readonly lines?: AskingLines | null;
   /** A process is about to start. */
@@ -32,6 +34,7 @@ export function serviceWorld({
   services,
   servers = {},
   project,
+  readable = [],
   onProcess,
   lines = null,
   ...options
@@ -57,7 +60,7 @@ export function serviceWorld({
   const { simulation, disks } = world;
   made.machines = {
     tcp: new SimulatedTcp(simulation),
-    files: new SimulatedFiles(simulation, disks, { project: hostProject([project]) }),
+    files: new SimulatedFiles(simulation, disks, { project: hostProject([project, ...readable]) }),
     kept: null,
     lines,
   };

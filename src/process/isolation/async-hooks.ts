@@ -1,11 +1,10 @@
 // Node.js keeps one list of async hooks and one of AsyncLocalStorage instances per thread. A process
 // must hear only of its own work, and must leave nothing in those lists.
 
-import asyncHooks, { AsyncLocalStorage } from 'node:async_hooks';
+import asyncHooks from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 
-import { Forgotten } from '../../node-internals/host/originals.ts';
-import { AmbientGuard } from '../../sim/engine/guard.ts';
+import { suspendStorages } from '../../node-internals/host/local-storages.ts';
 import { moduleWith } from '../module-with.ts';
 
 type Callback = (...args: never[]) => unknown;
@@ -14,37 +13,12 @@ type Callbacks = Readonly<Record<string, Callback | undefined>>;
 /** Installs a hook in the thread, and returns the function that removes it. */
 type Install = () => () => void;
 
-/** The storages of each process, by its global object. */
-const storagesOf = new WeakMap<object, Set<AsyncLocalStorage<unknown>>>();
-const forgotten = new Forgotten<Set<AsyncLocalStorage<unknown>>>((storages) => {
-  for (const storage of storages) storage.disable();
-});
-
-/** Until a storage is disabled, Node.js 20 and 22 visit it for every new promise. */
-function disableWithProcess(storage: AsyncLocalStorage<unknown>): void {
-  const globals = AmbientGuard.ownGlobals;
-  if (globals === null) return;
-  let storages = storagesOf.get(globals);
-  if (storages === undefined) {
-    storagesOf.set(globals, (storages = new Set()));
-    forgotten.freeAfter(globals, storages);
-  }
-  storages.add(storage);
-}
-
-/** Shared by all processes: a class of one process would keep that process in memory. */
-class ProcessLocalStorage<T> extends AsyncLocalStorage<T> {
-  constructor(...args: []) {
-    super(...args);
-    disableWithProcess(this);
-  }
-}
-Object.defineProperty(ProcessLocalStorage, 'name', { value: 'AsyncLocalStorage' });
-
 /** The hooks of one process. They are installed only while it is the active one. */
 export class ProcessHooks {
   readonly #isRunning: () => boolean;
   readonly #enabled = new Map<Install, (() => void) | null>();
+  readonly #storages: object[] = [];
+  #resumeStorages = (): void => undefined;
 
   constructor(isRunning: () => boolean) {
     this.#isRunning = isRunning;
@@ -55,10 +29,12 @@ export class ProcessHooks {
   }
 
   resume(): void {
+    this.#resumeStorages();
     for (const install of this.#enabled.keys()) this.#enabled.set(install, install());
   }
 
   suspend(): void {
+    this.#resumeStorages = suspendStorages(this.#storages);
     for (const [install, remove] of this.#enabled) {
       remove?.();
       this.#enabled.set(install, null);
@@ -85,7 +61,14 @@ export class ProcessHooks {
       };
       return handle;
     };
-    return moduleWith(asyncHooks, { createHook, AsyncLocalStorage: ProcessLocalStorage });
+    const storages = this.#storages;
+    class AsyncLocalStorage<T> extends asyncHooks.AsyncLocalStorage<T> {
+      constructor(...args: []) {
+        super(...args);
+        storages.push(this);
+      }
+    }
+    return moduleWith(asyncHooks, { createHook, AsyncLocalStorage });
   }
 
   /** `v8.promiseHooks`. */

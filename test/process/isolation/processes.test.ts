@@ -136,6 +136,19 @@ test.each([
   expect(lines).toEqual(['watcher true', 'watcher true']);
 });
 
+test('AsyncLocalStorage keeps its value while other processes run', async () => {
+  const app = `
+    const storage = new (require('async_hooks').AsyncLocalStorage)();
+    for (const id of [1, 2])
+      storage.run(process.env.NAME + id, async () => {
+        await new Promise((done) => setTimeout(done, id * 100));
+        await null;
+        console.log(storage.getStore());
+      });`;
+  const { lines } = await runProject({ a: app, b: app });
+  expect(lines).toEqual(['a a1', 'b b1', 'a a2', 'b b2']);
+});
+
 test('an error that a domain would have handled is a limit, not a crash', async () => {
   const { rejected } = await runProject({
     app: `require('domain').create().on('error', () => {}).run(() => setTimeout(() => { throw new Error('late'); }, 1));`,

@@ -51,6 +51,7 @@ export async function runProject(
     );
     const { simulation, log } = serviceWorld({
       project,
+      readable: packages === undefined ? [] : [packages],
       seed,
       trace: 'full',
       services: Object.fromEntries(services),
@@ -65,7 +66,7 @@ export async function runProject(
       rejected: unsupported.map(({ feature }) => feature),
       messages: unsupported.map(({ message }) => message),
       notes: notes.map(({ message }) => message),
-      hash: simulation.trace.hash,
+      hash: simulation.trace.hash(),
     };
   } finally {
     process.chdir(home);
