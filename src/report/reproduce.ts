@@ -80,18 +80,18 @@ export type PathStyle = (path: string) => string;
 
 /** Relative to the working directory, so that a command works in every checkout of the project. */
 export function projectPath(file: string): string {
-  const { relative, sep } = nodePath();
-  const path = relative(process.cwd(), realPath(file)).split(sep).join('/');
+  const paths = nodePath();
+  const path = paths.relative(process.cwd(), realPath(file)).split(paths.sep).join('/');
   return path.startsWith('-') ? `./${path}` : path;
 }
 
 /** As {@link projectPath}, but only the name where the path would climb to the root and so reveal this machine's directories. */
 export function sharedPath(file: string): string {
-  const { basename, join, parse, sep } = nodePath();
+  const paths = nodePath();
   const cwd = process.cwd();
-  const { root } = parse(cwd);
-  const top = join(root, cwd.slice(root.length).split(sep)[0]!);
-  return isInside(top, realPath(file)) ? projectPath(file) : basename(file);
+  const { root } = paths.parse(cwd);
+  const top = paths.join(root, cwd.slice(root.length).split(paths.sep)[0]!);
+  return isInside(top, realPath(file)) ? projectPath(file) : paths.basename(file);
 }
 
 /** The scenarios that come with the package: they have the same name wherever it is installed. */
