@@ -437,6 +437,8 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown> {
    * names leaves them out; one whose weights are written draws what they say. Absent: it survives all.
    */
   fatal?(config: Config): readonly string[];
+  /** True if servers never send messages to each other, so that a nemesis draws no faults between them. Default: false. */
+  hasIndependentServers?(config: Config): boolean;
   /** Absent: it needs every server, and a scenario cannot ask for a quorum core. */
   readonly core?: CoreRule<Config>;
   /** Absent: servers are told apart by what they were given, which merges fewer states. */

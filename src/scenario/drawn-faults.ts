@@ -25,12 +25,13 @@ export function withDrawnFaults(scenario: Scenario, simulation: Simulation): rea
 
 /** Returns the kinds to leave out because they cannot act on the topology, and notes those that the user will miss. */
 function omitImpossibleKinds(
-  { servers, clients, protocol }: Scenario,
+  { servers, clients, protocol, config }: Scenario,
   { profile, hasOwnWeights }: NonNullable<Scenario['nemesis']>,
   { limits }: Simulation,
 ): readonly NemesisKind[] {
   const linked = servers.length + (protocol.asksItself === true ? clients.length : 0);
-  const size = { servers: servers.length, linked };
+  const isIndependent = protocol.hasIndependentServers?.(config) ?? false;
+  const size = { servers: servers.length, linked, isIndependent };
   const kinds = NEMESIS_KINDS.filter((kind) => (profile.weights[kind] ?? 0) > 0);
   const impossible = kinds.filter((kind) => findMissingTopology(kind, size) !== null);
   const hasNoOther = impossible.length === kinds.length;

@@ -15,6 +15,7 @@ import { lane, view } from './view.ts';
 export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor> = {
   name: 'percolator',
   parseConfig,
+  hasIndependentServers: () => true,
   createMonitor: (servers, config, nameOf, report, nowUs) =>
     new PercolatorMonitor(servers, config, nameOf, report, nowUs),
   recovery,

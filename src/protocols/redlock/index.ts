@@ -96,6 +96,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = {
   marks: ['acquired', 'writing', 'released', 'expired', 'extension-failed', 'promoted', 'evicted'],
   configKeys: meaningsOf(configTable),
   configTable,
+  hasIndependentServers: (config) => !config.failover,
   fatal: (config) => (config.persistenceChosen ? [] : RESTARTS),
   campaign: {
     variants: [],

@@ -5,6 +5,8 @@ export interface TopologySize {
   readonly servers: number;
   /** Nodes whose links a fault among "the servers" acts on. For services this includes the clients. */
   readonly linked: number;
+  /** The servers only talk to clients. */
+  readonly isIndependent?: boolean;
 }
 
 /** These leave client connections alone, even where other link faults include them. */
@@ -14,6 +16,7 @@ const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = ['duplicate', 'reorder'];
 export function findMissingTopology(kind: NemesisKind, size: TopologySize): string | null {
   const { on, leastServers = 2 } = definitionOf(DRAWN_KINDS.get(kind)!.faultKind);
   if (touchesClients(kind) || (on !== 'links' && on !== 'messages')) return null;
+  if (size.isIndependent === true) return 'servers that talk to each other';
   const count = BETWEEN_SERVERS_ONLY.includes(kind) ? size.servers : size.linked;
   if (count >= leastServers) return null;
   return `at least ${leastServers} ${count === size.servers ? 'servers' : 'nodes'}`;

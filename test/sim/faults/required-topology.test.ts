@@ -36,6 +36,20 @@ describe('a nemesis on a small topology', () => {
     expect(runRaft(3, nemesis).schedule).toEqual(others);
   });
 
+  it.each([
+    ['{}', false],
+    ['{ replication: async }', true],
+  ])('partitions Redis servers with config %s only if they replicate', (config, isDrawn) => {
+    const { schedule } = runText(`
+protocol: redlock
+topology: { servers: 2, clients: 1 }
+config: ${config}
+duration: 3s
+liveness: none
+nemesis: { weights: { halves: 1, pause-one: 1 } }`);
+    expect(schedule.some(({ action }) => action.kind === 'halves')).toBe(isDrawn);
+  });
+
   it('counts the clients of services as nodes, except for duplication and reordering', () => {
     const omitted = NEMESIS_KINDS.filter(
       (kind) => findMissingTopology(kind, { servers: 1, linked: 3 }) !== null,
