@@ -9,6 +9,8 @@ const SEPARATORS = [',', ';', '\t'];
 const MOST_LINES_ABOVE = 5;
 /** Cells of these columns that are empty say that there was nothing; any other one leaves its field out. */
 const ANSWERS: readonly string[] = [...COLUMNS.value, ...COLUMNS.answer];
+/** These fields stay without a value, so that an error about them has the name of the column. */
+const REQUIRED: readonly string[] = [...COLUMNS.name, ...COLUMNS.begin, ...COLUMNS.end];
 const KNOWN: readonly string[] = Object.values(COLUMNS).flat();
 const LINE_BREAK = /\r*\n|\r/;
 
@@ -143,6 +145,7 @@ export class CsvRows {
       const cell = cells[index] ?? '';
       if (cell !== '') fields[name] = this.#value(cell);
       else if (ANSWERS.includes(name)) fields[name] = null;
+      else if (REQUIRED.includes(name)) fields[name] = undefined;
     });
     this.#each(fields, { line: this.#line, column: 1 });
   }

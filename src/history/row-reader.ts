@@ -32,6 +32,9 @@ const MAX_NAMED_COLUMNS = 20;
 export class RowReader {
   /** Ignored columns as the file spells them, by their plain name. */
   readonly #ignored = new Map<string, string>();
+  /** For each part that has a default: whether any row gives it, and the line of the first row that does not. */
+  readonly #given = new Set<string>();
+  readonly #blankLines = new Map<string, number | undefined>();
   #hasHttpStatus = false;
   #hasValues = false;
   /** The first operation that needed a value and had no column for it. */
@@ -106,6 +109,9 @@ export class RowReader {
       },
       return: read(COLUMNS.end),
     };
+    this.#noteBlank('"client"', converted.clientid, place);
+    if (plain === 'add') this.#noteBlank('"value" for its add', input, place);
+    if (asks || CARRYING.includes(plain)) this.#noteBlank('"key"', converted.input.key, place);
     // `splitbrain export` numbers its rows in this column.
     if (typeof fields['operation'] === 'number') used.push('operation');
     this.noteIgnored(fields, used, spell);
@@ -115,7 +121,7 @@ export class RowReader {
   /** Remembers the fields that hold something and are not among `used`. */
   noteIgnored(fields: Fields, used: readonly string[], spell: Spell): void {
     for (const name in fields)
-      if (!used.includes(name) && fields[name] !== null && !this.#ignored.has(name))
+      if (!used.includes(name) && (fields[name] ?? null) !== null && !this.#ignored.has(name))
         this.#ignored.set(name, spell(name));
   }
 
@@ -140,8 +146,18 @@ export class RowReader {
         : [
             `Warning: ignored the ${ignored}. The verdict uses only client, op, key, value (or input and output), start, end, status and error; rename a column that holds one of these.`,
           ]),
+      ...[...this.#blankLines]
+        .filter(([part]) => this.#given.has(part))
+        .map(
+          ([part, line]) => `Warning: line ${line} has no ${part}, although other rows have one.`,
+        ),
       ...(this.#hasHttpStatus ? [HTTP_STATUS_NOTE] : []),
     ];
+  }
+
+  #noteBlank(part: string, value: unknown, { line }: SourcePlace): void {
+    if (value !== undefined && value !== null) this.#given.add(part);
+    else if (!this.#blankLines.has(part)) this.#blankLines.set(part, line);
   }
 
   #parseStatus(column: string, cell: unknown): RowStatus | undefined {

@@ -32,6 +32,8 @@ describe('columns', () => {
       [`${HEAD},status`, '1,write,x,1,0,1'],
       'line 2 has no cell for the column "status"',
     ],
+    ['an empty amount', [HEAD, '1,add,x,5,0,1', '1,add,x,,2,3'], 'line 3 has no "value"'],
+    ['an empty key', [HEAD, '1,write,x,5,0,1', '1,read,,5,2,3'], 'line 3 has no "key"'],
   ])('warns about %s', (_, lines, warning) => {
     expect(read(...lines).notes).toEqual([expect.stringContaining(warning)]);
   });
@@ -46,6 +48,7 @@ describe('columns', () => {
     ],
     [[`${HEAD},result`, '1,write,x,1,0,1,timeout'], /column "result" looks like a status/],
     [[HEAD, '1,write,x,1,0,2024-05-01T12:00:00Z'], /"end" is "2024/],
+    [['op,value,began_by,started_at,ended_at', 'write,1,me,,2'], /"started_at" is missing/],
   ])('rejects %j', (lines, message) => {
     expect(() => read(...lines)).toThrow(message);
   });

@@ -123,7 +123,9 @@ const TOLD: Readonly<Record<Answer, string>> = {
 };
 
 function answerOf(value: unknown): Answer {
-  if (isNumeric(value)) return 'number';
+  // Text such as "1,5" is meant as a number: the counter then rejects it and names the operation.
+  if (isNumeric(value) || (typeof value === 'string' && /^-?\d[\d., ]*$/.test(value)))
+    return 'number';
   if (Array.isArray(value)) {
     const [first] = value as readonly unknown[];
     const row = typeof first === 'object' && first !== null && !Array.isArray(first);
