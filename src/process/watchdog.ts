@@ -1,6 +1,7 @@
 import { executionAsyncId } from 'node:async_hooks';
 import { Script } from 'node:vm';
 
+import { withoutNewTicks } from '../node-internals/host/tick-queue.ts';
 import { EndlessEventError } from '../sim/engine/endless-event.ts';
 import { START, TIMER } from '../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../sim/engine/guard.ts';
@@ -90,19 +91,16 @@ function within<T>(limitMs: number, work: () => T): { readonly value: T } | null
 /** Ticks that still wait would run in the host's next turn, and those that ask for another one for ever. */
 function dropJobs({ hosts }: Simulation, outside: number): void {
   for (const host of hosts) host.onUncaught = () => true;
-  const host = process as unknown as { _exiting: boolean };
-  const { _exiting: wasExiting } = host;
-  // Then Node takes no new ones.
-  host._exiting = true;
-  for (let areDone = false; !areDone;) {
-    try {
-      areDone = within(PART_MS, runPromiseJobs) !== null;
-    } catch {
-      // Its run is over: nobody is told.
+  withoutNewTicks(() => {
+    for (let areDone = false; !areDone;) {
+      try {
+        areDone = within(PART_MS, runPromiseJobs) !== null;
+      } catch {
+        // Its run is over: nobody is told.
+      }
+      leaveContexts(outside);
     }
-    leaveContexts(outside);
-  }
-  host._exiting = wasExiting;
+  });
 }
 
 function sentenceOf(simulation: Simulation, limitMs: number): string {

@@ -1,12 +1,11 @@
-import Module, { createRequire } from 'node:module';
+import { createRequire } from 'node:module';
 
+import { overrideRequire } from '../../node-internals/host/module-loading.ts';
 import { createSimTest } from '../testing/sim-test.ts';
 import { group, ignored } from './runner-stand-ins.ts';
 
 /** What test runners give a file beside `describe` and `expect`. */
 const IGNORED = ['test', 'it', 'beforeAll', 'beforeEach', 'afterAll', 'afterEach', 'jest', 'vi'];
-
-type Load = (request: string, ...rest: readonly unknown[]) => unknown;
 
 /**
  * Has a file that is only read find what its test runner would give it: as globals, and to `require`, which asks no module hooks.
@@ -36,12 +35,7 @@ export function standInForRunners(file: string): () => void {
     'node:test': Object.assign(() => undefined, runner),
     '@jest/globals': define({ ...runner }, 'expect', () => expectOf(require)),
   };
-  const internal = Module as unknown as { _load: Load };
-  const load = internal._load;
-  internal._load = (request, ...rest) => answers[request] ?? load.call(Module, request, ...rest);
-  return () => {
-    internal._load = load;
-  };
+  return overrideRequire(answers);
 }
 
 /** The project's own `expect`: what a test expects after its run is judged by it. */

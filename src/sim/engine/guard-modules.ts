@@ -1,3 +1,5 @@
+import { isStdio } from '../../node-internals/host/stdio.ts';
+
 type AnyFunction = (this: unknown, ...parts: unknown[]) => unknown;
 type Exports = Record<string, unknown>;
 
@@ -99,7 +101,7 @@ export function guardedModules(): Guarding {
     const original = owner[name];
     if (typeof original !== 'function') return null;
     const wrapper: AnyFunction = function (...parts) {
-      if (!isPrinting(this)) ask(label, wrapper, passes);
+      if (!isStdio(this)) ask(label, wrapper, passes);
       return Reflect.apply(original, this, parts);
     };
     // `promisify.custom`, `hrtime.bigint`, `name` and `length` hang on the function.
@@ -174,11 +176,6 @@ export function guardedModules(): Guarding {
   modules.syncBuiltinESMExports();
   for (const [name, original] of originals) owner[name] = original;
   return guarding;
-}
-
-/** Standard output and standard error may be sockets, too. */
-function isPrinting(self: unknown): boolean {
-  return (self as { readonly _isStdio?: boolean } | null | undefined)?._isStdio === true;
 }
 
 /** Some exports are getters. */

@@ -4,19 +4,20 @@ import type * as nodeFs from 'node:fs';
 import type * as nodeNet from 'node:net';
 import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
 
-import type { StreamSocketClass } from '../../node-internals/library/stream-socket.ts';
-import type { Clocks } from '../clocks.ts';
-import { moduleWith } from '../module-with.ts';
-import { rejectFeature } from '../refusals.ts';
-import type { Site } from '../site.ts';
-import { splitPem, type Pem } from './certificates.ts';
-import { SecureContexts } from './secure-contexts.ts';
+import type { StreamSocketClass } from '../node-internals/library/stream-socket.ts';
+import type { Clocks } from './clocks.ts';
+import { moduleWith } from './module-with.ts';
+import { rejectFeature } from './refusals.ts';
+import type { Site } from './site.ts';
+import { splitPem, type Pem } from '../node-internals/tls/certificates.ts';
+import { SecureContexts } from '../node-internals/tls/secure-contexts.ts';
 import {
   defineTlsSocket,
   type SimulatedTlsSocket,
   type TlsOptions,
   type TlsSocketClass,
-} from './tls-socket.ts';
+  readConnectedHost,
+} from '../node-internals/tls/tls-socket.ts';
 
 export interface TlsParts {
   readonly net: typeof nodeNet;
@@ -97,7 +98,7 @@ function parseConnectArguments(given: readonly unknown[]): TlsOptions {
 
 function verifyServer(socket: SimulatedTlsSocket, options: TlsOptions): void {
   const certificate = socket.getPeerCertificate(true);
-  const wrappedHost = (options.socket as { readonly _host?: string } | undefined)?._host;
+  const wrappedHost = readConnectedHost(options.socket);
   const name = options.servername || options.host || wrappedHost || 'localhost';
   const check = options.checkServerIdentity ?? hostTls.checkServerIdentity;
   // A server without a certificate is accepted, with a note in the summary.

@@ -3,7 +3,7 @@ import type * as nodeNet from 'node:net';
 import type { Duplex } from 'node:stream';
 import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
 
-import type { StreamSocketClass } from '../../node-internals/library/stream-socket.ts';
+import type { StreamSocketClass } from '../library/stream-socket.ts';
 import { buildChain, describeChain, parseCertificates, verifyChain } from './certificates.ts';
 import {
   createSslError,
@@ -67,6 +67,11 @@ export interface TlsSocketNeeds {
 interface SocketInternals {
   _handle: object | null;
   _writeGeneric(isMany: boolean, data: unknown, encoding: string, done: Done): void;
+}
+
+/** Returns the host name that was given to `socket.connect()`. */
+export function readConnectedHost(socket: unknown): string | undefined {
+  return (socket as { readonly _host?: string } | undefined)?._host;
 }
 
 const NO_KEYS = 'No keys are exchanged: turn channel binding off in the simulation.';

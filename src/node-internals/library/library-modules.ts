@@ -1,0 +1,152 @@
+import type * as nodeNet from 'node:net';
+
+import type { BindingSite } from './binding-site.ts';
+import { contextHooks } from './context-hooks.ts';
+import { createDiagnosticsChannels } from './diagnostics-channels.ts';
+import { EventLoop } from './event-loop.ts';
+import { processLibrary } from './ground.ts';
+import { httpBinding } from './http-binding.ts';
+import { http2Parts } from './http2-parts.ts';
+import { lazily } from './lazily.ts';
+import { namesBinding } from './names-binding.ts';
+import { hostBinding, readLibraryFile, type NodeLibrary } from './node-library.ts';
+import { streamSocketOf, type StreamSocketClass } from './stream-socket.ts';
+import { tcpBindings } from './tcp-binding.ts';
+import { TimersBinding } from './timers-binding.ts';
+import { zlibBinding } from './zlib-binding.ts';
+
+type Exports = Record<string, unknown>;
+
+/** What Node's library needs from its process. */
+export interface LibraryParts {
+  readonly process: NodeJS.Process;
+  readonly Date: DateConstructor;
+  readonly queueMicrotask: typeof queueMicrotask;
+  /** Raises an uncaught exception. */
+  readonly fail: (error: unknown) => void;
+  /** Loads a built-in module as the process sees it. */
+  readonly load: (name: string) => Exports;
+  /** Runs a CommonJS source with the globals of the process. */
+  readonly evaluate: (source: string, file: string) => Exports;
+}
+
+/** How `fetch` finds its connections. */
+interface Dispatching {
+  getGlobalDispatcher(): { readonly constructor: new () => object };
+  setGlobalDispatcher(dispatcher: object): void;
+}
+
+const UNDICI = 'internal/deps/undici/undici';
+const MODULES =
+  /^(?:diagnostics_channel|timers|zlib|net|dns|http|https|http2|_http_\w+)(?:\/promises)?$/;
+/** Bindings that programs may load, and that are the same in all processes. */
+const HOST_BINDINGS = ['uv', 'constants', 'natives', 'util', 'config'];
+
+/** The built-in modules of one process that are Node's own JavaScript on simulated bindings. */
+export class LibraryModules {
+  readonly timers: TimersBinding;
+  readonly loop: EventLoop;
+  /** Whether any diagnostics channel of the process has a subscriber. */
+  readonly hasSubscribers: () => boolean;
+  /** Makes timers and I/O carry `AsyncLocalStorage` contexts from now on. */
+  readonly trackContexts: () => void;
+  readonly #parts: LibraryParts;
+  readonly #library: NodeLibrary;
+  readonly #bindings: Exports;
+  readonly #http2: ReturnType<typeof http2Parts>;
+  /** `http` and `https`, once they are loaded. */
+  readonly #modulesWithAgents = new Set<Exports>();
+  #undici: Exports | null = null;
+  #useNewDispatcher: (() => void) | null = null;
+
+  constructor(site: BindingSite, parts: LibraryParts) {
+    const { process, queueMicrotask, load } = parts;
+    this.#parts = parts;
+    site.onMove(() => {
+      this.#forgetConnections();
+    });
+    const hooks = contextHooks();
+    this.trackContexts = hooks.track;
+    if (site.lines !== null) hooks.track();
+    const loop = new EventLoop(site, hooks.scope);
+    this.loop = loop;
+    this.timers = new TimersBinding(site, loop.phases);
+    const sockets = tcpBindings(site, loop);
+    this.#http2 = http2Parts(loop, sockets['stream_wrap'] as never, load);
+    this.#bindings = {
+      ...sockets,
+      cares_wrap: namesBinding(loop),
+      http_parser: httpBinding(loop),
+      zlib: zlibBinding(loop),
+      ...this.#http2.bindings,
+    };
+    const channels = createDiagnosticsChannels(parts.fail);
+    this.hasSubscribers = channels.hasSubscribers;
+    this.#library = processLibrary({
+      bindings: { ...this.#bindings, ...channels.bindings, timers: this.timers },
+      modules: {
+        'internal/async_hooks': hooks.module,
+        'internal/process/task_queues': {
+          queueMicrotask,
+          nextTick: process.nextTick.bind(process),
+        },
+        [UNDICI]: lazily(() => this.loadUndici()),
+        tls: lazily(() => load('tls')),
+        ...this.#http2.modules,
+      },
+      process,
+      utilities: channels.utilities,
+      language: { ...channels.language, Date: parts.Date },
+    });
+    this.timers.use(this.#library.require('internal/timers') as never);
+    // Node.js caches this text behind a timer, so a process that is reused in another run would start with a stale date.
+    (this.#library.require('internal/http') as Exports)['utcDate'] = () =>
+      new parts.Date().toUTCString();
+  }
+
+  /** Returns undefined if the built-in module is not one of these. */
+  require(name: string): object | undefined {
+    if (!MODULES.test(name)) return undefined;
+    const load = (): Exports => this.#library.require(name) as Exports;
+    if (name === 'http2') return this.#http2.whenUsed(load);
+    if (name === 'http' || name === 'https') this.#modulesWithAgents.add(load());
+    return load();
+  }
+
+  /** `process.binding`, in which old packages look for sockets. */
+  binding(name: string): unknown {
+    const own =
+      this.#bindings[name] ?? (HOST_BINDINGS.includes(name) ? hostBinding(name) : undefined);
+    if (own === undefined) throw new Error(`No such module: ${name}`);
+    return own;
+  }
+
+  /** Loads the implementation of `fetch`. */
+  loadUndici(): Exports {
+    if (this.#undici !== null) return this.#undici;
+    this.#undici = this.#parts.evaluate(readLibraryFile(UNDICI), `node:${UNDICI}.cjs`);
+    const dispatching = this.#undici as unknown as Dispatching;
+    const Dispatcher = dispatching.getGlobalDispatcher().constructor;
+    this.#useNewDispatcher = () => {
+      dispatching.setGlobalDispatcher(new Dispatcher());
+    };
+    return this.#undici;
+  }
+
+  /** Defines the class that turns any stream into a `net.Socket`. */
+  defineStreamSocket(net: typeof nodeNet): StreamSocketClass {
+    return streamSocketOf(net, this.#bindings['stream_wrap'] as never);
+  }
+
+  /** Drops the keep-alive connections of the previous run. */
+  #forgetConnections(): void {
+    for (const { globalAgent } of this.#modulesWithAgents)
+      Object.assign(globalAgent as object, {
+        sockets: {},
+        freeSockets: {},
+        requests: {},
+        totalSocketCount: 0,
+      });
+    this.#useNewDispatcher?.();
+  }
+}
