@@ -41,7 +41,7 @@ export function exitForError(error: unknown): number {
     tell(message);
     return EXIT.usage;
   }
-  if (name === 'EndlessEventError') {
+  if (name === 'EndlessEventError' || name === 'UnsupportedFeatureError') {
     tell(`? INCONCLUSIVE  ${message}`);
     return EXIT.inconclusive;
   }

@@ -16,6 +16,7 @@ import { ServiceActivity, type ServiceSetup } from './service-activity.ts';
 import { listIgnoredSettings } from './service-environment.ts';
 import type { Kernel, Watched } from './service-watch.ts';
 import { parseDurationUs } from './units.ts';
+import { UnsupportedFeatureError } from './unsupported-feature-error.ts';
 
 /** An unmodified program of Node's: what `node` is given, and in which surroundings. */
 export interface Service {
@@ -100,8 +101,17 @@ function loadInside(): void {
   loading.push(
     import('../process/inside.ts').then((loaded) => {
       inside = loaded;
-    }),
+    }, rejectRuntime),
   );
+}
+
+/** The service runtime reads Node's own library while it loads, so a new release or a flag can break it. */
+function rejectRuntime(error: unknown): never {
+  const feature = `Node.js ${process.version}`;
+  const message =
+    `splitbrain cannot run services on ${feature}: its runtime failed to load (${String(error)}). ` +
+    'Update splitbrain, use a supported release, or remove flags that change built-in objects, such as --frozen-intrinsics.';
+  throw new UnsupportedFeatureError([{ node: '', feature, message }]);
 }
 
 /** A server of the catalogue, by its name there. */

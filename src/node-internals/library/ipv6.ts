@@ -1,4 +1,11 @@
+import { SocketAddress } from 'node:net';
+
 const GROUPS = 8;
+
+/** Returns the shortest spelling of an IPv6 address: `::` for `::0`. */
+export function normalizeIpv6(address: string): string {
+  return new SocketAddress({ address, family: 'ipv6' }).address;
+}
 
 /** Parses an IPv6 address that `net.isIPv6` has accepted into its 16 bytes. */
 export function parseIpv6(address: string): Buffer {

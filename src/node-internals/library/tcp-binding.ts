@@ -11,6 +11,7 @@ import type { TcpListener } from '../../sim/tcp/tcp-listener.ts';
 import { KEEP_ALIVE_DEFAULTS, LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
 import type { BindingSite } from './binding-site.ts';
 import type { EventLoop } from './event-loop.ts';
+import { normalizeIpv6 } from './ipv6.ts';
 import { createPipeBinding } from './pipe-binding.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
 import { errorNumber } from './uv.ts';
@@ -100,7 +101,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     }
 
     bind6(address: string, port?: number, flags?: number): number {
-      return this.bind(address, port, flags);
+      return this.bind(normalizeIpv6(address), port, flags);
     }
 
     listen(backlog: number): number {
@@ -137,7 +138,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     }
 
     connect6(request: Request, address: string, port: number): number {
-      return this.connect(request, address, port);
+      return this.connect(request, normalizeIpv6(address), port);
     }
 
     /** An agent of HTTP gives the connection to the next request. */

@@ -1,0 +1,27 @@
+import { join } from 'node:path';
+
+import { defineConfig } from 'vitest/config';
+
+import { plainExports } from '../tools/plain-exports.mjs';
+import { toldFields } from '../tools/told-fields.mjs';
+
+const SOURCE = join(import.meta.dirname, '../src');
+
+/** `npm run test:services`: the tests that depend on the Node.js release. `.ci/run` repeats them on each supported one. */
+export default defineConfig({
+  plugins: [toldFields(SOURCE), plainExports(SOURCE)],
+  test: {
+    pool: 'forks',
+    maxWorkers: 2,
+    isolate: false,
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    reporters: ['default'],
+    include: [
+      'test/node-internals/**/*.test.ts',
+      'test/process/**/*.test.ts',
+      'test/packages/packages.long.test.ts',
+    ],
+    exclude: ['**/node_modules/**', 'test/process/{endless,memory}.long.test.ts'],
+  },
+});
