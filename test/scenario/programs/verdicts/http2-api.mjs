@@ -1,0 +1,10 @@
+import { createSecureServer } from 'node:http2';
+
+const { STATUS = 200, GRPC_STATUS } = process.env;
+createSecureServer({})
+  .on('stream', (stream) => {
+    stream.respond({ ':status': Number(STATUS) }, { waitForTrailers: GRPC_STATUS !== undefined });
+    stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': GRPC_STATUS }));
+    stream.end('reply');
+  })
+  .listen(443);

@@ -1,0 +1,68 @@
+import { stringify } from 'yaml';
+
+import { compileScenario } from '../../src/scenario/compile.ts';
+import { simulation, type SimulationDefinition } from '../../src/scenario/own-simulation.ts';
+import { outcomeOf } from '../../src/scenario/run-result.ts';
+import { runScenario } from '../../src/scenario/run.ts';
+import { summarizeServices } from '../../src/scenario/service-summary.ts';
+import { servicesReady, type Service, type ServiceClient } from '../../src/scenario/services.ts';
+import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+
+export type Client = (client: ServiceClient) => Promise<void>;
+export type Definition = Omit<SimulationDefinition, 'name'>;
+
+export const locate = (file: string): URL => new URL(`programs/verdicts/${file}`, import.meta.url);
+
+export function createService(file: string, env: Record<string, string | number> = {}): Service {
+  const texts = Object.entries(env).map(([name, value]) => [name, String(value)] as const);
+  return { entry: locate(file), env: Object.fromEntries(texts) };
+}
+
+export const withApi = (
+  env: Record<string, string | number> = {},
+): Pick<Definition, 'services'> => ({
+  services: { api: createService('api.mjs', env) },
+});
+
+/** A client that sends requests such as `GET /items`, and ignores how they end. */
+export function sendAll(...requests: string[]): Client {
+  return async ({ http, wait }) => {
+    await wait('100ms');
+    for (const request of requests) {
+      const [method, path] = request.split(' ') as [string, string];
+      await http[method.toLowerCase() as 'get']('api', path).catch(() => null);
+    }
+  };
+}
+
+/** A client that records three requests for an id under this operation name. */
+export function recordIds(name: string): Client {
+  return async ({ http, record, wait }) => {
+    for (let turn = 0; turn < 3; turn += 1) {
+      await wait('300ms');
+      const operation = record(name);
+      const response = await http.post('api', '/id').catch(() => null);
+      if (response === null) operation.info();
+      else operation.ok(response.body);
+    }
+  };
+}
+
+/** Runs seed 1. `problems` has every property that does not hold, with its advice. */
+export async function runServices(definition: Definition) {
+  const { protocol, scenario } = simulation({ name: 'test', duration: '2s', ...definition });
+  await servicesReady();
+  const compiled = compileScenario(stringify(scenario), 'test.yaml', { test: protocol });
+  const result = await inHostTurn(() => runScenario(compiled, { seed: '1' }));
+  return {
+    outcome: outcomeOf(result.properties),
+    problems: result.properties
+      .filter(({ verdict }) => verdict !== 'holds')
+      .map(({ name, verdict, sentence, because }) =>
+        [`${name} ${verdict}:`, sentence, ...because].join(' '),
+      )
+      .join('\n'),
+    notes: result.notes.map(({ message }) => message),
+    summary: summarizeServices(result.world.simulation),
+  };
+}
