@@ -80,7 +80,8 @@ const STEP_EVENTS = 20_000;
 
 /** Repeats the seed without faults if only that can decide `services-return`. */
 function* judgeRestarts(result: RunResult, options: RunOptions): Generator<NextStep, RunResult> {
-  const isAsked = options.judgeRestarts !== false && options.untilEvent === undefined;
+  const isAsked =
+    options.judgeRestarts !== false && result.events < (options.untilEvent ?? Infinity);
   const exits = isAsked ? listExitsAfterRestart(result) : [];
   if (exits.length === 0) return result;
   const faultFree = new RunUnderWay(result.scenario, { seed: options.seed, schedule: [] });

@@ -1,8 +1,10 @@
 import type { NodeActivity } from '../process/node-activity.ts';
 import type { RunNote } from '../sim/engine/limits.ts';
+import type { RunResult } from './run-result.ts';
 import { ServiceActivity } from './service-activity.ts';
 import type { World } from './world.ts';
 
+const UNFINISHED_CLIENTS = 'unfinished-clients';
 const MAX_NAMED_CLIENTS = 8;
 const MAX_LOG_LINE_LENGTH = 200;
 
@@ -21,17 +23,14 @@ export function listServiceNotes({ simulation, scenario }: World): RunNote[] {
 }
 
 function listExitNotes(activity: ServiceActivity): RunNote[] {
-  const { failures } = activity.simulation;
-  return (
-    activity
-      .listExits(activity.services)
-      // The report of `no-exceptions` says more about the first crash.
-      .filter(({ event }) => event !== failures[0]?.event)
-      .map(({ node, code, isFinal, lastLogLine }) => ({
-        kind: 'service-exited',
-        message: `${node} exited with code ${code}${isFinal ? ' and was not restarted' : ''}.${quoteLogLine(lastLogLine)}`,
-      }))
-  );
+  const [crash] = activity.simulation.failures;
+  // The report of `no-exceptions` says more about the first crash.
+  const exits = activity.listExits(activity.services).filter(({ event }) => event !== crash?.event);
+  const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
+  return [...lastExits.values()].map(({ node, code, isFinal, lastLogLine }) => ({
+    kind: 'service-exited',
+    message: `${node} exited with code ${code}${isFinal ? ' and was not restarted' : ''}.${quoteLogLine(lastLogLine)}`,
+  }));
 }
 
 /** A sentence with a leading space, or nothing if the service logged nothing. */
@@ -80,6 +79,19 @@ function listUnfinishedNotes(activity: ServiceActivity): RunNote[] {
   const more = names.length - MAX_NAMED_CLIENTS;
   const clients =
     names.slice(0, MAX_NAMED_CLIENTS).join(', ') + (more > 0 ? ` and ${more} more` : '');
-  const message = `${clients} did not finish before the run ended. If a check was still to come, increase \`duration\`.`;
-  return [{ kind: 'unfinished-clients', message }];
+  return [createUnfinishedNote(clients)];
+}
+
+function createUnfinishedNote(clients: string): RunNote {
+  const message = `${clients} did not finish. If a check was still to come, increase \`duration\`.`;
+  return { kind: UNFINISHED_CLIENTS, message };
+}
+
+/** A run's notes with one note for each unfinished client, because their set differs by seed. */
+export function listNotesForSum({ notes, world }: RunResult): RunNote[] {
+  return notes.flatMap((note) =>
+    note.kind === UNFINISHED_CLIENTS
+      ? ServiceActivity.find(world.simulation)!.listUnfinishedClients().map(createUnfinishedNote)
+      : [note],
+  );
 }

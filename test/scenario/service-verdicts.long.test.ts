@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { http as mock, redis } from '../../src/services.ts';
+import { CERTIFICATE, KEY } from '../process/http2/certificate.ts';
 import {
   createService,
   locate,
@@ -28,7 +29,7 @@ function fetchAll(...urls: string[]): Client {
 }
 
 const overHttp2 = (env: Record<string, number>): Definition => ({
-  services: { api: createService('http2-api.mjs', env) },
+  services: { web: createService('http2-api.mjs', { ...env, CERTIFICATE, KEY }) },
   clients: { entry: locate('http2-client.mjs') },
 });
 
@@ -210,7 +211,7 @@ describe('the summary', () => {
     };
     const { outcome, notes } = await runServices({ ...withApi(), clients: 2, client });
     expect(outcome).toBe('passed');
-    expect(notes).toEqual([expect.stringMatching(/^client2 did not finish before the run ended/)]);
+    expect(notes).toEqual([expect.stringMatching(/^client2 did not finish\./)]);
   });
 
   it('names the service that a localhost URL was meant for', async () => {

@@ -52,6 +52,14 @@ it('waits for the rest of a body, but not on an upgraded connection', () => {
   });
 });
 
+it.each([1, Infinity])('skips TLS handshake records in pieces of %d bytes', (pieceBytes) => {
+  const record = '\x16\x03\x03\x00\x02{}';
+  const [request, response] = ['GET / HTTP/1.1\r\n\r\n', 'HTTP/1.1 503 Busy\r\n\r\n'];
+  expect(read(record + record + request, record + response, pieceBytes).seen).toEqual([
+    'GET / 503',
+  ]);
+});
+
 it('tells other protocols from HTTP and from a connection without data', () => {
   expect(read('GET key\r\n', '$1\r\nx\r\n')).toMatchObject({ seen: [], isOtherProtocol: true });
   expect(read('', 'the server speaks first').isOtherProtocol).toBe(true);

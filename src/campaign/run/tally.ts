@@ -1,4 +1,5 @@
 import type { PropertyVerdict, RunResult } from '../../scenario/run-result.ts';
+import { listNotesForSum } from '../../scenario/service-notes.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
 import { addFigures, mergeFigures, type FigureTallies } from './figure-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
@@ -150,7 +151,8 @@ export function addReport(
     addCounts((tally.operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 }), counts);
   addFaults(tally.faults, result.faults);
   addMarks(tally.marks, report.marks);
-  addLimits(tally, scenario, report.seed, result);
+  const { unsupported } = result;
+  addLimits(tally, scenario, report.seed, { unsupported, notes: listNotesForSum(result) });
   mergeCoverage(tally, measureCoverage(scenario, result));
   addVerdicts(tally.verdicts, scenario, result.properties);
   if (report.figures !== undefined)

@@ -1,6 +1,7 @@
 import { isConsistencyLevel } from '../../checker/lattice/consistency.ts';
 import { INFERRED_MODEL, UNCHECKED_HISTORY } from '../../scenario/infer-model.ts';
 import { COVERAGE } from '../../scenario/property-names.ts';
+import { listNotesForSum } from '../../scenario/service-notes.ts';
 import type { RunNote } from '../../sim/engine/limits.ts';
 import {
   listCoverageGaps,
@@ -24,7 +25,9 @@ export class TestCoverage {
   /** The notes of a run, without those about a model that the body has made unnecessary. */
   listNotes({ world, result }: Attempt): RunNote[] {
     const omitted = world.hasReadHistory ? [INFERRED_MODEL, UNCHECKED_HISTORY] : [];
-    return (result?.notes ?? []).filter(({ kind }) => !omitted.includes(kind));
+    return (result === null ? [] : listNotesForSum(result)).filter(
+      ({ kind }) => !omitted.includes(kind),
+    );
   }
 
   add({ world, result }: Attempt): void {

@@ -1,11 +1,9 @@
 import { PREFACE } from '../http2/frames.ts';
 import type { Exchange, ExchangeReader } from './exchange.ts';
+import { HandshakeFilter } from './handshake-filter.ts';
 import { Http1Exchanges } from './http1-exchanges.ts';
 import { Http2Exchanges } from './http2-exchanges.ts';
 
-/** A simulated TLS connection starts with two handshake records from the client and one from the server. Plain text follows. */
-const TLS_HANDSHAKE = Buffer.from([0x16, 3, 3]);
-const TLS_HEADER_BYTES = 5;
 const HTTP1_START = /^[A-Z-]+ \S+ HTTP\/1\.[01]\r\n/;
 const INCOMPLETE_HTTP1_START = /^[A-Z-]*(?: \S*(?: [HTP/1.0]*\r?)?)?$/;
 const MAX_START_BYTES = 65_536;
@@ -20,8 +18,8 @@ export class ConnectionReader {
   #early: Buffer = Buffer.alloc(0);
   #hasData = false;
   #isTls = false;
-  /** What has arrived of the server's TLS handshake. Null: none is expected. */
-  #handshake: Buffer | null = null;
+  readonly #sentHandshake = new HandshakeFilter();
+  readonly #receivedHandshake = new HandshakeFilter();
 
   constructor(onRequest: (exchange: Exchange) => void) {
     this.#onRequest = onRequest;
@@ -38,13 +36,17 @@ export class ConnectionReader {
   }
 
   sent(bytes: Uint8Array): void {
-    if (this.#http === null) this.#recognize(Buffer.concat([this.#start, bytes]));
-    else if (this.#http !== 'no') this.#http.sent(asBuffer(bytes));
+    if (this.#http === 'no') return;
+    const data = this.#sentHandshake.filter(asBuffer(bytes));
+    if (data.length === 0) return;
+    this.#hasData = true;
+    if (this.#http === null) this.#recognize(Buffer.concat([this.#start, data]));
+    else this.#http.sent(data);
   }
 
   received(bytes: Uint8Array): void {
     if (this.#http === 'no') return;
-    const data = this.#skipHandshake(asBuffer(bytes));
+    const data = this.#receivedHandshake.filter(asBuffer(bytes));
     if (data.length === 0) return;
     this.#hasData = true;
     if (this.#http !== null) this.#http.received(data);
@@ -53,12 +55,6 @@ export class ConnectionReader {
   }
 
   #recognize(start: Buffer): void {
-    if (start.subarray(0, TLS_HANDSHAKE.length).equals(TLS_HANDSHAKE)) {
-      if (!this.#isTls) this.#handshake = Buffer.alloc(0);
-      this.#isTls = true;
-      return;
-    }
-    this.#hasData = true;
     const text = start.toString('latin1', 0, MAX_START_BYTES);
     const preface = PREFACE.toString('latin1');
     if (text.startsWith(preface))
@@ -76,14 +72,6 @@ export class ConnectionReader {
     this.#http = reader;
     reader.sent(start);
     reader.received(this.#early);
-  }
-
-  #skipHandshake(bytes: Buffer): Buffer {
-    if (this.#handshake === null) return bytes;
-    const all = Buffer.concat([this.#handshake, bytes]);
-    const end = all.length < TLS_HEADER_BYTES ? Infinity : TLS_HEADER_BYTES + all.readUInt16BE(3);
-    this.#handshake = all.length < end ? all : null;
-    return all.subarray(Math.min(end, all.length));
   }
 }
 

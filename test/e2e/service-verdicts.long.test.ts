@@ -1,0 +1,60 @@
+import { fileURLToPath } from 'node:url';
+
+import { afterEach, beforeEach, expect, it } from 'vitest';
+
+import { locate } from '../scenario/service-runs.ts';
+import { Workshop } from './cli.ts';
+
+let shop: Workshop;
+
+beforeEach(() => {
+  shop = new Workshop();
+});
+afterEach(() => {
+  shop.remove();
+});
+
+const quotePath = (file: string): string => JSON.stringify(fileURLToPath(locate(file)));
+
+it('exits with 2 for a service that only fails, until the file expects the status', () => {
+  const scenario = `name: api
+services:
+  api: { entry: ${quotePath('api.mjs')}, env: { POST: 409 } }
+clients: { entry: ./client.mjs }
+model: none
+`;
+  shop.write('api.yaml', scenario);
+  shop.write(
+    'client.mjs',
+    `export async function client({ http, record, wait }) {
+  await wait('100ms');
+  record('reserve').ok((await http.post('api', '/seats')).status);
+  await wait('1m');
+}`,
+  );
+  const failing = shop.spawned(['run', 'api.yaml']);
+  expect(failing.code).toBe(2);
+  expect(failing.stdout).toContain('1 request answered (4xx: 1)');
+  expect(failing.stdout).toContain('Note: client1 did not finish.');
+  shop.write('api.yaml', `${scenario}expectedStatuses: [409]\n`);
+  const expected = shop.spawned(['run', 'api.yaml', '--json']);
+  expect(expected.code).toBe(0);
+  expect(JSON.parse(expected.stdout)).toMatchObject({
+    runs: [{ services: { responses: { '4xx': 1 }, unfinishedClients: ['client1'], exits: [] } }],
+  });
+});
+
+it('shrinks the faults of a worker that does not come back', () => {
+  shop.write(
+    'worker.yaml',
+    `name: worker
+services:
+  worker: { entry: ${quotePath('worker.mjs')}, env: { GIVES_UP: 0 } }
+faults:
+  - { id: nap, kind: pause, target: worker, at: 150ms, for: 10ms }
+  - { id: crash, kind: kill, target: worker, at: 450ms, for: 100ms }
+duration: 1s
+`,
+  );
+  expect(shop.spawned(['shrink', 'worker.yaml', '--seed', '1']).stdout).toContain('faults 2 -> 1');
+});
