@@ -1,0 +1,76 @@
+import { mkdirSync, readFileSync } from 'node:fs';
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+
+import { requireBuild, Workshop } from './cli.ts';
+
+const workshop = new Workshop();
+const scenario = (entry: string): string =>
+  `name: ${entry}\nservices:\n  api: { entry: ./${entry}.cjs }\nduration: 1s\n`;
+
+beforeAll(() => {
+  requireBuild();
+  mkdirSync(workshop.path('node_modules/metrics'), { recursive: true });
+  workshop.write(
+    'node_modules/metrics/index.js',
+    "try { require('dgram').createSocket('udp4'); } catch {}",
+  );
+  workshop.write('probe.cjs', "require('metrics'); setInterval(() => {}, 1e5);");
+  workshop.write('probe.YAML', scenario('probe'));
+  workshop.write(
+    'sometimes.cjs',
+    "require('./probe.cjs'); if (Math.random() < 0.5) require('cluster').fork();",
+  );
+  workshop.write('sometimes.yaml', scenario('sometimes'));
+});
+afterAll(() => {
+  workshop.remove();
+});
+
+test('a package that tests for a feature and falls back passes with a note, from a .YAML file', () => {
+  const { code, stdout } = workshop.spawned(['run', 'probe.YAML']);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
+    'Note: api uses dgram.createSocket at probe.cjs:1 through the package metrics',
+  );
+  expect(code).toBe(0);
+});
+
+test('a campaign in which some seeds reach a limit exits with 2, and every output names it', () => {
+  const fuzz = workshop.spawned([
+    'fuzz',
+    'sometimes.yaml',
+    '--seeds',
+    '8',
+    '--workers',
+    '1',
+    '--json',
+  ]);
+  const result = JSON.parse(fuzz.stdout) as { passed: number; inconclusive: number };
+  expect(fuzz.code).toBe(2);
+  expect(result.passed).toBeGreaterThan(0);
+  expect(result).toMatchObject({
+    failed: 0,
+    unsupported: [{ feature: 'cluster.fork', runs: result.inconclusive }],
+    notes: [{ kind: 'unsupported-call', runs: 8 }],
+  });
+
+  workshop.write('fuzz.json', fuzz.stdout);
+  const merged = workshop.spawned(['merge', 'fuzz.json', '--junit', 'junit.xml']);
+  expect(merged.code).toBe(2);
+  for (const text of [merged.stdout, readFileSync(workshop.path('junit.xml'), 'utf8')]) {
+    expect(text).toContain('cluster.fork');
+    expect(text).toContain('Note: api uses dgram.createSocket');
+  }
+});
+
+test.each([
+  ['show showcase --why violation --node n1', '--node has no effect together with --why'],
+  ['replay showcase --step --json', '--json has no effect together with --step'],
+  ['fuzz showcase --no-state --resume', '--resume has no effect together with --no-state'],
+  ['list --bugs --presets', '--presets has no effect together with --bugs'],
+  ['export showcase --format edn --table faults', '--table has no effect on --format edn'],
+])('a flag that would be ignored is rejected: %s', async (line, message) => {
+  const { code, stderr } = await workshop.cli(line.split(' '));
+  expect(stderr).toContain(message);
+  expect(code).toBe(64);
+});

@@ -1,0 +1,129 @@
+import { join } from 'node:path';
+
+import { describe, expect, test } from 'vitest';
+
+import { addLimits, mergeLimits, type LimitTally } from '../../src/campaign/run/limit-tally.ts';
+import { PLAIN } from '../../src/report/format.ts';
+import { runJson } from '../../src/report/run-json.ts';
+import { runText } from '../../src/report/run-text.ts';
+import { outcomeOf, type RunResult } from '../../src/scenario/run-result.ts';
+import type { Service } from '../../src/scenario/services.ts';
+import { simulate } from '../../src/scenario/simulate.ts';
+import { UnsupportedFeatureError } from '../../src/scenario/unsupported-feature-error.ts';
+import type { NodeEnv } from '../../src/sim/engine/env.ts';
+import { IncarnationEnv } from '../../src/sim/engine/node-env.ts';
+import type { Recorder } from '../../src/protocols/recorder.ts';
+import { runServices } from './run-services.ts';
+
+const entry = join(import.meta.dirname, 'programs', 'limits.cjs');
+const service = (mode: string): Service => ({ entry, argv: [mode] });
+const run = (mode: string): Promise<RunResult> =>
+  runServices({ services: { api: service(mode) }, duration: '1s' });
+const summarize = (result: RunResult): string =>
+  runText(result, PLAIN, false, '').join(' ').replaceAll(/\s+/g, ' ');
+
+function rejectIn(env: NodeEnv): void {
+  const use = { node: env.name, feature: 'UDP', message: 'UDP is not simulated.' };
+  IncarnationEnv.hostOf(env).simulation.limits.reject(use);
+}
+
+describe('an unsupported feature', () => {
+  test.each([
+    ['worker-at-start', 'worker_threads.Worker at test/scenario/programs/limits.cjs:15'],
+    ['worker-caught', 'worker_threads.Worker'],
+    ['worker-then-crash', 'worker_threads.Worker'],
+    ['spawn-unhandled', 'child_process.spawn (convert)'],
+    ['exec-then-crash', 'child_process.execSync (git)'],
+  ])('makes the run inconclusive and is not blamed on the service: %s', async (mode, text) => {
+    const result = await run(mode);
+    expect(outcomeOf(result.properties)).toBe('inconclusive');
+    expect(summarize(result)).toContain(`api uses ${text}`);
+    expect(summarize(result)).not.toMatch(/crashed|does not start/);
+    expect(runJson(result, '')).toMatchObject({ exceptions: [], unsupported: [{ node: 'api' }] });
+  });
+
+  test('does not hide a crash that came before it', async () => {
+    const result = await runServices({
+      services: { api: service('worker-caught'), other: service('crash-early') },
+      duration: '1s',
+    });
+    expect(outcomeOf(result.properties)).toBe('failed');
+    expect(summarize(result)).toContain('other crashed: Error: a bug of the service');
+    expect(summarize(result)).toContain('api uses worker_threads.Worker');
+  });
+
+  test.each([
+    ['before', 100_000, 'failed'],
+    ['after', 300_000, 'inconclusive'],
+  ])('with a stale read %s it, the run is judged accordingly', async (_, readAtUs, outcome) => {
+    const client = (env: NodeEnv, record: Recorder) => ({
+      onStart: () => {
+        record('write', 'x', 1).ok();
+        env.setTimer('read', readAtUs);
+        env.setTimer('limit', 200_000);
+      },
+      onTimer: (name: string) => {
+        if (name === 'read') record('read', 'x').ok(2);
+        else rejectIn(env);
+      },
+    });
+    const result = await runServices({
+      nodes: { server: () => ({}), client },
+      clients: ['client'],
+      model: 'register',
+    });
+    expect(outcomeOf(result.properties)).toBe(outcome);
+  });
+
+  test('is thrown by simulate()', () => {
+    const node = (env: NodeEnv) => ({
+      onStart: () => {
+        rejectIn(env);
+      },
+    });
+    expect(() => simulate({ seed: '1', nodes: { node }, durationUs: 1000 })).toThrow(
+      UnsupportedFeatureError,
+    );
+  });
+});
+
+describe('a program that is looked for at startup', () => {
+  test('leaves a note in a run that passes', async () => {
+    const result = await run('probe');
+    expect(outcomeOf(result.properties)).toBe('passed');
+    expect(summarize(result)).toContain('Note: api uses child_process.execSync (git)');
+  });
+
+  test('does not hide a later bug', async () => {
+    expect(outcomeOf((await run('probe-then-crash')).properties)).toBe('failed');
+  });
+});
+
+test('flags without an effect on behaviour leave a note', async () => {
+  const env = { NODE_OPTIONS: '--max_old_space_size 4096 --enable-source-maps' };
+  const result = await runServices({
+    services: { api: { ...service('idle'), env } },
+    duration: '1s',
+  });
+  expect(outcomeOf(result.properties)).toBe('passed');
+  expect(summarize(result)).toContain('--max-old-space-size in NODE_OPTIONS, --enable-source-maps');
+});
+
+test('limits of a campaign add up to the same tally in any order', () => {
+  const parts = ['10', '9', '2'].map((seed) => {
+    const part: LimitTally = {};
+    addLimits(part, 'shop', seed, {
+      unsupported: seed === '2' ? [] : [{ node: 'api', feature: 'UDP', message: `seed ${seed}` }],
+      notes: [{ kind: 'ignored-setting', message: 'no effect' }],
+    });
+    return part;
+  });
+  for (const order of [parts, parts.toReversed()]) {
+    const total: LimitTally = {};
+    for (const part of order) mergeLimits(total, part);
+    expect(total).toMatchObject({
+      unsupported: [{ feature: 'UDP', runs: 2, seed: '9', message: 'seed 9' }],
+      notes: [{ runs: 3, seed: '2' }],
+    });
+  }
+});
