@@ -61,7 +61,7 @@ const uses = {
 
   'postgres-tls': () => postgres({ ssl: true }),
   'postgres-tls-preferred': () =>
-    require('postgres')('postgres://postgres@db', { ssl: 'prefer' })`select 1`,
+    require('postgres').default('postgres://postgres@db', { ssl: 'prefer' })`select 1`,
   'postgres-extension': async () => (await postgres()).query('create extension postgis'),
   'postgres-beside-transaction': async () => {
     await (await postgres()).query('begin');
@@ -73,7 +73,9 @@ const uses = {
   },
   'postgres-overlap': async () => {
     const clients = [await postgres(), await postgres()];
-    await Promise.all(clients.map((client) => client.query('begin').then(() => client.query('commit'))));
+    await Promise.all(
+      clients.map((client) => client.query('begin').then(() => client.query('commit'))),
+    );
   },
   'postgres-in-turn': async () => {
     for (const client of [await postgres(), await postgres()]) {
