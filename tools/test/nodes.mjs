@@ -1,5 +1,6 @@
 // Runs the built command line on every supported Node major and compares the trace hashes. The other Nodes come from conda-forge, by
 // micromamba, into a temporary folder: nothing is added to the project.
+// Paths of binaries, as arguments or in SPLITBRAIN_TEST_NODES, replace those.
 // Run by `npm run test:nodes` after a build; ends with `N passed, N failed`; exit 1 on a mismatch, 69 without binaries.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -7,7 +8,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const WANTED = ['20.19', '22', '24'];
+import { readGivenBinaries } from './node-binaries.mjs';
+
+const WANTED = ['20.19', '22', '24', '26'];
 const RUNS = [
   ['default-faults', '1'],
   ['default-faults', '2'],
@@ -68,7 +71,9 @@ function main() {
   }
   const nodes = [{ name: `${process.version} (this)`, binary: process.execPath }];
   const missing = [];
-  for (const version of WANTED) {
+  const given = readGivenBinaries();
+  for (const binary of given ?? []) nodes.push({ name: versionOf(binary), binary });
+  for (const version of given === null ? WANTED : []) {
     if (process.version.startsWith(`v${version.split('.')[0]}.`)) continue;
     try {
       const binary = fetchNode(version);
