@@ -90,7 +90,9 @@ export class ServiceProcess implements NodeProgram {
           this.#life.signal(name);
         },
         reject: (feature, advice) => rejectFeature(site, feature, advice),
-        builtIn: (name) => this.#builtIns.load(name),
+        // The module graph has the process's own `node:module`.
+        builtIn: (name) =>
+          name === 'module' ? this.#graph.require(name, entry) : this.#builtIns.load(name),
         binding: (name) => this.#builtIns.binding(name),
       },
     );

@@ -49,15 +49,19 @@ test('saving what was read loses visits, adding in the database does not', () =>
   expect(fuzz(`${visits}:visits-mended`, 5)).toContain('5 passed, 0 failed');
 });
 
-/** Here are the packages that the example needs. */
-const copied = ['tickets', 'tickets.sim.js'];
+/** The example needs the packages that are installed here. Tests that run meanwhile assert that all but `.splitbrain` is unchanged. */
+const copy = join(project, '.splitbrain/example');
 afterAll(() => {
-  for (const name of copied) rmSync(join(project, name), { recursive: true, force: true });
+  rmSync(copy, { recursive: true, force: true });
 });
 
 test('two replicas sell a seat twice, unless one statement looks and takes', () => {
-  for (const name of copied)
-    cpSync(join(project, '../../examples', name), join(project, name), { recursive: true });
-  expect(fuzz('test/packages/tickets.sim.js:tickets', 3)).toContain('Lost update');
-  expect(fuzz('test/packages/tickets.sim.js:tickets-mended', 5)).toContain('5 passed, 0 failed');
+  for (const name of ['tickets', 'tickets.sim.js'])
+    cpSync(join(project, '../../examples', name), join(copy, name), { recursive: true });
+  expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets', 3)).toContain(
+    'Lost update',
+  );
+  expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets-mended', 5)).toContain(
+    '5 passed, 0 failed',
+  );
 });
