@@ -63,6 +63,16 @@ test('a campaign in which some seeds reach a limit exits with 2, and every outpu
   }
 });
 
+test('a pinned failure is not reported as fixed when its run stops at a limit', () => {
+  workshop.write('pinned.yaml', scenario('pinned'));
+  workshop.write('pinned.cjs', "setTimeout(() => { throw new Error('bug'); }, 100);");
+  expect(workshop.spawned(['corpus', 'add', 'pinned.yaml', '--expect', 'holds']).code).toBe(0);
+  workshop.write('pinned.cjs', "require('cluster').fork();");
+  const { code, stdout } = workshop.spawned(['corpus', 'verify']);
+  expect(stdout).toContain('not simulated. api uses cluster.fork');
+  expect(code).toBe(2);
+});
+
 test.each([
   ['show showcase --why violation --node n1', '--node has no effect together with --why'],
   ['replay showcase --step --json', '--json has no effect together with --step'],

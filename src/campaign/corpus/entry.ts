@@ -30,7 +30,7 @@ const expectation = z.strictObject({
 /** The second file of a corpus entry, `<name>.expect.json`; the first is an ordinary scenario, `<name>.yaml`. */
 export type Expectation = z.infer<typeof expectation>;
 
-export type CorpusStatus = 'still failing' | 'fixed' | 'stale' | 'changed';
+export type CorpusStatus = 'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated';
 
 export interface CorpusVerdict {
   readonly status: CorpusStatus;
@@ -105,6 +105,12 @@ export function verifyEntry(subject: Subject, pinned: Expectation): CorpusVerdic
   const other = failuresOf(result).find(({ violated }) => violated);
   if (other !== undefined)
     return verdict('changed', false, `fails otherwise: ${other.signature}: ${other.sentence}`);
+  if (result.unsupported.length > 0)
+    return verdict(
+      'not simulated',
+      false,
+      result.unsupported.map(({ message }) => message).join(' '),
+    );
   const nothing =
     violations.length === 0 ? 'nothing is violated' : 'nothing is violated but what it declares';
   const gone = storyGone(pinned, result);

@@ -59,7 +59,8 @@ const ADVICE = {
 function resolveOptions(
   options: SimTestOptions,
 ): DeclaredTest['options'] & Pick<SimTestOptions, 'timeoutMs' | 'shrink'> {
-  checkKeys('simTest()', options, OPTION_KEYS, ADVICE);
+  // A definition that is shared with simulation() brings its labels along.
+  checkKeys('simTest()', options, { ...OPTION_KEYS, name: true, title: true }, ADVICE);
   if (Array.isArray(options.faults))
     throw new TypeError(
       'simTest(): faults: expected a profile or { weights }. Plan single faults in the body, with sim.at() or sim.when().',

@@ -90,8 +90,10 @@ export function corpusList(options: CorpusOptions): number {
   return unreadCode;
 }
 
+const INCONCLUSIVE: readonly string[] = ['stale', 'not simulated'];
+
 /**
- * `corpus verify`: exit 1 when an entry is not as expected, 2 when one is stale; 130 or 143 when a signal came, with what was
+ * `corpus verify`: exit 1 when an entry is not as expected, 2 when one is inconclusive; 130 or 143 when a signal came, with what was
  * verified by then; 64 when some could not be read.
  */
 export async function corpusVerify(options: CorpusOptions): Promise<number> {
@@ -103,11 +105,11 @@ export async function corpusVerify(options: CorpusOptions): Promise<number> {
         printLines([`${row.asExpected ? 'ok  ' : 'NOT '} ${name}: ${row.status}. ${row.sentence}`]);
     },
   );
-  const stale = rows.filter(({ status }) => status === 'stale').length;
+  const inconclusive = rows.filter(({ status }) => INCONCLUSIVE.includes(status)).length;
   if (isText) {
     const good = rows.filter(({ asExpected }) => asExpected).length;
     print(
-      `${good} passed, ${rows.length - good - stale} failed, ${stale} inconclusive${unread > 0 ? `, ${unread} not read` : ''}`,
+      `${good} passed, ${rows.length - good - inconclusive} failed, ${inconclusive} inconclusive${unread > 0 ? `, ${unread} not read` : ''}`,
     );
   } else print(JSON.stringify({ entries: rows }, null, 2));
   if (signalCode !== null) {
@@ -115,9 +117,9 @@ export async function corpusVerify(options: CorpusOptions): Promise<number> {
     return signalCode;
   }
   if (unread > 0) return unreadCode;
-  if (rows.some(({ asExpected, status }) => !asExpected && status !== 'stale'))
+  if (rows.some(({ asExpected, status }) => !asExpected && !INCONCLUSIVE.includes(status)))
     return EXIT.violated;
-  return stale > 0 ? EXIT.inconclusive : EXIT.ok;
+  return inconclusive > 0 ? EXIT.inconclusive : EXIT.ok;
 }
 
 /** `corpus prune`: removes stale entries; none when a signal comes first. */

@@ -2,7 +2,7 @@ import type { Figure } from '../../protocols/protocol.ts';
 import { figureText } from '../../scenario/figure-text.ts';
 import { runScenario } from '../../scenario/run.ts';
 import { changesOf, sweptOver, withChanges } from '../changed-scenarios.ts';
-import { CommandError } from '../exit-codes.ts';
+import { CommandError, EXIT } from '../exit-codes.ts';
 import { loadScenario, selectScenarios } from '../find-scenarios.ts';
 import { print } from '../output.ts';
 import { ProgressPrinter } from '../progress.ts';
@@ -51,10 +51,15 @@ export function sweep(name: string, options: SweepOptions): number {
 function mediansOf(file: string, { seeds, figure }: SweepOptions): ReadonlyMap<string, Figure> {
   const scenario = loadScenario(file);
   const measured = new Map<string, Figure[]>();
-  for (let seed = 1; seed <= seeds; seed += 1)
-    for (const one of runScenario(scenario, { seed: String(seed) }).figures)
+  for (let seed = 1; seed <= seeds; seed += 1) {
+    const { figures, unsupported } = runScenario(scenario, { seed: String(seed) });
+    // The figures of a run that was cut short would look like a result.
+    if (unsupported[0] !== undefined)
+      throw new CommandError(`seed ${seed}: ${unsupported[0].message}`, EXIT.inconclusive);
+    for (const one of figures)
       if (figure.includes(one.name))
         measured.set(one.name, [...(measured.get(one.name) ?? []), one]);
+  }
   return new Map(
     [...measured].map(([name, all]) => {
       const sorted = all.toSorted((a, b) => a.value - b.value);
