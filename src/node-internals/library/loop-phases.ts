@@ -41,7 +41,7 @@ export class LoopPhases implements ProgramLoop {
   readonly #stallListeners = new Set<(fromUs: number, toUs: number) => void>();
   /** The phase of the current event. The entry file runs just before the first timers phase. */
   #phase: Phase = IMMEDIATES;
-  /** Where the loop continues when several events are waiting. */
+  /** The phase to continue with when several events are waiting. */
   #nextPhase: Phase = TIMERS;
   /** The spin that the current event belongs to. */
   #spin = NO_SPIN;

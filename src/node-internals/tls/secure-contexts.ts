@@ -3,7 +3,7 @@ import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls
 
 import { buildChain, parseCertificates, splitPem, type Pem, type Trust } from './certificates.ts';
 
-/** What a secure context contributes to a simulated handshake. */
+/** The parts of a secure context that a simulated handshake uses. */
 export interface Credentials {
   /** This end's certificate and its issuers, as PEM. */
   readonly chain: readonly string[];

@@ -42,7 +42,7 @@ export const KEEP_ALIVE_DEFAULTS: KeepAlive = {
   probes: 9,
 };
 
-/** What libuv sets together with a delay. */
+/** The probe settings that libuv applies together with a delay. */
 export const LIBUV_PROBES: Omit<KeepAlive, 'idleUs'> = { intervalUs: 1_000_000, probes: 10 };
 
 /** What one packet carries on an Ethernet; more is sent at once and cut between packets. */
