@@ -2,6 +2,7 @@
 
 import hostCrypto from 'node:crypto';
 
+import { AmbientGuard } from '../sim/engine/guard.ts';
 import type { RandomStream } from '../sim/engine/random.ts';
 import type { Clocks } from './clocks.ts';
 import { keyCalls } from './key-calls.ts';
@@ -18,6 +19,7 @@ type Done = (error: Error | null, value?: unknown) => void;
 export type Later = (name: string, tell: () => void) => void;
 
 const UUID_GROUPS = [8, 12, 16, 20];
+const MAX_RANDOM_VALUES_BYTES = 65_536;
 const BYTE = 256;
 const WORD = 0x1_0000_0000;
 
@@ -71,6 +73,11 @@ export function mathOf({ fraction }: Chance): Math {
   });
 }
 
+/** Passes invalid arguments to the host's function, so that the error is that of this Node.js release. */
+function throwAsNode(call: () => unknown): void {
+  AmbientGuard.asTool(call);
+}
+
 /** Node's `crypto` with a process's own chance; what the host would do in threads is done at once and told later. */
 export function cryptoOf(
   site: Site,
@@ -102,6 +109,8 @@ export function cryptoOf(
       : new Uint8Array(target);
     // The offset and the size count elements.
     const width = (target as { readonly BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1;
+    if (offset < 0 || (offset + (size ?? 0)) * width > bytes.length)
+      throwAsNode(() => hostCrypto.randomFillSync(target as never, offset, size));
     chance.fill(
       bytes.subarray(offset * width, size === undefined ? size : (offset + size) * width),
     );
@@ -114,11 +123,15 @@ export function cryptoOf(
   const randomInt = (first: number, second?: number | Done, third?: Done): number | undefined => {
     const done = typeof second === 'function' ? second : third;
     const [from, to] = typeof second === 'number' ? [first, second] : [0, first];
-    if (!(to > from))
-      throw new RangeError(`The value of "max" is out of range. It must be greater than ${from}.`);
+    if (!(to > from && Number.isSafeInteger(from) && Number.isSafeInteger(to)))
+      throwAsNode(() => hostCrypto.randomInt(from, to));
     return answered(() => chance.integer(from, to), done, 'randomInt');
   };
-  const getRandomValues = <T extends ArrayBufferView>(target: T): T => fill(target);
+  const getRandomValues = <T extends ArrayBufferView>(target: T): T => {
+    if (target.byteLength > MAX_RANDOM_VALUES_BYTES)
+      throw new DOMException('The requested length exceeds 65,536 bytes', 'QuotaExceededError');
+    return fill(target);
+  };
   const randomUUID = (): string => chance.uuid();
   const bytesOf = (size: number): Buffer => randomBytes(size)!;
   const seeded = new SeededOperations(bytesOf, (operation) => {

@@ -1,6 +1,6 @@
 import crypto from 'node:crypto';
 
-import { print } from '../support/helpers.mjs';
+import { attempt, print } from '../support/helpers.mjs';
 
 /** Whether `read` gives the value for the current time; a second may end between two readings. */
 function agrees(read, fromDate) {
@@ -33,3 +33,6 @@ for (const curve of ['prime256v1', 'secp521r1', 'secp256k1']) {
   const keys = [one.generateKeys(), other.generateKeys()];
   print(curve, keys[0].length, one.computeSecret(keys[1]).equals(other.computeSecret(keys[0])));
 }
+print(await attempt(() => crypto.randomInt(5, 5)), await attempt(() => crypto.randomInt(1.5)));
+print(await attempt(() => crypto.randomFillSync(Buffer.alloc(4), 2, 9)));
+print(await attempt(() => crypto.getRandomValues(new Uint8Array(70_000))));
