@@ -12,7 +12,7 @@ export type HostEvent =
   | { readonly error: Readonly<Record<'name' | 'message' | 'stack' | 'code', string | undefined>> }
   | { readonly exitCode: number };
 
-/** The part of Node's `Worker` that {@link IsolatedWorker} also has. */
+/** The subset of `worker_threads.Worker` that {@link IsolatedWorker} also has. */
 export interface WorkerLike extends Pick<EventEmitter, 'on' | 'off'> {
   postMessage(message: unknown): void;
   terminate(): Promise<unknown>;
@@ -21,7 +21,7 @@ export interface WorkerLike extends Pick<EventEmitter, 'on' | 'off'> {
 }
 
 export const OUT_OF_HEAP_CODE = 'ERR_WORKER_OUT_OF_MEMORY';
-/** What V8 prints before it aborts for lack of memory. */
+/** V8 prints this before it aborts for lack of memory. */
 const FATAL_ALLOCATION = /out of memory|Fatal JavaScript invalid (?:size|array length)/;
 const MAX_LOG_CHARS = 16_384;
 
@@ -32,7 +32,7 @@ const MAX_LOG_CHARS = 16_384;
 export class IsolatedWorker extends EventEmitter implements WorkerLike {
   readonly #child: ChildProcess;
   readonly #closed: Promise<void>;
-  /** What Node.js itself wrote to stderr. The worker's own output arrives as messages. */
+  /** The stderr of Node.js itself. The worker's own output arrives as messages. */
   #log = '';
   /** Null while the worker is expected to be running. */
   #exitCode: number | null = null;

@@ -26,9 +26,12 @@ const allowed = {
   // Unmodified Node services in the simulated world.
   // Threads of the host that a run waits for.
   threads: ['sim/engine'],
+  // Fingerprints of the user's files that runs depend on.
+  inputs: ['sim/engine'],
   // Node's own library on simulated bindings.
-  'node-internals': ['node-internals/host', 'wire', 'sim/engine', 'sim/tcp', 'sim/files'],
+  'node-internals': ['inputs', 'node-internals/host', 'wire', 'sim/engine', 'sim/tcp', 'sim/files'],
   process: [
+    'inputs',
     'node-internals/host',
     'node-internals',
     'text',
@@ -42,6 +45,7 @@ const allowed = {
   ],
   // Servers beside these services, on simulated TCP.
   servers: [
+    'inputs',
     'load',
     'text',
     'wire',

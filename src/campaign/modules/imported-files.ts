@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 
-import { recordInput, type InputKind } from '../../process/host-inputs.ts';
+import { recordInput, type InputKind } from '../../inputs/host-inputs.ts';
 
 /** splitbrain's own code is identified by its version. */
 const OWN_CODE = fileURLToPath(new URL('../../', import.meta.url));

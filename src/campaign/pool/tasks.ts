@@ -1,4 +1,4 @@
-import { getInputs, recordInput, type HostInput } from '../../process/host-inputs.ts';
+import { getInputs, recordInput, type HostInput } from '../../inputs/host-inputs.ts';
 import { EndlessEventError } from '../../sim/engine/endless-event.ts';
 import { AmbientAccessError } from '../../sim/engine/guard.ts';
 import type { NextStep } from '../../scenario/run.ts';

@@ -6,7 +6,7 @@ import {
   takeFingerprint,
   type HostInput,
   type InputKind,
-} from '../../process/host-inputs.ts';
+} from '../../inputs/host-inputs.ts';
 import { fileOfProtocol } from '../../scenario/registry.ts';
 import type { Subject } from '../documents/document.ts';
 

@@ -1,7 +1,7 @@
 import { appendFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-import type { HostInput } from '../../process/host-inputs.ts';
+import type { HostInput } from '../../inputs/host-inputs.ts';
 import { readTextFile } from '../../text/decode-text.ts';
 import {
   findChangedInputs,

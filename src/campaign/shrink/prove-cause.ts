@@ -4,7 +4,7 @@ import type { Fault } from '../../sim/faults/fault.ts';
 import { violationsOf } from '../run/signature.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
-/** What reruns showed about the faults of a violation. */
+/** The result of rerunning a violation without single faults. */
 export interface CauseProof {
   /** The faults without which the violation does not occur. Empty: none was proven. */
   readonly faults: readonly string[];

@@ -2,8 +2,8 @@ import { AS_TOLD } from '../../scenario/property-names.ts';
 import type { PropertyResult, RunResult } from '../../scenario/run-result.ts';
 
 /**
- * What became of a violation in a changed run. Only `gone` shows that the change matters: a different violation of the
- * property may hide the original one, and a run that ended early or was not judged says nothing about it.
+ * The fate of a violation in a changed run. Only `gone` shows that the change matters: a different violation of the
+ * property may hide the original one, and a run that ended early or was not checked says nothing about it.
  */
 export type RerunOutcome = 'same' | 'gone' | 'different' | 'unknown';
 

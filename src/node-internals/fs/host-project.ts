@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 
-import { recordInput } from '../../process/host-inputs.ts';
+import { recordInput } from '../../inputs/host-inputs.ts';
 import { AmbientGuard } from '../../sim/engine/guard.ts';
 import type { ProjectFiles } from '../../sim/files/project-files.ts';
 

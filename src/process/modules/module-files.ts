@@ -1,6 +1,6 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 
-import { recordInput } from '../host-inputs.ts';
+import { recordInput } from '../../inputs/host-inputs.ts';
 
 /** Where the sources of modules are read from. Paths are absolute. */
 export interface ModuleFiles {

@@ -5,7 +5,7 @@ type Point = [timeUs: number, value: number];
 
 interface NodeSeries {
   readonly points: Point[];
-  /** What holds after the last step: the latest value of a gauge, and always 0 for a sum. */
+  /** The value after the last step: the latest value of a gauge, and always 0 for a sum. */
   level: number;
 }
 

@@ -228,7 +228,7 @@ export interface FigureData {
   readonly sentence: string;
 }
 
-/** What reruns showed about the cause of the violation. */
+/** The cause of the violation, as far as reruns proved it. */
 export interface CauseData {
   /** Ids of the faults without which the violation disappears. Empty: none was proven. */
   readonly faults: readonly string[];

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { recordInput } from '../../process/host-inputs.ts';
+import { recordInput } from '../../inputs/host-inputs.ts';
 
 /** SQL itself, or what is in a file of it. */
 export function textOf(schema: string | URL): string {

@@ -37,12 +37,12 @@ describe('a nemesis on a small topology', () => {
   });
 
   it.each([
-    ['{}', false],
+    ['{ allowEven: true }', false],
     ['{ replication: async }', true],
   ])('partitions Redis servers with config %s only if they replicate', (config, isDrawn) => {
     const { schedule } = runText(`
 protocol: redlock
-topology: { servers: 2, clients: 1 }
+topology: { servers: [primary, replica, resource], clients: 1 }
 config: ${config}
 duration: 3s
 liveness: none

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 
-import { recordInput } from '../../../process/host-inputs.ts';
+import { recordInput } from '../../../inputs/host-inputs.ts';
 import { HostThread } from '../../../threads/host-thread.ts';
 import { NotInstalledError } from '../../not-installed-error.ts';
 import { PgliteEngine } from './engine.ts';

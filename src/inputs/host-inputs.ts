@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 
 import { AmbientGuard } from '../sim/engine/guard.ts';
 
-/** What a run learned about a path: a file's content, what is there (if anything), or the names in a directory. */
+/** The aspect of a path that a run used: a file's content, its type (or absence), or the names in a directory. */
 export type InputKind = 'content' | 'type' | 'listing';
 
 /** A real file or directory that the outcome of a run may depend on. */
