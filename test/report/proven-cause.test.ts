@@ -38,7 +38,9 @@ function runWithRestarts(rule: Rule) {
     })),
     eventually: {
       rule: (sim) =>
-        rule(names.filter((name) => sim.nodes<{ hasRestarted: boolean }>(name)[0]?.hasRestarted)),
+        rule(
+          names.filter((name) => sim.nodes<ReturnType<typeof createNode>>(name)[0]?.hasRestarted),
+        ),
     },
   };
   const { scenario, protocol } = simulation(definition);
