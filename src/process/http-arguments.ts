@@ -1,6 +1,6 @@
 /** A call of the built-in HTTP client that it cannot carry out as written. */
 export interface HttpMisuse {
-  /** What the call has, such as `a fourth argument`. */
+  /** The offending part of the call, such as `a fourth argument`. */
   readonly argument: string;
   readonly fix: string;
 }

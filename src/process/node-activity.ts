@@ -63,7 +63,7 @@ export class OutboundConnection implements ConnectionObserver {
   }
 }
 
-/** What the processes of one node did in a run. Verdicts and summaries are based on it. */
+/** Records the connections and exits of one node's processes, for verdicts and summaries. */
 export class NodeActivity {
   readonly machine: TcpMachine;
   readonly connections: OutboundConnection[] = [];
@@ -74,9 +74,9 @@ export class NodeActivity {
   /** Names and addresses that it tried and that are not part of the simulation. */
   readonly unknownHosts = new Set<string>();
   readonly exits: ProcessExitRecord[] = [];
-  /** Of a client: its function has returned or thrown. */
+  /** The client's function has returned or thrown. */
   hasFinished = false;
-  /** Of the current process. */
+  /** Reset when a new process starts. */
   lastLogLine: string | null = null;
   #isStopping = false;
 

@@ -38,13 +38,12 @@ const HTTP_PORT = 80;
 /** Long enough that a slow service or a partition of a few seconds does not fail the request. */
 const TIMEOUT_MS = 30_000;
 
-/** Where a request goes. */
 interface Destination {
   readonly node: number;
   readonly url: string;
 }
 
-/** What the HTTP client needs of the simulation. */
+/** The parts of the simulation that the HTTP client uses. */
 interface ClientContext {
   readonly load: (name: string) => unknown;
   readonly activity: NodeActivity;

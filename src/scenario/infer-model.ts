@@ -15,7 +15,7 @@ const OPT_OUT = '`model: none` (`null` in JavaScript)';
 const QUERIES = [...READS, 'contains', 'length', 'peek', 'dequeue', 'poll', 'pop', 'generate'];
 const WRITES = ['add', 'write', 'put', 'set', 'append', 'insert', 'enqueue', 'push', 'transfer'];
 
-/** Judges a history by the model that `splitbrain check` would choose for it. */
+/** Checks a history against the model that `splitbrain check` would choose for it. */
 export function judgeWithInferredModel<Level>(
   history: History,
   levels: readonly Level[],
@@ -27,11 +27,11 @@ export function judgeWithInferredModel<Level>(
   try {
     const choice = chooseModel(readValues(history).history);
     if (choice !== undefined) {
-      const judged = judgeWith(choice.model);
-      if (hasRead(history) || [...judged.values()].some(isConclusive)) {
+      const verdicts = judgeWith(choice.model);
+      if (hasRead(history) || [...verdicts.values()].some(isConclusive)) {
         const message = `No \`model\` is set, so the operations (${names}) were checked as \`${choice.model}\`. If that is wrong, set another model or ${OPT_OUT}.`;
         limits.note({ kind: INFERRED_MODEL, message });
-        return judged;
+        return verdicts;
       }
     }
   } catch (error) {

@@ -23,7 +23,7 @@ import type { World } from './world.ts';
 /** The kind of the checker's notes, such as that a history contains no read. */
 export const UNTESTED_HISTORY = 'untested-history';
 
-/** What clients saw, by every consistency level that was promised or declared, the weakest first: it has the smallest story. */
+/** Checks the history at each promised or declared level. The weakest comes first: its counterexample is the smallest. */
 export function judgeHistory(world: World, history: History): Findings {
   const { scenario } = world;
   const model = modelOf(scenario.protocol);
@@ -44,12 +44,12 @@ export function judgeHistory(world: World, history: History): Findings {
   const named = namedByClient(history, askersOf(scenario));
   const judgeWith = (chosen: string | Model): Map<Consistency, Judgement> =>
     judgeLevels(named, { model: chosen, levels, quietAfter: world.quietAfter });
-  const judged =
+  const verdicts =
     model === null ? judgeWithInferredModel(history, levels, judgeWith, limits) : judgeWith(model);
   const findings = levels.map((level) => {
-    const judgement = allowExpectedFailure(world, judged.get(level)!);
+    const judgement = allowExpectedFailure(world, verdicts.get(level)!);
     for (const message of judgement.notes ?? []) limits.note({ kind: UNTESTED_HISTORY, message });
-    // Where clients only wrote, any order explains what they were told: what a file declares of it is true.
+    // Any order explains a history of writes alone, so a declared level holds.
     if (isUntested(judgement) && scenario.declared[level] !== undefined)
       return [level, { verdict: 'holds', procedure: 'no answer that could be wrong' }] as const;
     if (judgement.verdict !== 'violated') return [level, judgement] as const;

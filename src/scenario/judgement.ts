@@ -16,7 +16,7 @@ const MAX_FRAMES = 5;
 /** What is known of one property; the rest of its result has defaults. */
 export interface Judgement extends Partial<PropertyResult> {
   readonly verdict: PropertyVerdict;
-  /** Of a history that is vacuous because its reads or its writes failed. */
+  /** Set if the history is vacuous because its reads or its writes failed. */
   readonly failure?: { readonly cause: VacuousCause; readonly reason: string };
   /** The checker's caveats. They go into the run's notes. */
   readonly notes?: readonly string[];
@@ -56,7 +56,7 @@ export function unanswered({ columns, length }: History): Judgement | null {
 }
 
 /**
- * A history is vacuous if its reads or its writes all failed, and not judged if the clients never
+ * A history is vacuous if its reads or its writes all failed, and skipped if the clients never
  * tried what the model needs. Undefined when something was put to the test.
  */
 export function untested({ vacuous, vacuousCause: cause }: Untested): Judgement | undefined {

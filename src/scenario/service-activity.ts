@@ -3,7 +3,7 @@ import type { Simulation } from '../sim/engine/simulation.ts';
 import type { SimulatedTcp } from '../sim/tcp/simulated-tcp.ts';
 import type { Exchange } from '../wire/exchanges/exchange.ts';
 
-/** What is known about the services of a simulation before it runs. */
+/** Facts about the services of a simulation that are known before it runs. */
 export interface ServiceSetup {
   readonly hasClients: boolean;
   /** Names of the `http({ ... })` mocks. */
@@ -14,7 +14,7 @@ export interface ServiceSetup {
 
 export type Request = Exchange & { readonly peer: number };
 
-/** What some nodes sent, and what came of it. */
+/** The requests and connections of some nodes. */
 export interface Traffic {
   readonly requests: readonly Request[];
   /** Requests that are known although their connection failed. */
@@ -33,7 +33,7 @@ export interface NodeExit extends ProcessExitRecord {
 
 const runs = new WeakMap<Simulation, ServiceActivity>();
 
-/** What the services and clients of one run did. It is recorded with or without a monitor. */
+/** The activity of the services and clients of one run. It is recorded with or without a monitor. */
 export class ServiceActivity {
   readonly simulation: Simulation;
   readonly tcp: SimulatedTcp;

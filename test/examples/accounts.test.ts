@@ -4,5 +4,5 @@ import { splitbrain } from './splitbrain.ts';
 
 it('a kill between two files takes money from the sum of all accounts', () => {
   const text = splitbrain('run', 'examples/accounts.yaml', '--seed', '2', '--no-files');
-  expect(text).toContain('The balances that #15 read add up to 199');
+  expect(text).toContain('#15 adds up to 199');
 });

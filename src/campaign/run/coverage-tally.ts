@@ -5,7 +5,7 @@ import type { PropertyResult, RunResult } from '../../scenario/run-result.ts';
 import { checkServiceCoverage } from '../../scenario/service-coverage.ts';
 import { summarizeServices, type RequestCounts } from '../../scenario/service-summary.ts';
 
-// One run may miss what another one tests, so coverage is judged over all seeds. Its aspects are
+// One run may miss what another one tests, so coverage is checked over all seeds. Its aspects are
 // counted separately: a seed that never attempts a write must not hide that every write fails.
 
 interface AspectCount {
@@ -15,7 +15,7 @@ interface AspectCount {
   readonly example?: { readonly seed: string; readonly reason: string };
 }
 
-/** What the runs of the user's own services and nodes tested. */
+/** The coverage of runs with the user's own services or nodes. */
 export interface CoverageTally {
   /** By `scenario/property` and `scenario/property/aspect`. */
   aspects?: Record<string, AspectCount>;

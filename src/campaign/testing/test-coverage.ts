@@ -32,11 +32,11 @@ export class TestCoverage {
 
   add({ world, result }: Attempt): void {
     if (result === null) return;
-    const { model, watched } = this.#test.options;
-    const checksItself = model === undefined && world.hasReadHistory;
+    const { options } = this.#test;
+    const checksItself = options.model === undefined && world.hasReadHistory;
     const properties = result.properties.filter(({ name }) =>
       // Without services, the body's own expectations say what the run has to achieve.
-      name === COVERAGE ? watched !== undefined : isConsistencyLevel(name) && !checksItself,
+      name === COVERAGE ? 'services' in options : isConsistencyLevel(name) && !checksItself,
     );
     mergeCoverage(this.#tally, measureCoverage('test', result, properties));
     const open = properties.find(({ verdict }) => verdict === 'inconclusive');

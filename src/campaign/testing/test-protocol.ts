@@ -20,10 +20,11 @@ export interface TestRun {
  * for each run.
  */
 export function testProtocol(
-  { name, options: { nodes, watched, model, promises } }: DeclaredTest,
+  { name, options }: DeclaredTest,
   rules: readonly string[],
   begin: (seed: string) => TestRun,
 ): ProtocolDefinition<unknown, RuleWatch> {
+  const { nodes, watched, model, promises } = options;
   const names = nodeNamesOf(nodes);
   const runs = new WeakMap<RuleWatch, TestRun>();
   return {
@@ -43,7 +44,7 @@ export function testProtocol(
           }))),
       { name: EXPECTATIONS, statement: 'The test is content.', source: name, atEnd: true },
     ],
-    ...(model === undefined && watched !== undefined
+    ...(model === undefined && 'services' in options
       ? {
           withoutModel: (watch) =>
             watch !== null && runs.get(watch)!.world.hasReadHistory ? 'note' : 'infer',
