@@ -10,7 +10,7 @@ import { READS } from './recognition/independent-keys.ts';
 export type VacuousCause =
   'operations-failed' | 'reads-failed' | 'writes-failed' | 'nothing-to-compare';
 
-/** What a history that satisfies its model left untested. Empty if it tested both reads and writes. */
+/** The gaps in a history that satisfies its model. Empty if it tested both reads and writes. */
 export interface Untested {
   /** Why `holds` means nothing for this history. */
   readonly vacuous?: string;
@@ -23,7 +23,7 @@ export interface Untested {
 export const NO_READ_NOTE =
   'The history contains no read, so a lost or stale write could not be detected. Record reads to test that.';
 
-/** What one operation contributes to the test. */
+/** The contribution of one operation to the test. */
 interface Contribution {
   readonly isRead: boolean;
   readonly isWrite: boolean;

@@ -1,6 +1,6 @@
 import type { Status } from './history.ts';
 
-/** What a status cell says about an operation. `not-found` is HTTP 404: a read saw nothing, and any other operation failed. */
+/** The outcome that a status cell gives. `not-found` is HTTP 404: a read saw nothing, and any other operation failed. */
 export type RowStatus = Status | 'not-found';
 
 const WORDS: Readonly<Record<Status, readonly string[]>> = {
@@ -9,7 +9,7 @@ const WORDS: Readonly<Record<Status, readonly string[]>> = {
   info: ['info', 'unknown', 'timeout', 'timedout', 'error', 'pending', 'indeterminate'],
 };
 
-/** What programs and spreadsheets write in an error column when there was no error. */
+/** Placeholders in an error column that mean no error. */
 const NO_ERROR = /^(?:|-|0|false|no|none|nil|<nil>|null|n\/a|ok)$/i;
 
 export const STATUS_CHOICES =

@@ -75,7 +75,7 @@ function hasSmallIntegers({ columns, values, dialect, length }: History): boolea
   );
 }
 
-/** Whether the keys of a store are counters: one that nobody has added to yet would answer null. */
+/** Whether the keys of a store are counters: in a store, a key without an add would read as null. */
 function onlyCounts({ columns, dialect, values }: History): boolean {
   const { functions, f, status, output } = columns;
   if (!functions.every((name) => counter.functions.includes(name))) return false;

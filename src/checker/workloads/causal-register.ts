@@ -107,7 +107,7 @@ function unexpected(read: Operation): Finding {
   return finding(
     'unexpected',
     [read.index],
-    fact`${idOf(read)} read ${text(read.output)}, which nobody had written by then.`,
+    fact`${idOf(read)} read ${text(read.output)}, but no operation had written that value by then.`,
   );
 }
 

@@ -37,7 +37,7 @@ export const causalReverse: Workload = {
       if (gone.length > 0) return [initialElementLost(gone[0], read)];
       let latest: Operation | undefined;
       for (const value of listWritten(read)) {
-        // Of several writes of one value, the first has the fewest predecessors.
+        // The first write of a value has the fewest predecessors.
         const write = writes.find(value, read);
         if (write === undefined || isFailed(write)) return [fromNowhere(read, value, write)];
         if (latest === undefined || write.invoke > latest.invoke) latest = write;

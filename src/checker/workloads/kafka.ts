@@ -80,7 +80,7 @@ function buildLogs(transactions: readonly Transaction[]): Logs {
   );
 }
 
-/** A consumer's offsets grow without leaving out a message that is known to be there, until it is assigned anew. */
+/** A consumer's offsets grow without leaving out a message that is known to be there, until it is assigned again. */
 function checkConsumers(
   transactions: readonly Transaction[],
   logs: Logs,

@@ -34,7 +34,7 @@ export interface WorkloadOptions {
   /** The state before the first operation, if it is known: a bank's total or balances. */
   readonly initial?: unknown;
   readonly allowNegative?: boolean | undefined;
-  /** What the format of the history says about a read of null. */
+  /** The meaning of a read of null in this history. */
   readonly nilRead?: Dialect['nilRead'];
 }
 
