@@ -22,6 +22,10 @@ export default defineConfig({
       'test/process/**/*.test.ts',
       'test/packages/packages.long.test.ts',
     ],
-    exclude: ['**/node_modules/**', 'test/process/{endless,memory}.long.test.ts'],
+    // These are slow, and test nothing that differs between releases.
+    exclude: [
+      '**/node_modules/**',
+      'test/process/{endless.long,memory.long,kept-packages}.test.ts',
+    ],
   },
 });

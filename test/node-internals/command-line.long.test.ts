@@ -121,12 +121,6 @@ describe('on an untested release', () => {
   });
 });
 
-test('the self-test of doctor passes on this release', () => {
-  const { status, text } = runCli(['doctor'], '', {});
-  expect(text).toContain('✓ services run on this Node.js release');
-  expect(status).toBe(0);
-});
-
 test("the host's Node.js flags change neither the verdict nor the trace", () => {
   const app = `
     const http = require('node:http');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 
 import { compileDocument } from '../../src/campaign/documents/document.ts';
 import { simulation } from '../../src/scenario/own-simulation.ts';
@@ -47,7 +47,11 @@ async function askTwice({ entry, argv = [], env = {}, beside = {}, path = '/', b
 it.each(Object.entries({ ...rows, ...ofNode }))(
   '%s answers before it is killed and after, and one seed is one run',
   async (_, row) => {
+    const home = process.cwd();
     process.chdir(folder);
+    onTestFinished(() => {
+      process.chdir(home);
+    });
     expectUnchangedAfterTest(folder);
     const first = await askTwice(row);
     expect(first).toEqual({

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
 
 import { AmbientGuard } from '../../sim/engine/guard.ts';
 import { ProcessExit } from '../../sim/engine/ports.ts';
@@ -81,12 +81,17 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       return asked.returned;
     };
 
-  const orNone = (find: () => Inode, throwsIfNone: unknown, asBigint: unknown): unknown => {
+  const statOrNone = (
+    syscall: 'stat' | 'lstat',
+    path: FilePath,
+    throwsIfNone: unknown,
+    asBigint: unknown,
+  ): unknown => {
     try {
-      return statArray(statFields(find()), asBigint === true);
+      return statArray(statFields(calls.stat(syscall, path)), asBigint === true);
     } catch (error) {
       const { code } = error as { code?: string };
-      if (throwsIfNone === false && isNoEntry(code)) return undefined;
+      if (throwsIfNone === false && isNoEntry(syscall, code)) return undefined;
       throw error;
     }
   };
@@ -238,9 +243,9 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       return withTypes ? [names, entries.map(([, { kind }]) => KINDS[kind])] : names;
     },
     stat: (path: FilePath, asBigint: unknown, _request: unknown, throwsIfNone: unknown) =>
-      orNone(() => calls.stat('stat', path), throwsIfNone, asBigint),
+      statOrNone('stat', path, throwsIfNone, asBigint),
     lstat: (path: FilePath, asBigint: unknown, _request: unknown, throwsIfNone: unknown) =>
-      orNone(() => calls.stat('lstat', path), throwsIfNone, asBigint),
+      statOrNone('lstat', path, throwsIfNone, asBigint),
     fstat: (descriptor: number, asBigint: unknown) =>
       statArray(
         calls.call('fstat', [], () => statFields(calls.fileOf(descriptor).inode)),
@@ -325,7 +330,14 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     },
     rmSync: (path: FilePath, _retries: number, isRecursive: boolean) => {
       // Without `force`, Node.js has already checked that the path exists.
-      if (calls.findOrNull(path, 'link') !== null) remove(textOf(path), isRecursive);
+      try {
+        calls.stat('lstat', path);
+      } catch (error) {
+        const { code } = error as { code?: string };
+        if (code === 'ENOENT' || code === 'ENOTDIR') return;
+        throw error;
+      }
+      remove(textOf(path), isRecursive);
     },
   };
 
@@ -391,17 +403,22 @@ function hidden(make: Call): Call {
   return call;
 }
 
-/** To some versions of Node a path through a file leads nowhere, to others it is wrong: the host's answer is taken. */
-const passesThroughFile = AmbientGuard.asTool(() => {
+/** Whether `throwIfNoEntry: false` also covers a path through a file. That depends on the call and on the release, so the host is asked. */
+const IGNORES_ENOTDIR = { stat: ignoresEnotdir(statSync), lstat: ignoresEnotdir(lstatSync) };
+
+function ignoresEnotdir(stat: typeof statSync): boolean {
   try {
-    return statSync(`${process.execPath}/x`, { throwIfNoEntry: false }) === undefined;
+    return (
+      AmbientGuard.asTool(() => stat(`${process.execPath}/x`, { throwIfNoEntry: false })) ===
+      undefined
+    );
   } catch {
     return false;
   }
-});
+}
 
-function isNoEntry(code: string | undefined): boolean {
-  return code === 'ENOENT' || (code === 'ENOTDIR' && passesThroughFile);
+function isNoEntry(syscall: 'stat' | 'lstat', code: string | undefined): boolean {
+  return code === 'ENOENT' || (code === 'ENOTDIR' && IGNORES_ENOTDIR[syscall]);
 }
 
 function sizeOf(inode: Inode): number {
