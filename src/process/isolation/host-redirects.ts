@@ -19,7 +19,7 @@ const REDIRECTED: readonly string[] = [
   ...['clearImmediate', 'AbortSignal', 'WebAssembly', 'WeakRef', 'FinalizationRegistry'],
   ...['fetch', 'Headers', 'Request', 'Response', 'FormData', 'WebSocket', 'EventSource'],
   ...['Blob', 'File', 'CompressionStream', 'DecompressionStream'],
-  ...['MessageChannel', 'MessagePort', 'BroadcastChannel'],
+  ...['MessageChannel', 'MessagePort', 'BroadcastChannel', 'CloseEvent', 'ErrorEvent'],
   // The simulator reads these too often for an accessor. Where it shares their global object, the
   // run's guard redirects `Date.now` and the like.
   ...(serviceGlobal === globalThis ? [] : ['Math', 'Date', 'Atomics']),
