@@ -1,3 +1,4 @@
+import type { ToleratedUse } from '../sim/engine/limits.ts';
 import { findCaller } from './caller.ts';
 import type { Site } from './site.ts';
 
@@ -29,6 +30,8 @@ export function rejectFeature(site: Site, feature: string, advice: string): Erro
 /** Reports calls that one process makes to unsupported APIs for which it may have a fallback. */
 export class Refusals {
   readonly #site: Site;
+  /** Packages stay loaded from seed to seed, so what they did while loading is reported again. */
+  readonly #packageProbes = new Map<string, ToleratedUse>();
   #startUs: number;
 
   constructor(site: Site) {
@@ -36,6 +39,7 @@ export class Refusals {
     this.#startUs = site.host.simulation.nowUs;
     site.onMove(() => {
       this.#startUs = site.host.simulation.nowUs;
+      for (const use of this.#packageProbes.values()) site.host.simulation.limits.tolerate(use);
     });
   }
 
@@ -71,12 +75,14 @@ export class Refusals {
     const { env, host, isLeft } = this.#site;
     if (isLeft) return;
     const isProbe = host.simulation.nowUs === this.#startUs;
-    host.simulation.limits.tolerate({
+    const use = {
       node: env.name,
       feature,
       message,
       ...(isProbe ? { probeError: error.message } : {}),
-    });
+    };
+    if (isProbe && findCaller().packageName !== null) this.#packageProbes.set(message, use);
+    host.simulation.limits.tolerate(use);
   }
 }
 

@@ -78,7 +78,9 @@ const LEVELS = `expected a list of consistency levels, such as [sequential], of:
 const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
 const FAULTS = 'expected default, another profile, { weights: ... }, or a list of faults';
 const { title, duration, faults, ...known } = scenarioSchema.shape;
-const faultList = z.array(faults.unwrap().element.partial({ id: true }));
+const faultList = z
+  .array(faults.unwrap().element.partial({ id: true }))
+  .describe('what breaks, and when');
 const { name, claim, source, tags, seed, network, disk, clocks, ties } = known;
 const { liveness, maxEvents, require, properties } = known;
 

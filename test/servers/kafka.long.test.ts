@@ -39,7 +39,13 @@ test('kafkajs finds what it is used for', async () => {
     'refused Replication-factor is invalid',
     'the simulated Kafka has no transactions',
     'refused Transactional Id authorization failed',
-    'refused The Kafka server does not support the requested API version',
+    'the simulated Kafka has no request 16 in version 0',
+    'refused Closed connection',
+  ]);
+  expect(world.simulation.limits.unsupported.map(({ feature }) => feature)).toEqual([
+    'more than one broker (Kafka)',
+    'transactions (Kafka)',
+    'ListGroups (Kafka)',
   ]);
 });
 
