@@ -77,13 +77,16 @@ function isRounded(value: Numeric): boolean {
   return scale > MAX_CURRENCY_DECIMALS && digitsOf(units).length > MAX_EXACT_DIGITS;
 }
 
+const shiftLeft = (units: bigint, places: number): bigint =>
+  BigInt(`${units}${'0'.repeat(places)}`);
+
 const digitsOf = (units: bigint): string => String(units < 0n ? -units : units);
 
 function toDecimal(value: Numeric): Decimal {
   const [, sign = '', whole = '', fraction = '', exponent = '0'] = DECIMAL.exec(String(value))!;
   const units = BigInt(`${sign}${whole}${fraction}`);
   const scale = fraction.length - Number(exponent);
-  return scale < 0 ? { units: units * 10n ** BigInt(-scale), scale: 0 } : { units, scale };
+  return scale < 0 ? { units: shiftLeft(units, -scale), scale: 0 } : { units, scale };
 }
 
 function fromDecimal({ units, scale }: Decimal): Numeric {
@@ -98,6 +101,6 @@ function fromDecimal({ units, scale }: Decimal): Numeric {
 function align(a: Numeric, b: Numeric): [a: bigint, b: bigint, scale: number] {
   const [x, y] = [toDecimal(a), toDecimal(b)];
   const scale = Math.max(x.scale, y.scale);
-  const widen = (one: Decimal): bigint => one.units * 10n ** BigInt(scale - one.scale);
+  const widen = (one: Decimal): bigint => shiftLeft(one.units, scale - one.scale);
   return [widen(x), widen(y), scale];
 }

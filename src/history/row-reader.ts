@@ -120,7 +120,7 @@ export class RowReader {
 
   /** Remembers the fields that hold something and are not among `used`. */
   noteIgnored(fields: Fields, used: readonly string[], spell: Spell): void {
-    for (const name in fields)
+    for (const name of Object.keys(fields))
       if (!used.includes(name) && (fields[name] ?? null) !== null && !this.#ignored.has(name))
         this.#ignored.set(name, spell(name));
   }

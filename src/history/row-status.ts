@@ -44,6 +44,6 @@ export function parseSuccess(cell: unknown): Status | undefined {
 }
 
 export function isError(cell: unknown): boolean {
-  if (cell === undefined || cell === null) return false;
-  return typeof cell === 'object' || !NO_ERROR.test(String(cell as string | number).trim());
+  if (typeof cell === 'string') return !NO_ERROR.test(cell.trim());
+  return Boolean(cell);
 }

@@ -91,10 +91,10 @@ export const KAFKA_ORACLE: Oracle = {
         [...logs].map(([key, log]) => {
           const from = Math.max(
             0,
-            (cursors.get(key + client) ?? 0) + (draw(10) === 0 ? 2 * draw(2) - 1 : 0),
+            (cursors.get(`${key}${client}`) ?? 0) + (draw(10) === 0 ? 2 * draw(2) - 1 : 0),
           );
           const found = log.slice(from, from + 1 + draw(3));
-          cursors.set(key + client, from + found.length);
+          cursors.set(`${key}${client}`, from + found.length);
           return [
             key,
             found.flatMap((value, at): Pair[] =>
@@ -110,7 +110,7 @@ export const KAFKA_ORACLE: Oracle = {
             f: 'assign',
             input: KEYS,
             apply: () => {
-              for (const key of KEYS) cursors.delete(key + client);
+              for (const key of KEYS) cursors.delete(`${key}${client}`);
             },
           };
         const steps = range(1 + draw(2)).map(() =>
