@@ -25,9 +25,9 @@ export interface TimelineNeeds {
 }
 
 const PROTOTYPES = {
+  function: hostPerfHooks.PerformanceEntry.prototype as object,
   mark: hostPerfHooks.PerformanceMark.prototype as object,
   measure: hostPerfHooks.PerformanceMeasure.prototype as object,
-  function: hostPerfHooks.PerformanceEntry.prototype as object,
 } as const;
 
 function createEntry(
@@ -152,7 +152,7 @@ function defineObserver(
   listEntries: () => readonly PerformanceEntry[],
 ): unknown {
   return class PerformanceObserver {
-    static readonly supportedEntryTypes: readonly string[] = Object.keys(PROTOTYPES).sort();
+    static readonly supportedEntryTypes: readonly string[] = Object.keys(PROTOTYPES);
     readonly #callback: (list: object, observer: object) => void;
     readonly #types = new Set<string>();
     #pending: PerformanceEntry[] = [];

@@ -316,11 +316,6 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
       return verifyChain(this.#peerChain, this.#credentials.trust(), role, needs.nowMs());
     }
 
-    /** Undocumented, but mysql2 verifies servers through it. */
-    get ssl(): { readonly verifyError: () => Error | null } {
-      return { verifyError: () => this.verifyPeer() };
-    }
-
     getPeerCertificate(detailed = false): hostTls.PeerCertificate {
       if (detailed) return describeChain(this.#peerChain);
       return this.#peerChain[0]?.toLegacyObject() ?? ({} as hostTls.PeerCertificate);
