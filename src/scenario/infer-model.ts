@@ -68,7 +68,7 @@ function isConclusive({ verdict, notJudged, failure }: Judgement): boolean {
 }
 
 function listOperations({ columns }: History): string {
-  return [...columns.functions].sort().join(', ');
+  return [...columns.functions].sort((x, y) => (x < y ? -1 : 1)).join(', ');
 }
 
 /** An operation of an unknown name counts as a read if it returned a value. */

@@ -40,9 +40,10 @@ export function propertyOf(
     procedure: 'white box',
     ...judgement,
   };
-  if (property.failure === undefined && property.notes === undefined) return property;
-  const { failure: _failure, notes: _notes, ...result } = property;
-  return result;
+  // These two are for the code that judges a run, and are no part of its result.
+  if ('failure' in property) Reflect.deleteProperty(property, 'failure');
+  if ('notes' in property) Reflect.deleteProperty(property, 'notes');
+  return property;
 }
 
 /** Null when some client got an answer: where none did, nothing is shown. */

@@ -41,7 +41,7 @@ export function countRequests({
 }: Pick<Traffic, 'requests' | 'failedConnections'>): RequestCounts {
   const responses: Record<string, number> = {};
   const answered = requests.filter(({ status }) => status !== null);
-  for (const name of answered.map(classifyResponse).sort())
+  for (const name of answered.map(classifyResponse).sort((x, y) => (x < y ? -1 : 1)))
     responses[name] = (responses[name] ?? 0) + 1;
   return {
     responses,

@@ -89,7 +89,7 @@ function addAspects(a: AspectCount, b: AspectCount): AspectCount {
 }
 
 function addRequests(a: RequestCounts, b: RequestCounts): RequestCounts {
-  const classes = Object.keys({ ...a.responses, ...b.responses }).sort();
+  const classes = Object.keys({ ...a.responses, ...b.responses }).sort((x, y) => (x < y ? -1 : 1));
   return {
     responses: Object.fromEntries(
       classes.map((name) => [name, (a.responses[name] ?? 0) + (b.responses[name] ?? 0)]),
@@ -102,7 +102,7 @@ function addRequests(a: RequestCounts, b: RequestCounts): RequestCounts {
 /** Returns at most one gap for each property. */
 export function listCoverageGaps({ aspects = {} }: CoverageTally): CoverageGap[] {
   const gaps = new Map<string, CoverageGap>();
-  for (const key of Object.keys(aspects).sort()) {
+  for (const key of Object.keys(aspects).sort((x, y) => (x < y ? -1 : 1))) {
     const { tested, untested, example } = aspects[key]!;
     const name = key.split('/', 2).join('/');
     if (tested === 0 && example !== undefined && !gaps.has(name))
