@@ -175,11 +175,11 @@ function splitNotations(
     key === 'bytesPerSecond' ||
     (key === 'latency' && isObject(value) && 'kind' in value) ||
     (key === 'burst' && isObject(value) && 'enterPpm' in value);
-  for (const [key, twin] of Object.entries(WRITTEN_KEYS))
-    if (section[key] !== undefined && section[twin] !== undefined)
+  for (const [key, writtenKey] of Object.entries(WRITTEN_KEYS))
+    if (section[key] !== undefined && section[writtenKey] !== undefined)
       problems.add(
         [name],
-        `"${key}" and "${twin}" are the same setting`,
+        `"${key}" and "${writtenKey}" are the same setting`,
         'remove one of them',
         key,
       );

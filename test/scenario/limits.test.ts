@@ -55,25 +55,28 @@ describe('an unsupported feature', () => {
   test.each([
     ['before', 100_000, 'failed'],
     ['after', 300_000, 'inconclusive'],
-  ])('with a stale read %s it, the run is judged accordingly', async (_, readAtUs, outcome) => {
-    const client = (env: NodeEnv, record: Recorder) => ({
-      onStart: () => {
-        record('write', 'x', 1).ok();
-        env.setTimer('read', readAtUs);
-        env.setTimer('limit', 200_000);
-      },
-      onTimer: (name: string) => {
-        if (name === 'read') record('read', 'x').ok(2);
-        else rejectIn(env);
-      },
-    });
-    const result = await runServices({
-      nodes: { server: () => ({}), client },
-      clients: ['client'],
-      model: 'register',
-    });
-    expect(outcomeOf(result.properties)).toBe(outcome);
-  });
+  ])(
+    'leaves a wrong read as a violation only if that came first: %s',
+    async (_, readAtUs, outcome) => {
+      const client = (env: NodeEnv, record: Recorder) => ({
+        onStart: () => {
+          record('write', 'x', 1).ok();
+          env.setTimer('read', readAtUs);
+          env.setTimer('limit', 200_000);
+        },
+        onTimer: (name: string) => {
+          if (name === 'read') record('read', 'x').ok(2);
+          else rejectIn(env);
+        },
+      });
+      const result = await runServices({
+        nodes: { server: () => ({}), client },
+        clients: ['client'],
+        model: 'register',
+      });
+      expect(outcomeOf(result.properties)).toBe(outcome);
+    },
+  );
 
   test('is thrown by simulate()', () => {
     const node = (env: NodeEnv) => ({

@@ -371,7 +371,7 @@ function findUnsupported({ success, failure }: TxnRequest): string | null {
     : null;
 }
 
-/** What a real server refuses. */
+/** Finds the error that a real server returns for the request. */
 function refusalOf({
   success,
   failure,

@@ -43,7 +43,7 @@ export class SimulatorLimits {
   readonly notes: RunNote[] = [];
   readonly tolerated: (ToleratedUse & RunPosition)[] = [];
   readonly periods: SuspectPeriod[] = [];
-  /** Where the first feature was rejected. */
+  /** The position at which the first feature was rejected. */
   rejectedAt: RunPosition | null = null;
   onReject: (() => void) | null = null;
   readonly #now: () => RunPosition;
