@@ -11,7 +11,7 @@ import { nodesIn } from '../syntax-tree.mjs';
 const NOT_PRIVATE = new Set([
   // Documented for implementers of streams.
   ...['_construct', '_destroy', '_final', '_flush', '_read', '_transform', '_write', '_writev'],
-  // Of zod and of MongoDB documents.
+  // Used by zod and by MongoDB documents.
   ...['_zod', '_id'],
 ]);
 /** splitbrain's own CommonJS loader has the same private members as Node's, because packages use them. */

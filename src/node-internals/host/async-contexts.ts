@@ -8,7 +8,7 @@ type PopContext = (asyncId: number) => unknown;
 
 interface HostProcess {
   binding?(name: 'async_wrap'): { readonly popAsyncContext?: PopContext };
-  /** What Node calls for an uncaught exception: it goes on as if that had been caught, and leaves all contexts. */
+  /** Handles an uncaught exception, and leaves all async contexts. */
   _fatalException?(error: unknown): boolean;
   hasUncaughtExceptionCaptureCallback?(): boolean;
   setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null): void;

@@ -17,7 +17,7 @@ import { zlibBinding } from './zlib-binding.ts';
 
 type Exports = Record<string, unknown>;
 
-/** What Node's library needs from its process. */
+/** The parts of a process that the Node.js library needs. */
 export interface LibraryParts {
   readonly process: NodeJS.Process;
   readonly Date: DateConstructor;

@@ -1,5 +1,5 @@
 // A preload script that imitates a future release: FAKE_VERSION replaces the version, and
-// LIBRARY_PATCHES maps files of Node's library to code that is appended to them.
+// LIBRARY_PATCHES maps Node.js library files to code that is appended to them.
 if (process.env.FAKE_VERSION)
   Object.defineProperty(process, 'version', { value: process.env.FAKE_VERSION });
 
