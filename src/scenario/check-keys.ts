@@ -26,7 +26,6 @@ export function checkKeys(
 
 export function describeValue(value: unknown): string {
   if (typeof value === 'function') return 'a function';
-  return typeof value === 'object' || typeof value === 'string'
-    ? JSON.stringify(value)
-    : String(value);
+  if (typeof value === 'number' || typeof value === 'bigint') return String(value);
+  return value === undefined ? 'undefined' : JSON.stringify(value);
 }

@@ -51,7 +51,7 @@ function sumByKey<T extends Occurrences>(entries: readonly T[], getKey: (entry: 
     const first = other === undefined || isEarlier(entry, other) ? entry : other;
     sums.set(getKey(entry), { ...first, runs: entry.runs + (other?.runs ?? 0) });
   }
-  return [...sums.keys()].sort().map((key) => sums.get(key)!);
+  return [...sums.keys()].sort((a, b) => (a < b ? -1 : 1)).map((key) => sums.get(key)!);
 }
 
 function isEarlier(a: Occurrences, b: Occurrences): boolean {
