@@ -1,4 +1,4 @@
-import { checkKeys, describeValue, type KeySet } from './check-keys.ts';
+import { checkKeys, describeValue, type KeySet } from '../protocols/check-keys.ts';
 import { findUnsupportedVariables } from './service-environment.ts';
 import type { ClientFile, Service, ServiceOptions } from './services.ts';
 

@@ -10,7 +10,7 @@ import type {
   ServerContext,
 } from '../protocols/protocol.ts';
 import type { NodeEnv, NodeId, NodeProgram } from '../sim/engine/env.ts';
-import { checkKeys, type KeySet } from './check-keys.ts';
+import { checkKeys, type KeySet } from '../protocols/check-keys.ts';
 import { checkSize, SERVICE_OPTION_KEYS } from './check-services.ts';
 import {
   clientNamesOf,

@@ -4,7 +4,7 @@ import type { NodeProgram } from '../sim/engine/env.ts';
 import type { TraceLevel } from '../sim/engine/trace.ts';
 import type { Fault } from '../sim/faults/fault.ts';
 import type { Capacity } from '../sim/capacity/capacity.ts';
-import { checkKeys, describeValue, type KeySet } from './check-keys.ts';
+import { checkKeys, describeValue, type KeySet } from '../protocols/check-keys.ts';
 import type { NodeBuilder } from './node-source.ts';
 import { nodesScenario } from './nodes-scenario.ts';
 import { nodesProtocol, type Rule } from './own-simulation.ts';

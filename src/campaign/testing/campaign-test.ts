@@ -1,4 +1,4 @@
-import { checkKeys, type KeySet } from '../../scenario/check-keys.ts';
+import { checkKeys, type KeySet } from '../../protocols/check-keys.ts';
 import type { RunResult } from '../../scenario/run-result.ts';
 import type { ServiceFile } from '../../scenario/service-schema.ts';
 import { runScenario } from '../../scenario/run.ts';

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 
-import { checkKeys, type KeySet } from '../../scenario/check-keys.ts';
+import { checkKeys, type KeySet } from '../../protocols/check-keys.ts';
 import { SERVICE_OPTION_KEYS } from '../../scenario/check-services.ts';
 import { KeptPackages } from '../../scenario/kept-packages.ts';
 import { nodeNamesOf } from '../../scenario/node-source.ts';

@@ -1,7 +1,7 @@
 import type { ConsistencyLevel } from '../../checker/lattice/consistency.ts';
 import type { ModelName } from '../../checker/model-table.ts';
 import type { Model } from '../../checker/models/model.ts';
-import { checkKeys } from '../../scenario/check-keys.ts';
+import { checkKeys } from '../../protocols/check-keys.ts';
 import type { NemesisEntry } from '../../scenario/nemesis-entry.ts';
 import { judgeNodes } from '../../scenario/judged.ts';
 import { programsNamed, type NodeSources } from '../../scenario/node-source.ts';
