@@ -44,7 +44,7 @@ export function takeFingerprint(kind: InputKind, path: string): string {
         return hash(
           readdirSync(path)
             .filter((name) => name !== '.splitbrain')
-            .sort()
+            .sort((a, b) => (a < b ? -1 : 1))
             .join('/'),
         );
     }
