@@ -19,7 +19,7 @@ export class SharedRealm implements Realm {
   readonly #replacements = new Replacements();
   readonly #patchesByGlobals = new WeakMap<object, RealmPatches>();
   readonly #assignedNames = new Set<string>();
-  /** Of servers, and of functions written in a test. These changes stay after the run. */
+  /** Changes made by servers and by functions written in a test. They stay after the run. */
   #host = new RealmPatches();
   #active = this.#host;
 

@@ -2,7 +2,7 @@ interface Channel {
   readonly hasSubscribers: boolean;
 }
 
-/** What Node's own `diagnostics_channel` needs in order to run once for each process. */
+/** The parts that Node's `diagnostics_channel` needs in order to run once for each process. */
 export interface DiagnosticsChannels {
   readonly bindings: Readonly<Record<string, object>>;
   /** Replacements for members of `internal/util`. */

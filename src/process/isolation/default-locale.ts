@@ -2,7 +2,7 @@ import type { Replacements } from './replacements.ts';
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
-/** What Node.js chooses in a container without `LANG`. */
+/** The locale of Node.js in a container without `LANG`. */
 const LOCALE = 'en-US';
 
 /** Methods that take locales, with the position of that argument. */

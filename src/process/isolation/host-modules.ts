@@ -56,7 +56,7 @@ export interface HostModuleParts {
 }
 
 export class HostModules {
-  /** What the process has passed to `v8.setFlagsFromString`. */
+  /** The flags that the process has passed to `v8.setFlagsFromString`. */
   v8Flags = '';
   readonly #parts: HostModuleParts;
 

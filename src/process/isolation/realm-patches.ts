@@ -15,7 +15,7 @@ export interface StandIn {
   readonly prototype: object;
 }
 
-/** What one process has changed in shared objects and settings. */
+/** The changes that one process has made to shared objects and settings. */
 export class RealmPatches {
   static #baselineSettings: readonly unknown[] = [];
   readonly owner: PatchOwner;

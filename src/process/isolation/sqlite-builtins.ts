@@ -3,7 +3,7 @@
 
 import { AmbientGuard } from '../../sim/engine/guard.ts';
 
-/** What `node:sqlite` and better-sqlite3 have in common. */
+/** The methods that `node:sqlite` and better-sqlite3 have in common. */
 export interface SqliteConnection {
   prepare(sql: string): { get(...parameters: unknown[]): unknown };
   function(name: string, options: object, implementation: (...args: never[]) => unknown): unknown;

@@ -66,7 +66,8 @@ export function restrictToMemory(
     }
     return connection;
   };
-  return new Proxy(Database, { construct, apply: (_, __, args: unknown[]) => construct(_, args) });
+  const apply = (_: unknown, __: unknown, args: unknown[]): Connection => construct(_, args);
+  return new Proxy<DatabaseClass>(Database, { construct, apply });
 }
 
 function restrictConnection(

@@ -53,7 +53,7 @@ export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmParts
   const createContext = (sandbox: vm.Context = {}, options?: vm.CreateContextOptions): object => {
     if (typeof sandbox === 'object' && vm.isContext(sandbox)) return sandbox;
     const context = vm.createContext(sandbox, withoutHostLoader(options));
-    // What the sandbox defines hides the context's own, so it steps aside for a moment.
+    // Properties of the sandbox hide the context's globals, so they are removed for the prelude.
     const hidden = new Replacements();
     for (const name of PRELUDE_NAMES) {
       const property = context === sandbox && Object.getOwnPropertyDescriptor(sandbox, name);
@@ -94,7 +94,7 @@ export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmParts
       onLoad();
       const names = findGlobalDeclarations(this.#code);
       if (names.length === 0) return super.runInThisContext(options);
-      // What a script declares could never be removed from the shared context. Properties can.
+      // A script's declarations could never be removed from the shared context, but properties can.
       const publish = `var {} = Object.assign(this, { ${names.join()} });`;
       return serviceGlobal.eval(`${this.#code}\n;${publish}\n//# sourceURL=${this.#filename}`);
     }

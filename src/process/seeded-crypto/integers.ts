@@ -2,7 +2,7 @@
 // way to seed it. This folder computes those results from the process's seed instead. It is meant
 // for simulations only: nothing here runs in constant time.
 
-/** Draws so many bytes from the process's seed. */
+/** Draws `size` bytes from the process's seed. */
 export type RandomBytes = (size: number) => Buffer;
 
 export function toInteger(bytes: Buffer): bigint {
