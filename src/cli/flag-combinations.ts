@@ -8,7 +8,7 @@ const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string
   show: {
     '--why': ['--story', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
   },
-  fuzz: { '--no-state': ['--resume'], '--no-shrink': ['--shrink-time'] },
+  fuzz: { '--no-state': ['--resume'] },
   zoo: { '--compare': ['--strategy'] },
   list: {
     '--protocols': ['--bugs', '--properties', '--figures', '--nemesis', '--presets'],
