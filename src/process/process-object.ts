@@ -22,6 +22,7 @@ export interface ProcessDoors {
   readonly clocks: Clocks;
   readonly pid: number;
   readonly nextTick: typeof process.nextTick;
+  readonly loadAddOn: (file: string) => unknown;
   readonly print: (descriptor: number, bytes: Uint8Array) => void;
   /** Ends the process; does not return. */
   exit(code?: number): never;
@@ -74,6 +75,9 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
     argv: [...start.argv],
     pid: doors.pid,
     nextTick: doors.nextTick,
+    dlopen: (module: { exports: unknown }, file: string) => {
+      module.exports = doors.loadAddOn(resolve(state.cwd, file));
+    },
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(clocks.monotonicUs) * NS }),
     uptime: () => clocks.uptimeUs / 1e6,
     cwd: () => state.cwd,

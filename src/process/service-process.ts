@@ -9,6 +9,7 @@ import { BuiltIns } from './built-ins.ts';
 import { Chance } from './chance.ts';
 import { Clocks } from './clocks.ts';
 import { createNextTick } from './isolation/job-queues.ts';
+import { createModuleFunctions } from './isolation/module-functions.ts';
 import { ProcessIsolation } from './isolation/process-isolation.ts';
 import type { ExceptionCapture } from './exception-capture.ts';
 import { LogLines } from './log-lines.ts';
@@ -84,6 +85,7 @@ export class ServiceProcess implements NodeProgram {
         clocks,
         pid: 100 + env.incarnation,
         nextTick: createNextTick(site),
+        loadAddOn: (file) => isolation.addOns.load(file),
         print: this.#lines.print,
         exit: (code) => this.#life.exit(code),
         signal: (name) => {
@@ -140,6 +142,7 @@ export class ServiceProcess implements NodeProgram {
       files: new ProcessSources(site),
       packages: this.#packages,
       addOns: isolation.addOns,
+      moduleFunctions: createModuleFunctions(isolation),
       onLoad: isolation.beforeLoad,
     });
     this.#moveIn();

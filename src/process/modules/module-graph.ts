@@ -22,6 +22,8 @@ export interface ModuleWorld {
   readonly packages?: PackageLoads;
   /** Default: native add-ons cannot be loaded. */
   readonly addOns?: AddOnLoader;
+  /** More exports of `node:module`. */
+  readonly moduleFunctions?: Readonly<Record<string, unknown>>;
   /** Called before the code of a file runs. */
   readonly onLoad?: () => void;
 }
@@ -89,6 +91,7 @@ export class ModuleGraph {
       commonJs: this.#commonJs,
       unitOf: (path) => this.#compile(path, this.#files.read(path)),
     });
+    Object.assign(this.#commonJs.Module, world.moduleFunctions);
     Object.defineProperty(this.#commonJs.Module, 'syncBuiltinESMExports', {
       value: () => {
         this.#esModules.syncBuiltins();

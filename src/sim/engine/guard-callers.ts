@@ -1,8 +1,8 @@
 export type Callee = (...parts: never[]) => unknown;
 
-/** What Node does on its own account in the middle of a run: it loads modules, reads source maps, and prints. */
+/** What Node does on its own account in the middle of a run: it loads modules, reads source maps, quotes a failed assertion, and prints. */
 const HOST_WORK =
-  /^node:internal\/(?:modules|source_map|console|bootstrap|process\/esm_loader|fs\/sync_write_stream)/;
+  /^node:internal\/(?:assert|modules|source_map|console|bootstrap|process\/esm_loader|fs\/sync_write_stream)/;
 
 /** While the text of one stack is made, V8 tells the frames of no other. */
 const KEPT_BACK: readonly NodeJS.CallSite[] = [];

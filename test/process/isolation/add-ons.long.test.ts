@@ -45,6 +45,11 @@ test('a driver is rejected by name even if its add-on does not load', async () =
   expect(rejected).toEqual(['sqlite3']);
 });
 
+test('process.dlopen is no way around the rejection', async () => {
+  const { rejected } = await runProject({ app: `process.dlopen({}, 'lmdb.node');` });
+  expect(rejected).toEqual(['lmdb']);
+});
+
 test('libsql works in memory', async () => {
   const { lines, rejected } = await runProject(
     {

@@ -149,6 +149,7 @@ test.each([
   ['wasi.WASI', `new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`],
   ['repl.start', `require('repl').start()`],
   ['tty.WriteStream', `new (require('tty').WriteStream)(1)`],
+  ['module.register', `require('module').register('./hooks.mjs', __filename)`],
   ['vm.measureMemory', `require('vm').measureMemory()`],
 ])('%s is rejected by name, even if the service catches the error', async (feature, call) => {
   const { rejected, messages, lines } = await runProject({
@@ -156,6 +157,22 @@ test.each([
   });
   expect({ rejected, lines }).toEqual({ rejected: [feature], lines: ['app ERR_NOT_SIMULATED'] });
   expect(messages[0]).toContain(`app uses ${feature} at app.cjs:2`);
+});
+
+test('a failed assertion without a message is an ordinary error', async () => {
+  const { crashes } = await runProject({
+    app: `const assert = require('assert');\nassert(1 > 2);`,
+  });
+  expect(crashes).toEqual([expect.stringContaining('assert(1 > 2)')]);
+});
+
+test('loader hooks of a package are noted, and the compile cache is not written', async () => {
+  const { notes, rejected, crashes } = await runProject(
+    { app: `require('module').enableCompileCache?.('cache'); require('tracer');` },
+    { files: { 'node_modules/tracer/index.js': `require('module').register('./hooks.mjs');` } },
+  );
+  expect({ rejected, crashes }).toEqual({ rejected: [], crashes: [] });
+  expect(notes).toEqual([expect.stringContaining('tracer calls module.register in app')]);
 });
 
 test('V8 flags do not reach the host', async () => {
