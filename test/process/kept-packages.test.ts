@@ -40,6 +40,12 @@ const files = {
     `[mine, tidy.loads(), typeof globalThis.tidy, process.listenerCount('SIGTERM'), Math.random()]`,
   )}`,
   'counter.js': `const { next } = require('counter');${server('next()')}`,
+  'patching.js': `JSON.starts = (JSON.starts ?? 0) + 1;${server('JSON.starts')}`,
+  'subscribing.js': `
+    const channel = require('node:diagnostics_channel').channel('starts');
+    const heard = [];
+    channel.subscribe((list) => list.push(1));
+    channel.publish(heard);${server('heard.length')}`,
 };
 
 beforeAll(() => {
@@ -123,3 +129,16 @@ test('packages stay loaded from the first run on, until a comparison fails', asy
   packages.compared(false);
   expect(await usedIn('4')).toBe(false);
 });
+
+test.each(['patching', 'subscribing'])(
+  'a process is not reused if its next start would see the last one: %s',
+  async (entry) => {
+    const scenario = await scenarioWith(entry);
+    const { prepare } = new KeptPackages();
+    const run = (): Promise<RunResult> =>
+      inHostTurn(() => runScenario(scenario, { seed: '1', prepare }));
+    const first = await run();
+    expect((await run()).history.operations()).toEqual(first.history.operations());
+    expect(JSON.stringify(first.history.operations())).toContain('"ok"');
+  },
+);

@@ -165,10 +165,6 @@ async function runSeed(
   const { limit } = told.world;
   if (limit !== null)
     return { text: `? INCONCLUSIVE  ${name}, seed ${seed}: ${limit.message}`, thrown: null };
-  for (const { message } of verify.coverage.listNotes(told)) {
-    if (!verify.printedNotes.has(message)) printNote(name, message);
-    verify.printedNotes.add(message);
-  }
   let divergence: string | null = null;
   if (told.error !== null || verify.always || packages.areUnproved) {
     let again = await attempt(test, seed);
@@ -179,6 +175,10 @@ async function runSeed(
       if (divergence !== null) again = await attempt(test, seed);
       divergence = divergenceOf(told, again);
     }
+  }
+  for (const { message } of verify.coverage.listNotes(told)) {
+    if (!verify.printedNotes.has(message)) printNote(name, message);
+    verify.printedNotes.add(message);
   }
   const { world, error } = told;
   const { result } = world;

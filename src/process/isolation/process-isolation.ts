@@ -70,7 +70,7 @@ export class ProcessIsolation implements Boundary {
 
   /** False if code or state of this start would take part in a later one. */
   get isReusable(): boolean {
-    return !this.#patches.holdsState && this.#hooks.isEmpty;
+    return this.#patches.isEmpty && this.#hooks.isEmpty;
   }
 
   reject(feature: string, advice: string): never {

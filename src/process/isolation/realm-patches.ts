@@ -42,12 +42,8 @@ export class RealmPatches {
     RealmPatches.#baselineSettings = readSettings();
   }
 
-  /** Whether a patch holds a function or an object, through which state or code could survive. */
-  get holdsState(): boolean {
-    return this.#patches.some(
-      ({ property }) =>
-        property?.get !== undefined || ['function', 'object'].includes(typeof property?.value),
-    );
+  get isEmpty(): boolean {
+    return this.#patches.length === 0 && this.#settings === null;
   }
 
   putOn(): void {
