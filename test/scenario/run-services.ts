@@ -5,9 +5,15 @@ import { runScenarioInTurns } from '../../src/scenario/run.ts';
 import { servicesReady } from '../../src/scenario/services.ts';
 
 /** Runs seed 1 of a simulation in this process. */
-export async function runServices(definition: Omit<SimulationDefinition, 'name'>): Promise<RunResult> {
+export async function runServices(
+  definition: Omit<SimulationDefinition, 'name'>,
+): Promise<RunResult> {
   const { scenario, protocol } = simulation({ name: 'test', ...definition });
   await servicesReady();
-  const compiled = compileDocument({ document: scenario, file: 'test', protocols: { test: protocol } });
+  const compiled = compileDocument({
+    document: scenario,
+    file: 'test',
+    protocols: { test: protocol },
+  });
   return (await runScenarioInTurns(compiled, { seed: '1' }, () => true))!;
 }

@@ -41,16 +41,17 @@ export function restrictToMemory(
   driver: SqliteDriver,
   boundary: Boundary,
 ): DatabaseClass {
-  const { name, open = (construct) => construct() } = driver;
+  const { name } = driver;
+  const open = driver.open ?? ((construct: () => Connection): Connection => construct());
   const construct = (_: unknown, args: unknown[], target: unknown = Database): Connection => {
-    const [path, options] = args as [unknown, { readonly syncUrl?: unknown }?];
+    const [path, options] = args as [string | Buffer | URL | null, { readonly syncUrl?: unknown }?];
     // better-sqlite3 takes a serialized database as a Buffer; node:sqlite takes it as a path.
     const isImage = name === 'better-sqlite3' && Buffer.isBuffer(path);
     const isMemory = path == null || path === '' || path === MEMORY || isImage;
     if (!isMemory || options?.syncUrl != null)
-      boundary.reject(`${name} with the file ${String(path as string)}`, SQLITE_ADVICE);
-    const connection = open(
-      () => Reflect.construct(Database, args, target as DatabaseClass) as Connection,
+      boundary.reject(`${name} with the file ${String(path)}`, SQLITE_ADVICE);
+    const connection = open(() =>
+      Reflect.construct<unknown[], Connection>(Database, args, target as DatabaseClass),
     );
     restrictConnection(connection, driver, boundary);
     if (driver.hasFunctions) {
