@@ -11,6 +11,7 @@ import { scriptOf } from './scripts.mjs';
 const LATE = [
   // YAML and zod, which people's own nodes do without.
   'scenario/compile',
+  'scenario/compile-settings',
   'scenario/nemesis-entry',
   'scenario/service-file',
   'campaign/documents/document',

@@ -12,7 +12,7 @@ export function changeOf(
     case 'delete':
       return { value: null };
     case 'add':
-      return { value: (typeof held === 'number' ? held : 0) + (value as number) };
+      return { value: toCount(held) + (value as number) };
     case 'cas': {
       const [from, to] = value as readonly [unknown, unknown];
       return sameValue(held, from) ? { value: to } : null;
@@ -33,4 +33,10 @@ function sameValue(a: unknown, b: unknown): boolean {
   if (left === right) return true;
   if (typeof left !== 'object' || typeof right !== 'object') return false;
   return JSON.stringify(left) === JSON.stringify(right);
+}
+
+/** As the `kv` model counts: text that spells a number is that number, and any other value is 0. */
+function toCount(held: unknown): number {
+  if (typeof held === 'number') return held;
+  return typeof held === 'string' && /^-?\d+(?:\.\d+)?$/.test(held) ? Number(held) : 0;
 }

@@ -138,3 +138,12 @@ it.each<[string, Step]>([
 ])('%s rejects what is not a number, and names the operation (%#)', (model, step) => {
   expect(() => check(sequence(step), { model })).toThrow(/operation #0 .* number/);
 });
+
+it.each([
+  ['append', '"81 "', '1', '82'],
+  ['put', '"81"', '82', '1'],
+])('an add after %s %s gives %s', (f, text, right, wrong) => {
+  const verdictFor = (output: string): string =>
+    check(sequence([0, f, text], [0, 'add', '1'], read(output)), { model: 'kv' }).verdict;
+  expect([verdictFor(right), verdictFor(wrong)]).toEqual(['holds', 'violated']);
+});

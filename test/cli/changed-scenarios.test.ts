@@ -88,7 +88,7 @@ it('leaves services as they were where only their run changes: what is found bel
 });
 
 it.each([
-  ['clients.count=two', /: clients\.count: expected a whole number/],
+  ['clients.count=two', /: clients\.count: expected a number of clients/],
   ['services.cache=redsi', /: services\.cache: [^]*did you mean "redis"/],
   ['disk.snyc=5ms', /: disk\.snyc: unknown key "snyc"/],
   ['faults=defualt', /: faults: [^]*did you mean "default"/],

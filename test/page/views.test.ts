@@ -146,7 +146,7 @@ describe('metrics', () => {
     const [measured] = metricsOf(open.model).series;
     expect(measured!.name).toBe('behind, ms');
     expect(measured!.nodes[0]!.name).toBe(data.head.nodes[1]!.name);
-    expect(measured!.nodes[0]!.values.slice(0, 6)).toEqual([null, 7, 7, 7, 0, 0]);
+    expect(measured!.nodes[0]!.values.slice(0, 6)).toEqual([null, null, 7, 7, 7, 0]);
   });
 
   it('say when nobody was served', () => {

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 
 import { createCampaignTest } from '../../src/campaign/testing/campaign-test.ts';
 import { createSimTest } from '../../src/campaign/testing/sim-test.ts';
@@ -6,9 +6,13 @@ import { SimWorld } from '../../src/campaign/testing/sim-world.ts';
 import { hasServices } from '../../src/scenario/has-services.ts';
 import { simulation } from '../../src/scenario/own-simulation.ts';
 import { simulationOfFile } from '../../src/scenario/service-file.ts';
+import { servicesReady } from '../../src/scenario/services.ts';
 import { simulate, type SimulateOptions } from '../../src/scenario/simulate.ts';
 import { http, kafka, redis } from '../../src/services.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
+
+// Servers load in the background, and must not outlive this file.
+afterAll(servicesReady);
 
 const entry = import.meta.filename;
 const never = (): never => {

@@ -1,15 +1,25 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
-import { addNumerics, isNumeric, numericsMatch, toNumeric } from '../../history/numeric.ts';
+import {
+  addNumerics,
+  isNumeric,
+  numericsMatch,
+  toNumeric,
+  type Numeric,
+} from '../../history/numeric.ts';
 import type { Call, Model } from './model.ts';
 import { tellingTexts } from './shown-text.ts';
 import { casWasRefused, isPair, plainStoreDefinition } from './register.ts';
 
 const same = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
 
+/** Text counts as a number only if it spells one exactly: appended values such as "81 " do not. */
+const toCount = (value: unknown): Numeric | undefined =>
+  typeof value === 'string' && !/^-?\d+(?:\.\d+)?$/.test(value) ? undefined : toNumeric(value);
+
 /** A sum is the same number in any spelling. Text that was put or appended must come back as it is. */
 function isReadAs(state: unknown, output: unknown): boolean {
   const isSum = typeof state === 'number' || typeof state === 'bigint';
-  const count = isSum ? toNumeric(output) : undefined;
+  const count = isSum ? toCount(output) : undefined;
   return isSum && count !== undefined ? numericsMatch(state, count) : same(state, output);
 }
 
@@ -40,7 +50,7 @@ export const appendStore: Model = {
       case 'append':
         return `${typeof state === 'string' ? state : ''}${call.input as string}`;
       case 'add':
-        return addNumerics(toNumeric(state) ?? 0, toNumeric(call.input)!);
+        return addNumerics(toCount(state) ?? 0, toNumeric(call.input)!);
       case 'delete':
         return null;
       case 'cas': {
