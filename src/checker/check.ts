@@ -11,7 +11,7 @@ import { chooseModel } from './recognition/choose-model.ts';
 import { readValues, type Reading } from './recognition/read-values.ts';
 import { takenForGranted } from './recognition/silent-reads.ts';
 import { namingTheRightModel, refuseTransactions } from './recognition/right-model.ts';
-import { validateOptionNames, validateOptions } from './validate-options.ts';
+import { validateOptionNames, validateOptions, warnOfUnusedOptions } from './validate-options.ts';
 import type { Verdict } from './verdict.ts';
 import { budgetsFor } from './work-budgets.ts';
 import { dataTypeOf, workloadNamed } from './workloads/catalogue.ts';
@@ -29,6 +29,11 @@ const OPTION_NAMES: readonly (keyof CheckOptions)[] = [
  */
 export function check(history: History, options: CheckOptions = {}): Verdict {
   validateOptionNames('check', options, OPTION_NAMES);
+  const verdict = checkHistory(history, options);
+  return warnOfUnusedOptions(verdict, verdict.model, options);
+}
+
+function checkHistory(history: History, options: CheckOptions): Verdict {
   if (![undefined, 'linearizable'].includes(options.consistency))
     refuseConsistency(options.consistency);
   const model = typeof options.model === 'object' ? Specification.of(options.model) : options.model;

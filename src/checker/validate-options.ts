@@ -64,15 +64,11 @@ export function validateOptionNames(
   }
 }
 
-/**
- * Rejects the options that `model` would ignore. `nilRead: 'value'` and `casFail: 'compare-if-said'` pass everywhere: they
- * describe what every model does anyway, and each exported EDN file recommends them.
- * @throws CheckError
- */
+/** @throws CheckError if `model` cannot apply the initial state or the consistency. */
 export function validateOptions(
   history: History,
   model: string | Model,
-  { initial, nilRead, casFail, allowNegative, witness, consistency }: CheckOptions,
+  { initial, consistency }: CheckOptions,
 ): void {
   const name = typeof model === 'string' ? model : model.name;
   const custom = model instanceof Specification ? model : undefined;
@@ -86,7 +82,6 @@ export function validateOptions(
   };
   const workload = custom === undefined ? workloadNamed(name) : undefined;
   const dataType = custom ?? modelNamed(name);
-  const functions = (dataType ?? workload)?.functions ?? [];
   if (initial !== undefined && initial !== null) {
     const state = custom === undefined ? (workload?.initial ?? INITIAL_STATES[name]) : ANY_VALUE;
     if (custom?.ignoresInitial(initial) === true)
@@ -100,16 +95,6 @@ export function validateOptions(
         'Correct the value.',
       );
   }
-  if (nilRead === 'unknown' && !functions.some((f) => READS.includes(f)))
-    reject('--nil-read unknown', 'nilRead', 'a model with a read or get operation');
-  // A history of a cas-register that happens to contain no cas is recognized as a register.
-  const hasCas = custom?.handlesRefusals ?? (functions.includes('cas') || name === 'register');
-  if (casFail !== undefined && casFail !== 'compare-if-said' && !hasCas)
-    reject(`--cas-fail ${casFail}`, 'casFail', 'a model that checks a failed cas');
-  if (allowNegative === true && workload?.name !== 'bank')
-    reject('--allow-negative', 'allowNegative', 'the model "bank"');
-  if (witness === true && dataType === undefined)
-    reject('--witness', 'witness', 'a data type, such as register or queue');
   if (consistency !== undefined && dataType === undefined)
     reject(
       `--consistency ${consistency}`,
@@ -118,4 +103,31 @@ export function validateOptions(
         ? 'an isolation level, which checkAll(history, { only: [level] }) checks'
         : 'a data type, such as register or queue',
     );
+}
+
+/**
+ * Adds a warning for each option that makes no difference to the model. These are not errors, because one set of options often
+ * serves many histories. `nilRead: 'value'` and `casFail: 'compare-if-said'` describe what every model does anyway.
+ */
+export function warnOfUnusedOptions<T extends { readonly notes?: readonly string[] }>(
+  verdict: T,
+  name: string,
+  { model, nilRead, casFail, allowNegative, witness }: CheckOptions,
+): T {
+  const custom = typeof model === 'object' ? Specification.of(model) : undefined;
+  const dataType = custom ?? modelNamed(name);
+  const functions = (dataType ?? workloadNamed(name))?.functions ?? [];
+  // A history of a cas-register that happens to contain no cas is recognized as a register.
+  const hasCas = custom?.handlesRefusals ?? (functions.includes('cas') || name === 'register');
+  const isUnused = {
+    '--nil-read': nilRead === 'unknown' && !functions.some((f) => READS.includes(f)),
+    '--cas-fail': casFail !== undefined && casFail !== 'compare-if-said' && !hasCas,
+    '--allow-negative': allowNegative === true && name !== 'bank',
+    '--witness': witness === true && dataType === undefined,
+  };
+  const warnings = Object.entries(isUnused).flatMap(([flag, is]) =>
+    is ? [`Warning: ${flag} has no effect on the model "${name}".`] : [],
+  );
+  if (warnings.length === 0) return verdict;
+  return { ...verdict, notes: [...(verdict.notes ?? []), ...warnings] };
 }

@@ -57,17 +57,24 @@ it.each<[Step, CheckOptions, string]>([
   [[0, 'acquire', 'nil'], { initial: true }, '--initial'],
   [[0, 'send', '[[:send 0 1]]'], { initial: [] }, '--initial'],
   [append, { initial: 3 }, '--initial'],
-  [append, { nilRead: 'unknown' }, '--nil-read'],
-  [append, { witness: true }, '--witness'],
   [append, { consistency: 'linearizable' }, 'checkAll'],
-  [[0, 'enqueue', '1'], { casFail: 'compare-failed' }, '--cas-fail'],
-  [[0, 'write', '1'], { allowNegative: true }, '--allow-negative'],
-  [[0, 'broadcast', '1'], { witness: true }, '--witness'],
   [[0, 'write', '1'], { consistency: 'sequential' } as never, 'checkAll'],
   [[0, 'write', '1'], { nilRead: 'none' } as never, 'nilRead is "none"'],
   [[0, 'write', '1'], { inital: 0 } as never, 'no option "inital"'],
 ])('%j rejects the option %j', (step, options, message) => {
   expect(() => check(sequence(step), options)).toThrow(message);
+});
+
+it.each<[Step, CheckOptions, string]>([
+  [append, { nilRead: 'unknown' }, '--nil-read'],
+  [append, { witness: true }, '--witness'],
+  [[0, 'enqueue', '1'], { casFail: 'compare-failed' }, '--cas-fail'],
+  [[0, 'write', '1'], { allowNegative: true }, '--allow-negative'],
+  [[0, 'broadcast', '1'], { witness: true }, '--witness'],
+])('%j keeps its verdict with the option %j, and warns of it', (step, options, flag) => {
+  const { verdict, notes } = check(sequence(step), options);
+  expect(verdict).toBe(check(sequence(step)).verdict);
+  expect(notes).toContainEqual(expect.stringContaining(`${flag} has no effect`));
 });
 
 it('rejects an initial state that a custom model does not read', () => {

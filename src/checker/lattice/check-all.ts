@@ -22,7 +22,7 @@ import { analyseTransactions } from '../transactions/analysis.ts';
 import type { Anomaly } from '../transactions/anomaly.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../transactions/isolation.ts';
 import { findUntested, type Untested } from '../untested.ts';
-import { validateOptionNames, validateOptions } from '../validate-options.ts';
+import { validateOptionNames, validateOptions, warnOfUnusedOptions } from '../validate-options.ts';
 import type { Verdict } from '../verdict.ts';
 import { dataTypeOf } from '../workloads/catalogue.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
@@ -145,7 +145,9 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
   return {
     operations: history.length,
     model: parts.model,
-    verdicts: asked.map((name) => complete(verdicts.get(name)!)),
+    verdicts: asked.map((name) =>
+      warnOfUnusedOptions(complete(verdicts.get(name)!), parts.model, options),
+    ),
     anomalies: parts.anomalies,
     window: parts.window,
   };
