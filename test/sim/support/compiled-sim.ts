@@ -20,8 +20,12 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
  */
 export function compileHashWorld(): string {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-sim-'));
-  const sources = readdirSync(join(root, 'src/sim'), { recursive: true })
-    .map((file) => join('src/sim', String(file)))
+  const sources = ['src/sim', 'src/node-internals/host']
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true }).map((file) =>
+        join(folder, String(file)),
+      ),
+    )
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.d.ts'));
   for (const source of [...sources, 'test/sim/support/hash-world.ts']) {
     const { outputText } = ts.transpileModule(readFileSync(join(root, source), 'utf8'), {
