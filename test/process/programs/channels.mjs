@@ -21,10 +21,13 @@ port1.postMessage('for a listener');
 console.log(receiveMessageOnPort(port2));
 port2.once('message', (value) => {
   console.log('port2', value);
-  port2.on('close', () => console.log('port2 closed'));
   port1.close();
 });
-await new Promise((resolve) => setTimeout(resolve, 20));
+// A port without a message listener does not keep the process alive.
+const keepAlive = setInterval(() => {}, 5);
+await new Promise((resolve) => port2.on('close', resolve));
+clearInterval(keepAlive);
+console.log('port2 closed');
 try {
   port1.postMessage(() => 1);
 } catch (error) {
