@@ -114,8 +114,8 @@ export function warnOfUnusedOptions<T extends { readonly notes?: readonly string
   name: string,
   { model, nilRead, casFail, allowNegative, witness }: CheckOptions,
 ): T {
-  const custom = typeof model === 'object' ? Specification.of(model) : undefined;
-  const dataType = custom ?? modelNamed(name);
+  const dataType = typeof model === 'object' ? Specification.of(model) : modelNamed(name);
+  const custom = dataType instanceof Specification ? dataType : undefined;
   const functions = (dataType ?? workloadNamed(name))?.functions ?? [];
   // A history of a cas-register that happens to contain no cas is recognized as a register.
   const hasCas = custom?.handlesRefusals ?? (functions.includes('cas') || name === 'register');

@@ -2,8 +2,6 @@ import { z } from 'zod';
 
 import type { Capacity } from '../sim/capacity/capacity.ts';
 import type { LatencyModel } from '../sim/network/latency.ts';
-import type { LinkProfile } from '../sim/network/link.ts';
-import type { DiskOptions } from '../sim/storage/disk-array.ts';
 import { checkKeys, type KeySet } from '../protocols/check-keys.ts';
 import { compileDisk, compileLink, DEFAULT_DISK, DEFAULT_LINK } from './compile-network.ts';
 import { OWN_WORDS, Problems } from './problems.ts';
