@@ -47,9 +47,9 @@ export default defineConfig(
   },
   {
     // The report's page runs in a browser: its own compiler options, with the DOM.
-    files: ['src/page/**/*.ts'],
+    files: ['src/report/page/**/*.ts'],
     languageOptions: {
-      parserOptions: { projectService: false, project: 'src/page/tsconfig.json' },
+      parserOptions: { projectService: false, project: 'src/report/page/tsconfig.json' },
     },
   },
   {
@@ -76,7 +76,7 @@ export default defineConfig(
     },
   },
   {
-    files: ['src/{sim,protocols,checker,history}/**/*.ts'],
+    files: ['src/{sim,protocols,redis,checker,history}/**/*.ts'],
     plugins: { determinism },
     rules: {
       ...rules,
@@ -107,7 +107,7 @@ export default defineConfig(
     },
   },
   {
-    files: ['src/{sim,protocols}/**/*.ts'],
+    files: ['src/{sim,protocols,redis}/**/*.ts'],
     rules: {
       'no-restricted-imports': [
         'error',
@@ -117,9 +117,7 @@ export default defineConfig(
   },
   {
     // The places whose job is the host: the guard patches its globals, promise jobs run between events.
-    files: [
-      'src/sim/engine/{guard,guard-callers,guard-date,guard-globals,guard-modules,guard-property,guard-resources,async-tasks,promise-jobs,simulation}.ts',
-    ],
+    files: ['src/sim/guard/*.ts', 'src/sim/engine/{async-tasks,promise-jobs,simulation}.ts'],
     rules: {
       'no-restricted-globals': 'off',
       'no-restricted-properties': 'off',

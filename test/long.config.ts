@@ -10,7 +10,7 @@ const SOURCE = join(import.meta.dirname, '../src');
  * It breaks programs off in the middle of anything. Node then may take no new async hooks until the process ends, and without them
  * `AsyncLocalStorage` keeps nothing.
  */
-const ALONE = 'test/process/endless.long.test.ts';
+const ALONE = 'test/services/runtime/endless.long.test.ts';
 
 /** `npm run test:long`: searches, sweeps over many seeds, oracles, and what starts many processes. */
 export default defineConfig({

@@ -19,13 +19,13 @@ export default defineConfig({
     reporters: ['default'],
     include: [
       'test/node-internals/**/*.test.ts',
-      'test/process/**/*.test.ts',
+      'test/services/runtime/**/*.test.ts',
       'test/packages/packages.long.test.ts',
     ],
     // These are slow, and test nothing that differs between releases.
     exclude: [
       '**/node_modules/**',
-      'test/process/{endless.long,memory.long,kept-packages}.test.ts',
+      'test/services/runtime/{endless.long,memory.long,kept-packages}.test.ts',
     ],
   },
 });

@@ -23,23 +23,23 @@ const ENTRIES = [
   'vitest',
   'cli/main',
   'cli/background/worker',
-  'cli/run-hash-worker',
-  'cli/self-test-process',
-  'campaign/pool/worker',
-  'process/web-crypto/thread',
-  'servers/postgres/pglite/thread',
-  'servers/postgres/steps/thread',
-  'servers/mysql/steps/thread',
-  'campaign/modules/module-hooks',
-  'campaign/modules/runner-stand-ins',
-  'campaign/bench/checker-case',
+  'cli/doctor/run-hash-worker',
+  'cli/doctor/self-test-process',
+  'search/pool/worker',
+  'services/runtime/web-crypto/thread',
+  'services/servers/postgres/pglite/thread',
+  'services/servers/postgres/steps/thread',
+  'services/servers/mysql/steps/thread',
+  'testing/modules/module-hooks',
+  'testing/modules/runner-stand-ins',
+  'bench/checker/checker-case',
 ];
 /** Modules that are whole by themselves: what loads the others, and what runs in simulated worlds. */
 const PLAIN = [
   'start/load',
-  'servers/gateway/program',
-  'threads/worker-host',
-  'process/self-test/program',
+  'services/servers/gateway/program',
+  'services/threads/worker-host',
+  'services/runtime/self-test/program',
 ];
 const DECLARED = [...LIBRARY, 'vitest'];
 
@@ -77,7 +77,10 @@ function pruneDeclarations() {
       if (existsSync(join(dirname(file), `${path}.d.ts`)))
         visit(join(dirname(file), `${path}.d.ts`));
   };
-  for (const name of DECLARED) visit(join(dist, `${name}.d.ts`));
+  for (const name of DECLARED) {
+    writeFileSync(join(dist, `${name}.d.ts`), `export * from './api/${name}.ts';\n`);
+    visit(join(dist, `${name}.d.ts`));
+  }
   for (const name of readdirSync(dist, { recursive: true }).map(String).sort().reverse()) {
     const path = join(dist, name);
     if (statSync(path).isDirectory() ? readdirSync(path).length === 0 : !reached.has(path))
@@ -86,7 +89,12 @@ function pruneDeclarations() {
 }
 
 const sourcesOf = (names) =>
-  Object.fromEntries(names.map((name) => [name, join(root, 'src', `${name}.ts`)]));
+  Object.fromEntries(
+    names.map((name) => [
+      name,
+      join(root, 'src', DECLARED.includes(name) ? 'api' : '', `${name}.ts`),
+    ]),
+  );
 
 /** The library once more, for `require`, with declarations that a compiler takes for CommonJS. */
 async function writeCommonJs() {

@@ -13,7 +13,7 @@ import { lateEntries, loadsWhenAsked, protocolEntries } from './when-asked.mjs';
 /** Node's own, and the runners whose tests import us: there must be one of each. */
 const NOT_JOINED = [/^node:/, 'vitest', '@jest/globals', 'bun:test'];
 /** Reports name the lines of these files: only for them are source maps kept. */
-const TOLD_SOURCES = /\/src\/protocols\/[^/"]+\//;
+const TOLD_SOURCES = /\/src\/(?:redis|protocols\/(?!kit\/)[^/"]+)\//;
 
 /**
  * Writes each entry of `entries` (name to source file) to `<folder>/<name>.js`. What several need stands in chunks.

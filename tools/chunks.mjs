@@ -9,20 +9,20 @@ const BEGINNINGS = [
   'cli/program',
   'cli/commands/run',
   'cli/commands/check',
-  'index',
-  'campaign/modules/module-hooks',
-  'scenario/compile',
+  'api/index',
+  'testing/modules/module-hooks',
+  'scenario/compile/compile',
   'checker/check',
-  'checker/lattice/check-all',
+  'checker/consistency/lattice/check-all',
 ];
 
 /** Of what only the library begins with, protocols and campaigns get their share apart: else one function would bring all of it. */
-const LIBRARY_ALONE = 1 << BEGINNINGS.indexOf('index');
+const LIBRARY_ALONE = 1 << BEGINNINGS.indexOf('api/index');
 const CAMPAIGNS = [
-  'cli/load-own-code',
+  'cli/inputs/load-own-code',
   'cli/commands/fuzz',
-  'campaign/run/campaign',
-  'campaign/pool/worker',
+  'search/campaign/campaign',
+  'search/pool/worker',
 ];
 
 /** For the bundler: which modules stand together in one file. `protocols`: their entries. */

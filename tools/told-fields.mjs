@@ -8,14 +8,14 @@ import { capturedVariableEdits } from './captured-variables.mjs';
 import { edited, nodesIn } from './syntax-tree.mjs';
 import { taskFrameEdits } from './task-frames.mjs';
 
-/** `src/campaign/explore/rewind/told-fields.ts` finds them under it, and says what they mean. */
+/** `src/search/explore/rewind/told-fields.ts` finds them under it, and says what they mean. */
 const TOLD_FIELDS = `Symbol.for('splitbrain: told fields')`;
 
 /** Where the classes are that a world is made of. */
-const ROOMS = /^(?:sim|load|history|protocols|scenario|campaign\/explore)\/.*\.ts$/;
+const ROOMS = /^(?:sim|resilience|redis|history|protocols|scenario|search\/explore)\/.*\.ts$/;
 
 /** Where the code of nodes is, which keeps state in closures and tasks, too. */
-const PROGRAMS = /^(?:protocols|load|sim\/capacity)\//;
+const PROGRAMS = /^(?:protocols|redis|resilience|sim\/capacity)\//;
 
 /** What the added code uses. */
 const HELPERS = {

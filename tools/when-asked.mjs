@@ -10,31 +10,32 @@ import { scriptOf } from './scripts.mjs';
 /** Each is loaded, with what it alone needs, when one of its functions is first called. They export nothing but functions. */
 const LATE = [
   // YAML and zod, which people's own nodes do without.
-  'scenario/compile',
-  'scenario/compile-settings',
-  'scenario/nemesis-entry',
-  'scenario/service-file',
-  'campaign/documents/document',
-  'campaign/modules/own-modules',
-  'campaign/modules/runner-globals',
-  'campaign/testing/test-document',
+  'scenario/compile/compile',
+  'scenario/compile/settings',
+  'scenario/compile/nemesis-entry',
+  'scenario/compile/service-file',
+  'search/documents/document',
+  'testing/modules/own-modules',
+  'testing/modules/runner-globals',
+  'testing/test-document',
   // Many runs, and what becomes of one that failed.
-  'campaign/run/campaign',
-  'campaign/shrink/shrink',
-  'campaign/testing/explain-seed',
-  'campaign/zoo/explore-hunt',
-  'campaign/zoo/zoo',
-  'report/test-failure',
+  'search/campaign/campaign',
+  'search/shrink/shrink',
+  'testing/explain-seed',
+  'search/mutants/explore-hunt',
+  'search/mutants/zoo',
+  'testing/test-failure',
   // Most runs are judged by linearizability alone, or by their invariants.
   'checker/check',
-  'checker/check-transactions',
-  'checker/lattice/check-all',
+  'checker/transactions/check-transactions',
+  'checker/consistency/lattice/check-all',
   'checker/work-budgets',
-  'history/read-history',
+  'history/formats/read-history',
 ];
 
 const REGISTRY = 'scenario/registry.ts';
-const IMPORTS = /^import \{ (\w+) \} from '\.\.\/(protocols\/([\w-]+)\/index)\.ts';$/gm;
+const IMPORTS =
+  /^import \{ (\w+) \} from '\.\.\/(protocols\/(?:[\w-]+\/)?([\w-]+)\/index)\.ts';$/gm;
 const STAND_IN = '\0late:';
 
 /** Entries of their own, so that each can be loaded by itself. */
@@ -49,7 +50,7 @@ export function protocolEntries(source) {
 
 /** A plugin for the bundler. */
 export function loadsWhenAsked(source) {
-  const guard = JSON.stringify(join(source, 'sim/engine/guard.ts'));
+  const guard = JSON.stringify(join(source, 'sim/guard/guard.ts'));
   const head = `import { AmbientGuard } from ${guard};`;
   return {
     name: 'loads-when-asked',
@@ -88,7 +89,9 @@ function standIn(source, entry) {
   return ['let late;', ...new Set(functions)].join('\n');
 }
 
-/** Folders are named as their protocols. */
+const NAMES = { 'two-phase': 'commit', queue: 'messaging' };
+
+/** Folders are named as their protocols, except for `NAMES`. */
 function withGetters(registry) {
   let code = registry;
   for (const [line, name, entry, protocol] of registry.matchAll(IMPORTS)) {
@@ -97,7 +100,10 @@ function withGetters(registry) {
     code = code
       .replace(line, `let ${name};`)
       // Once: to load takes the guard out of its place, and every run asks.
-      .replace(listed, `get '${protocol}'() { return (${name} ??= ${loading(entry)}.${name}); },`);
+      .replace(
+        listed,
+        `get '${NAMES[protocol] ?? protocol}'() { return (${name} ??= ${loading(entry)}.${name}); },`,
+      );
   }
   return code;
 }

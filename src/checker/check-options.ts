@@ -1,5 +1,5 @@
 import type { Model } from './models/model.ts';
-import type { Budget } from './search/budget.ts';
+import type { Budget } from './linearizability/search/budget.ts';
 
 export interface CheckOptions {
   /** The one consistency that this function judges data types for. Given by name, it also has a grow-only set or a counter with bounds judged as the data type. */

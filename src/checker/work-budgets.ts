@@ -1,6 +1,6 @@
-import type { CheckAllOptions } from './lattice/check-all.ts';
-import { DEFAULT_MEMORY_BUDGET } from './lattice/memory-budget.ts';
-import { DEFAULT_BUDGET } from './search/budget.ts';
+import type { CheckAllOptions } from './consistency/lattice/check-all.ts';
+import { DEFAULT_MEMORY_BUDGET } from './consistency/lattice/memory-budget.ts';
+import { DEFAULT_BUDGET } from './linearizability/search/budget.ts';
 import { DEFAULT_ORDER_WORK } from './transactions/isolation.ts';
 
 /**

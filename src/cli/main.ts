@@ -1,5 +1,5 @@
-import { EXIT } from './exit-codes.ts';
-import type { Captured } from './output.ts';
+import { EXIT } from './io/exit-codes.ts';
+import type { Captured } from './io/output.ts';
 import { packageVersion } from '../report/package-version.ts';
 
 /** The command line. Sets the exit code; anything heavy is loaded only by the command that needs it. */
@@ -7,7 +7,7 @@ export async function main(args: readonly string[]): Promise<void> {
   // Node's own codes for an uncaught exception (1) and a promise that never settles (13) would read as verdicts.
   process.exitCode = EXIT.internal;
   if (args.length === 1 && (args[0] === '--version' || args[0] === '-V')) {
-    const { print } = await import('./output.ts');
+    const { print } = await import('./io/output.ts');
     process.exitCode = await guarded(() => {
       print(packageVersion());
       return EXIT.ok;
@@ -28,7 +28,7 @@ export async function main(args: readonly string[]): Promise<void> {
  * people's own would stay loaded for all later commands.
  */
 export async function runInProcess(args: readonly string[]): Promise<Captured> {
-  const { captured } = await import('./output.ts');
+  const { captured } = await import('./io/output.ts');
   return captured(() => run(args));
 }
 
@@ -43,7 +43,7 @@ async function guarded(action: () => number): Promise<number> {
   try {
     return action();
   } catch (error) {
-    const { exitForError } = await import('./exit-for-error.ts');
+    const { exitForError } = await import('./io/exit-for-error.ts');
     return exitForError(error);
   }
 }

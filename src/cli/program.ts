@@ -1,8 +1,8 @@
 import { Argument, Command, Option } from 'commander';
 
-import { CONSISTENCIES } from '../checker/lattice/consistency.ts';
+import { CONSISTENCIES } from '../checker/consistency/lattice/consistency.ts';
 import { MODEL_TABLE } from '../checker/model-table.ts';
-import { mayMeanCode } from './code-word.ts';
+import { mayMeanCode } from './inputs/code-word.ts';
 import type { Shell } from './completion.ts';
 import type { BenchOptions } from './commands/bench.ts';
 import type { CheckCommandOptions } from './commands/check.ts';
@@ -10,10 +10,10 @@ import type { ListOptions } from './commands/list.ts';
 import type { SweepOptions } from './commands/sweep.ts';
 import type { RunCommandOptions } from './commands/run.ts';
 import { inHostTurn } from '../sim/engine/promise-jobs.ts';
-import { exitForError } from './exit-for-error.ts';
-import { checkFlagCombinations } from './flag-combinations.ts';
-import { EXIT } from './exit-codes.ts';
-import { print, tell } from './output.ts';
+import { exitForError } from './io/exit-for-error.ts';
+import { checkFlagCombinations } from './inputs/flag-combinations.ts';
+import { EXIT } from './io/exit-codes.ts';
+import { print, tell } from './io/output.ts';
 import { addCampaignCommands } from './registration/campaign.ts';
 import {
   jsonOption,
@@ -27,7 +27,7 @@ import { addReplay } from './registration/replay.ts';
 import { addReport } from './registration/report.ts';
 import { addSeeingCommands } from './registration/seeing.ts';
 import { packageVersion } from '../report/package-version.ts';
-import { needsCode, OWN_SCENARIOS } from './service-files.ts';
+import { needsCode, OWN_SCENARIOS } from './runs/service-files.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function runProgram(args: readonly string[]): Promise<number> {
@@ -84,9 +84,9 @@ export function createProgram(setExit: SetExit): Command {
       if (command.name() === 'check' && protocol.length === 0) return;
       const here = needsCode(OWN_SCENARIOS);
       if (protocol.length === 0 && !here && !args.some(mayMeanCode)) return;
-      const { loadOwnCode } = await import('./load-own-code.ts');
+      const { loadOwnCode } = await import('./inputs/load-own-code.ts');
       await loadOwnCode(args, protocol);
-      const { loadChanged } = await import('./load-changed.ts');
+      const { loadChanged } = await import('./inputs/load-changed.ts');
       await loadChanged(args, command.opts());
     })
     .exitOverride()

@@ -1,12 +1,12 @@
 import { ABSENT, ValueTable } from './value-table.ts';
 import { Assumptions } from './assumptions.ts';
-import { timesOfEnds } from './ends-only.ts';
+import { timesOfEnds } from './formats/ends-only.ts';
 import { HistoryError } from './history-error.ts';
 import { FAIL, History, INFO, NEVER, NO_KEY, OK } from './history.ts';
 import type { Dialect, HistoryColumns, Status } from './history.ts';
 import { KeyTable } from './key-table.ts';
 import { NameTable } from './name-table.ts';
-import { arranged, positionsByTime, type EventTimes } from './positions-by-time.ts';
+import { arranged, positionsByTime, type EventTimes } from './formats/positions-by-time.ts';
 
 const NOTHING_OPEN = -1;
 const DEAD = -2;

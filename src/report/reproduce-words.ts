@@ -1,4 +1,4 @@
-import { visible } from '../text/visible.ts';
+import { visible } from '../util/text/visible.ts';
 import { SHORT_HASH_DIGITS } from './short-hash.ts';
 
 /** The line that repeats a run; `scenario`: the word or path by which a command finds it. */

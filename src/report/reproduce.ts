@@ -1,6 +1,6 @@
 import { fileOfProtocol, isSelfContained } from '../scenario/registry.ts';
-import type { RunResult } from '../scenario/run-result.ts';
-import { isInside, nodePath, realPath } from '../text/paths.ts';
+import type { RunResult } from '../scenario/run/run-result.ts';
+import { isInside, nodePath, realPath } from '../util/text/paths.ts';
 import { reproduceWords, shellWord } from './reproduce-words.ts';
 
 /**

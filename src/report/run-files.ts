@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto';
 import { renameSync, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 
-import { writeAtomically } from '../campaign/run/atomic-write.ts';
-import { makeFolder } from '../campaign/run/make-folder.ts';
-import { writeJsonl } from '../history/write-jsonl.ts';
-import { askersOf } from '../scenario/client-names.ts';
-import { outcomeOf, type RunResult } from '../scenario/run-result.ts';
-import { isInside, realPath } from '../text/paths.ts';
+import { writeAtomically } from '../search/campaign/atomic-write.ts';
+import { makeFolder } from '../search/campaign/make-folder.ts';
+import { writeJsonl } from '../history/formats/write-jsonl.ts';
+import { askersOf } from '../scenario/run/client-names.ts';
+import { outcomeOf, type RunResult } from '../scenario/run/run-result.ts';
+import { isInside, realPath } from '../util/text/paths.ts';
 import { packageVersion } from './package-version.ts';
 import { pathWord, POINTERS } from './path-word.ts';
 import { projectPath } from './reproduce.ts';
-import { runJson } from './run-json.ts';
+import { runJson } from './export/run-json.ts';
 
 /** Where runs are kept, below the working directory. */
 export const RUNS = join('.splitbrain', 'runs');

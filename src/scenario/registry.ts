@@ -1,19 +1,19 @@
-import type { ProtocolDefinition } from '../protocols/protocol.ts';
-import { commit } from '../protocols/commit/index.ts';
-import { etcd } from '../protocols/etcd/index.ts';
-import { messaging } from '../protocols/messaging/index.ts';
-import { multiPaxos } from '../protocols/multi-paxos/index.ts';
-import { notification } from '../protocols/notification/index.ts';
-import { paxosCommit } from '../protocols/paxos-commit/index.ts';
-import { percolator } from '../protocols/percolator/index.ts';
-import { raft } from '../protocols/raft/index.ts';
+import type { ProtocolDefinition } from '../protocols/kit/protocol.ts';
+import { commit } from '../protocols/transactions/two-phase/index.ts';
+import { etcd } from '../protocols/locks/etcd/index.ts';
+import { messaging } from '../protocols/messaging/queue/index.ts';
+import { multiPaxos } from '../protocols/consensus/multi-paxos/index.ts';
+import { notification } from '../protocols/messaging/notification/index.ts';
+import { paxosCommit } from '../protocols/transactions/paxos-commit/index.ts';
+import { percolator } from '../protocols/transactions/percolator/index.ts';
+import { raft } from '../protocols/consensus/raft/index.ts';
 import { replication } from '../protocols/replication/index.ts';
-import { saga } from '../protocols/saga/index.ts';
-import { tcc } from '../protocols/tcc/index.ts';
+import { saga } from '../protocols/transactions/saga/index.ts';
+import { tcc } from '../protocols/transactions/tcc/index.ts';
 import { tiers } from '../protocols/tiers/index.ts';
-import { threePhase } from '../protocols/three-phase/index.ts';
-import { redlock } from '../protocols/redlock/index.ts';
-import { zookeeper } from '../protocols/zookeeper/index.ts';
+import { threePhase } from '../protocols/transactions/three-phase/index.ts';
+import { redlock } from '../protocols/locks/redlock/index.ts';
+import { zookeeper } from '../protocols/locks/zookeeper/index.ts';
 
 const all: Record<string, ProtocolDefinition> = {
   [raft.name]: raft,

@@ -1,12 +1,12 @@
-import type { ArrivalPlan } from '../load/arrivals.ts';
-import type { ProtocolDefinition } from '../protocols/protocol.ts';
+import type { ArrivalPlan } from '../resilience/arrivals.ts';
+import type { ProtocolDefinition } from '../protocols/kit/protocol.ts';
 import type { Fault, Moment } from '../sim/faults/fault.ts';
 import type { NemesisProfile } from '../sim/faults/nemesis-profile.ts';
 import type { Capacity } from '../sim/capacity/capacity.ts';
 import type { LinkProfile } from '../sim/network/link.ts';
 import type { DiskOptions } from '../sim/storage/disk-array.ts';
-import type { Requirements } from './requirements.ts';
-import type { ScenarioProblem } from './scenario-error.ts';
+import type { Requirements } from './checks/requirements.ts';
+import type { ScenarioProblem } from './spec/scenario-error.ts';
 
 /** How long a correct system may need after the heal, and what that follows from. */
 export interface RecoveryBound {

@@ -2,9 +2,9 @@ import { statSync } from 'node:fs';
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { compileScenario } from '../../src/scenario/compile.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 import { ask, Browser, type OpenPage } from './browser.ts';
 import { own, Reports, textOf } from './reports.ts';
 

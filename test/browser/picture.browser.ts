@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { causalPastOf } from '../page/causal-past.ts';
-import { collected } from '../page/collected-run.ts';
+import { causalPastOf } from '../report/page/causal-past.ts';
+import { collected } from '../report/page/collected-run.ts';
 import { ask, Browser, drawn } from './browser.ts';
 import { own, Reports } from './reports.ts';
 

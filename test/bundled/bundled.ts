@@ -3,9 +3,9 @@ import { basename } from 'node:path';
 
 import { expect } from 'vitest';
 
-import { compileScenario } from '../../src/scenario/compile.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario, type RunOptions } from '../../src/scenario/run.ts';
+import { runScenario, type RunOptions } from '../../src/scenario/run/run.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 
 const FOLDER = new URL('../../scenarios/', import.meta.url);

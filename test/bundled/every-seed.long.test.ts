@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { runScenario } from '../../src/scenario/run.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 import { BUNDLED, bundled, complaints, seedsOr, textOf } from './bundled.ts';
 
 /** Profiles that draw their faults: many seeds, and no alarm on correct code. */

@@ -1,7 +1,7 @@
 import { env } from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { writeJsonl } from '../../src/history/write-jsonl.ts';
+import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce } from './oracle/brute-force.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';
 import { drawFrom, randomHistory } from './oracle/random-histories.ts';

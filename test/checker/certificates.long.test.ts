@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { compileRegisters } from '../../src/checker/compile/compile-registers.ts';
-import { modelTasks, registerTasks } from '../../src/checker/compile/search-tasks.ts';
+import { compileRegisters } from '../../src/checker/linearizability/compile/compile-registers.ts';
+import {
+  modelTasks,
+  registerTasks,
+} from '../../src/checker/linearizability/compile/search-tasks.ts';
 import { modelNamed, variantFor } from '../../src/checker/models/catalogue.ts';
 import { isRegisterModel } from '../../src/checker/models/register.ts';
-import { DEFAULT_BUDGET } from '../../src/checker/search/budget.ts';
-import { depthFirstSearch } from '../../src/checker/search/depth-first-search.ts';
-import { frontierSearch } from '../../src/checker/search/frontier-search.ts';
-import type { Verdict } from '../../src/checker/verdict.ts';
-import { verifiedRegister, verifyVerdict } from '../../src/checker/verify/verify-verdict.ts';
+import { DEFAULT_BUDGET } from '../../src/checker/linearizability/search/budget.ts';
+import { depthFirstSearch } from '../../src/checker/linearizability/search/depth-first-search.ts';
+import { frontierSearch } from '../../src/checker/linearizability/search/frontier-search.ts';
+import type { Verdict } from '../../src/checker/verdict/verdict.ts';
+import { verifiedRegister, verifyVerdict } from './oracle/verify-verdict.ts';
 import { verifyCoreOf } from './oracle/verify-core.ts';
 import type { History } from '../../src/history/history.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { generateHistory } from '../../src/checker/bench/generate-history.ts';
-import type { GeneratedHistory } from '../../src/checker/bench/generate-history.ts';
-import { checkerBenchCases, runCheckerBench } from '../../src/checker/bench/run-checker-bench.ts';
+import { generateHistory } from '../../src/bench/checker/generate-history.ts';
+import type { GeneratedHistory } from '../../src/bench/checker/generate-history.ts';
+import { checkerBenchCases, runCheckerBench } from '../../src/bench/checker/run-checker-bench.ts';
 import type { Model } from '../../src/checker/models/model.ts';
-import { verifiedRegister, verifyVerdict } from '../../src/checker/verify/verify-verdict.ts';
+import { verifiedRegister, verifyVerdict } from './oracle/verify-verdict.ts';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
-import { parseHistory } from '../../src/history/read-history.ts';
+import { parseHistory } from '../../src/history/formats/read-history.ts';
 import { op, recorded } from './golden/op.ts';
 
 const generated = (more: Partial<GeneratedHistory>) =>

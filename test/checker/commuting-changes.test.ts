@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { parseHistory } from '../../src/history/read-history.ts';
+import { parseHistory } from '../../src/history/formats/read-history.ts';
 
 /** Every client adds at the same time, each another amount; then one reads. */
 function addsThenRead(clients: number, read: number): string {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ConfigTable } from '../../src/checker/search/config-table.ts';
-import { CrashTable } from '../../src/checker/search/crash-table.ts';
-import { keepUndominated } from '../../src/checker/search/dominance.ts';
+import { ConfigTable } from '../../src/checker/linearizability/search/config-table.ts';
+import { CrashTable } from '../../src/checker/linearizability/search/crash-table.ts';
+import { keepUndominated } from '../../src/checker/linearizability/search/dominance.ts';
 
 /** How many of these configurations (state, crash vector, used bits, spared bits) are kept. */
 function kept(configs: readonly number[][], crash = new CrashTable()): number {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { generateHistory } from '../../src/checker/bench/generate-history.ts';
-import { IncrementalChecker } from '../../src/checker/stream/incremental-checker.ts';
+import { generateHistory } from '../../src/bench/checker/generate-history.ts';
+import { IncrementalChecker } from '../../src/checker/linearizability/stream/incremental-checker.ts';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
 import type { History, Operation } from '../../src/history/history.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import type { CheckOptions } from '../../src/checker/check-options.ts';
-import { readHistory } from '../../src/history/read-history.ts';
+import { readHistory } from '../../src/history/formats/read-history.ts';
 import { knownVerdicts, sharedHistories } from './shared-histories.ts';
 import type { KnownVerdict } from './shared-histories.ts';
 

@@ -1,8 +1,8 @@
 import { env } from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { checkAll } from '../../src/checker/lattice/check-all.ts';
-import { writeJsonl } from '../../src/history/write-jsonl.ts';
+import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
+import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
 import { LIVE_OBJECTS, liveHistory, roleOf, stepOf } from './oracle/live-objects.ts';
 import { drawFrom } from './oracle/random-histories.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { check } from '../../src/checker/check.ts';
-import { checkAll } from '../../src/checker/lattice/check-all.ts';
+import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
 import { sequence, type Step } from './workloads/sequence.ts';
 
 const HUGE = 2n ** 60n;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import type { CheckOptions } from '../../src/checker/check-options.ts';
 import { check } from '../../src/checker/check.ts';
-import { checkAll } from '../../src/checker/lattice/check-all.ts';
+import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
 import type { Model } from '../../src/checker/models/model.ts';
 import { sequence, type Step } from './workloads/sequence.ts';
 

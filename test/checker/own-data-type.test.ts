@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 
 import account from '../../examples/account.ts';
 import { check } from '../../src/checker/check.ts';
-import { checkAll } from '../../src/checker/lattice/check-all.ts';
-import { historyOf } from '../../src/checker/matchers/history-input.ts';
-import { historyMatchers } from '../../src/checker/matchers/history-matchers.ts';
+import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
+import { historyOf } from '../../src/testing/matchers/history-input.ts';
+import { historyMatchers } from '../../src/testing/matchers/history-matchers.ts';
 import type { Model } from '../../src/checker/models/model.ts';
 import type { History } from '../../src/history/history.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { readHistory } from '../../src/history/read-history.ts';
+import { readHistory } from '../../src/history/formats/read-history.ts';
 import { OWN_HISTORIES, ownHistories } from './shared-histories.ts';
 
 describe('recorded histories get the verdict that they were made with', () => {

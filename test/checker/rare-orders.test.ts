@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { IncrementalChecker } from '../../src/checker/stream/incremental-checker.ts';
+import { IncrementalChecker } from '../../src/checker/linearizability/stream/incremental-checker.ts';
 import { op, recorded } from './golden/op.ts';
 
 it('of two equal appends the later one may be the one that shows, when the earlier one was overwritten', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 
-import { checkAll } from '../../src/checker/lattice/check-all.ts';
-import type { ModelVerdict } from '../../src/checker/lattice/model-verdict.ts';
+import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
+import type { ModelVerdict } from '../../src/checker/consistency/lattice/model-verdict.ts';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
 
 /** One client after the other asks a store whose copies are behind; `places`: what the store says of each operation. */

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { check } from '../../src/checker/check.ts';
-import { checkAll } from '../../src/checker/lattice/check-all.ts';
-import { historyMatchers } from '../../src/checker/matchers/history-matchers.ts';
+import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
+import { historyMatchers } from '../../src/testing/matchers/history-matchers.ts';
 import type { Model } from '../../src/checker/models/model.ts';
-import { NO_READ_NOTE } from '../../src/checker/untested.ts';
+import { NO_READ_NOTE } from '../../src/checker/verdict/untested.ts';
 import { History } from '../../src/history/history.ts';
-import { parseHistory } from '../../src/history/read-history.ts';
-import { judge } from '../../src/scenario/judged.ts';
+import { parseHistory } from '../../src/history/formats/read-history.ts';
+import { judge } from '../../src/scenario/checks/judged.ts';
 import { sequence } from './workloads/sequence.ts';
 
 type Step = readonly [f: string, input: unknown, output?: unknown];

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 
-import { withChanges } from '../../src/cli/changed-scenarios.ts';
+import { withChanges } from '../../src/cli/inputs/changed-scenarios.ts';
 import { sweep } from '../../src/cli/commands/sweep.ts';
-import { loadScenario, selectScenarios } from '../../src/cli/find-scenarios.ts';
-import { loadChanged } from '../../src/cli/load-changed.ts';
-import { loadOwnCode } from '../../src/cli/load-own-code.ts';
-import { captured } from '../../src/cli/output.ts';
+import { loadScenario, selectScenarios } from '../../src/cli/inputs/find-scenarios.ts';
+import { loadChanged } from '../../src/cli/inputs/load-changed.ts';
+import { loadOwnCode } from '../../src/cli/inputs/load-own-code.ts';
+import { captured } from '../../src/cli/io/output.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
 
 const entries = selectScenarios(['inconsistency-window']);

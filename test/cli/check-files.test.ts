@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { checkFiles, filesAmong } from '../../src/cli/commands/check.ts';
-import { captured, type Captured } from '../../src/cli/output.ts';
+import { captured, type Captured } from '../../src/cli/io/output.ts';
 
 let folder = '';
 const path = (name: string): string => join(folder, name);

@@ -1,11 +1,11 @@
 import * as fs from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CheckError } from '../../src/checker/check-error.ts';
-import { CommandError, exitFor } from '../../src/cli/exit-codes.ts';
-import { exitForError } from '../../src/cli/exit-for-error.ts';
+import { CommandError, exitFor } from '../../src/cli/io/exit-codes.ts';
+import { exitForError } from '../../src/cli/io/exit-for-error.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
-import { ScenarioError } from '../../src/scenario/scenario-error.ts';
-import { AmbientAccessError } from '../../src/sim/engine/guard.ts';
+import { ScenarioError } from '../../src/scenario/spec/scenario-error.ts';
+import { AmbientAccessError } from '../../src/sim/guard/guard.ts';
 
 vi.mock('node:fs', async (importOriginal) => {
   const real = await importOriginal<typeof fs>();

@@ -2,8 +2,12 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { allScenarios, loadScenario, selectScenarios } from '../../src/cli/find-scenarios.ts';
-import { CommandError } from '../../src/cli/exit-codes.ts';
+import {
+  allScenarios,
+  loadScenario,
+  selectScenarios,
+} from '../../src/cli/inputs/find-scenarios.ts';
+import { CommandError } from '../../src/cli/io/exit-codes.ts';
 import { SCENARIOS } from '../e2e/scenario-texts.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-find-')));

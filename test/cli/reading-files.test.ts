@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Ledger, readTally, type CampaignHeader } from '../../src/campaign/run/ledger.ts';
-import { emptyTally } from '../../src/campaign/run/tally.ts';
-import { loadScenario, readText } from '../../src/cli/find-scenarios.ts';
+import { Ledger, readTally, type CampaignHeader } from '../../src/search/campaign/ledger.ts';
+import { emptyTally } from '../../src/search/campaign/tally.ts';
+import { loadScenario, readText } from '../../src/cli/inputs/find-scenarios.ts';
 
 describe('a file that a command reads', () => {
   let folder: string;

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { runLine } from '../../src/cli/step/commands.ts';
 import { stateDiff } from '../../src/cli/step/state-diff.ts';
 import { Stepper } from '../../src/cli/step/stepper.ts';
-import { PLAIN } from '../../src/report/format.ts';
+import { PLAIN } from '../../src/report/text/format.ts';
 import { recorded } from '../report/trace/recorded.ts';
 
 const run = recorded('raft/showcase');

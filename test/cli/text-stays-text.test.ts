@@ -12,7 +12,7 @@ import {
   terminalText,
   workflowMessage,
   workflowParameter,
-} from '../../src/text/plain-text.ts';
+} from '../../src/util/text/plain-text.ts';
 import { shellWord } from '../../src/report/reproduce-words.ts';
 import { cliIn } from '../e2e/cli.ts';
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
-import { parseHistory } from '../../src/history/read-history.ts';
+import { parseHistory } from '../../src/history/formats/read-history.ts';
 import { recorded, RELEASES } from './release.ts';
 
 interface Recorded {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { compileScenario, PROTOCOLS } from '../../src/index.ts';
-import { scenarioJsonSchema } from '../../src/scenario/json-schema.ts';
+import { compileScenario, PROTOCOLS } from '../../src/api/index.ts';
+import { scenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
 import { packed, RELEASES } from './release.ts';
 
 interface Stored {

@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 
 import { mysql } from './clients.ts';
-import { BALANCE, type NamedCall, ROWS, type XaCall } from './xa-sequences.ts';
+import { BALANCE, type NamedCall, ROWS, type XaCall } from './xa/xa-sequences.ts';
 
 /** MariaDB's error numbers of the XA verbs, and of a row that another has. */
 const CODES: Readonly<Record<number, string>> = {

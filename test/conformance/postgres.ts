@@ -6,7 +6,7 @@ import type { Client } from 'pg';
 
 import { pg } from './clients.ts';
 import { postgresUser, type User } from './postgres-user.ts';
-import { BALANCE, type NamedCall, ROWS, type WorkCall, type XaCall } from './xa-sequences.ts';
+import { BALANCE, type NamedCall, ROWS, type WorkCall, type XaCall } from './xa/xa-sequences.ts';
 
 const BINARIES = process.env['POSTGRES_BIN'] ?? '/usr/lib/postgresql/15/bin';
 

@@ -109,7 +109,7 @@ describe('Ctrl-C while something holds the thread', () => {
 
   it('breaks off that work alone', async () => {
     const root = fileURLToPath(new URL('../..', import.meta.url));
-    const signals = await buildSource(root, `${root}src/cli/signals.ts`);
+    const signals = await buildSource(root, `${root}src/cli/io/signals.ts`);
     const script = `
       import { writeSync } from 'node:fs';
       import { catchSignals } from ${JSON.stringify(signals)};

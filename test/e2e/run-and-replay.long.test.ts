@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readHistory } from '../../src/history/read-history.ts';
+import { readHistory } from '../../src/history/formats/read-history.ts';
 import { Workshop } from './cli.ts';
 import { RUN_JSON } from './json-shapes.ts';
 import { SCENARIOS } from './scenario-texts.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { canonicalJson } from '../../src/history/canonical-json.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
-import { parseHistory } from '../../src/history/read-history.ts';
+import { parseHistory } from '../../src/history/formats/read-history.ts';
 import { SequenceTable } from '../../src/history/sequence-table.ts';
 import { ValueTable } from '../../src/history/value-table.ts';
 

@@ -1,7 +1,7 @@
 import { findMissingMethods } from '../../src/node-internals/library/handle-methods.ts';
 import { NodeLibrary, readLibraryFile } from '../../src/node-internals/library/node-library.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
-import { serviceWorld } from '../process/service-world.ts';
+import { serviceWorld } from '../services/runtime/service-world.ts';
 import { findLibraryUses } from './library-uses.ts';
 
 const MODULES = [

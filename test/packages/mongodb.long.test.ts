@@ -3,10 +3,10 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
-import { mongodb } from '../../src/servers/mongodb/index.ts';
+import { mongodb } from '../../src/services/servers/mongodb/index.ts';
 import { SEND } from '../../src/sim/engine/event-kind.ts';
 import { requestIn } from '../../src/sim/tcp/spoken.ts';
-import { serviceWorld, type ServiceWorld } from '../process/service-world.ts';
+import { serviceWorld, type ServiceWorld } from '../services/runtime/service-world.ts';
 
 const project = import.meta.dirname;
 

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 
 import { expect, it, onTestFinished } from 'vitest';
 
-import { compileDocument } from '../../src/campaign/documents/document.ts';
-import { simulation } from '../../src/scenario/own-simulation.ts';
-import { runScenario } from '../../src/scenario/run.ts';
-import { servicesReady } from '../../src/scenario/services.ts';
+import { compileDocument } from '../../src/search/documents/document.ts';
+import { simulation } from '../../src/scenario/spec/own-simulation.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+import { servicesReady } from '../../src/scenario/spec/services.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
-import { expectUnchangedAfterTest } from '../process/project-files.ts';
+import { expectUnchangedAfterTest } from '../services/runtime/project-files.ts';
 import { ofNode, rows, type Row } from './rows.ts';
 
 const folder = import.meta.dirname;

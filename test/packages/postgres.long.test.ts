@@ -3,9 +3,9 @@ import { join } from 'node:path';
 
 import { afterAll, expect, test } from 'vitest';
 
-import { postgres } from '../../src/servers/postgres/index.ts';
+import { postgres } from '../../src/services/servers/postgres/index.ts';
 import { splitbrain } from '../examples/splitbrain.ts';
-import { serviceWorld } from '../process/service-world.ts';
+import { serviceWorld } from '../services/runtime/service-world.ts';
 
 const project = import.meta.dirname;
 const schema = 'create table account (id serial primary key, owner text, balance integer)';

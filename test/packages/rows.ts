@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 
-import type { ServiceOptions } from '../../src/scenario/services.ts';
-import { postgres } from '../../src/services.ts';
+import type { ServiceOptions } from '../../src/scenario/spec/services.ts';
+import { postgres } from '../../src/api/services.ts';
 
 /** A service that nobody here wrote, or a few lines around a library. */
 export interface Row {

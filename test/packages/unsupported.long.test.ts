@@ -2,8 +2,8 @@ import { join } from 'node:path';
 
 import { describe, expect, test } from 'vitest';
 
-import { outcomeOf } from '../../src/scenario/run-result.ts';
-import { serverNamed } from '../../src/scenario/services.ts';
+import { outcomeOf } from '../../src/scenario/run/run-result.ts';
+import { serverNamed } from '../../src/scenario/spec/services.ts';
 import { runServices } from '../scenario/run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'unsupported.cjs');

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 
-import type { BugDefinition, BugSetup } from '../../src/protocols/protocol.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
+import type { BugDefinition, BugSetup } from '../../src/protocols/kit/protocol.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 
 /** Seeds within which a bug must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };

@@ -1,4 +1,4 @@
-import { ConfigError } from '../../src/protocols/protocol.ts';
+import { ConfigError } from '../../src/protocols/kit/protocol.ts';
 
 /** What a configuration is refused with: `key: reason; fix`, or `none`. */
 export function complaintOf(parse: () => unknown): string {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import type { RunResult } from '../../src/scenario/run-result.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
 import { runText, violatedOf } from './run-text.ts';
 
 function sentenceOf({ properties }: RunResult, name: string): string {

@@ -1,7 +1,7 @@
-import { compileScenario } from '../../src/scenario/compile.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import type { RunResult } from '../../src/scenario/run-result.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 
 /** Runs a scenario of a test's own: these lines, and a name. */
 export function runText(lines: string, seed = '1'): RunResult {

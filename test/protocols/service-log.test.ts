@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { etcd } from '../../src/protocols/etcd/index.ts';
-import { LOG_FIELD, type LaneValue } from '../../src/protocols/lane.ts';
-import type { ProtocolDefinition } from '../../src/protocols/protocol.ts';
-import { zookeeper } from '../../src/protocols/zookeeper/index.ts';
+import { etcd } from '../../src/protocols/locks/etcd/index.ts';
+import { LOG_FIELD, type LaneValue } from '../../src/protocols/kit/lane.ts';
+import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
+import { zookeeper } from '../../src/protocols/locks/zookeeper/index.ts';
 import type { NodeProgram } from '../../src/sim/engine/env.ts';
 import { watchRun } from './watch.ts';
 

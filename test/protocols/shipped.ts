@@ -1,4 +1,4 @@
-import type { ProtocolDefinition } from '../../src/protocols/protocol.ts';
+import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
 import { fileOfProtocol, PROTOCOLS } from '../../src/scenario/registry.ts';
 
 /** Without those of people's own, which stay for as long as the process does: other tests load some. */

@@ -1,7 +1,7 @@
-import type { ProtocolDefinition } from '../../src/protocols/protocol.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
-import type { RunResult } from '../../src/scenario/run-result.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 
 /** A finished run with the monitor that watched it. */
 export interface Watched<Monitor> {

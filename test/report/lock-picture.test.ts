@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-import { lockPicture } from '../../src/report/lock-picture.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
+import { lockPicture } from '../../src/report/text/lock-picture.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 
 function picture(family: string, name: string): string[] {
   const file = new URL(`../../scenarios/${family}/${name}.yaml`, import.meta.url);

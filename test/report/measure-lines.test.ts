@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { measureLines } from '../../src/report/measure-lines.ts';
-import type { RunResult } from '../../src/scenario/run-result.ts';
+import { measureLines } from '../../src/report/text/measure-lines.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
 
 function lines(values: Readonly<Record<string, number>>): string[] {
   const figures = Object.entries(values).map(([name, value]) => ({ name, unit: 'us', value }));

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
-import { runCampaign } from '../../src/campaign/run/campaign.ts';
-import { parseSeeds } from '../../src/campaign/run/seeds.ts';
-import { campaignText } from '../../src/report/campaign-text.ts';
-import { PLAIN } from '../../src/report/format.ts';
-import { junitXml } from '../../src/report/junit.ts';
-import { runJson } from '../../src/report/run-json.ts';
-import { toySubject } from '../campaign/toy-subject.ts';
-import { collected } from '../page/collected-run.ts';
+import { runCampaign } from '../../src/search/campaign/campaign.ts';
+import { parseSeeds } from '../../src/search/campaign/seeds.ts';
+import { campaignText } from '../../src/report/campaign/campaign-text.ts';
+import { PLAIN } from '../../src/report/text/format.ts';
+import { junitXml } from '../../src/report/export/junit.ts';
+import { runJson } from '../../src/report/export/run-json.ts';
+import { toySubject } from '../search/toy-subject.ts';
+import { collected } from './page/collected-run.ts';
 import { toy } from '../scenario/toy-protocol.ts';
 
 interface PropertyJson {

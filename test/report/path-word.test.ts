@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { pathWord } from '../../src/report/path-word.ts';
-import { problemsOf, scenarioText } from '../scenario/marked-file.ts';
+import { problemsOf, scenarioText } from '../scenario/spec/marked-file.ts';
 
 it('a scenario has its own name as its folder, unless the folder of runs or an operating system needs that name', () => {
   expect(['showcase', 'last-one', 'console'].map(pathWord)).toEqual([

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 
-import type { RerunLimits } from '../../src/campaign/shrink/prove-cause.ts';
-import { classifyRerun } from '../../src/campaign/shrink/rerun-outcome.ts';
-import { faultRow } from '../../src/page/app/moves.ts';
-import { OpenRun } from '../../src/page/app/open-run.ts';
-import { getCause } from '../../src/page/model/stated-cause.ts';
+import type { RerunLimits } from '../../src/search/shrink/prove-cause.ts';
+import { classifyRerun } from '../../src/search/shrink/rerun-outcome.ts';
+import { faultRow } from '../../src/report/page/app/moves.ts';
+import { OpenRun } from '../../src/report/page/app/open-run.ts';
+import { getCause } from '../../src/report/page/model/stated-cause.ts';
 import { addCause } from '../../src/report/html/cause-data.ts';
 import { collectRun } from '../../src/report/html/collect-run.ts';
 import { RunProbe } from '../../src/report/html/run-probe.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/own-simulation.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
+import { simulation, type SimulationDefinition } from '../../src/scenario/spec/own-simulation.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
-import { defineProtocol } from '../../src/protocols/define-protocol.ts';
+import { defineProtocol } from '../../src/protocols/kit/define-protocol.ts';
 
 /** Decides from the nodes that have restarted: true, or the violation. */
 type Rule = (restarted: readonly string[]) => true | string;

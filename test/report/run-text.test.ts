@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { PLAIN } from '../../src/report/format.ts';
-import { runJson } from '../../src/report/run-json.ts';
-import { runText } from '../../src/report/run-text.ts';
-import type { PropertyResult, RunResult } from '../../src/scenario/run-result.ts';
+import { PLAIN } from '../../src/report/text/format.ts';
+import { runJson } from '../../src/report/export/run-json.ts';
+import { runText } from '../../src/report/text/run-text.ts';
+import type { PropertyResult, RunResult } from '../../src/scenario/run/run-result.ts';
 import { runToy, WORKLOAD } from '../scenario/run-toy.ts';
 
 const GOLDEN = join(import.meta.dirname, '..', 'golden');

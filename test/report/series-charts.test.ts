@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
-import { metricsOf } from '../../src/page/model/metrics.ts';
+import { metricsOf } from '../../src/report/page/model/metrics.ts';
 import { TimeSeries } from '../../src/protocols/tiers/time-series.ts';
-import { chartLines } from '../../src/report/chart-lines.ts';
-import { PLAIN } from '../../src/report/format.ts';
-import { findPeaks } from '../../src/report/series-peaks.ts';
-import { collectedOf } from '../page/collected-run.ts';
+import { chartLines } from '../../src/report/text/chart-lines.ts';
+import { PLAIN } from '../../src/report/text/format.ts';
+import { findPeaks } from '../../src/report/text/series-peaks.ts';
+import { collectedOf } from './page/collected-run.ts';
 
 const scenario = (more: string): string => `
 name: bursts

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { lockPicture } from '../../src/report/lock-picture.ts';
-import { runText } from '../../src/report/run-text.ts';
+import { lockPicture } from '../../src/report/text/lock-picture.ts';
+import { runText } from '../../src/report/text/run-text.ts';
 import { showLines } from '../../src/report/show/show-lines.ts';
-import { story } from '../../src/report/story.ts';
+import { story } from '../../src/report/text/story.ts';
 import { recordRun } from '../../src/report/trace/recorded-run.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import type { RunResult } from '../../src/scenario/run-result.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 
 const terminal = (width: number) => ({ color: false, ascii: false, width });
 

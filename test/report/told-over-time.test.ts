@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 
-import { chartLines } from '../../src/report/chart-lines.ts';
+import { chartLines } from '../../src/report/text/chart-lines.ts';
 import { whatDiffers } from '../../src/report/diff/what-differs.ts';
-import { PLAIN } from '../../src/report/format.ts';
-import { momentLines } from '../../src/report/moment-lines.ts';
+import { PLAIN } from '../../src/report/text/format.ts';
+import { momentLines } from '../../src/report/text/moment-lines.ts';
 import { bundled } from '../bundled/bundled.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 import { runText } from '../protocols/run-text.ts';
 
 const run = (name: string) => runScenario(bundled(name), { seed: '1' });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
-import { capacityEntry } from '../../src/scenario/write-values.ts';
-import { simulate } from '../../src/scenario/simulate.ts';
+import { capacityEntry } from '../../src/scenario/spec/write-values.ts';
+import { simulate } from '../../src/scenario/run/simulate.ts';
 import { runToy, toyScenario } from './run-toy.ts';
 
 const TIMES = [

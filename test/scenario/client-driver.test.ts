@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../src/history/history.ts';
-import { clientOf, namedByClient } from '../../src/scenario/client-names.ts';
+import { clientOf, namedByClient } from '../../src/scenario/run/client-names.ts';
 import { runToy, WORKLOAD } from './run-toy.ts';
 
 const CLIENTS = ['c1', 'c2'];

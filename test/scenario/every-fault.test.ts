@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 
-import { describeAction } from '../../src/report/describe-fault.ts';
+import { describeAction } from '../../src/report/text/describe-fault.ts';
 import { collectRun } from '../../src/report/html/collect-run.ts';
 import { RunProbe } from '../../src/report/html/run-probe.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
-import { parseSchedule } from '../../src/scenario/schedule-file.ts';
-import { scenarioJsonSchema } from '../../src/scenario/json-schema.ts';
-import { faultEntry } from '../../src/scenario/write-fault.ts';
+import { parseSchedule } from '../../src/scenario/spec/schedule-file.ts';
+import { scenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
+import { faultEntry } from '../../src/scenario/spec/write-fault.ts';
 import type { FaultKeys, KeyValues } from '../../src/sim/faults/fault-keys.ts';
 import { FAULT_DEFINITIONS } from '../../src/sim/faults/fault-kinds.ts';
 
@@ -86,7 +86,7 @@ describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
       expect(schema).toContain(says);
   });
 
-  // Nobody here talks over TCP: `test/process/net/faults.test.ts` has those.
+  // Nobody here talks over TCP: `test/services/runtime/net/faults.test.ts` has those.
   it.skipIf(definition.on === 'sockets')(
     'begins, has an effect, ends, and has a band in the report',
     () => {

@@ -2,17 +2,17 @@ import { join } from 'node:path';
 
 import { describe, expect, test } from 'vitest';
 
-import { addLimits, mergeLimits, type LimitTally } from '../../src/campaign/run/limit-tally.ts';
-import { PLAIN } from '../../src/report/format.ts';
-import { runJson } from '../../src/report/run-json.ts';
-import { runText } from '../../src/report/run-text.ts';
-import { outcomeOf, type RunResult } from '../../src/scenario/run-result.ts';
-import type { Service } from '../../src/scenario/services.ts';
-import { simulate } from '../../src/scenario/simulate.ts';
-import { UnsupportedFeatureError } from '../../src/scenario/unsupported-feature-error.ts';
+import { addLimits, mergeLimits, type LimitTally } from '../../src/search/campaign/limit-tally.ts';
+import { PLAIN } from '../../src/report/text/format.ts';
+import { runJson } from '../../src/report/export/run-json.ts';
+import { runText } from '../../src/report/text/run-text.ts';
+import { outcomeOf, type RunResult } from '../../src/scenario/run/run-result.ts';
+import type { Service } from '../../src/scenario/spec/services.ts';
+import { simulate } from '../../src/scenario/run/simulate.ts';
+import { UnsupportedFeatureError } from '../../src/scenario/run/unsupported-feature-error.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { IncarnationEnv } from '../../src/sim/engine/node-env.ts';
-import type { Recorder } from '../../src/protocols/recorder.ts';
+import type { Recorder } from '../../src/protocols/kit/recorder.ts';
 import { runServices } from './run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'limits.cjs');

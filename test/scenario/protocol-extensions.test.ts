@@ -4,11 +4,11 @@ import type {
   ClientContext,
   ClientProgram,
   ProtocolDefinition,
-} from '../../src/protocols/protocol.ts';
+} from '../../src/protocols/kit/protocol.ts';
 import type { Message, NodeEnv, NodeProgram } from '../../src/sim/engine/env.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
-import { runScenario } from '../../src/scenario/run.ts';
-import type { RunResult } from '../../src/scenario/run-result.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
 
 class Tally {
   open = 0;

@@ -1,8 +1,8 @@
-import { compileDocument } from '../../src/campaign/documents/document.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/own-simulation.ts';
-import type { RunResult } from '../../src/scenario/run-result.ts';
-import { runScenarioInTurns } from '../../src/scenario/run.ts';
-import { servicesReady } from '../../src/scenario/services.ts';
+import { compileDocument } from '../../src/search/documents/document.ts';
+import { simulation, type SimulationDefinition } from '../../src/scenario/spec/own-simulation.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
+import { runScenarioInTurns } from '../../src/scenario/run/run.ts';
+import { servicesReady } from '../../src/scenario/spec/services.ts';
 
 /** Runs seed 1 of a simulation in this process. */
 export async function runServices(

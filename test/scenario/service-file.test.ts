@@ -1,11 +1,11 @@
 import { afterAll, expect, it } from 'vitest';
 
-import { loadOwnModule } from '../../src/campaign/modules/own-modules.ts';
-import { compileScenario } from '../../src/scenario/compile.ts';
+import { loadOwnModule } from '../../src/testing/modules/own-modules.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run.ts';
-import { simulationOfFile } from '../../src/scenario/service-file.ts';
-import { servicesReady } from '../../src/scenario/services.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+import { simulationOfFile } from '../../src/scenario/compile/service-file.ts';
+import { servicesReady } from '../../src/scenario/spec/services.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
 
 afterAll(servicesReady);

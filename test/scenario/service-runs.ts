@@ -1,11 +1,15 @@
 import { stringify } from 'yaml';
 
-import { compileScenario } from '../../src/scenario/compile.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/own-simulation.ts';
-import { outcomeOf } from '../../src/scenario/run-result.ts';
-import { runScenario } from '../../src/scenario/run.ts';
-import { summarizeServices } from '../../src/scenario/service-summary.ts';
-import { servicesReady, type Service, type ServiceClient } from '../../src/scenario/services.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
+import { simulation, type SimulationDefinition } from '../../src/scenario/spec/own-simulation.ts';
+import { outcomeOf } from '../../src/scenario/run/run-result.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+import { summarizeServices } from '../../src/scenario/checks/services/service-summary.ts';
+import {
+  servicesReady,
+  type Service,
+  type ServiceClient,
+} from '../../src/scenario/spec/services.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
 
 export type Client = (client: ServiceClient) => Promise<void>;

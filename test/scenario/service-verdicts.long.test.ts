@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { http as mock, redis } from '../../src/services.ts';
-import { CERTIFICATE, KEY } from '../process/http2/certificate.ts';
+import { http as mock, redis } from '../../src/api/services.ts';
+import { CERTIFICATE, KEY } from '../services/runtime/http2/certificate.ts';
 import {
   createService,
   locate,

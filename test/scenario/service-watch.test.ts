@@ -1,11 +1,11 @@
 import { stringify } from 'yaml';
 import { expect, it } from 'vitest';
 
-import { compileScenario } from '../../src/scenario/compile.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/own-simulation.ts';
-import { runScenario } from '../../src/scenario/run.ts';
-import { servicesReady } from '../../src/scenario/services.ts';
-import { http, type HttpOptions } from '../../src/services.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
+import { simulation, type SimulationDefinition } from '../../src/scenario/spec/own-simulation.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+import { servicesReady } from '../../src/scenario/spec/services.ts';
+import { http, type HttpOptions } from '../../src/api/services.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
 
 interface Shop extends Pick<SimulationDefinition, 'faults'> {

@@ -6,7 +6,7 @@ import {
   type ProtocolDefinition,
   type ReportViolation,
   type ServerContext,
-} from '../../src/protocols/protocol.ts';
+} from '../../src/protocols/kit/protocol.ts';
 import type { Message, NodeId, NodeProgram } from '../../src/sim/engine/env.ts';
 
 interface Request extends Message {

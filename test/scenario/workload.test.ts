@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { keyName } from '../../src/protocols/key-name.ts';
-import { OperationSource } from '../../src/scenario/workload.ts';
+import { keyName } from '../../src/protocols/kit/key-name.ts';
+import { OperationSource } from '../../src/scenario/run/workload.ts';
 import type { WorkloadPlan } from '../../src/scenario/scenario.ts';
 import { RandomStream } from '../../src/sim/engine/random.ts';
 import { runToy } from './run-toy.ts';

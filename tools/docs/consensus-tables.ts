@@ -1,5 +1,5 @@
-import { compareConsensus, type ConsensusFigures } from '../../src/campaign/consensus/compare.ts';
-import type { OperationCost } from '../../src/campaign/consensus/calm-cost.ts';
+import { compareConsensus, type ConsensusFigures } from '../../src/bench/consensus/compare.ts';
+import type { OperationCost } from '../../src/bench/consensus/calm-cost.ts';
 import { markdown, type Table } from './table.ts';
 
 /** What a cluster of each size survives, and how soon it has a leader again. */

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 
-import type { ScenarioDocument } from '../../src/campaign/documents/document.ts';
-import { COLUMNS, measureStore, SITUATIONS } from '../../src/campaign/stores/store-matrix.ts';
-import { STORE_ROWS } from '../../src/campaign/stores/store-rows.ts';
+import type { ScenarioDocument } from '../../src/search/documents/document.ts';
+import { COLUMNS, measureStore, SITUATIONS } from '../../src/bench/stores/store-matrix.ts';
+import { STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
 import { SYSTEMS } from '../../src/protocols/replication/systems.ts';
-import { marks } from '../../src/report/store-matrix-text.ts';
+import { marks } from '../../src/bench/text/store-matrix-text.ts';
 import { markdown } from './table.ts';
 
 const RUNS = 100;

@@ -1,20 +1,15 @@
-import { formatDuration } from '../../src/scenario/units.ts';
-import { boundsOf, nextGrantBound, type LockBound } from '../../src/campaign/locks/bounds.ts';
-import { lockCost, type LockCost } from '../../src/campaign/locks/cost.ts';
-import {
-  judgeFault,
-  NOTIONS,
-  type Cell,
-  type Notion,
-} from '../../src/campaign/locks/judge-fault.ts';
-import { LOCK_FAULTS, type LockFault } from '../../src/campaign/locks/lock-fault.ts';
-import { LOCK_SCHEMES, type LockScheme } from '../../src/campaign/locks/scheme.ts';
+import { formatDuration } from '../../src/scenario/spec/units.ts';
+import { boundsOf, nextGrantBound, type LockBound } from '../../src/bench/locks/bounds.ts';
+import { lockCost, type LockCost } from '../../src/bench/locks/cost.ts';
+import { judgeFault, NOTIONS, type Cell, type Notion } from '../../src/bench/locks/judge-fault.ts';
+import { LOCK_FAULTS, type LockFault } from '../../src/bench/locks/lock-fault.ts';
+import { LOCK_SCHEMES, type LockScheme } from '../../src/bench/locks/scheme.ts';
 import { markdown, type Table } from './table.ts';
 
-export { lockPicture } from '../../src/report/lock-picture.ts';
-export { compileScenario } from '../../src/scenario/compile.ts';
+export { lockPicture } from '../../src/report/text/lock-picture.ts';
+export { compileScenario } from '../../src/scenario/compile/compile.ts';
 export { PROTOCOLS } from '../../src/scenario/registry.ts';
-export { runScenario } from '../../src/scenario/run.ts';
+export { runScenario } from '../../src/scenario/run/run.ts';
 
 const DAMAGE_HEAD = [
   'scheme',

@@ -208,9 +208,9 @@ ${commandsOf(program, '')
 // The library.
 
 const ENTRIES = {
-  splitbrain: 'src/index.ts',
-  'splitbrain/services': 'src/services.ts',
-  'splitbrain/vitest': 'src/vitest.ts',
+  splitbrain: 'src/api/index.ts',
+  'splitbrain/services': 'src/api/services.ts',
+  'splitbrain/vitest': 'src/api/vitest.ts',
 };
 const files = Object.values(ENTRIES).map((file) => join(root, file));
 const { options } = ts.parseJsonConfigFileContent(

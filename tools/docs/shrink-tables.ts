@@ -1,8 +1,8 @@
-import { benchShrink, SHRINK_CASES } from '../../src/campaign/bench/shrink-bench.ts';
-import type { Subject } from '../../src/campaign/documents/document.ts';
+import { benchShrink, SHRINK_CASES } from '../../src/bench/speed/shrink-bench.ts';
+import type { Subject } from '../../src/search/documents/document.ts';
 import { markdown } from './table.ts';
 
-export { readSubject } from '../../src/campaign/documents/document.ts';
+export { readSubject } from '../../src/search/documents/document.ts';
 
 /** What `splitbrain bench shrink` measures, without what depends on the machine. `subjectOf`: a scenario of Raft's by its name. */
 export function shrinkTable(subjectOf: (name: string) => Subject): string {

@@ -2,21 +2,21 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 
-import { compileDocument, type ScenarioDocument } from '../../src/campaign/documents/document.ts';
-import { omit } from '../../src/campaign/documents/omit.ts';
-import { writeScenario } from '../../src/campaign/documents/write-scenario.ts';
-import { failuresFirst } from '../../src/campaign/run/signature.ts';
-import { shrink } from '../../src/campaign/shrink/shrink.ts';
+import { compileDocument, type ScenarioDocument } from '../../src/search/documents/document.ts';
+import { omit } from '../../src/search/documents/omit.ts';
+import { writeScenario } from '../../src/search/documents/write-scenario.ts';
+import { failuresFirst } from '../../src/search/campaign/signature.ts';
+import { shrink } from '../../src/search/shrink/shrink.ts';
 import {
   brokenFirst,
   judgeStore,
   propertyOf,
   SITUATIONS,
-} from '../../src/campaign/stores/store-matrix.ts';
-import { STORE_ROWS } from '../../src/campaign/stores/store-rows.ts';
+} from '../../src/bench/stores/store-matrix.ts';
+import { STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run.ts';
-import type { RunResult } from '../../src/scenario/run-result.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, at) => String(at + 1));
 const MOST_MS = 10_000;

@@ -1,4 +1,4 @@
-// Builds the report's pages from src/page: one HTML file each, everything in it, with places for the data and the title.
+// Builds the report's pages from src/report/page: one HTML file each, everything in it, with places for the data and the title.
 // The live page's script, which has the simulator in it, is packed; a small one unpacks it.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ export async function buildPages(root) {
   const pageFrom = async (entry) => {
     await build({
       configFile: false,
-      root: join(root, 'src', 'page'),
+      root: join(root, 'src', 'report', 'page'),
       logLevel: 'warn',
       // Only the command line asks where its files are; a classic script has no such words.
       define: { 'import.meta.url': 'undefined' },
@@ -33,7 +33,7 @@ export async function buildPages(root) {
         emptyOutDir: true,
         target: 'es2022',
         modulePreload: false,
-        rolldownOptions: { input: join(root, 'src', 'page', PAGE) },
+        rolldownOptions: { input: join(root, 'src', 'report', 'page', PAGE) },
       },
     });
     return readFileSync(join(work, PAGE), 'utf8');

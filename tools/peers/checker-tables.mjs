@@ -73,8 +73,8 @@ function written(folder, name, text) {
 
 /** Gives the function that writes a history of registers to a file. */
 async function registers({ root, folder }) {
-  const { writeJsonl } = await source(root, 'history/write-jsonl.ts');
-  const { generateHistory } = await source(root, 'checker/bench/generate-history.ts');
+  const { writeJsonl } = await source(root, 'history/formats/write-jsonl.ts');
+  const { generateHistory } = await source(root, 'bench/checker/generate-history.ts');
   const usual = { kind: 'register', clients: 10, keys: 1, crashedPerMille: 0, staleRead: false };
   return (options) =>
     written(
@@ -86,8 +86,8 @@ async function registers({ root, folder }) {
 
 /** The same of transactions, in Jepsen's EDN. */
 async function transactions({ root, folder }) {
-  const { writeJsonl } = await source(root, 'history/write-jsonl.ts');
-  const { generateTransactions } = await source(root, 'checker/bench/generate-transactions.ts');
+  const { writeJsonl } = await source(root, 'history/formats/write-jsonl.ts');
+  const { generateTransactions } = await source(root, 'bench/checker/generate-transactions.ts');
   const usual = { clients: 20, keys: 10, writesPerKey: 100, store: 'serial', staleRead: false };
   return (options) => {
     const lines = writeJsonl(generateTransactions({ ...usual, ...options, seed: 1 }));

@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Dialect } from '../../history/history.ts';
-import { requestText } from '../../history/operation-text.ts';
-import { visible } from '../../text/visible.ts';
+import { requestText } from '../../history/formats/operation-text.ts';
+import { visible } from '../../util/text/visible.ts';
 import { CheckError } from '../check-error.ts';
 import { MODELS } from './catalogue.ts';
 import { appendStore } from './kv-store.ts';

@@ -1,6 +1,6 @@
 import { History, OK } from '../../history/history.ts';
 import { toNumeric } from '../../history/numeric.ts';
-import { complain } from '../compile/complain.ts';
+import { complain } from '../linearizability/compile/complain.ts';
 import type { Model } from '../models/model.ts';
 
 interface NumberFields {

@@ -1,5 +1,5 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
-import { exactNumber } from '../../history/exact-number.ts';
+import { exactNumber } from '../../history/formats/exact-number.ts';
 import { History } from '../../history/history.ts';
 import { ABSENT, NULL_VALUE, type ValueTable } from '../../history/value-table.ts';
 

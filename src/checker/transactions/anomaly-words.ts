@@ -1,4 +1,4 @@
-import { because, fact, factText, tell, type Fact } from '../../verdict/fact.ts';
+import { because, fact, factText, tell, type Fact } from '../verdict/fact.ts';
 import type { Anomaly, AnomalyAlias } from './anomaly.ts';
 import type { Cycle } from './cycles.ts';
 import type { Dependency, DependencyType } from './dependency.ts';

@@ -1,4 +1,4 @@
-import type { Anomaly as StatedAnomaly, Fact } from '../../verdict/fact.ts';
+import type { Anomaly as StatedAnomaly, Fact } from '../verdict/fact.ts';
 
 /** Anomalies that are no cycles. */
 export type DirectAnomaly =

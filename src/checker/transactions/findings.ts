@@ -1,4 +1,4 @@
-import { because, fact, tell } from '../../verdict/fact.ts';
+import { because, fact, tell } from '../verdict/fact.ts';
 import {
   BROKEN_RULE,
   type Anomaly,

@@ -1,4 +1,4 @@
-import { ConfigTable } from '../search/config-table.ts';
+import { ConfigTable } from '../linearizability/search/config-table.ts';
 import type { Digraph } from './components.ts';
 import { IncrementalOrder, type ClosingPath } from './incremental-order.ts';
 

@@ -1,6 +1,6 @@
 import type { History } from '../../history/history.ts';
-import { because, fact, type Fact } from '../../verdict/fact.ts';
-import { visible } from '../../text/visible.ts';
+import { because, fact, type Fact } from '../verdict/fact.ts';
+import { visible } from '../../util/text/visible.ts';
 import { NOTHING, type Dependency } from './dependency.ts';
 import type { Transaction } from './transaction.ts';
 

@@ -9,8 +9,8 @@ import {
   toNumeric,
   type Numeric,
 } from '../../history/numeric.ts';
-import { fact } from '../../verdict/fact.ts';
-import { noWriteSucceeded, vacuous, type Untested } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
 import { finding, indicesOf } from './finding.ts';
 import { groupByValue, groupOf, isMap } from './identity.ts';
 import { counted, idOf, listed, text, toParameter } from './words.ts';

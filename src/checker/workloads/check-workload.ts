@@ -1,12 +1,12 @@
 import { NO_KEY, type History, type Operation } from '../../history/history.ts';
-import { fact } from '../../verdict/fact.ts';
+import { fact } from '../verdict/fact.ts';
 import type { CheckOptions } from '../check-options.ts';
-import { complain, refuseUnknownFunctions } from '../compile/complain.ts';
-import { keyText } from '../../history/operation-text.ts';
-import { operationLines } from '../core/operation-text.ts';
-import { explanationText } from '../explanation-text.ts';
+import { complain, refuseUnknownFunctions } from '../linearizability/compile/complain.ts';
+import { keyText } from '../../history/formats/operation-text.ts';
+import { operationLines } from '../explain/operation-text.ts';
+import { explanationText } from '../verdict/explanation-text.ts';
 import { READS } from '../recognition/independent-keys.ts';
-import type { Verdict } from '../verdict.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 import { finding } from './finding.ts';
 import { addToGroup } from './identity.ts';
 import { listed } from './words.ts';

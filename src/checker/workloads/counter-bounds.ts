@@ -10,8 +10,8 @@ import {
   toNumeric,
   type Numeric,
 } from '../../history/numeric.ts';
-import { fact } from '../../verdict/fact.ts';
-import { noWriteSucceeded, type Untested } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { noWriteSucceeded, type Untested } from '../verdict/untested.ts';
 import { countLeading } from './count-leading.ts';
 import { finding, indicesOf } from './finding.ts';
 import { groupByValue, identityOf } from './identity.ts';

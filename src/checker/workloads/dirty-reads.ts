@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/history.ts';
-import { fact } from '../../verdict/fact.ts';
-import { noWriteSucceeded, vacuous } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { noWriteSucceeded, vacuous } from '../verdict/untested.ts';
 import { finding, indicesOf } from './finding.ts';
 import { groupByValue, identityOf } from './identity.ts';
 import { INITIAL_ELEMENTS, initialElementLost } from './initial-elements.ts';

@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/history.ts';
-import { fact, factOf, tell, type Fact, type Sentence } from '../../verdict/fact.ts';
+import { fact, factOf, tell, type Fact, type Sentence } from '../verdict/fact.ts';
 import { REAL_TIME, type Step } from './order-graph.ts';
 import { idOf } from './words.ts';
 import type { Finding } from './workload.ts';

@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/history.ts';
-import { fact } from '../../verdict/fact.ts';
+import { fact } from '../verdict/fact.ts';
 import { finding } from './finding.ts';
 import { idOf, text } from './words.ts';
 import type { Finding, InitialState, WorkloadOptions } from './workload.ts';

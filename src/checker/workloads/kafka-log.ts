@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/history.ts';
 import { compareNumerics } from '../../history/numeric.ts';
-import { fact } from '../../verdict/fact.ts';
+import { fact } from '../verdict/fact.ts';
 import { finding, indicesOf } from './finding.ts';
 import { groupByValue, identityOf } from './identity.ts';
 import type { Message, Offset } from './kafka-messages.ts';

@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/history.ts';
-import { fact } from '../../verdict/fact.ts';
+import { fact } from '../verdict/fact.ts';
 import { countLeading } from './count-leading.ts';
 import { describeCycle, finding, indicesOf } from './finding.ts';
 import { addToGroup, groupByValue } from './identity.ts';

@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/history.ts';
-import { fact } from '../../verdict/fact.ts';
-import { vacuous } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { vacuous } from '../verdict/untested.ts';
 import { finding } from './finding.ts';
 import { identityOf, isMap } from './identity.ts';
 import { counted, idOf, text } from './words.ts';

@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/history.ts';
-import { fact } from '../../verdict/fact.ts';
-import { noWriteSucceeded, vacuous, type Untested } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
 import { describeCycle, finding, indicesOf } from './finding.ts';
 import { addToGroup, groupByValue, groupOf, identityOf } from './identity.ts';
 import { OrderGraph, type Step } from './order-graph.ts';

@@ -1,8 +1,8 @@
 import type { Operation } from '../../history/history.ts';
-import { momentOf, nanosecondsOf } from '../../history/moment.ts';
+import { momentOf, nanosecondsOf } from '../../history/formats/moment.ts';
 import { compareNumerics, toNumeric, type Numeric } from '../../history/numeric.ts';
-import { fact } from '../../verdict/fact.ts';
-import { noWriteSucceeded, vacuous, type Untested } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
 import { finding, indicesOf } from './finding.ts';
 import { groupByValue, identityOf, isMap } from './identity.ts';
 import { counted, idOf, listed, text, toParameter } from './words.ts';

@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/history.ts';
 import { compareNumerics, isNumeric, toNumeric, type Numeric } from '../../history/numeric.ts';
-import { fact } from '../../verdict/fact.ts';
-import { noWriteSucceeded, vacuous, type Untested } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
 import { describeCycle, finding, indicesOf } from './finding.ts';
 import { addToGroup, isMap } from './identity.ts';
 import { OrderGraph, type Step } from './order-graph.ts';

@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/history.ts';
-import { fact } from '../../verdict/fact.ts';
-import { noWriteSucceeded } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { noWriteSucceeded } from '../verdict/untested.ts';
 import { finding, indicesOf } from './finding.ts';
 import { identityOf } from './identity.ts';
 import { INITIAL_ELEMENTS, listInitialElements } from './initial-elements.ts';

@@ -1,5 +1,5 @@
-import { fact } from '../../verdict/fact.ts';
-import { vacuous } from '../untested.ts';
+import { fact } from '../verdict/fact.ts';
+import { vacuous } from '../verdict/untested.ts';
 import { finding } from './finding.ts';
 import { groupByValue } from './identity.ts';
 import { counted, idOf, listed, text } from './words.ts';

@@ -1,6 +1,6 @@
 import type { Dialect, Operation } from '../../history/history.ts';
-import type { Anomaly, Fact } from '../../verdict/fact.ts';
-import type { Untested } from '../untested.ts';
+import type { Anomaly, Fact } from '../verdict/fact.ts';
+import type { Untested } from '../verdict/untested.ts';
 
 /** One thing that went wrong, as a plain fact. */
 export interface Finding {

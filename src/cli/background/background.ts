@@ -1,7 +1,7 @@
-import { describeHeapExhaustion, isOutOfHeap } from '../../campaign/pool/heap-watch.ts';
-import { startWorker } from '../../campaign/pool/start-worker.ts';
-import type { WorkerLike } from '../../threads/isolated-worker.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
+import { describeHeapExhaustion, isOutOfHeap } from '../../search/pool/heap-watch.ts';
+import { startWorker } from '../../search/pool/start-worker.ts';
+import type { WorkerLike } from '../../services/threads/isolated-worker.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
 import type { JobInput, JobName, JobResult } from './jobs.ts';
 
 export interface JobMessage {

@@ -1,12 +1,12 @@
-import type { Expectation } from '../../campaign/corpus/entry.ts';
+import type { Expectation } from '../../search/corpus/entry.ts';
 import {
   withDocument,
   type ScenarioDocument,
   type Subject,
-} from '../../campaign/documents/document.ts';
-import { omit } from '../../campaign/documents/omit.ts';
-import type { RunPlan } from '../../campaign/run/one-run.ts';
-import type { ShrinkFindings, ShrinkOptions } from '../../campaign/shrink/shrink.ts';
+} from '../../search/documents/document.ts';
+import { omit } from '../../search/documents/omit.ts';
+import type { RunPlan } from '../../search/campaign/one-run.ts';
+import type { ShrinkFindings, ShrinkOptions } from '../../search/shrink/shrink.ts';
 import type { RowPlaces } from '../../report/html/source-places.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
@@ -66,14 +66,14 @@ export interface RepeatedRun {
 export const JOBS = {
   /** The document that a seed stands for: a guided search runs earlier seeds again to know it. */
   draw: async ({ subject, seed, plan }: DrawInput): Promise<ScenarioDocument> => {
-    const { planDocument } = await import('../../campaign/run/one-run.ts');
+    const { planDocument } = await import('../../search/campaign/one-run.ts');
     return inHostTurn(() => planDocument(subjectOf(subject), seed, plan));
   },
   shrink: async (
     { subject, plan, ...options }: ShrinkInput,
     onPart: (found: ShrinkFindings) => void,
   ): Promise<ShrinkFindings> => {
-    const { shrink } = await import('../../campaign/shrink/shrink.ts');
+    const { shrink } = await import('../../search/shrink/shrink.ts');
     const given = subjectOf(subject);
     const drawn =
       plan === undefined
@@ -83,14 +83,14 @@ export const JOBS = {
     return omit(found, 'result', 'subject');
   },
   verify: async ({ subject, pinned }: VerifyInput): Promise<VerifiedEntry> => {
-    const { verifyEntry } = await import('../../campaign/corpus/entry.ts');
+    const { verifyEntry } = await import('../../search/corpus/entry.ts');
     const { result, ...verdict } = await inHostTurn(() => verifyEntry(subjectOf(subject), pinned));
     return { ...verdict, hash: result.hash };
   },
   repeat: async ({ scenarioText, file, seed }: RepeatInput): Promise<RepeatedRun> => {
     const { SourcePlaces } = await import('../../report/html/source-places.ts');
-    const { compileScenario } = await import('../../scenario/compile.ts');
-    const { runScenario } = await import('../../scenario/run.ts');
+    const { compileScenario } = await import('../../scenario/compile/compile.ts');
+    const { runScenario } = await import('../../scenario/run/run.ts');
     const places = new SourcePlaces();
     const scenario = compileScenario(scenarioText, file, PROTOCOLS);
     const { hash } = await inHostTurn(() =>

@@ -1,8 +1,8 @@
-import { withDocument, type Subject } from '../../campaign/documents/document.ts';
-import type { RunPlan } from '../../campaign/run/one-run.ts';
-import type { ShrinkFindings, ShrunkRun } from '../../campaign/shrink/shrink.ts';
+import { withDocument, type Subject } from '../../search/documents/document.ts';
+import type { RunPlan } from '../../search/campaign/one-run.ts';
+import type { ShrinkFindings, ShrunkRun } from '../../search/shrink/shrink.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { tell } from '../output.ts';
+import { tell } from '../io/output.ts';
 import { HeapExhaustedError, type Background } from './background.ts';
 import { subjectData } from './jobs.ts';
 

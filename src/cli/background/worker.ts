@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads';
 
-import { loadOwnModule } from '../../campaign/modules/own-modules.ts';
+import { loadOwnModule } from '../../testing/modules/own-modules.ts';
 import { errorData, type JobMessage, type JobReply } from './background.ts';
 import { JOBS } from './jobs.ts';
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-import type { Subject } from '../../campaign/documents/document.ts';
-import type { Metrics } from '../../campaign/bench/engine-bench.ts';
-import { CommandError } from '../exit-codes.ts';
-import { print, printLines, tell } from '../output.ts';
+import type { Subject } from '../../search/documents/document.ts';
+import type { Metrics } from '../../bench/speed/engine-bench.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { print, printLines, tell } from '../io/output.ts';
 
 export interface BenchOptions {
   readonly json?: boolean;
@@ -15,27 +15,27 @@ type Bench = (quick: boolean, tellRow: (line: string) => void) => Promise<Metric
 
 const BENCHES: Readonly<Record<string, Bench>> = {
   engine: async (quick) => {
-    const { benchEngine } = await import('../../campaign/bench/engine-bench.ts');
+    const { benchEngine } = await import('../../bench/speed/engine-bench.ts');
     return benchEngine(quick ? 20_000 : 100_000);
   },
   raft: async (quick) => {
-    const { benchRaft } = await import('../../campaign/bench/raft-bench.ts');
-    const { loadScenario } = await import('../find-scenarios.ts');
+    const { benchRaft } = await import('../../bench/speed/raft-bench.ts');
+    const { loadScenario } = await import('../inputs/find-scenarios.ts');
     const file = fileURLToPath(
       new URL('../../../scenarios/raft/default-faults.yaml', import.meta.url),
     );
     return benchRaft(loadScenario(file), file, quick ? 50 : 500);
   },
   locks: async (quick) => {
-    const { benchLocks } = await import('../../campaign/locks/bench-locks.ts');
+    const { benchLocks } = await import('../../bench/locks/bench-locks.ts');
     return benchLocks(quick);
   },
   consensus: async () => {
-    const { benchConsensus } = await import('../../campaign/consensus/compare.ts');
+    const { benchConsensus } = await import('../../bench/consensus/compare.ts');
     return benchConsensus();
   },
   campaign: async (quick) => {
-    const { benchCampaign } = await import('../../campaign/bench/campaign-bench.ts');
+    const { benchCampaign } = await import('../../bench/speed/campaign-bench.ts');
     const sizes = quick
       ? { seeds: 60, rounds: 1, memorySeeds: 400 }
       : { seeds: 3_000, rounds: 2, memorySeeds: 100_000 };
@@ -43,9 +43,9 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     return benchCampaign(await bundledSubject('default-faults'), small, sizes);
   },
   shrink: async (quick, tellRow) => {
-    const { benchShrink, SHRINK_CASES } = await import('../../campaign/bench/shrink-bench.ts');
+    const { benchShrink, SHRINK_CASES } = await import('../../bench/speed/shrink-bench.ts');
     const { shrinkBenchLine, SHRINK_BENCH_HEAD } =
-      await import('../../report/shrink-bench-table.ts');
+      await import('../../bench/text/shrink-bench-table.ts');
     const cases = await Promise.all(
       Object.entries(SHRINK_CASES).map(async ([bug, name]) => ({
         bug,
@@ -65,22 +65,22 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     return metrics;
   },
   services: async (quick) => {
-    const { benchServices } = await import('../../campaign/bench/services-bench.ts');
+    const { benchServices } = await import('../../bench/speed/services-bench.ts');
     return benchServices(quick ? 1_000 : 10_000, quick ? 10 : 100);
   },
   load: async (quick) => {
-    const { benchLoad } = await import('../../campaign/bench/load-bench.ts');
+    const { benchLoad } = await import('../../bench/speed/load-bench.ts');
     return benchLoad(quick ? 100_000 : 1_000_000);
   },
   checker: async (quick) => {
-    const { benchChecker } = await import('../../campaign/bench/checker-bench.ts');
+    const { benchChecker } = await import('../../bench/checker/checker-bench.ts');
     return benchChecker(quick);
   },
   stores: async (quick, tellRow) => {
-    const { benchStores } = await import('../../campaign/stores/bench-stores.ts');
-    const { SITUATIONS } = await import('../../campaign/stores/store-matrix.ts');
+    const { benchStores } = await import('../../bench/stores/bench-stores.ts');
+    const { SITUATIONS } = await import('../../bench/stores/store-matrix.ts');
     const { storeMatrixLine, STORE_MATRIX_HEAD } =
-      await import('../../report/store-matrix-text.ts');
+      await import('../../bench/text/store-matrix-text.ts');
     const subjects = await Promise.all(
       SITUATIONS.map((name) => bundledSubject(name, 'replication')),
     );
@@ -91,8 +91,8 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     });
   },
   shootout: async () => {
-    const { benchShootout, SCHEMES } = await import('../../campaign/bench/shootout-bench.ts');
-    const { readSubject } = await import('../../campaign/documents/document.ts');
+    const { benchShootout, SCHEMES } = await import('../../bench/speed/shootout-bench.ts');
+    const { readSubject } = await import('../../search/documents/document.ts');
     const subjects = SCHEMES.map(({ name }) => {
       const file = `scenarios/shootout/cost-shootout-${name}.yaml`;
       const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
@@ -105,8 +105,8 @@ const BENCHES: Readonly<Record<string, Bench>> = {
 /** Benches of virtual time and counts, which have no noise, and what people read below their rows instead of numbers by name. */
 const TEXTS: Readonly<Record<string, (metrics: Metrics) => Promise<readonly string[]>>> = {
   shootout: async (metrics) =>
-    (await import('../../report/shootout-text.ts')).shootoutText(metrics),
-  stores: async () => (await import('../../report/store-matrix-text.ts')).STORE_MATRIX_LEGEND,
+    (await import('../../bench/text/shootout-text.ts')).shootoutText(metrics),
+  stores: async () => (await import('../../bench/text/store-matrix-text.ts')).STORE_MATRIX_LEGEND,
 };
 
 /** `splitbrain bench`. */
@@ -135,8 +135,8 @@ export async function bench(name: string, options: BenchOptions): Promise<void> 
 }
 
 async function bundledSubject(name: string, family = 'raft'): Promise<Subject> {
-  const { readSubject } = await import('../../campaign/documents/document.ts');
-  const { readText } = await import('../find-scenarios.ts');
+  const { readSubject } = await import('../../search/documents/document.ts');
+  const { readText } = await import('../inputs/find-scenarios.ts');
   const file = fileURLToPath(new URL(`../../../scenarios/${family}/${name}.yaml`, import.meta.url));
   return readSubject(readText(file), file);
 }

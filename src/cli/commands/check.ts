@@ -1,29 +1,29 @@
 import { existsSync } from 'node:fs';
 
 import { check, hasDataType, hasOwnRules } from '../../checker/check.ts';
-import { checkAll } from '../../checker/lattice/check-all.ts';
+import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import {
   CONSISTENCIES,
   consistencyNamed,
   type Consistency,
-} from '../../checker/lattice/consistency.ts';
-import type { ModelVerdict } from '../../checker/lattice/model-verdict.ts';
+} from '../../checker/consistency/lattice/consistency.ts';
+import type { ModelVerdict } from '../../checker/consistency/lattice/model-verdict.ts';
 import type { Model } from '../../checker/models/model.ts';
-import type { Verdict } from '../../checker/verdict.ts';
+import type { Verdict } from '../../checker/verdict/verdict.ts';
 import { budgetsFor } from '../../checker/work-budgets.ts';
-import { HISTORY_FORMATS, type HistoryFormat } from '../../history/detect-format.ts';
+import { HISTORY_FORMATS, type HistoryFormat } from '../../history/formats/detect-format.ts';
 import type { History } from '../../history/history.ts';
 import { HistoryError } from '../../history/history-error.ts';
-import { JsonParser } from '../../history/json-parser.ts';
-import { readHistory } from '../../history/read-history.ts';
-import { namedByClient } from '../../scenario/client-names.ts';
-import type { RunOutcome } from '../../scenario/run-result.ts';
-import { visible } from '../../text/visible.ts';
-import { clientsBehind } from '../clients-behind.ts';
-import { CODE_WORD } from '../code-word.ts';
-import { CommandError, EXIT, exitFor, summaryLine } from '../exit-codes.ts';
-import { print, tell } from '../output.ts';
-import { catchSignals, hasBeenInterrupted } from '../signals.ts';
+import { JsonParser } from '../../history/formats/json/json-parser.ts';
+import { readHistory } from '../../history/formats/read-history.ts';
+import { namedByClient } from '../../scenario/run/client-names.ts';
+import type { RunOutcome } from '../../scenario/run/run-result.ts';
+import { visible } from '../../util/text/visible.ts';
+import { clientsBehind } from '../inputs/clients-behind.ts';
+import { CODE_WORD } from '../inputs/code-word.ts';
+import { CommandError, EXIT, exitFor, summaryLine } from '../io/exit-codes.ts';
+import { print, tell } from '../io/output.ts';
+import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 
 export interface CheckCommandOptions {
   readonly consistency?: readonly string[];
@@ -169,7 +169,7 @@ function isAll(options: Pick<CheckCommandOptions, 'consistency'>): boolean {
 async function modelMeant(word: string | undefined): Promise<string | Model | undefined> {
   const [, file, name] = CODE_WORD.exec(word ?? '') ?? [];
   if (file === undefined) return word;
-  const { loadSpecification } = await import('../../campaign/modules/own-specification.ts');
+  const { loadSpecification } = await import('../../testing/modules/own-specification.ts');
   return loadSpecification(file, name);
 }
 

@@ -1,21 +1,21 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { readSubject, withDocument } from '../../campaign/documents/document.ts';
-import { withExplicitFaults } from '../../campaign/documents/explicit.ts';
-import { expectationOf, type Expectation, type Expected } from '../../campaign/corpus/entry.ts';
-import type { Strategy } from '../../campaign/run/strategy.ts';
+import { readSubject, withDocument } from '../../search/documents/document.ts';
+import { withExplicitFaults } from '../../search/documents/explicit.ts';
+import { expectationOf, type Expectation, type Expected } from '../../search/corpus/entry.ts';
+import type { Strategy } from '../../search/campaign/strategy.ts';
 import { Background } from '../background/background.ts';
 import { subjectData, type VerifiedEntry } from '../background/jobs.ts';
-import { corpusFiles, readPinned, type CorpusFile } from '../corpus-files.ts';
-import { writeCorpusScenario } from '../corpus-scenario.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { readText } from '../find-scenarios.ts';
-import { print, printLines, tell } from '../output.ts';
-import { ProgressPrinter } from '../progress.ts';
-import { readEach } from '../read-each.ts';
-import { writeWhole } from '../scenario-files.ts';
-import { catchSignals } from '../signals.ts';
+import { corpusFiles, readPinned, type CorpusFile } from '../inputs/corpus-files.ts';
+import { writeCorpusScenario } from '../runs/corpus-scenario.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { readText } from '../inputs/find-scenarios.ts';
+import { print, printLines, tell } from '../io/output.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { readEach } from '../inputs/read-each.ts';
+import { writeWhole } from '../runs/scenario-files.ts';
+import { catchSignals } from '../io/signals.ts';
 import { packageVersion } from '../../report/package-version.ts';
 import { openFailure } from './shrink.ts';
 

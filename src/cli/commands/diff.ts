@@ -2,14 +2,14 @@ import { diffText } from '../../report/diff/diff-text.ts';
 import { figureDifferences } from '../../report/diff/figure-diff.ts';
 import { diffRuns, type RowPair, type RunDiff } from '../../report/diff/run-diff.ts';
 import { whatDiffers } from '../../report/diff/what-differs.ts';
-import { describeRow } from '../../report/describe-row.ts';
-import { grouped } from '../../report/format.ts';
+import { describeRow } from '../../report/text/describe-row.ts';
+import { grouped } from '../../report/text/format.ts';
 import { recordRun, type RecordedRun } from '../../report/trace/recorded-run.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { openRun } from '../open-run.ts';
-import { print, printLines, stdoutStyle, stdoutWidth } from '../output.ts';
-import { scheduleWithout } from '../schedule-without.ts';
-import { recordVerified } from '../verified-run.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { openRun } from '../runs/open-run.ts';
+import { print, printLines, stdoutStyle, stdoutWidth } from '../io/output.ts';
+import { scheduleWithout } from '../runs/schedule-without.ts';
+import { recordVerified } from '../runs/verified-run.ts';
 
 export interface DiffCommandOptions {
   readonly seed?: string;

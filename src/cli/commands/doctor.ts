@@ -4,12 +4,15 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 
 import { isTestedRelease } from '../../node-internals/releases.ts';
-import { describeSelfTestFailure, runSelfTest } from '../../process/self-test/run-self-test.ts';
-import { EXIT } from '../exit-codes.ts';
-import { readText } from '../find-scenarios.ts';
-import { print } from '../output.ts';
-import { runHash, type HashJob } from '../run-hash-worker.ts';
-import { describeDivergence, plantAmbientClock, plantOrderLeak } from '../self-test.ts';
+import {
+  describeSelfTestFailure,
+  runSelfTest,
+} from '../../services/runtime/self-test/run-self-test.ts';
+import { EXIT } from '../io/exit-codes.ts';
+import { readText } from '../inputs/find-scenarios.ts';
+import { print } from '../io/output.ts';
+import { runHash, type HashJob } from '../doctor/run-hash-worker.ts';
+import { describeDivergence, plantAmbientClock, plantOrderLeak } from '../doctor/self-test.ts';
 import { packageVersion } from '../../report/package-version.ts';
 
 interface Finding {
@@ -21,7 +24,7 @@ interface Finding {
 const SCENARIO = fileURLToPath(
   new URL('../../../scenarios/raft/default-faults.yaml', import.meta.url),
 );
-const WORKER = fileURLToPath(new URL('../run-hash-worker.js', import.meta.url));
+const WORKER = fileURLToPath(new URL('../doctor/run-hash-worker.js', import.meta.url));
 
 /** `splitbrain doctor`: proves determinism and runs the service self-test. Returns the exit code. */
 export async function doctor(options: { readonly json?: boolean }): Promise<number> {

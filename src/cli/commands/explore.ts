@@ -1,25 +1,29 @@
 import { join } from 'node:path';
 
-import { readSubject, type Subject } from '../../campaign/documents/document.ts';
-import { describeBounds, parseBounds } from '../../campaign/explore/bounds.ts';
+import { readSubject, type Subject } from '../../search/documents/document.ts';
+import { describeBounds, parseBounds } from '../../search/explore/bounds.ts';
 import {
   explore,
   type ExploreEnd,
   type ExploredViolation,
   type Exploring,
   type SearchOrder,
-} from '../../campaign/explore/explore.ts';
-import { smallWorld, type SmallWorld } from '../../campaign/explore/small-world.ts';
-import { storyDocument } from '../../campaign/explore/story.ts';
-import { explorationJson, explorationText, storyNotes } from '../../report/exploration-text.ts';
-import { plainName } from '../../scenario/plain-name.ts';
+} from '../../search/explore/explore.ts';
+import { smallWorld, type SmallWorld } from '../../search/explore/small-world.ts';
+import { storyDocument } from '../../search/explore/story.ts';
+import {
+  explorationJson,
+  explorationText,
+  storyNotes,
+} from '../../report/campaign/exploration-text.ts';
+import { plainName } from '../../scenario/spec/plain-name.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { readText, selectScenarios } from '../find-scenarios.ts';
-import { print, printLines, stdoutStyle } from '../output.ts';
-import { ProgressPrinter } from '../progress.ts';
-import { writeScenarioFile } from '../scenario-files.ts';
-import { catchSignals } from '../signals.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { readText, selectScenarios } from '../inputs/find-scenarios.ts';
+import { print, printLines, stdoutStyle } from '../io/output.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { writeScenarioFile } from '../runs/scenario-files.ts';
+import { catchSignals } from '../io/signals.ts';
 
 export interface ExploreCommandOptions {
   readonly bounds: string;

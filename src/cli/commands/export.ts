@@ -4,14 +4,14 @@ import { FollowedRun } from '../../report/trace/followed-run.ts';
 import { rowOfPlace } from '../../report/trace/place.ts';
 import { recordRun, type RecordedRun } from '../../report/trace/recorded-run.ts';
 import { violationRow } from '../../report/trace/violation-row.ts';
-import { runScenario } from '../../scenario/run.ts';
-import { EXIT } from '../exit-codes.ts';
-import { writePieces } from '../file-output.ts';
-import { openRun, type OpenedRun } from '../open-run.ts';
-import { BufferedOutput, isStdoutClosed, tell } from '../output.ts';
-import { describeReproduction } from '../reproduction.ts';
-import { scheduleWithout } from '../schedule-without.ts';
-import { isRecorded, recordVerified } from '../verified-run.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import { EXIT } from '../io/exit-codes.ts';
+import { writePieces } from '../io/file-output.ts';
+import { openRun, type OpenedRun } from '../runs/open-run.ts';
+import { BufferedOutput, isStdoutClosed, tell } from '../io/output.ts';
+import { describeReproduction } from '../runs/reproduction.ts';
+import { scheduleWithout } from '../runs/schedule-without.ts';
+import { isRecorded, recordVerified } from '../runs/verified-run.ts';
 
 export interface ExportCommandOptions {
   readonly format: string;

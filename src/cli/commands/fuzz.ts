@@ -1,47 +1,47 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 
-import { readSubject, type Subject } from '../../campaign/documents/document.ts';
-import { runCampaign, type CampaignResult } from '../../campaign/run/campaign.ts';
-import { compareCampaigns } from '../../campaign/run/compare.ts';
-import { readTally } from '../../campaign/run/ledger.ts';
-import type { Strategy } from '../../campaign/run/strategy.ts';
+import { readSubject, type Subject } from '../../search/documents/document.ts';
+import { runCampaign, type CampaignResult } from '../../search/campaign/campaign.ts';
+import { compareCampaigns } from '../../search/campaign/compare.ts';
+import { readTally } from '../../search/campaign/ledger.ts';
+import type { Strategy } from '../../search/campaign/strategy.ts';
 import {
   endlessSeeds,
   parseSeeds,
   parseShard,
   seedsOfLines,
   type SeedList,
-} from '../../campaign/run/seeds.ts';
-import { bucketsOf } from '../../campaign/run/tally.ts';
-import { judgeCampaign } from '../../campaign/run/verdict.ts';
+} from '../../search/campaign/seeds.ts';
+import { bucketsOf } from '../../search/campaign/tally.ts';
+import { judgeCampaign } from '../../search/campaign/verdict.ts';
 import { fileOfProtocol } from '../../scenario/registry.ts';
-import type { Hold } from '../../scenario/run.ts';
-import { campaignJson } from '../../report/campaign-json.ts';
-import { progressDisplay, progressLine } from '../../report/campaign-progress.ts';
-import { campaignSummary, campaignText } from '../../report/campaign-text.ts';
+import type { Hold } from '../../scenario/run/run.ts';
+import { campaignJson } from '../../report/campaign/campaign-json.ts';
+import { progressDisplay, progressLine } from '../../report/campaign/campaign-progress.ts';
+import { campaignSummary, campaignText } from '../../report/campaign/campaign-text.ts';
 import { sharedPath } from '../../report/reproduce.ts';
 import { shellWord } from '../../report/reproduce-words.ts';
-import { drawnConfiguration } from '../../report/drawn-configuration.ts';
-import { githubAnnotations, githubSummary } from '../../report/github.ts';
-import { junitXml } from '../../report/junit.ts';
-import { shrinkText } from '../../report/shrink-text.ts';
+import { drawnConfiguration } from '../../report/text/drawn-configuration.ts';
+import { githubAnnotations, githubSummary } from '../../report/export/github.ts';
+import { junitXml } from '../../report/export/junit.ts';
+import { shrinkText } from '../../report/campaign/shrink-text.ts';
 import { Background } from '../background/background.ts';
-import { exitForCampaign } from '../campaign-exit.ts';
-import { withChanges } from '../changed-scenarios.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { knownFailures } from '../corpus-files.ts';
-import { loadScenario, readText, selectScenarios } from '../find-scenarios.ts';
-import { neverStarts } from '../never-starts.ts';
+import { exitForCampaign } from '../io/campaign-exit.ts';
+import { withChanges } from '../inputs/changed-scenarios.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { knownFailures } from '../inputs/corpus-files.ts';
+import { loadScenario, readText, selectScenarios } from '../inputs/find-scenarios.ts';
+import { neverStarts } from '../inputs/never-starts.ts';
 import { printRun } from './run.ts';
-import { drawnFor, keepFailure, type KeptFailure } from '../keep-failure.ts';
-import { isStdoutClosed, print, printLines, stdoutStyle, tell, tellCommand } from '../output.ts';
-import { ProgressPrinter } from '../progress.ts';
-import { OWN_SCENARIOS, yamlFiles } from '../service-files.ts';
-import { appendSummary, writeResolved, writeWhole } from '../scenario-files.ts';
+import { drawnFor, keepFailure, type KeptFailure } from '../runs/keep-failure.ts';
+import { isStdoutClosed, print, printLines, stdoutStyle, tell, tellCommand } from '../io/output.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { OWN_SCENARIOS, yamlFiles } from '../runs/service-files.ts';
+import { appendSummary, writeResolved, writeWhole } from '../runs/scenario-files.ts';
 import { packageVersion } from '../../report/package-version.ts';
-import { EventStream } from '../event-stream.ts';
-import { catchSignals } from '../signals.ts';
+import { EventStream } from '../io/event-stream.ts';
+import { catchSignals } from '../io/signals.ts';
 import { shrunkWords } from './shrink.ts';
 import { SHRINK_TIME_MS, shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
 

@@ -2,14 +2,14 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
 import { shellWord } from '../../report/reproduce-words.ts';
-import { CommandError } from '../exit-codes.ts';
-import { fileProblem } from '../file-error.ts';
-import { readText } from '../find-scenarios.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { fileProblem } from '../io/file-error.ts';
+import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
 import { serviceFiles } from '../init/service-files.ts';
 import { writtenFiles } from '../init/written-files.ts';
-import { print } from '../output.ts';
-import { OWN_SCENARIOS } from '../service-files.ts';
+import { print } from '../io/output.ts';
+import { OWN_SCENARIOS } from '../runs/service-files.ts';
 
 const FOLDER = 'simulation';
 const INSTALLED = join('node_modules', 'splitbrain');

@@ -1,14 +1,14 @@
-import { likelihoodInSteps } from '../../campaign/likelihood/likelihood.ts';
-import { describeRow } from '../../report/describe-row.ts';
-import { likelihoodText } from '../../report/likelihood-text.ts';
+import { likelihoodInSteps } from '../../search/shrink/likelihood.ts';
+import { describeRow } from '../../report/text/describe-row.ts';
+import { likelihoodText } from '../../report/campaign/likelihood-text.ts';
 import { tellingProperty, violationRow } from '../../report/trace/violation-row.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { openRun } from '../open-run.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { openRun } from '../runs/open-run.ts';
 import { inTurns } from '../in-turns.ts';
-import { print, printLines, stdoutStyle, tell } from '../output.ts';
-import { ProgressPrinter } from '../progress.ts';
-import { catchSignals } from '../signals.ts';
-import { recordVerified } from '../verified-run.ts';
+import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { catchSignals } from '../io/signals.ts';
+import { recordVerified } from '../runs/verified-run.ts';
 
 export interface LikelihoodCommandOptions {
   readonly seed?: string;

@@ -1,19 +1,19 @@
-import { namePattern } from '../../campaign/documents/name-pattern.ts';
-import { CONSISTENCY_LEVELS } from '../../checker/lattice/consistency.ts';
-import { modelNameOf } from '../../protocols/protocol.ts';
-import { suggest } from '../../protocols/nearest.ts';
-import { STORE_FIGURES } from '../../measures/store-figure-table.ts';
-import { figureUnit, protocolText } from '../../report/protocol-text.ts';
+import { namePattern } from '../../search/documents/name-pattern.ts';
+import { CONSISTENCY_LEVELS } from '../../checker/consistency/lattice/consistency.ts';
+import { modelNameOf } from '../../protocols/kit/protocol.ts';
+import { suggest } from '../../util/nearest.ts';
+import { STORE_FIGURES } from '../../scenario/metrics/store-figure-table.ts';
+import { figureUnit, protocolText } from '../../report/text/protocol-text.ts';
 import {
   BUILT_IN_MEANINGS,
   BUILT_IN_PROPERTIES,
   DECLARABLE_PROPERTIES,
-} from '../../scenario/property-names.ts';
+} from '../../scenario/checks/property-names.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
-import { figureTableOf, isStore } from '../../scenario/run-figures.ts';
+import { figureTableOf, isStore } from '../../scenario/metrics/run-figures.ts';
 import { DRAWN_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { print, printLines } from '../output.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { print, printLines } from '../io/output.ts';
 import { PRESET_GROUPS } from '../search/presets.ts';
 import { listScenarios } from '../search/list-scenarios.ts';
 

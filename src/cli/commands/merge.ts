@@ -1,13 +1,13 @@
-import { mergeShards, parseShardResult } from '../../campaign/run/merge.ts';
-import { campaignJson } from '../../report/campaign-json.ts';
-import { campaignText } from '../../report/campaign-text.ts';
-import { junitXml } from '../../report/junit.ts';
-import { exitForCampaign } from '../campaign-exit.ts';
-import { EXIT } from '../exit-codes.ts';
-import { readText } from '../find-scenarios.ts';
-import { print, printLines, stdoutStyle, tell } from '../output.ts';
-import { readEach } from '../read-each.ts';
-import { writeWhole } from '../scenario-files.ts';
+import { mergeShards, parseShardResult } from '../../search/campaign/merge.ts';
+import { campaignJson } from '../../report/campaign/campaign-json.ts';
+import { campaignText } from '../../report/campaign/campaign-text.ts';
+import { junitXml } from '../../report/export/junit.ts';
+import { exitForCampaign } from '../io/campaign-exit.ts';
+import { EXIT } from '../io/exit-codes.ts';
+import { readText } from '../inputs/find-scenarios.ts';
+import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
+import { readEach } from '../inputs/read-each.ts';
+import { writeWhole } from '../runs/scenario-files.ts';
 
 export interface MergeOptions {
   readonly requireCoverage?: boolean;

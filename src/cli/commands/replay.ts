@@ -1,17 +1,17 @@
-import type { Strategy } from '../../campaign/run/strategy.ts';
+import type { Strategy } from '../../search/campaign/strategy.ts';
 import { reproduceCommand, reproduceFolderCommand } from '../../report/reproduce.ts';
-import { runJson } from '../../report/run-json.ts';
-import { runScenario } from '../../scenario/run.ts';
-import { outcomeOf, type RunResult } from '../../scenario/run-result.ts';
+import { runJson } from '../../report/export/run-json.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import { outcomeOf, type RunResult } from '../../scenario/run/run-result.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { CommandError, EXIT, exitFor, summaryLine } from '../exit-codes.ts';
-import { divergenceAdvice, notRecordedText } from '../not-recorded.ts';
-import { openRun, type OpenedRun } from '../open-run.ts';
-import { print, printLines, stdoutStyle, stdoutWidth, tell } from '../output.ts';
-import { scheduleWithout } from '../schedule-without.ts';
+import { CommandError, EXIT, exitFor, summaryLine } from '../io/exit-codes.ts';
+import { divergenceAdvice, notRecordedText } from '../runs/not-recorded.ts';
+import { openRun, type OpenedRun } from '../runs/open-run.ts';
+import { print, printLines, stdoutStyle, stdoutWidth, tell } from '../io/output.ts';
+import { scheduleWithout } from '../runs/schedule-without.ts';
 import { runSession } from '../step/session.ts';
 import { Stepper } from '../step/stepper.ts';
-import { recordVerified } from '../verified-run.ts';
+import { recordVerified } from '../runs/verified-run.ts';
 import { printRun, type RunCommandOptions } from './run.ts';
 
 export interface ReplayOptions extends RunCommandOptions {

@@ -9,15 +9,15 @@ import { campaignReport } from '../report/campaign-report.ts';
 import { compareReport } from '../report/compare-report.ts';
 import { historyReport } from '../report/history-report.ts';
 import { runReport, type ReportParts } from '../report/run-report.ts';
-import { codeFile } from '../code-word.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { fileProblem } from '../file-error.ts';
-import { print, tell } from '../output.ts';
-import { refuseResults, resultKind } from '../result-file.ts';
-import { resolveRunFolder } from '../run-folder.ts';
+import { codeFile } from '../inputs/code-word.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { fileProblem } from '../io/file-error.ts';
+import { print, tell } from '../io/output.ts';
+import { refuseResults, resultKind } from '../inputs/result-file.ts';
+import { resolveRunFolder } from '../runs/run-folder.ts';
 import { packageVersion } from '../../report/package-version.ts';
-import { writeAtomically } from '../../campaign/run/atomic-write.ts';
-import { makeFolder } from '../../campaign/run/make-folder.ts';
+import { writeAtomically } from '../../search/campaign/atomic-write.ts';
+import { makeFolder } from '../../search/campaign/make-folder.ts';
 
 export interface ReportOptions {
   readonly seed?: string;

@@ -1,19 +1,19 @@
-import { lockPicture } from '../../report/lock-picture.ts';
-import { textWidth, wrap, wrapBeside } from '../../report/format.ts';
-import { runText } from '../../report/run-text.ts';
-import { runJson } from '../../report/run-json.ts';
-import { story } from '../../report/story.ts';
-import { problemText } from '../../scenario/scenario-error.ts';
-import { outcomeOf, type RunResult } from '../../scenario/run-result.ts';
-import { runScenarioInTurns } from '../../scenario/run.ts';
-import { withChanges } from '../changed-scenarios.ts';
-import { CommandError, exitFor, summaryLine } from '../exit-codes.ts';
-import { isBundled, loadScenario, readText, selectScenarios } from '../find-scenarios.ts';
-import { print, printLines, stdoutStyle, tell } from '../output.ts';
-import { ProgressPrinter } from '../progress.ts';
-import { readEach } from '../read-each.ts';
-import { writeRunFolder } from '../run-folder.ts';
-import { catchSignals } from '../signals.ts';
+import { lockPicture } from '../../report/text/lock-picture.ts';
+import { textWidth, wrap, wrapBeside } from '../../report/text/format.ts';
+import { runText } from '../../report/text/run-text.ts';
+import { runJson } from '../../report/export/run-json.ts';
+import { story } from '../../report/text/story.ts';
+import { problemText } from '../../scenario/spec/scenario-error.ts';
+import { outcomeOf, type RunResult } from '../../scenario/run/run-result.ts';
+import { runScenarioInTurns } from '../../scenario/run/run.ts';
+import { withChanges } from '../inputs/changed-scenarios.ts';
+import { CommandError, exitFor, summaryLine } from '../io/exit-codes.ts';
+import { isBundled, loadScenario, readText, selectScenarios } from '../inputs/find-scenarios.ts';
+import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { readEach } from '../inputs/read-each.ts';
+import { writeRunFolder } from '../runs/run-folder.ts';
+import { catchSignals } from '../io/signals.ts';
 
 export interface RunCommandOptions {
   /** Keys of the scenario and their values for this time. */

@@ -1,8 +1,8 @@
-import { problemText, ScenarioError } from '../../scenario/scenario-error.ts';
-import { scenarioJsonSchema } from '../../scenario/json-schema.ts';
-import { EXIT } from '../exit-codes.ts';
-import { loadScenario, selectScenarios } from '../find-scenarios.ts';
-import { print, tell } from '../output.ts';
+import { problemText, ScenarioError } from '../../scenario/spec/scenario-error.ts';
+import { scenarioJsonSchema } from '../../scenario/spec/json-schema.ts';
+import { EXIT } from '../io/exit-codes.ts';
+import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
+import { print, tell } from '../io/output.ts';
 
 /** `splitbrain scenario validate`: reports the problems of every file. Returns the exit code. */
 export function validate(names: readonly string[]): number {

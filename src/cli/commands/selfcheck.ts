@@ -1,10 +1,10 @@
-import { COPY_CHECKS } from '../../campaign/selfcheck/copy-checks.ts';
-import { LOAD_CHECKS } from '../../campaign/selfcheck/load-checks.ts';
-import { QUEUE_CHECKS } from '../../campaign/selfcheck/queue-checks.ts';
-import { checkTheory, type CheckedTheory } from '../../campaign/selfcheck/theory-check.ts';
-import { EXIT } from '../exit-codes.ts';
-import { print } from '../output.ts';
-import { ProgressPrinter } from '../progress.ts';
+import { COPY_CHECKS } from '../selfcheck/copy-checks.ts';
+import { LOAD_CHECKS } from '../selfcheck/load-checks.ts';
+import { QUEUE_CHECKS } from '../selfcheck/queue-checks.ts';
+import { checkTheory, type CheckedTheory } from '../selfcheck/theory-check.ts';
+import { EXIT } from '../io/exit-codes.ts';
+import { print } from '../io/output.ts';
+import { ProgressPrinter } from '../io/progress.ts';
 
 export interface SelfcheckOptions {
   readonly json?: boolean;

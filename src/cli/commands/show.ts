@@ -1,5 +1,5 @@
-import type { Style } from '../../report/format.ts';
-import { lockPicture } from '../../report/lock-picture.ts';
+import type { Style } from '../../report/text/format.ts';
+import { lockPicture } from '../../report/text/lock-picture.ts';
 import {
   showLines,
   STATE_KIND,
@@ -11,10 +11,10 @@ import { rowOfPlace } from '../../report/trace/place.ts';
 import type { RecordedRun } from '../../report/trace/recorded-run.ts';
 import { whyOf } from '../../report/trace/why.ts';
 import { KIND_NAMES } from '../../sim/engine/event-kind.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { openRun } from '../open-run.ts';
-import { BufferedOutput, isStdoutClosed, stdoutStyle, stdoutWidth } from '../output.ts';
-import { recordVerified } from '../verified-run.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { openRun } from '../runs/open-run.ts';
+import { BufferedOutput, isStdoutClosed, stdoutStyle, stdoutWidth } from '../io/output.ts';
+import { recordVerified } from '../runs/verified-run.ts';
 
 export interface ShowCommandOptions {
   readonly seed?: string;

@@ -1,11 +1,11 @@
-import type { CampaignResult } from '../../campaign/run/campaign.ts';
-import { bucketsOf, type Bucket } from '../../campaign/run/tally.ts';
-import type { ShrunkRun } from '../../campaign/shrink/shrink.ts';
-import { shrinkJson } from '../../report/shrink-text.ts';
+import type { CampaignResult } from '../../search/campaign/campaign.ts';
+import { bucketsOf, type Bucket } from '../../search/campaign/tally.ts';
+import type { ShrunkRun } from '../../search/shrink/shrink.ts';
+import { shrinkJson } from '../../report/campaign/shrink-text.ts';
 import type { Background } from '../background/background.ts';
 import { shrinkInBackground } from '../background/shrink-in-background.ts';
-import { tell } from '../output.ts';
-import type { ProgressPrinter } from '../progress.ts';
+import { tell } from '../io/output.ts';
+import type { ProgressPrinter } from '../io/progress.ts';
 import { writeShrunk } from './shrink.ts';
 
 /** Buckets shrunk after a campaign, and the real time for each: a campaign should not end with a long silence. */

@@ -1,27 +1,27 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { readSubject, withDocument, type Subject } from '../../campaign/documents/document.ts';
-import type { ScenarioDocument } from '../../campaign/documents/document.ts';
-import { DEFAULT_PLAN, planDocument } from '../../campaign/run/one-run.ts';
-import type { Strategy } from '../../campaign/run/strategy.ts';
-import type { ShrunkRun } from '../../campaign/shrink/shrink.ts';
+import { readSubject, withDocument, type Subject } from '../../search/documents/document.ts';
+import type { ScenarioDocument } from '../../search/documents/document.ts';
+import { DEFAULT_PLAN, planDocument } from '../../search/campaign/one-run.ts';
+import type { Strategy } from '../../search/campaign/strategy.ts';
+import type { ShrunkRun } from '../../search/shrink/shrink.ts';
 import { projectPath, protocolOption } from '../../report/reproduce.ts';
 import { shellWord } from '../../report/reproduce-words.ts';
-import { shrinkJson, shrinkNotes, shrinkText } from '../../report/shrink-text.ts';
+import { shrinkJson, shrinkNotes, shrinkText } from '../../report/campaign/shrink-text.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { Background } from '../background/background.ts';
 import { shrinkInBackground } from '../background/shrink-in-background.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { readText, selectScenarios } from '../find-scenarios.ts';
-import { openRun } from '../open-run.ts';
-import { print, printLines, stdoutStyle, tell } from '../output.ts';
-import { plainName } from '../../scenario/plain-name.ts';
-import { ProgressPrinter } from '../progress.ts';
-import { readRunFolder, resolveRunFolder } from '../run-folder.ts';
-import { writeScenarioFile } from '../scenario-files.ts';
-import { catchSignals } from '../signals.ts';
-import { omit } from '../../campaign/documents/omit.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { readText, selectScenarios } from '../inputs/find-scenarios.ts';
+import { openRun } from '../runs/open-run.ts';
+import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
+import { plainName } from '../../scenario/spec/plain-name.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
+import { writeScenarioFile } from '../runs/scenario-files.ts';
+import { catchSignals } from '../io/signals.ts';
+import { omit } from '../../search/documents/omit.ts';
 
 export interface ShrinkCommandOptions {
   readonly seed?: string;

@@ -1,11 +1,11 @@
-import type { Figure } from '../../protocols/protocol.ts';
-import { figureText } from '../../scenario/figure-text.ts';
-import { runScenario } from '../../scenario/run.ts';
-import { changesOf, sweptOver, withChanges } from '../changed-scenarios.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { loadScenario, selectScenarios } from '../find-scenarios.ts';
-import { print } from '../output.ts';
-import { ProgressPrinter } from '../progress.ts';
+import type { Figure } from '../../protocols/kit/protocol.ts';
+import { figureText } from '../../scenario/metrics/figure-text.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import { changesOf, sweptOver, withChanges } from '../inputs/changed-scenarios.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
+import { print } from '../io/output.ts';
+import { ProgressPrinter } from '../io/progress.ts';
 
 export interface SweepOptions {
   /** `network.latency=1ms,10ms,100ms`. */

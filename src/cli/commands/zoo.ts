@@ -1,17 +1,17 @@
-import { readSubject } from '../../campaign/documents/document.ts';
-import { HUNT_STRATEGIES, type HuntStrategy } from '../../campaign/zoo/hunt.ts';
-import { runZoo } from '../../campaign/zoo/zoo.ts';
-import { strategiesTable } from '../../report/strategies-table.ts';
-import { isFound, killTable, zooJson } from '../../report/kill-table.ts';
+import { readSubject } from '../../search/documents/document.ts';
+import { HUNT_STRATEGIES, type HuntStrategy } from '../../search/mutants/hunt.ts';
+import { runZoo } from '../../search/mutants/zoo.ts';
+import { strategiesTable } from '../../report/campaign/strategies-table.ts';
+import { isFound, killTable, zooJson } from '../../report/campaign/kill-table.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
-import { describeReplacedWorkers } from '../../report/campaign-notes.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import { allScenarios, readText } from '../find-scenarios.ts';
-import { print, printLines, stdoutStyle, tell } from '../output.ts';
-import { ownProtocols } from '../own-code.ts';
-import { ProgressPrinter } from '../progress.ts';
-import { writeBetweenMarks } from '../scenario-files.ts';
-import { catchSignals } from '../signals.ts';
+import { describeReplacedWorkers } from '../../report/campaign/campaign-notes.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { allScenarios, readText } from '../inputs/find-scenarios.ts';
+import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
+import { ownProtocols } from '../inputs/own-code.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { writeBetweenMarks } from '../runs/scenario-files.ts';
+import { catchSignals } from '../io/signals.ts';
 
 export interface ZooCommandOptions {
   readonly budget: number;

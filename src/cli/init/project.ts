@@ -2,10 +2,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-import { readTextFile } from '../../text/decode-text.ts';
-import { TextError } from '../../text/text-error.ts';
-import { CommandError } from '../exit-codes.ts';
-import { fileProblem } from '../file-error.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { TextError } from '../../util/text/text-error.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { fileProblem } from '../io/file-error.ts';
 
 export type Runner = 'vitest' | 'jest' | 'node-test' | 'bun';
 

@@ -1,6 +1,6 @@
 import { basename, extname, relative, sep } from 'node:path';
 
-import { plainName } from '../../scenario/plain-name.ts';
+import { plainName } from '../../scenario/spec/plain-name.ts';
 
 /** Routes as Express, Fastify, Hono, Koa's router and their like declare them. */
 const ROUTE = /\.(get|post|put|patch|delete)\(\s*['"`](\/[^'"`]*)['"`]/g;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { transform } from 'sucrase';
 
-import { readTextFile } from '../../text/decode-text.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
 import type { Project, Runner } from './project.ts';
 
 const TEMPLATES = fileURLToPath(new URL('../../../templates/', import.meta.url));

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 
-import { CommandError } from '../exit-codes.ts';
-import { codeFile } from '../code-word.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { codeFile } from '../inputs/code-word.ts';
 
 const CODE = /\.[cm]?[jt]sx?$/;
 

@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 
-import { STRATEGIES, type Strategy } from '../../campaign/run/strategy.ts';
-import { CommandError } from '../exit-codes.ts';
+import { STRATEGIES, type Strategy } from '../../search/campaign/strategy.ts';
+import { CommandError } from '../io/exit-codes.ts';
 
 export type SetExit = (code: number) => void;
 

@@ -1,13 +1,18 @@
-import type { Tally } from '../../campaign/run/tally.ts';
+import type { Tally } from '../../search/campaign/tally.ts';
 import { addCause } from '../../report/html/cause-data.ts';
 import type { CampaignData, RunData } from '../../report/html/report-data.ts';
-import { listCampaignNotes } from '../../report/note-lines.ts';
-import { writeScenario } from '../../campaign/documents/write-scenario.ts';
-import type { ScenarioDocument } from '../../campaign/documents/document.ts';
-import { codeMissing, codeOfSubject, scenarioFileNow, type CodeOfSubject } from '../code-behind.ts';
-import { CommandError } from '../exit-codes.ts';
-import { readText } from '../find-scenarios.ts';
-import { compileScenario } from '../../scenario/compile.ts';
+import { listCampaignNotes } from '../../report/text/note-lines.ts';
+import { writeScenario } from '../../search/documents/write-scenario.ts';
+import type { ScenarioDocument } from '../../search/documents/document.ts';
+import {
+  codeMissing,
+  codeOfSubject,
+  scenarioFileNow,
+  type CodeOfSubject,
+} from '../inputs/code-behind.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { readText } from '../inputs/find-scenarios.ts';
+import { compileScenario } from '../../scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { traceRun, type ReportParts } from './run-report.ts';
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 
-import { describeRow } from '../../report/describe-row.ts';
+import { describeRow } from '../../report/text/describe-row.ts';
 import { whatDiffers } from '../../report/diff/what-differs.ts';
-import type { RunResult } from '../../scenario/run-result.ts';
-import { openRun } from '../open-run.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { openRun } from '../runs/open-run.ts';
 import type { ReportOptions } from '../commands/report.ts';
 import { divergenceData, traceRun, type ReportParts } from './run-report.ts';
 

@@ -1,17 +1,17 @@
 import { basename } from 'node:path';
 
 import { check } from '../../checker/check.ts';
-import { checkAll } from '../../checker/lattice/check-all.ts';
+import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import { chooseModel } from '../../checker/recognition/choose-model.ts';
 import { readValues } from '../../checker/recognition/read-values.ts';
-import type { Verdict } from '../../checker/verdict.ts';
+import type { Verdict } from '../../checker/verdict/verdict.ts';
 import { workloadNamed } from '../../checker/workloads/catalogue.ts';
 import type { History } from '../../history/history.ts';
-import { readHistory } from '../../history/read-history.ts';
+import { readHistory } from '../../history/formats/read-history.ts';
 import { collectHistory, type HistoryVerdict } from '../../report/html/collect-history.ts';
 import { sharedPath } from '../../report/reproduce.ts';
-import { judgementOf } from '../../scenario/judgement.ts';
-import { CommandError } from '../exit-codes.ts';
+import { judgementOf } from '../../scenario/checks/judgement.ts';
+import { CommandError } from '../io/exit-codes.ts';
 import type { ReportParts } from './run-report.ts';
 
 /** A report of a history from anywhere: no messages, but operations, orders and transactions. */

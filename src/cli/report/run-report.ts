@@ -12,13 +12,13 @@ import { collectRun } from '../../report/html/collect-run.ts';
 import type { LiveData, ReportData, RunData } from '../../report/html/report-data.ts';
 import { RunProbe } from '../../report/html/run-probe.ts';
 import { SourcePlaces, type RowPlaces } from '../../report/html/source-places.ts';
-import { runScenario } from '../../scenario/run.ts';
-import { outcomeOf, type RunResult } from '../../scenario/run-result.ts';
-import type { World } from '../../scenario/world.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import { outcomeOf, type RunResult } from '../../scenario/run/run-result.ts';
+import type { World } from '../../scenario/run/world.ts';
 import { firstDivergence } from '../../sim/engine/divergence.ts';
 import { Background } from '../background/background.ts';
-import { notRecordedText } from '../not-recorded.ts';
-import { openRun, type OpenedRun } from '../open-run.ts';
+import { notRecordedText } from '../runs/not-recorded.ts';
+import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import type { ReportOptions } from '../commands/report.ts';
 import { shrunkSchedule } from './shrunk-schedule.ts';
 

@@ -1,15 +1,15 @@
-import { readSubject } from '../../campaign/documents/document.ts';
-import { compileDocument, withDocument } from '../../campaign/documents/document.ts';
-import { writeScenario } from '../../campaign/documents/write-scenario.ts';
-import { withProtocolFile } from '../../campaign/modules/protocol-file.ts';
-import { describeFault } from '../../report/describe-fault.ts';
+import { readSubject } from '../../search/documents/document.ts';
+import { compileDocument, withDocument } from '../../search/documents/document.ts';
+import { writeScenario } from '../../search/documents/write-scenario.ts';
+import { withProtocolFile } from '../../testing/modules/protocol-file.ts';
+import { describeFault } from '../../report/text/describe-fault.ts';
 import type { ScheduleData } from '../../report/html/report-data.ts';
-import { necessityText, shrinkNotes } from '../../report/shrink-text.ts';
+import { necessityText, shrinkNotes } from '../../report/campaign/shrink-text.ts';
 import { Background } from '../background/background.ts';
 import { shrinkInBackground } from '../background/shrink-in-background.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
-import type { OpenedRun } from '../open-run.ts';
-import { ProgressPrinter } from '../progress.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import type { OpenedRun } from '../runs/open-run.ts';
+import { ProgressPrinter } from '../io/progress.ts';
 
 const SHRINK_TIME_MS = 45_000;
 

@@ -1,14 +1,14 @@
-import { nothingFound } from '../../campaign/documents/scenario-names.ts';
-import { wrap } from '../../report/format.ts';
-import { ScenarioError } from '../../scenario/scenario-error.ts';
-import { CommandError, EXIT } from '../exit-codes.ts';
+import { nothingFound } from '../../search/documents/scenario-names.ts';
+import { wrap } from '../../report/text/format.ts';
+import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
 import {
   allScenarios,
   loadScenario,
   scenariosNamed,
   type ScenarioEntry,
-} from '../find-scenarios.ts';
-import { print, printLines, stdoutWidth } from '../output.ts';
+} from '../inputs/find-scenarios.ts';
+import { print, printLines, stdoutWidth } from '../io/output.ts';
 import { ScenarioIndex, type Described } from './scenario-index.ts';
 import { ScenarioSearch } from './search-scenarios.ts';
 

@@ -4,10 +4,10 @@ import {
   EJECTION_NOTES,
   REDELIVERY_NOTES,
   type PresetNote,
-} from '../../load/preset-notes.ts';
+} from '../../resilience/preset-notes.ts';
 import { SYSTEMS } from '../../protocols/replication/systems.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
-import { SERVERS } from '../../servers/catalogue.ts';
+import { SERVERS } from '../../services/servers/catalogue.ts';
 
 /** Something that stands for a real system, and what of that is left out. */
 export interface Preset {

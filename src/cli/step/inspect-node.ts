@@ -1,6 +1,6 @@
-import { programData, type PlainData } from '../../protocols/program-data.ts';
+import { programData, type PlainData } from '../../protocols/kit/program-data.ts';
 import type { RecordedRun } from '../../report/trace/recorded-run.ts';
-import { runScenario } from '../../scenario/run.ts';
+import { runScenario } from '../../scenario/run/run.ts';
 
 /** A node's program before and after an event. */
 export interface InspectedNode {

@@ -1,7 +1,7 @@
 import { createInterface, type Interface } from 'node:readline';
 
-import { EXIT } from '../exit-codes.ts';
-import { isStdoutClosed, print, printLines, tell } from '../output.ts';
+import { EXIT } from '../io/exit-codes.ts';
+import { isStdoutClosed, print, printLines, tell } from '../io/output.ts';
 import { COMMAND_NAMES, runLine } from './commands.ts';
 import type { Stepper } from './stepper.ts';
 

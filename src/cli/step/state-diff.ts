@@ -1,4 +1,4 @@
-import type { PlainData } from '../../protocols/program-data.ts';
+import type { PlainData } from '../../protocols/kit/program-data.ts';
 
 /** One place of a state: `raft.log.lastIndex`, with what stands there as JSON. */
 type Leaves = ReadonlyMap<string, string>;

@@ -1,7 +1,7 @@
 import { diffRuns } from '../../report/diff/run-diff.ts';
-import { describeFault } from '../../report/describe-fault.ts';
-import { describeRow } from '../../report/describe-row.ts';
-import { grouped, visible } from '../../report/format.ts';
+import { describeFault } from '../../report/text/describe-fault.ts';
+import { describeRow } from '../../report/text/describe-row.ts';
+import { grouped, visible } from '../../report/text/format.ts';
 import { eventLines, type ShowOptions } from '../../report/show/show-lines.ts';
 import { whyLines } from '../../report/show/why-lines.ts';
 import { Causes } from '../../report/trace/causes.ts';
@@ -12,7 +12,7 @@ import { recordRun, type RecordedRun } from '../../report/trace/recorded-run.ts'
 import { violationRow } from '../../report/trace/violation-row.ts';
 import { whyOf } from '../../report/trace/why.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
-import { scheduleWithout } from '../schedule-without.ts';
+import { scheduleWithout } from '../runs/schedule-without.ts';
 import { inspectNode } from './inspect-node.ts';
 import { leavesOf, stateDiff } from './state-diff.ts';
 

@@ -1,6 +1,6 @@
 import { lstatSync, statSync } from 'node:fs';
 
-import { AmbientGuard } from '../../sim/engine/guard.ts';
+import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { ProcessExit } from '../../sim/engine/ports.ts';
 import type { Inode } from '../../sim/files/inode.ts';
 import { readLibraryFile } from '../library/node-library.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 
-import { recordInput } from '../../inputs/host-inputs.ts';
-import { AmbientGuard } from '../../sim/engine/guard.ts';
+import { recordInput } from '../../sim/guard/host-inputs.ts';
+import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { ProjectFiles } from '../../sim/files/project-files.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 
-import { settingsBytes, SETTING } from '../../wire/http2/frames.ts';
+import { settingsBytes, SETTING } from '../../services/wire/http2/frames.ts';
 import type { EventLoop } from './event-loop.ts';
 import { CALLBACKS, type Http2Ground, type StreamPlaces } from './http2-ground.ts';
 import { BIT, FIELD, FIELD_BYTES, Http2Session } from './http2-session.ts';

@@ -1,9 +1,9 @@
 import type { Readable } from 'node:stream';
 
-import { Http2Connection, type HeadersFacts } from '../../wire/http2/connection.ts';
-import { FRAME, words, type Frame } from '../../wire/http2/frames.ts';
-import type { DecodedHeaders } from '../../wire/http2/header-codec.ts';
-import type { Stream } from '../../wire/http2/stream.ts';
+import { Http2Connection, type HeadersFacts } from '../../services/wire/http2/connection.ts';
+import { FRAME, words, type Frame } from '../../services/wire/http2/frames.ts';
+import type { DecodedHeaders } from '../../services/wire/http2/header-codec.ts';
+import type { Stream } from '../../services/wire/http2/stream.ts';
 import { hostNextTick } from '../host/originals.ts';
 import type { Http2Ground, HeaderList } from './http2-ground.ts';
 import { readSettings, writeSettings } from './http2-settings.ts';

@@ -1,4 +1,4 @@
-import { SETTING, type Settings } from '../../wire/http2/frames.ts';
+import { SETTING, type Settings } from '../../services/wire/http2/frames.ts';
 
 /** By their places in the buffer that Node's JavaScript shares with its ground. */
 const PLACES = [

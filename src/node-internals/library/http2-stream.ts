@@ -1,6 +1,6 @@
-import { SETTING } from '../../wire/http2/frames.ts';
-import type { Header } from '../../wire/http2/header-table.ts';
-import type { Stream } from '../../wire/http2/stream.ts';
+import { SETTING } from '../../services/wire/http2/frames.ts';
+import type { Header } from '../../services/wire/http2/header-table.ts';
+import type { Stream } from '../../services/wire/http2/stream.ts';
 import type { Http2Ground, HeaderList } from './http2-ground.ts';
 import type { Http2Session } from './http2-session.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';

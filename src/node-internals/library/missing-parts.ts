@@ -1,4 +1,4 @@
-import { AmbientGuard } from '../../sim/engine/guard.ts';
+import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 
 /** By the global object of their process. Library files that all processes share cannot tell who calls them. */

@@ -1,4 +1,4 @@
-import { AmbientGuard } from '../../sim/engine/guard.ts';
+import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { EventLoop } from './event-loop.ts';
 import { hostBinding } from './node-library.ts';
 

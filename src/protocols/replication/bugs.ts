@@ -1,5 +1,5 @@
-import { classesWith, type PlantedBug } from '../planted.ts';
-import type { BugDefinition } from '../protocol.ts';
+import { classesWith, type PlantedBug } from '../kit/planted.ts';
+import type { BugDefinition } from '../kit/protocol.ts';
 import { agreementBugs } from './bugs/agreement-bugs.ts';
 import { primaryBugs } from './bugs/primary-bugs.ts';
 import { quorumBugs } from './bugs/quorum-bugs.ts';

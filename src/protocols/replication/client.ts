@@ -1,5 +1,5 @@
 import type { NodeId, Task } from '../../sim/engine/env.ts';
-import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
+import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../kit/protocol.ts';
 import type { StoreConfig } from './config.ts';
 import type { Answer, Connected, Request, Seen } from './messages.ts';
 import type { StoreMonitor } from './monitor.ts';

@@ -1,7 +1,12 @@
-import { choice, count, delay, duration, flag, row, workedOut } from '../config-rows.ts';
-import { type Above, type ConfigOf, type ConfigRow, readConfig } from '../config-table.ts';
-import { shownValue } from '../durations.ts';
-import { ConfigError } from '../protocol.ts';
+import { choice, count, delay, duration, flag, row, workedOut } from '../kit/config/config-rows.ts';
+import {
+  type Above,
+  type ConfigOf,
+  type ConfigRow,
+  readConfig,
+} from '../kit/config/config-table.ts';
+import { shownValue } from '../kit/config/durations.ts';
+import { ConfigError } from '../kit/protocol.ts';
 import { SYSTEM_NAMES, systemNamed } from './systems.ts';
 
 /** So many copies: a number, `majority`, or `all`. `of`: how many there are. */

@@ -1,6 +1,6 @@
-import { meaningsOf } from '../config-table.ts';
-import { storeMisfit } from '../operation-values.ts';
-import type { ProtocolDefinition } from '../protocol.ts';
+import { meaningsOf } from '../kit/config/config-table.ts';
+import { storeMisfit } from '../kit/operation-values.ts';
+import type { ProtocolDefinition } from '../kit/protocol.ts';
 import { bugs, classesFor } from './bugs.ts';
 import { configTable, parseConfig, type StoreConfig } from './config.ts';
 import { invariants } from './invariants.ts';

@@ -1,4 +1,4 @@
-import type { InvariantDefinition } from '../protocol.ts';
+import type { InvariantDefinition } from '../kit/protocol.ts';
 
 /** What the copies must keep, whatever clients see. Where a configuration gives one up, its reason is told (`excuse.ts`). */
 export const invariants: readonly InvariantDefinition[] = [

@@ -1,5 +1,10 @@
-import { figuresOf, figureTable, type FigureRows } from '../figures.ts';
-import type { Figure, FigureDefinition, FigureSeries, InvariantViolation } from '../protocol.ts';
+import { figuresOf, figureTable, type FigureRows } from '../kit/figures.ts';
+import type {
+  Figure,
+  FigureDefinition,
+  FigureSeries,
+  InvariantViolation,
+} from '../kit/protocol.ts';
 
 const FIGURES = {
   'window-median': [

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import type { NodeProgram } from '../../sim/engine/env.ts';
-import type { ReportViolation, ServerContext } from '../protocol.ts';
+import type { ReportViolation, ServerContext } from '../kit/protocol.ts';
 import type { ChainNode } from './chain/chain-node.ts';
 import type { Master } from './chain/master.ts';
 import type { StoreClient } from './client.ts';

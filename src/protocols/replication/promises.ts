@@ -1,4 +1,4 @@
-import type { Consistency } from '../../checker/lattice/consistency.ts';
+import type { Consistency } from '../../checker/consistency/lattice/consistency.ts';
 import type { StoreConfig } from './config.ts';
 
 /** Whoever brings along what its session has seen keeps these, even when a failover costs writes: then it begins a new session. */

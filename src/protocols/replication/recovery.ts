@@ -1,5 +1,5 @@
-import type { Surroundings, Wait } from '../protocol.ts';
-import { repetitions, wait } from '../waits.ts';
+import type { Surroundings, Wait } from '../kit/protocol.ts';
+import { repetitions, wait } from '../kit/waits.ts';
 import type { StoreConfig } from './config.ts';
 
 /** Somebody takes over, the others catch up, and clients find both. */

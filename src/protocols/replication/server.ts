@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/engine/env.ts';
-import { LoggedNode } from '../logged-node.ts';
+import { LoggedNode } from '../kit/logged-node.ts';
 import type { StoreConfig } from './config.ts';
 import { Connections } from './connections.ts';
 import type { Answer, ClientMessage, Connected, Request, Seen, Status } from './messages.ts';

@@ -1,4 +1,4 @@
-import type { Unfit } from '../protocol.ts';
+import type { Unfit } from '../kit/protocol.ts';
 import type { StoreConfig } from './config.ts';
 
 const READ_FIRST = ['cas', 'append', 'add'];

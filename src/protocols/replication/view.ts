@@ -5,8 +5,8 @@ import {
   type LaneList,
   type LaneTone,
   type LaneValue,
-} from '../lane.ts';
-import { tellPrograms, told } from '../program-view.ts';
+} from '../kit/lane.ts';
+import { tellPrograms, told } from '../kit/program-view.ts';
 import { ChainNode } from './chain/chain-node.ts';
 import { Master } from './chain/master.ts';
 import { describeEntry } from './primary/entry.ts';

@@ -1,6 +1,6 @@
-import { keyNumber } from '../../load/key-number.ts';
-import { bug, classesWith, type PlantedBug } from '../planted.ts';
-import type { BugDefinition } from '../protocol.ts';
+import { keyNumber } from '../../resilience/key-number.ts';
+import { bug, classesWith, type PlantedBug } from '../kit/planted.ts';
+import type { BugDefinition } from '../kit/protocol.ts';
 import { CacheServer } from './cache-server.ts';
 import { Database } from './database.ts';
 import { GrowingDatabase } from './growing-database.ts';

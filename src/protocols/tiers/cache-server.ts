@@ -1,4 +1,4 @@
-import { Cache } from '../../load/cache.ts';
+import { Cache } from '../../resilience/cache.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
 import type { TierConfig } from './config.ts';
 import type { CacheRequest, Done, Entry, Got, Put } from './messages.ts';

@@ -1,5 +1,5 @@
-import { EJECTION_PRESETS, OutlierEjection } from '../../load/outlier-ejection.ts';
-import { Placement } from '../../load/placement.ts';
+import { EJECTION_PRESETS, OutlierEjection } from '../../resilience/outlier-ejection.ts';
+import { Placement } from '../../resilience/placement.ts';
 import type { Message, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import type { CacheUse } from './config.ts';
 import type { CacheRequest } from './messages.ts';

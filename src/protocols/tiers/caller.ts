@@ -1,10 +1,10 @@
-import { Balancer } from '../../load/balancer.ts';
-import { BREAKER_PRESETS } from '../../load/breaker-presets.ts';
-import { CircuitBreaker, type Permit } from '../../load/circuit-breaker.ts';
-import { EJECTION_PRESETS } from '../../load/outlier-ejection.ts';
-import { Retry } from '../../load/retry.ts';
+import { Balancer } from '../../resilience/balancer.ts';
+import { BREAKER_PRESETS } from '../../resilience/breaker-presets.ts';
+import { CircuitBreaker, type Permit } from '../../resilience/circuit-breaker.ts';
+import { EJECTION_PRESETS } from '../../resilience/outlier-ejection.ts';
+import { Retry } from '../../resilience/retry.ts';
 import type { CallResult, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
-import { andThen } from '../and-then.ts';
+import { andThen } from '../kit/and-then.ts';
 import type { CallConfig } from './config.ts';
 import type { Meetings } from './meetings.ts';
 import { answerIn, refused, type Answer, type Request } from './messages.ts';

@@ -1,6 +1,6 @@
-import { Balancer } from '../../load/balancer.ts';
+import { Balancer } from '../../resilience/balancer.ts';
 import type { Task } from '../../sim/engine/env.ts';
-import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../protocol.ts';
+import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../kit/protocol.ts';
 import type { Target } from './caller.ts';
 import type { TiersConfig } from './config.ts';
 import { answerIn, type Answer, type Request } from './messages.ts';

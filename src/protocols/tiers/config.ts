@@ -1,16 +1,25 @@
-import { BALANCER_POLICIES } from '../../load/balancer.ts';
-import { BREAKER_PRESETS, type BreakerPreset } from '../../load/breaker-presets.ts';
-import { CACHE_PRESETS } from '../../load/cache-presets.ts';
-import { EVICTIONS } from '../../load/cache.ts';
-import { EJECTION_PRESETS } from '../../load/outlier-ejection.ts';
-import { PLACEMENTS } from '../../load/placement.ts';
-import { RATE_POLICIES } from '../../load/rate-limiter.ts';
-import { REDELIVERY_PRESETS, type RedeliveryPreset } from '../../load/redelivery.ts';
-import { choice, count, duration, flag, period, row, share, workedOut } from '../config-rows.ts';
-import { section, sections } from '../config-sections.ts';
-import { readConfig, type ConfigOf, type ConfigRow } from '../config-table.ts';
-import { shownValue } from '../durations.ts';
-import { ConfigError } from '../protocol.ts';
+import { BALANCER_POLICIES } from '../../resilience/balancer.ts';
+import { BREAKER_PRESETS, type BreakerPreset } from '../../resilience/breaker-presets.ts';
+import { CACHE_PRESETS } from '../../resilience/cache-presets.ts';
+import { EVICTIONS } from '../../resilience/cache.ts';
+import { EJECTION_PRESETS } from '../../resilience/outlier-ejection.ts';
+import { PLACEMENTS } from '../../resilience/placement.ts';
+import { RATE_POLICIES } from '../../resilience/rate-limiter.ts';
+import { REDELIVERY_PRESETS, type RedeliveryPreset } from '../../resilience/redelivery.ts';
+import {
+  choice,
+  count,
+  duration,
+  flag,
+  period,
+  row,
+  share,
+  workedOut,
+} from '../kit/config/config-rows.ts';
+import { section, sections } from '../kit/config/config-sections.ts';
+import { readConfig, type ConfigOf, type ConfigRow } from '../kit/config/config-table.ts';
+import { shownValue } from '../kit/config/durations.ts';
+import { ConfigError } from '../kit/protocol.ts';
 
 const breakers = Object.keys(BREAKER_PRESETS) as BreakerPreset[];
 const ejections = Object.keys(EJECTION_PRESETS) as (keyof typeof EJECTION_PRESETS)[];

@@ -1,4 +1,4 @@
-import { keyNumber } from '../../load/key-number.ts';
+import { keyNumber } from '../../resilience/key-number.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
 import type { TierConfig } from './config.ts';
 import {

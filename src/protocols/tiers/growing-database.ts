@@ -1,4 +1,4 @@
-import { Placement } from '../../load/placement.ts';
+import { Placement } from '../../resilience/placement.ts';
 import type { Message, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import type { TierConfig } from './config.ts';
 import { Database } from './database.ts';

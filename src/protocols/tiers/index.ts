@@ -1,7 +1,7 @@
-import { defineProtocol } from '../define-protocol.ts';
-import { figureTable } from '../figures.ts';
-import { storeMisfit } from '../operation-values.ts';
-import type { ProtocolDefinition } from '../protocol.ts';
+import { defineProtocol } from '../kit/define-protocol.ts';
+import { figureTable } from '../kit/figures.ts';
+import { storeMisfit } from '../kit/operation-values.ts';
+import type { ProtocolDefinition } from '../kit/protocol.ts';
 import { bugs } from './bugs.ts';
 import { TiersClient } from './client.ts';
 import { configTable, parseConfig, serversIn, type TiersConfig } from './config.ts';

@@ -1,4 +1,4 @@
-import type { InvariantDefinition } from '../protocol.ts';
+import type { InvariantDefinition } from '../kit/protocol.ts';
 
 export const invariants: readonly InvariantDefinition[] = [
   {

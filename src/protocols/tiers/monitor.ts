@@ -1,9 +1,9 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { Numbered } from '../../sim/engine/numbered.ts';
-import { fact } from '../../verdict/fact.ts';
-import { figuresOf, type FigureRows } from '../figures.ts';
-import { broken, Judge } from '../judge.ts';
-import type { Figure, FigureSeries, InvariantViolation, ReportViolation } from '../protocol.ts';
+import { fact } from '../../checker/verdict/fact.ts';
+import { figuresOf, type FigureRows } from '../kit/figures.ts';
+import { broken, Judge } from '../kit/judge.ts';
+import type { Figure, FigureSeries, InvariantViolation, ReportViolation } from '../kit/protocol.ts';
 import type { Answer, Cause, Read } from './messages.ts';
 import { RecentRequests } from './recent-requests.ts';
 import { TimeSeries } from './time-series.ts';

@@ -1,6 +1,6 @@
 import type { NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
-import type { ServerContext } from '../protocol.ts';
-import { Placement } from '../../load/placement.ts';
+import type { ServerContext } from '../kit/protocol.ts';
+import { Placement } from '../../resilience/placement.ts';
 import { classesFor, type TierClasses } from './bugs.ts';
 import { CacheAside } from './cache-aside.ts';
 import { CacheServers } from './cache-servers.ts';

@@ -1,6 +1,6 @@
-import { keyNumber } from '../../load/key-number.ts';
-import { nextDelivery, REDELIVERY_PRESETS } from '../../load/redelivery.ts';
-import type { RedeliveryOptions } from '../../load/redelivery.ts';
+import { keyNumber } from '../../resilience/key-number.ts';
+import { nextDelivery, REDELIVERY_PRESETS } from '../../resilience/redelivery.ts';
+import type { RedeliveryOptions } from '../../resilience/redelivery.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram, Task } from '../../sim/engine/env.ts';
 import type { TierConfig } from './config.ts';
 import type { DirectSource } from './direct-source.ts';

@@ -1,7 +1,7 @@
-import { BREAKER_PRESETS } from '../../load/breaker-presets.ts';
-import { EJECTION_PRESETS } from '../../load/outlier-ejection.ts';
-import type { Surroundings, Wait } from '../protocol.ts';
-import { readsOf, wait } from '../waits.ts';
+import { BREAKER_PRESETS } from '../../resilience/breaker-presets.ts';
+import { EJECTION_PRESETS } from '../../resilience/outlier-ejection.ts';
+import type { Surroundings, Wait } from '../kit/protocol.ts';
+import { readsOf, wait } from '../kit/waits.ts';
 import type { TiersConfig } from './config.ts';
 
 /** Who was asked in vain is left alone for a while, also when all is well again. */

@@ -1,5 +1,5 @@
-import { Degradation } from '../../load/degradation.ts';
-import { RateLimiter } from '../../load/rate-limiter.ts';
+import { Degradation } from '../../resilience/degradation.ts';
+import { RateLimiter } from '../../resilience/rate-limiter.ts';
 import { SlotQueue } from '../../sim/capacity/slot-queue.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram, Task } from '../../sim/engine/env.ts';
 import type { Caller } from './caller.ts';

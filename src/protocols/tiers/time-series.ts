@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/engine/env.ts';
-import type { Figure, FigureSeries } from '../protocol.ts';
+import type { Figure, FigureSeries } from '../kit/protocol.ts';
 
 type Point = [timeUs: number, value: number];
 

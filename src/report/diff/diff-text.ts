@@ -1,4 +1,4 @@
-import { describeRow } from '../describe-row.ts';
+import { describeRow } from '../text/describe-row.ts';
 import {
   clip,
   counted,
@@ -8,7 +8,7 @@ import {
   visible,
   wrap,
   type Style,
-} from '../format.ts';
+} from '../text/format.ts';
 import { rowContext } from '../show/row-context.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';

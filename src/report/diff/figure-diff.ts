@@ -1,5 +1,5 @@
-import type { Figure } from '../../protocols/protocol.ts';
-import { figureText } from '../../scenario/figure-text.ts';
+import type { Figure } from '../../protocols/kit/protocol.ts';
+import { figureText } from '../../scenario/metrics/figure-text.ts';
 
 /** A figure that is not the same in two runs, as text; null: that run had nothing to measure it by. */
 export interface FigureDifference {

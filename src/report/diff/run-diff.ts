@@ -1,10 +1,10 @@
-import type { PropertyVerdict } from '../../scenario/run-result.ts';
+import type { PropertyVerdict } from '../../scenario/run/run-result.ts';
 import { firstDivergence } from '../../sim/engine/divergence.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { describeFault } from '../describe-fault.ts';
-import { outcomeText, requestText } from '../../history/operation-text.ts';
+import { describeFault } from '../text/describe-fault.ts';
+import { outcomeText, requestText } from '../../history/formats/operation-text.ts';
 import { operationRows } from '../trace/operation-rows.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { align } from './align.ts';

@@ -1,7 +1,7 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
-import { describeAction, describeMoment } from '../describe-fault.ts';
-import { describeRow } from '../describe-row.ts';
-import { spreadsheetText } from '../../text/plain-text.ts';
+import { describeAction, describeMoment } from '../text/describe-fault.ts';
+import { describeRow } from '../text/describe-row.ts';
+import { spreadsheetText } from '../../util/text/plain-text.ts';
 import { rowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
 import { SpanLog } from '../trace/fault-spans.ts';

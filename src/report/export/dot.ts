@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/history.ts';
-import { askersOf, clientOf } from '../../scenario/client-names.ts';
-import { describeRow } from '../describe-row.ts';
-import { clip, counted } from '../format.ts';
+import { askersOf, clientOf } from '../../scenario/run/client-names.ts';
+import { describeRow } from '../text/describe-row.ts';
+import { clip, counted } from '../text/format.ts';
 import { rowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
 import { spansOf } from '../trace/fault-spans.ts';

@@ -1,6 +1,6 @@
 import { INFO, type History, type Operation } from '../../history/history.ts';
-import { eventsInOrder } from '../../history/write-jsonl.ts';
-import { describeFaultBegun } from '../describe-fault.ts';
+import { eventsInOrder } from '../../history/formats/write-jsonl.ts';
+import { describeFaultBegun } from '../text/describe-fault.ts';
 import { spansOf, type FaultSpan } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 

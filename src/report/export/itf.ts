@@ -1,10 +1,10 @@
-import { runScenario } from '../../scenario/run.ts';
-import type { World } from '../../scenario/world.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import type { World } from '../../scenario/run/world.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
-import { describeRow } from '../describe-row.ts';
-import { programData, type PlainData } from '../../protocols/program-data.ts';
+import { describeRow } from '../text/describe-row.ts';
+import { programData, type PlainData } from '../../protocols/kit/program-data.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { grouped } from '../format.ts';
+import { grouped } from '../text/format.ts';
 import type { ExportOptions } from './exporter.ts';
 
 /** Each holds the whole world: more states would rarely be wanted and soon be gigabytes. */

@@ -1,8 +1,8 @@
-import { PLAIN } from '../format.ts';
-import { markdownCode, markdownText, terminalText } from '../../text/plain-text.ts';
+import { PLAIN } from '../text/format.ts';
+import { markdownCode, markdownText, terminalText } from '../../util/text/plain-text.ts';
 import { reproduceWords } from '../reproduce-words.ts';
 import { sharedReproduceCommand } from '../reproduce.ts';
-import { runText } from '../run-text.ts';
+import { runText } from '../text/run-text.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import type { ExportOptions, ProjectCode } from './exporter.ts';
 import { mermaid } from './mermaid.ts';

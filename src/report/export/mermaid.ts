@@ -1,11 +1,11 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import { definitionOf } from '../../sim/faults/fault-kinds.ts';
-import { describeFaultBegun } from '../describe-fault.ts';
-import { describeRow } from '../describe-row.ts';
-import { clip, counted } from '../format.ts';
+import { describeFaultBegun } from '../text/describe-fault.ts';
+import { describeRow } from '../text/describe-row.ts';
+import { clip, counted } from '../text/format.ts';
 import { rowContext } from '../show/row-context.ts';
-import { belongsToStory } from '../story.ts';
+import { belongsToStory } from '../text/story.ts';
 import { Causes } from '../trace/causes.ts';
 import { spansOf, type FaultSpan } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { describeFaultBegun } from '../describe-fault.ts';
-import { describeRow } from '../describe-row.ts';
+import { describeFaultBegun } from '../text/describe-fault.ts';
+import { describeRow } from '../text/describe-row.ts';
 import { Causes } from '../trace/causes.ts';
 import { spansOf, type FaultSpan } from '../trace/fault-spans.ts';
 import { operationRows, type OperationRows } from '../trace/operation-rows.ts';

@@ -1,8 +1,8 @@
-import type { OperationRequest, Outcome } from '../../protocols/protocol.ts';
+import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { describeFaultBegun } from '../describe-fault.ts';
-import { describeRow, operationText, learnedText, type RowContext } from '../describe-row.ts';
+import { describeFaultBegun } from '../text/describe-fault.ts';
+import { describeRow, operationText, learnedText, type RowContext } from '../text/describe-row.ts';
 import { rowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
 import { spansOf, type RunSpans } from '../trace/fault-spans.ts';

@@ -1,7 +1,7 @@
 import { NEVER, type Operation } from '../../history/history.ts';
-import { askersOf, clientOf } from '../../scenario/client-names.ts';
+import { askersOf, clientOf } from '../../scenario/run/client-names.ts';
 import { definitionOf } from '../../sim/faults/fault-kinds.ts';
-import { describeFaultBegun } from '../describe-fault.ts';
+import { describeFaultBegun } from '../text/describe-fault.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 

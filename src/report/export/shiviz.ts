@@ -1,6 +1,6 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
-import { describeRow } from '../describe-row.ts';
-import { counted, grouped, visible } from '../format.ts';
+import { describeRow } from '../text/describe-row.ts';
+import { counted, grouped, visible } from '../text/format.ts';
 import { rowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
 import { spansOf } from '../trace/fault-spans.ts';

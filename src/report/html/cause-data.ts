@@ -1,9 +1,5 @@
-import {
-  proveCause,
-  type CauseProof,
-  type RerunLimits,
-} from '../../campaign/shrink/prove-cause.ts';
-import type { RunResult } from '../../scenario/run-result.ts';
+import { proveCause, type CauseProof, type RerunLimits } from '../../search/shrink/prove-cause.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { RunData } from './report-data.ts';
 
 /** Adds what reruns show about the cause of the run's violation. Call it last: reruns reset the run's database servers. */

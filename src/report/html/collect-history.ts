@@ -1,7 +1,7 @@
 import type { History } from '../../history/history.ts';
-import { isStoreModel } from '../../measures/by-operation.ts';
-import { PLAIN, verdictSign, wrap } from '../format.ts';
-import { operationLines } from '../operation-lines.ts';
+import { isStoreModel } from '../../scenario/metrics/by-operation.ts';
+import { PLAIN, verdictSign, wrap } from '../text/format.ts';
+import { operationLines } from '../text/operation-lines.ts';
 import { shellWord } from '../reproduce-words.ts';
 import { collectOperations } from './operation-data.ts';
 import { collectOrders, leftOut, modelData } from './order-data.ts';

@@ -1,9 +1,9 @@
-import type { RunResult } from '../../scenario/run-result.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
 import { definitionOf } from '../../sim/faults/fault-kinds.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
-import { describeFault } from '../describe-fault.ts';
+import { describeFault } from '../text/describe-fault.ts';
 import type { FaultData } from './report-data.ts';
 
 /** The faults of a run's schedule with what became of them. */

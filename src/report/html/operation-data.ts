@@ -1,5 +1,5 @@
 import { STATUS_NAMES, type History } from '../../history/history.ts';
-import { readsOf, type DividedRequest } from '../../measures/by-operation.ts';
+import { readsOf, type DividedRequest } from '../../scenario/metrics/by-operation.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
 import { operationRows } from '../trace/operation-rows.ts';
 import type { OperationData } from './report-data.ts';

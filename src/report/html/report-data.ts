@@ -1,7 +1,7 @@
-import type { DividedRequest } from '../../measures/by-operation.ts';
-import type { FigureSeries } from '../../protocols/protocol.ts';
-import type { LaneTone } from '../../protocols/lane.ts';
-import type { PropertyVerdict, RunOutcome } from '../../scenario/run-result.ts';
+import type { DividedRequest } from '../../scenario/metrics/by-operation.ts';
+import type { FigureSeries } from '../../protocols/kit/protocol.ts';
+import type { LaneTone } from '../../protocols/kit/lane.ts';
+import type { PropertyVerdict, RunOutcome } from '../../scenario/run/run-result.ts';
 import type { Status } from '../../history/history.ts';
 import type { FaultKind } from '../../sim/faults/fault.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
@@ -271,7 +271,7 @@ export interface RunHead {
   readonly schedule: ScheduleData;
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly looks: readonly Look[];
-  /** Source lines: `protocols/raft/raft.ts:88`. */
+  /** Source lines: `protocols/consensus/raft/raft.ts:88`. */
   readonly places: readonly string[];
   /** What of the run is not in the file, in words. Empty: all of it is. */
   readonly left: readonly string[];

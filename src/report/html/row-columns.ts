@@ -1,5 +1,5 @@
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { toldPayload } from '../segment-text.ts';
+import { toldPayload } from '../text/segment-text.ts';
 import { Causes } from '../trace/causes.ts';
 import type { RowColumns } from './report-data.ts';
 import { valueList, type ValueList } from './value-list.ts';

@@ -1,5 +1,5 @@
-import type { LaneReader, LaneState } from '../../protocols/lane.ts';
-import type { World } from '../../scenario/world.ts';
+import type { LaneReader, LaneState } from '../../protocols/kit/lane.ts';
+import type { World } from '../../scenario/run/world.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { ClockPoint, Look, StateColumns } from './report-data.ts';
 import { SeenFields } from './seen-fields.ts';

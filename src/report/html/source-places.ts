@@ -3,7 +3,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import type { World } from '../../scenario/world.ts';
+import type { World } from '../../scenario/run/world.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
@@ -12,11 +12,11 @@ import type { Trace } from '../../sim/engine/trace.ts';
 const PLACED: ReadonlySet<number> = new Set([Kind.SEND, Kind.MARK, Kind.INVOKE, Kind.COMPLETE]);
 /** Frames looked at where the engine's own stand on top of the node's. */
 const STACK_FRAMES = 9;
-const NODE_CODE = /[/\\]protocols[/\\]/;
+const NODE_CODE = /[/\\](?:protocols|src[/\\]redis)[/\\]/;
 
 /** Where in the source the rows of a run were made. */
 export interface RowPlaces {
-  /** `protocols/raft/raft.ts:88`. */
+  /** `protocols/consensus/raft/raft.ts:88`. */
   readonly names: readonly string[];
   /** By row the index of its place; -1 where it is no code of a node. */
   readonly rows: ArrayLike<number>;
@@ -135,7 +135,7 @@ function readMaps(folder: string): ReadonlyMap<string, SourceMap> {
   );
 }
 
-/** From `protocols/` on, in the words of the source. */
+/** The path below `src`. */
 function shortPath(place: string): string {
-  return place.replaceAll('\\', '/').replace(/^.*\/(?=protocols\/)/, '');
+  return place.replaceAll('\\', '/').replace(/^.*\/(?=protocols\/|(?<=src\/)redis\/)/, '');
 }

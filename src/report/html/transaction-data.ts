@@ -1,8 +1,8 @@
-import { checkAll } from '../../checker/lattice/check-all.ts';
+import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import { analyseTransactions } from '../../checker/transactions/analysis.ts';
 import { anomalyOf, titled } from '../../checker/transactions/anomaly-words.ts';
 import { ISOLATION_LEVELS, IsolationJudge } from '../../checker/transactions/isolation.ts';
-import { factText } from '../../verdict/fact.ts';
+import { factText } from '../../checker/verdict/fact.ts';
 import type { History } from '../../history/history.ts';
 import type { CycleData, TransactionsData } from './report-data.ts';
 

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/scenario.ts';
-import { clip, PLAIN } from '../format.ts';
-import { story } from '../story.ts';
+import { clip, PLAIN } from '../text/format.ts';
+import { story } from '../text/story.ts';
 import { recordRun } from '../trace/recorded-run.ts';
 import { tellingProperty, violationRow } from '../trace/violation-row.ts';
 import { whyOf } from '../trace/why.ts';

@@ -1,6 +1,6 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { paint, type Style } from '../format.ts';
+import { paint, type Style } from '../text/format.ts';
 import type { FaultSpan, RunSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 

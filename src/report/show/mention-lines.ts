@@ -1,7 +1,7 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { describeRow } from '../describe-row.ts';
-import { clip, PLAIN, visible } from '../format.ts';
+import { describeRow } from '../text/describe-row.ts';
+import { clip, PLAIN, visible } from '../text/format.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { rowContext } from './row-context.ts';

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../scenario/units.ts';
+import { formatDuration } from '../../scenario/spec/units.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import type { RowContext } from '../describe-row.ts';
+import type { RowContext } from '../text/describe-row.ts';
 import { faultsBehind, type RunSpans } from '../trace/fault-spans.ts';
 import type { ClockChange, RunRows } from '../trace/recorded-run.ts';
 

@@ -1,6 +1,6 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { describeRow, type RowContext } from '../describe-row.ts';
+import { describeRow, type RowContext } from '../text/describe-row.ts';
 import {
   clip,
   counted,
@@ -11,8 +11,8 @@ import {
   wrapBeside,
   wrapEntries,
   type Style,
-} from '../format.ts';
-import { belongsToStory, foldedRows } from '../story.ts';
+} from '../text/format.ts';
+import { belongsToStory, foldedRows } from '../text/story.ts';
 import { Causes } from '../trace/causes.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';

@@ -1,14 +1,14 @@
 import type { Message } from '../../sim/engine/env.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { FaultBegun } from '../../sim/faults/fault.ts';
-import { describeFaultBegun } from '../describe-fault.ts';
-import { describeRow } from '../describe-row.ts';
-import { clip, counted, paint, visible } from '../format.ts';
+import { describeFaultBegun } from '../text/describe-fault.ts';
+import { describeRow } from '../text/describe-row.ts';
+import { clip, counted, paint, visible } from '../text/format.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { tellingProperty, violationRow } from '../trace/violation-row.ts';
 import type { Why, WhyStep } from '../trace/why.ts';
-import { isPlumbing } from '../plumbing.ts';
+import { isPlumbing } from '../text/plumbing.ts';
 import { comingAgain } from './coming-again.ts';
 import { rowContext } from './row-context.ts';
 import type { ShowOptions } from './show-lines.ts';

@@ -1,5 +1,5 @@
-import type { RunResult } from '../../scenario/run-result.ts';
-import { runInSteps, type RunOptions } from '../../scenario/run.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { runInSteps, type RunOptions } from '../../scenario/run/run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { Trace } from '../../sim/engine/trace.ts';
 import { namesOf, rowsFrom, watchRun, type ClockChange, type RunRows } from './recorded-run.ts';

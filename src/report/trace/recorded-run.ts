@@ -1,7 +1,7 @@
-import type { RunResult } from '../../scenario/run-result.ts';
-import { runScenario, type RunOptions } from '../../scenario/run.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { runScenario, type RunOptions } from '../../scenario/run/run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { World } from '../../scenario/world.ts';
+import type { World } from '../../scenario/run/world.ts';
 import { CLOCK } from '../../sim/engine/event-kind.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
 import { StateLog } from './state-log.ts';

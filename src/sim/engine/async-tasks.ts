@@ -1,6 +1,6 @@
 import type { CallResult, Message, NodeId } from './env.ts';
 import type { IncarnationEnv } from './node-env.ts';
-import { AmbientAccessError } from './guard.ts';
+import { AmbientAccessError } from '../guard/guard.ts';
 import type { NodeHost } from './node-host.ts';
 
 /**

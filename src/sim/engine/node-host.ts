@@ -3,7 +3,7 @@ import { NodeClock } from './clock.ts';
 import { Computing } from './computing.ts';
 import type { DiskError, Message, NodeFactory, NodeId, NodeProgram } from './env.ts';
 import { CLOCK, CRASH, HANDOVER, PAUSE, RESUME } from './event-kind.ts';
-import { AmbientAccessError, AmbientGuard } from './guard.ts';
+import { AmbientAccessError, AmbientGuard } from '../guard/guard.ts';
 import { IncarnationEnv } from './node-env.ts';
 import { ProcessExit, type CrashCause, type Intake, type SocketFaults } from './ports.ts';
 import { settle } from './settle.ts';

@@ -2,7 +2,7 @@
 import { executionAsyncId } from 'node:async_hooks';
 
 import { unwindAsyncContexts } from '../../node-internals/host/async-contexts.ts';
-import { AmbientGuard } from './guard.ts';
+import { AmbientGuard } from '../guard/guard.ts';
 import type { NodeHost } from './node-host.ts';
 import { runPromiseJobs } from './promise-jobs.ts';
 

@@ -3,7 +3,7 @@ import type { Message, NodeFactory, NodeId } from './env.ts';
 import type { Step } from './computing.ts';
 import { BUSY, CONTROL, DELIVER, HANDOVER, START, TIMER, WAKE } from './event-kind.ts';
 import { EventQueue } from './event-queue.ts';
-import { AmbientGuard } from './guard.ts';
+import { AmbientGuard } from '../guard/guard.ts';
 import { SimulatorLimits } from './limits.ts';
 import { NodeHost } from './node-host.ts';
 
@@ -18,7 +18,7 @@ import {
 } from './ports.ts';
 import { inHostTurn, runPromiseJobs } from './promise-jobs.ts';
 import { RandomStreams, type RandomStream } from './random.ts';
-import { RunGuard, type Realm } from './run-guard.ts';
+import { RunGuard, type Realm } from '../guard/run-guard.ts';
 import type { RunningTask } from './tasks.ts';
 import type { NamedTimer } from './timers.ts';
 import { Trace, type TraceLevel } from './trace.ts';

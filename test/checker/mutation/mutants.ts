@@ -9,10 +9,10 @@ export interface Mutant {
   readonly to: string;
 }
 
-const engine = 'checker/search/engine.ts';
-const dominance = 'checker/search/dominance.ts';
-const goals = 'checker/search/register-goals.ts';
-const zones = 'checker/zones/zone-check.ts';
+const engine = 'checker/linearizability/search/engine.ts';
+const dominance = 'checker/linearizability/search/dominance.ts';
+const goals = 'checker/linearizability/search/register-goals.ts';
+const zones = 'checker/linearizability/zones/zone-check.ts';
 
 export const MUTANTS: readonly Mutant[] = [
   {
@@ -155,61 +155,61 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     rule: 'zones: values written twice are left to the search',
-    file: 'checker/zones/writer-table.ts',
+    file: 'checker/linearizability/zones/writer-table.ts',
     from: 'if (object[other] === object[write]) return false;',
     to: 'if (object[other] === object[write]) return true;',
   },
   {
     rule: 'a failed write did not happen',
-    file: 'checker/compile/compile-registers.ts',
+    file: 'checker/linearizability/compile/compile-registers.ts',
     from: 'if (status === FAIL) continue;\n      kind[i] = WRITE;',
     to: 'kind[i] = WRITE;',
   },
   {
     rule: 'a refused compare-and-set tells something',
-    file: 'checker/compile/compile-registers.ts',
+    file: 'checker/linearizability/compile/compile-registers.ts',
     from: 'if (status === FAIL && !refused) continue;',
     to: 'if (status === FAIL) continue;',
   },
   {
     rule: 'a failed operation of any other model did not happen',
-    file: 'checker/compile/search-tasks.ts',
+    file: 'checker/linearizability/compile/search-tasks.ts',
     from: 'if (model.refuses?.(call, op.error, dialect) !== true) continue;',
     to: '',
   },
   {
     rule: 'containers: no value comes out more often than it had gone in',
-    file: 'checker/monitors/passages.ts',
+    file: 'checker/linearizability/monitors/passages.ts',
     from: 'if (takes.some((take, at) => !(begin(puts[at] ?? -1) < end(take))))',
     to: 'if (takes.length > puts.length + 1)',
   },
   {
     rule: 'containers: they are not empty while something is inside',
-    file: 'checker/monitors/container-monitor.ts',
+    file: 'checker/linearizability/monitors/container-monitor.ts',
     from: 'if (empty !== undefined) return empty;',
     to: '',
   },
   {
     rule: 'queue: values come out in the order in which they went in',
-    file: 'checker/monitors/queue-monitor.ts',
+    file: 'checker/linearizability/monitors/queue-monitor.ts',
     from: 'if (latest >= 0 && take >= 0 && end(take) < popped(latest)) return [latest, b];',
     to: '',
   },
   {
     rule: 'stack: something is pushed first and popped last',
-    file: 'checker/monitors/nesting.ts',
+    file: 'checker/linearizability/monitors/nesting.ts',
     from: 'if (outermost < 0) return this.#left(first, last);',
     to: 'if (outermost < 0) return undefined;',
   },
   {
     rule: 'stack: what is pushed first must also be popped last',
-    file: 'checker/monitors/nesting.ts',
+    file: 'checker/linearizability/monitors/nesting.ts',
     from: 'return ended > lastPopBegan || ended === Infinity ? place : -1;',
     to: 'return place;',
   },
   {
     rule: 'logs and growing sets: the order that reads show agrees with real time',
-    file: 'checker/monitors/ranked-order.ts',
+    file: 'checker/linearizability/monitors/ranked-order.ts',
     from: 'if (latest >= 0 && end(item.operation) < begin(latest)) return [latest, item.operation];',
     to: '',
   },

@@ -5,9 +5,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type * as CheckModule from '../../../src/checker/check.ts';
-import type * as FrontierModule from '../../../src/checker/search/frontier-search.ts';
-import type * as TasksModule from '../../../src/checker/compile/search-tasks.ts';
-import type * as RegistersModule from '../../../src/checker/compile/compile-registers.ts';
+import type * as FrontierModule from '../../../src/checker/linearizability/search/frontier-search.ts';
+import type * as TasksModule from '../../../src/checker/linearizability/compile/search-tasks.ts';
+import type * as RegistersModule from '../../../src/checker/linearizability/compile/compile-registers.ts';
 import type * as CatalogueModule from '../../../src/checker/models/catalogue.ts';
 import type * as RegisterModelModule from '../../../src/checker/models/register.ts';
 import { bruteForce } from '../oracle/brute-force.ts';
@@ -45,7 +45,7 @@ describe('a rule taken out is noticed', () => {
   beforeAll(() => {
     root = mkdtempSync(join(tmpdir(), 'mutants-'));
     writeFileSync(join(root, 'package.json'), '{"type":"module"}');
-    for (const room of ['text', 'verdict', 'history', 'checker'])
+    for (const room of ['util', 'history', 'checker'])
       for (const name of readdirSync(join(source, room), { recursive: true }).map(String)) {
         const file = `${room}/${name}`;
         if (name.endsWith('.ts'))
@@ -66,9 +66,15 @@ describe('a rule taken out is noticed', () => {
     const load = async <T>(name: string): Promise<T> =>
       (await import(/* @vite-ignore */ pathToFileURL(join(folder, 'checker', name)).href)) as T;
     const { check } = await load<typeof CheckModule>('check.js');
-    const { frontierSearch } = await load<typeof FrontierModule>('search/frontier-search.js');
-    const { modelTasks, registerTasks } = await load<typeof TasksModule>('compile/search-tasks.js');
-    const { compileRegisters } = await load<typeof RegistersModule>('compile/compile-registers.js');
+    const { frontierSearch } = await load<typeof FrontierModule>(
+      'linearizability/search/frontier-search.js',
+    );
+    const { modelTasks, registerTasks } = await load<typeof TasksModule>(
+      'linearizability/compile/search-tasks.js',
+    );
+    const { compileRegisters } = await load<typeof RegistersModule>(
+      'linearizability/compile/compile-registers.js',
+    );
     const { modelNamed, variantFor } = await load<typeof CatalogueModule>('models/catalogue.js');
     const { isRegisterModel } = await load<typeof RegisterModelModule>('models/register.js');
     const frontier = (history: History, type: OracleType): boolean => {

@@ -1,7 +1,7 @@
 import type { History } from '../../../src/history/history.ts';
-import type { Verdict } from '../../../src/checker/verdict.ts';
-import { verifyVerdict } from '../../../src/checker/verify/verify-verdict.ts';
-import type { VerifiedObject } from '../../../src/checker/verify/verify-verdict.ts';
+import type { Verdict } from '../../../src/checker/verdict/verdict.ts';
+import { verifyVerdict } from './verify-verdict.ts';
+import type { VerifiedObject } from './verify-verdict.ts';
 
 /** Whether the verifier would accept these operations as a core. */
 export function verifyCoreOf(

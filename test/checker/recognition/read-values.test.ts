@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
-import { checkAll } from '../../../src/checker/lattice/check-all.ts';
+import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import { readValues } from '../../../src/checker/recognition/read-values.ts';
-import { parseHistory } from '../../../src/history/read-history.ts';
+import { parseHistory } from '../../../src/history/formats/read-history.ts';
 
 /** Operations one after the other: each line `f, input, output` in EDN. */
 function sequence(...operations: readonly (readonly [f: string, input: string, output: string])[]) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { checkAll } from '../../../src/checker/lattice/check-all.ts';
+import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import { ISOLATION_LEVELS } from '../../../src/checker/transactions/isolation.ts';
-import { transactionStory } from '../lattice/story.ts';
+import { transactionStory } from '../consistency/lattice/story.ts';
 
 const story = transactionStory;
 

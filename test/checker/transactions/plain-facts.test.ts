@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { generateTransactions } from '../../../src/checker/bench/generate-transactions.ts';
-import { checkAll } from '../../../src/checker/lattice/check-all.ts';
-import type { ModelVerdict } from '../../../src/checker/lattice/model-verdict.ts';
-import { historyMatchers } from '../../../src/checker/matchers/history-matchers.ts';
+import { generateTransactions } from '../../../src/bench/checker/generate-transactions.ts';
+import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
+import type { ModelVerdict } from '../../../src/checker/consistency/lattice/model-verdict.ts';
+import { historyMatchers } from '../../../src/testing/matchers/history-matchers.ts';
 import {
   ISOLATION_LEVELS,
   type IsolationLevel,
 } from '../../../src/checker/transactions/isolation.ts';
 import type { History } from '../../../src/history/history.ts';
-import { transactionStory } from '../lattice/story.ts';
+import { transactionStory } from '../consistency/lattice/story.ts';
 
 const judged = (history: History, level: IsolationLevel): ModelVerdict =>
   checkAll(history, { only: [level] }).verdicts[0]!;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkAll } from '../../../src/checker/lattice/check-all.ts';
-import { parseHistory } from '../../../src/history/read-history.ts';
+import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
+import { parseHistory } from '../../../src/history/formats/read-history.ts';
 
 const verdictOf = (...events: readonly object[]): string | undefined => {
   const text = events.map((event) => `${JSON.stringify(event)}\n`).join('');

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 
-import { checkAll } from '../../../src/checker/lattice/check-all.ts';
+import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import { ISOLATION_LEVELS } from '../../../src/checker/transactions/isolation.ts';
 import type { History } from '../../../src/history/history.ts';
-import { parseHistory } from '../../../src/history/read-history.ts';
-import { eventsInOrder } from '../../../src/history/write-jsonl.ts';
+import { parseHistory } from '../../../src/history/formats/read-history.ts';
+import { eventsInOrder } from '../../../src/history/formats/write-jsonl.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { WRITERS, type DrawnEvent } from '../../history/written-formats.ts';
+import { WRITERS, type DrawnEvent } from '../../history/formats/written-formats.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
-import { parseHistory } from '../../../src/history/read-history.ts';
+import { parseHistory } from '../../../src/history/formats/read-history.ts';
 import { sequence, type Step } from './sequence.ts';
 
 const send = (

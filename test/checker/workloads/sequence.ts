@@ -1,4 +1,4 @@
-import { parseHistory } from '../../../src/history/read-history.ts';
+import { parseHistory } from '../../../src/history/formats/read-history.ts';
 import type { History } from '../../../src/history/history.ts';
 
 /** An operation in Jepsen's words: process, function, argument, answer, and how it ended (`none`: never). */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
-import { historyMatchers } from '../../../src/checker/matchers/history-matchers.ts';
+import { historyMatchers } from '../../../src/testing/matchers/history-matchers.ts';
 import { sequence, type Step } from './sequence.ts';
 
 const fail = (f: string, input: string): Step => [0, f, input, input, 'fail'];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { Windows } from '../../../src/protocols/replication/primary/windows.ts';
-import { runScenario } from '../../../src/scenario/run.ts';
-import { compileScenario } from '../../../src/scenario/compile.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 
 describe('how many writes a copy is behind', () => {

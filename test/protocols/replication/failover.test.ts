@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { compileScenario } from '../../../src/scenario/compile.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { complaints } from '../../bundled/bundled.ts';
 

@@ -1,10 +1,7 @@
-import {
-  compileDocument,
-  type ScenarioDocument,
-} from '../../../src/campaign/documents/document.ts';
+import { compileDocument, type ScenarioDocument } from '../../../src/search/documents/document.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run.ts';
-import type { RunResult } from '../../../src/scenario/run-result.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
 /** One run of the replicated store; what the document leaves out is calm. */
 export function storeRun(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import type { Figure } from '../../../src/protocols/protocol.ts';
+import type { Figure } from '../../../src/protocols/kit/protocol.ts';
 import { runText } from '../run-text.ts';
 
 const HEAD = ['protocol: tiers', 'duration: 3s', 'liveness: none', 'network: { latency: 1ms }'];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { diffRuns } from '../../../src/report/diff/run-diff.ts';
 import { diffText } from '../../../src/report/diff/diff-text.ts';
-import { PLAIN } from '../../../src/report/format.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import { recorded } from '../trace/recorded.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { ExportOptions } from '../../../src/report/export/exporter.ts';
-import { PLAIN } from '../../../src/report/format.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
 import { showLines } from '../../../src/report/show/show-lines.ts';
 import { whyLines } from '../../../src/report/show/why-lines.ts';
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';

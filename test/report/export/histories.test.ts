@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { check } from '../../../src/checker/check.ts';
 import type { History } from '../../../src/history/history.ts';
-import { parseHistory, type ReadOptions } from '../../../src/history/read-history.ts';
+import { parseHistory, type ReadOptions } from '../../../src/history/formats/read-history.ts';
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import { recorded } from '../trace/recorded.ts';
 import { BUSY, exported, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';

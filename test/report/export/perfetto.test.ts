@@ -4,7 +4,7 @@ import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import { recorded } from '../trace/recorded.ts';
 import { BUSY, exported, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
-import { visible } from '../../../src/text/visible.ts';
+import { visible } from '../../../src/util/text/visible.ts';
 
 const place = { pid: z.int().min(0), tid: z.int().min(0), ts: z.int().min(0) };
 const args = z.record(z.string(), z.unknown()).optional();

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { csvCell } from '../../../src/report/export/csv.ts';
 import type { ExportOptions } from '../../../src/report/export/exporter.ts';
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
-import { spreadsheetText } from '../../../src/text/plain-text.ts';
+import { spreadsheetText } from '../../../src/util/text/plain-text.ts';
 import { recorded } from '../trace/recorded.ts';
 import { BUSY, exported, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
 

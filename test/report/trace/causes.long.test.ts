@@ -5,7 +5,7 @@ import { operationRows } from '../../../src/report/trace/operation-rows.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import { violationRow } from '../../../src/report/trace/violation-row.ts';
 import { whyOf } from '../../../src/report/trace/why.ts';
-import { runScenario } from '../../../src/scenario/run.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import type { TraceRow } from '../../../src/sim/engine/trace.ts';
 import { bundled, recorded } from './recorded.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import type { Message, NodeEnv, NodeFactory } from '../../../src/sim/engine/env.ts';
 import { WAKE } from '../../../src/sim/engine/event-kind.ts';
-import { AmbientAccessError } from '../../../src/sim/engine/guard.ts';
+import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import type { TraceRow } from '../../../src/sim/engine/trace.ts';

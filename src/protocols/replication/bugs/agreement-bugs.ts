@@ -1,4 +1,4 @@
-import { bug } from '../../planted.ts';
+import { bug } from '../../kit/planted.ts';
 import { AgreeingNode } from '../quorum/agreeing-node.ts';
 
 class TakesWhatIsOlderThanItsPromise extends AgreeingNode {

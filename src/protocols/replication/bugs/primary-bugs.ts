@@ -1,4 +1,4 @@
-import { bug } from '../../planted.ts';
+import { bug } from '../../kit/planted.ts';
 import type { Position } from '../messages.ts';
 import { Replica } from '../primary/replica.ts';
 import { again } from './again.ts';

@@ -1,5 +1,5 @@
-import type { Outcome } from '../../protocol.ts';
-import { bug } from '../../planted.ts';
+import type { Outcome } from '../../kit/protocol.ts';
+import { bug } from '../../kit/planted.ts';
 import { StoreClient } from '../client.ts';
 import { QuorumNode } from '../quorum/quorum-node.ts';
 import { ringFrom } from '../quorum/ring.ts';

@@ -1,4 +1,4 @@
-import { bug } from '../../planted.ts';
+import { bug } from '../../kit/planted.ts';
 import { ChainNode } from '../chain/chain-node.ts';
 import { Master } from '../chain/master.ts';
 import type { Change } from '../regions/messages.ts';

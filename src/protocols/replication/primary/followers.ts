@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { reachedBy } from '../../reached-by.ts';
+import { reachedBy } from '../../kit/reached-by.ts';
 
 interface Follower {
   /** How many writes it counts for. */

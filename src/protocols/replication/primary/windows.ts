@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import type { FigureSeries } from '../../protocol.ts';
+import type { FigureSeries } from '../../kit/protocol.ts';
 
 interface Open {
   readonly length: number;

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { andThen } from '../../and-then.ts';
-import { changeOf } from '../../key-value.ts';
+import { andThen } from '../../kit/and-then.ts';
+import { changeOf } from '../../kit/key-value.ts';
 import type { Request, Status } from '../messages.ts';
 import type { Promised, QuorumMessage } from './messages.ts';
 import { QuorumNode, type QuorumRecord } from './quorum-node.ts';

@@ -1,5 +1,5 @@
 import type { CallResult, Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { andThen } from '../../and-then.ts';
+import { andThen } from '../../kit/and-then.ts';
 
 export interface Round<M extends Message> {
   readonly copies: readonly NodeId[];

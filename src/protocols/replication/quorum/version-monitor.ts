@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { fact } from '../../../verdict/fact.ts';
-import { broken, Judge } from '../../judge.ts';
-import type { FigureSeries, InvariantViolation, ReportViolation } from '../../protocol.ts';
+import { fact } from '../../../checker/verdict/fact.ts';
+import { broken, Judge } from '../../kit/judge.ts';
+import type { FigureSeries, InvariantViolation, ReportViolation } from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
 import { quantile, type CopyFigures, type StoreMonitor } from '../monitor.ts';
 import type { VersionObserver } from './observer.ts';

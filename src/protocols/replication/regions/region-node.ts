@@ -1,5 +1,5 @@
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { changeOf } from '../../key-value.ts';
+import { changeOf } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';
 import type { Request } from '../messages.ts';
 import { Followers } from '../primary/followers.ts';

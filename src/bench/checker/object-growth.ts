@@ -1,0 +1,164 @@
+import { HistoryBuilder } from '../../history/history-builder.ts';
+import type { History } from '../../history/history.ts';
+import { check } from '../../checker/check.ts';
+import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
+import type { Consistency } from '../../checker/consistency/lattice/consistency.ts';
+import { generateHistory } from './generate-history.ts';
+
+const CLIENTS = 5;
+/** A usual history, ten and a hundred times as long. */
+const SIZES = [1_000, 10_000, 100_000];
+/** Whole collections are read so often, whatever the length: what is read is part of the history's size. */
+const READS = 20;
+
+/** One data type at work: what a client asks next, and what it is answered; `undefined`: it has to wait. */
+interface Worker {
+  readonly ask: (turn: number, reads: boolean) => readonly [f: string, input: unknown];
+  readonly answer: (
+    f: string,
+    input: unknown,
+    process: number,
+  ) => { readonly output?: unknown } | undefined;
+}
+
+const WORKERS: Readonly<Record<string, () => Worker>> = {
+  queue: () => container('enqueue', 'dequeue', (held) => held.shift()),
+  stack: () => container('push', 'pop', (held) => held.pop()),
+  counter: () => {
+    let count = 0;
+    return {
+      ask: (turn) => (turn % 3 === 0 ? ['read', null] : ['add', 1 + (turn % 4)]),
+      answer(f, input) {
+        if (f === 'read') return { output: count };
+        count += input as number;
+        return {};
+      },
+    };
+  },
+  set: () => collection('add'),
+  log: () => collection('append'),
+  lock: () => {
+    let holder = -1;
+    const next = new Map<number, string>();
+    return {
+      ask: (turn) => [next.get(turn % CLIENTS) ?? 'acquire', null],
+      answer(f, _, process) {
+        if (f === 'acquire' && holder >= 0) return undefined;
+        holder = f === 'acquire' ? process : -1;
+        next.set(process, f === 'acquire' ? 'release' : 'acquire');
+        return {};
+      },
+    };
+  },
+};
+
+function container(
+  put: string,
+  take: string,
+  next: (held: number[]) => number | undefined,
+): Worker {
+  const held: number[] = [];
+  return {
+    ask: (turn) => ((turn * 7) % 13 < 7 ? [put, turn] : [take, null]),
+    answer(f, input) {
+      if (f === take) return { output: next(held) ?? null };
+      held.push(input as number);
+      return {};
+    },
+  };
+}
+
+function collection(put: string): Worker {
+  const held: number[] = [];
+  return {
+    ask: (turn, reads) => (reads ? ['read', null] : [put, turn]),
+    answer(f, input) {
+      if (f === 'read') return { output: [...held] };
+      held.push(input as number);
+      return {};
+    },
+  };
+}
+
+/** All clients are always busy; each request takes effect between call and answer. */
+export function busyHistory(model: string, operations: number): History {
+  const { ask, answer } = WORKERS[model]!();
+  const builder = new HistoryBuilder();
+  const open = new Array<{ f: string; input: unknown; told?: { output?: unknown } } | undefined>(
+    CLIENTS,
+  ).fill(undefined);
+  const every = Math.ceil(operations / READS);
+  for (let step = 0; builder.length < operations || open.some((one) => one !== undefined); step++) {
+    const process = (step * 3 + (step >> 3)) % CLIENTS;
+    const one = open[process];
+    if (one === undefined) {
+      if (builder.length >= operations) continue;
+      const turn = builder.length;
+      const [f, input] = ask(model === 'lock' ? process : turn, turn % every === every - 1);
+      open[process] = { f, input };
+      builder.invoke(process, f, undefined, input);
+    } else if (one.told === undefined) {
+      const told = answer(one.f, one.input, process);
+      if (told !== undefined) one.told = told;
+      // The last ones may wait for a lock that nobody will release.
+      else if (builder.length >= operations) open[process] = undefined;
+    } else {
+      builder.complete(process, 'ok', one.told.output);
+      open[process] = undefined;
+    }
+  }
+  return builder.build();
+}
+
+/** What is judged of registers beside linearizability. */
+const MEMORY_MODELS: readonly Consistency[] = [
+  'sequential',
+  'causal-memory',
+  'causal-convergence',
+  'weak-causal',
+  'pram',
+  'read-your-writes',
+  'monotonic-reads',
+  'monotonic-writes',
+  'writes-follow-reads',
+];
+
+export interface Growth {
+  readonly name: string;
+  readonly operations: number;
+  readonly seconds: number;
+  readonly definite: boolean;
+}
+
+/** Judges each data type, and registers under each consistency, at three sizes. */
+export function* objectGrowth(
+  nowSeconds: () => number,
+  sizes: readonly number[] = SIZES,
+): Generator<Growth, void, undefined> {
+  const timed = (name: string, operations: number, judge: () => string): Growth => {
+    const begin = nowSeconds();
+    const definite = judge() !== 'inconclusive';
+    return { name, operations, seconds: nowSeconds() - begin, definite };
+  };
+  for (const model of Object.keys(WORKERS))
+    for (const operations of sizes) {
+      const history = busyHistory(model, operations);
+      yield timed(model, operations, () => check(history, { model }).verdict);
+    }
+  for (const consistency of MEMORY_MODELS)
+    for (const operations of sizes) {
+      const history = generateHistory({
+        kind: 'register',
+        operations,
+        clients: CLIENTS,
+        keys: 5,
+        crashedPerMille: 0,
+        staleRead: false,
+        seed: 1,
+      });
+      yield timed(`register-${consistency}`, operations, () => {
+        const { verdicts } = checkAll(history, { only: [consistency] });
+        return verdicts[0]!.verdict;
+      });
+    }
+}

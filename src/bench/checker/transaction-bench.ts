@@ -1,0 +1,37 @@
+import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
+import { ISOLATION_LEVELS } from '../../checker/transactions/isolation.ts';
+import { generateTransactions } from './generate-transactions.ts';
+
+/** Transactions of an everyday test run, and ten and a hundred times as many: time should grow alike. */
+const SIZES = [1_000, 10_000, 100_000];
+
+export interface TransactionBenchCase {
+  readonly name: string;
+  readonly transactions: number;
+  /** Judges a generated history; returns the verdict and the seconds by the caller's clock, without generating. */
+  readonly run: (nowSeconds: () => number) => {
+    readonly verdict: string;
+    readonly seconds: number;
+  };
+}
+
+/** Every isolation level on lists with a stale read near the end, and on registers whose order of versions is open. */
+export function transactionBenchCases(): TransactionBenchCase[] {
+  return (['list-append', 'rw-register'] as const).flatMap((kind) =>
+    ISOLATION_LEVELS.flatMap((level) =>
+      SIZES.map((transactions) => ({
+        name: `${kind}-${level}-${transactions}`,
+        transactions,
+        run: (nowSeconds) => {
+          const history = generateTransactions({
+            ...{ kind, transactions, clients: 10, keys: 10, writesPerKey: 100 },
+            ...{ store: 'serial', staleRead: kind === 'list-append', seed: 1 },
+          });
+          const begin = nowSeconds();
+          const [verdict] = checkAll(history, { only: [level] }).verdicts;
+          return { verdict: verdict!.verdict, seconds: nowSeconds() - begin };
+        },
+      })),
+    ),
+  );
+}

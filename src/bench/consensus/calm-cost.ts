@@ -1,0 +1,141 @@
+import type { NodeId } from '../../sim/engine/env.ts';
+import { PROTOCOLS } from '../../scenario/registry.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import type { World } from '../../scenario/run/world.ts';
+import { compileDocument, type ScenarioDocument } from '../../search/documents/document.ts';
+
+/** What one operation takes on a network without faults, when nothing else is asked. */
+export interface OperationCost {
+  /** Between servers. */
+  readonly messages: number;
+  readonly syncs: number;
+  /** One after the other, from the client's question to its answer. */
+  readonly delays: number;
+  /** Syncs that the client waits for. */
+  readonly syncsAwaited: number;
+}
+
+/** By operation, and whether the client asked the leader or a follower, which hands the request on. */
+export interface CalmCost {
+  readonly writeAtLeader: OperationCost;
+  readonly writeAtFollower: OperationCost;
+  readonly readAtLeader: OperationCost;
+}
+
+const DELAY_MS = 10;
+const FIRST_MS = 1_000;
+const APART_MS = 200;
+type Step = NonNullable<ScenarioDocument['script']>[number];
+
+/** Each stays with the server that it happens to ask first. */
+const CLIENTS = 12;
+const SEEDS = ['1', '2', '3'];
+
+interface Seen {
+  readonly f: string;
+  readonly asked: NodeId;
+  readonly askedUs: number;
+  tookUs: number;
+  messages: number;
+  syncs: number;
+}
+
+/** One operation after the other, each alone: nothing is shared between them. */
+export function calmCost(protocol: string, servers: number): CalmCost {
+  const quick = operations(protocol, servers, 0);
+  // The same with syncs that take as long as a message: what is longer now was spent on them.
+  const synced = operations(protocol, servers, DELAY_MS);
+  const cost = (f: string, atLeader: boolean): OperationCost => {
+    const [one, other] = [quick, synced].map((seen) =>
+      seen.find((operation) => operation.f === f && (operation.asked === 0) === atLeader),
+    );
+    if (one === undefined || other === undefined)
+      throw new Error(`${protocol}: no client asked for a ${f} as wanted`);
+    const delays = Math.round(one.tookUs / 1_000 / DELAY_MS);
+    return {
+      messages: one.messages,
+      syncs: one.syncs,
+      delays,
+      syncsAwaited: Math.round(other.tookUs / 1_000 / DELAY_MS) - delays,
+    };
+  };
+  return {
+    writeAtLeader: cost('write', true),
+    writeAtFollower: cost('write', false),
+    readAtLeader: cost('read', true),
+  };
+}
+
+function operations(protocol: string, servers: number, syncMs: number): readonly Seen[] {
+  const document = calmDocument(protocol, servers, syncMs);
+  const scenario = compileDocument({ document, file: 'calm.yaml', protocols: PROTOCOLS });
+  return SEEDS.flatMap((seed) => {
+    const seen: Seen[] = [];
+    runScenario(scenario, {
+      seed,
+      prepare: (world) => {
+        watch(world, seen);
+      },
+    });
+    return seen;
+  });
+}
+
+function calmDocument(protocol: string, servers: number, syncMs: number): ScenarioDocument {
+  const operation = (index: number, f: string): Step => ({
+    id: `${f}-${index}`,
+    at: `${FIRST_MS + (2 * index + (f === 'read' ? 1 : 0)) * APART_MS}ms`,
+    client: `c${index + 1}`,
+    do: f,
+    key: 'x',
+    ...(f === 'write' ? { value: index } : {}),
+  });
+  const clients = Array.from({ length: CLIENTS }, (_, index) => index);
+  return {
+    name: `${protocol}-calm`,
+    title: `${protocol}: what an operation costs`,
+    protocol,
+    topology: { servers, clients: CLIENTS },
+    // Heartbeats so rare that none is counted.
+    config: {
+      requests: 'forward',
+      sessions: false,
+      heartbeat: '20s',
+      electionTimeout: ['60s', '120s'],
+      attemptTimeout: '1s',
+    },
+    network: { latency: `${DELAY_MS}ms` },
+    disk: { sync: `${syncMs}ms` },
+    duration: `${FIRST_MS + (2 * CLIENTS + 1) * APART_MS}ms`,
+    liveness: 'none',
+    script: clients.flatMap((index) => [operation(index, 'write'), operation(index, 'read')]),
+    faults: [{ id: 'n1-leads', at: '100ms', kind: 'fire-timer', target: 'n1', timer: 'election' }],
+  };
+}
+
+/** Counts from outside what each operation sets going. */
+function watch({ simulation, servers }: World, seen: Seen[]): void {
+  const { observer } = simulation;
+  const isServer = (node: NodeId): boolean => servers.includes(node);
+  simulation.observer = {
+    ...observer,
+    onSend: (from, to, message) => {
+      observer?.onSend?.(from, to, message);
+      if (message.type === 'ClientRequest') {
+        const { f } = message as typeof message & { readonly f: string };
+        const askedUs = simulation.nowUs;
+        seen.push({ f, asked: to, askedUs, tookUs: 0, messages: 0, syncs: 0 });
+      } else if (isServer(from) && isServer(to) && seen.length > 0) seen.at(-1)!.messages += 1;
+    },
+    onSynced: (node, error) => {
+      observer?.onSynced?.(node, error);
+      if (seen.length > 0) seen.at(-1)!.syncs += 1;
+    },
+    onDeliver: (from, to, message) => {
+      observer?.onDeliver?.(from, to, message);
+      const last = seen.at(-1);
+      if (message.type === 'ClientReply' && !isServer(to) && last !== undefined)
+        last.tookUs = simulation.nowUs - last.askedUs;
+    },
+  };
+}

@@ -1,0 +1,69 @@
+import { performance } from 'node:perf_hooks';
+
+import { PROTOCOLS } from '../../scenario/registry.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import { compileDocument } from '../../search/documents/document.ts';
+import { runBareLoop } from './bare-loop.ts';
+import { median, type Metrics } from './engine-bench.ts';
+
+const PER_SECOND = 20_000;
+const ROUNDS = 3;
+const CHANNELS = 10;
+
+/**
+ * `bench load`: so many requests by a balancer to one of two services, which look into a cache and ask a database that can do only so
+ * much. The ratio is to a bare loop that delivers as many messages, in turn.
+ */
+export function benchLoad(requests: number): Metrics {
+  const scenario = compileDocument({
+    document: {
+      name: 'bench-load',
+      title: 'requests through a balancer, services, a cache and a database',
+      protocol: 'tiers',
+      topology: { servers: ['shop1', 'shop2', 'redis', 'db'], clients: 1 },
+      config: {
+        balancer: 'two-choices',
+        tiers: {
+          shop: {
+            servers: ['shop1', 'shop2'],
+            asks: { db: {} },
+            cache: { at: 'redis', ttl: '1s' },
+          },
+        },
+      },
+      network: { latency: '500us' },
+      capacity: { nodes: { db: { slots: 10, service: { exponential: { mean: '1ms' } } } } },
+      duration: `${requests / PER_SECOND}s`,
+      liveness: 'none',
+      maxEvents: 100 * requests,
+      workload: { mix: { read: 9, write: 1 }, keys: 1000, arrivals: { perSecond: PER_SECOND } },
+    },
+    file: 'bench-load.yaml',
+    protocols: PROTOCOLS,
+  });
+  const seconds: number[] = [];
+  const ratios: number[] = [];
+  let delivered = 0;
+  let asked = 0;
+  // Round 0 warms the compiler up and is not counted.
+  for (let round = 0; round <= ROUNDS; round += 1) {
+    const seed = `bench-${round}`;
+    const { timings, messages, history } = runScenario(scenario, { seed, trace: 'off' });
+    const startMs = performance.now();
+    runBareLoop({ seed, channels: CHANNELS, messages: messages.delivered });
+    const bareMs = performance.now() - startMs;
+    if (round === 0) continue;
+    delivered = messages.delivered;
+    asked = history.length;
+    seconds.push(timings.simulateMs / 1_000);
+    ratios.push(bareMs / timings.simulateMs);
+  }
+  return {
+    requests: asked,
+    messages: delivered,
+    seconds: median(seconds),
+    requestsPerSecond: asked / median(seconds),
+    messagesPerSecond: delivered / median(seconds),
+    ratioToBareLoop: median(ratios),
+  };
+}

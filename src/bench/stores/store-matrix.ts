@@ -1,0 +1,209 @@
+import { PROTOCOLS } from '../../scenario/registry.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import {
+  compileDocument,
+  nodeNames,
+  type ScenarioDocument,
+} from '../../search/documents/document.ts';
+import { hasCopies, type StoreRow } from './store-rows.ts';
+
+/** What each store is judged by; the last two by invariants, which every protocol calls by its own name. */
+export const COLUMNS = [
+  'linearizable',
+  'sequential',
+  'causal',
+  'pram',
+  'read-your-writes',
+  'monotonic-reads',
+  'converges',
+  'keeps writes',
+] as const;
+
+export type Column = (typeof COLUMNS)[number];
+
+const INVARIANTS: Readonly<Record<string, Partial<Record<Column, string>>>> = {
+  replication: { converges: 'copies-agree', 'keeps writes': 'acknowledged-kept' },
+  raft: { converges: 'logs-converge', 'keeps writes': 'committed-never-removed' },
+  tiers: { 'keeps writes': 'promises-kept' },
+  'multi-paxos': { converges: 'servers-catch-up', 'keeps writes': 'chosen-survives' },
+};
+
+/** Under which name a run of this protocol judges the column; null: nobody does. */
+export function propertyOf(column: Column, protocol: string): string | null {
+  if (column === 'converges' || column === 'keeps writes')
+    return INVARIANTS[protocol]?.[column] ?? null;
+  return column === 'causal' ? 'weak-causal' : column;
+}
+
+/** The scenario with this store in it; every column is judged, whatever its protocol promises. */
+export function storeDocument(base: ScenarioDocument, row: StoreRow): ScenarioDocument {
+  const document = { ...base, ...row.set };
+  // What is declared violated is judged without excuses, and the run goes on.
+  const names = [
+    ...PROTOCOLS[document.protocol]!.invariants.map(({ name }) => name),
+    ...COLUMNS.flatMap((column) => propertyOf(column, document.protocol) ?? []),
+  ];
+  const properties = Object.fromEntries(names.map((name) => [name, 'violated' as const]));
+  return { ...document, properties };
+}
+
+/** By column: the first of these seeds that breaks it; null: none does. Of some protocols nobody judges every column. */
+export type Broken = Readonly<Partial<Record<Column, string | null>>>;
+
+/** Runs one store under one situation, until every column is broken or the seeds are used up. */
+export function judgeStore(base: ScenarioDocument, row: StoreRow, seeds: Iterable<string>): Broken {
+  const document = storeDocument(base, row);
+  const scenario = compileDocument({ document, file: `${row.id}.yaml`, protocols: PROTOCOLS });
+  const judged = COLUMNS.flatMap((column) => {
+    const name = propertyOf(column, document.protocol);
+    return name === null ? [] : [{ column, name }];
+  });
+  const broken: Partial<Record<Column, string | null>> = {};
+  for (const { column } of judged) broken[column] = null;
+  for (const seed of seeds) {
+    const { properties } = runScenario(scenario, { seed });
+    for (const { column, name } of judged)
+      if (properties.some((one) => one.name === name && one.verdict === 'violated'))
+        broken[column] ??= seed;
+    if (judged.every(({ column }) => broken[column] !== null)) break;
+  }
+  return broken;
+}
+
+/** What is known of one store: of each situation the levels that it breaks, and what it costs. */
+export interface MeasuredStore {
+  readonly row: StoreRow;
+  readonly broken: readonly Broken[];
+  /** Null: nothing of it can be divided. */
+  readonly divided: Divided | null;
+  /** Null: its tiers stand in one place. */
+  readonly cost: StoreCost | null;
+}
+
+/** One row of the matrix; `situations` are the scenarios that the store is put into. */
+export function measureStore(
+  situations: readonly ScenarioDocument[],
+  row: StoreRow,
+  seeds: readonly string[],
+): MeasuredStore {
+  return {
+    row,
+    broken: situations.map((base) => judgeStore(base, row, seeds)),
+    divided: hasCopies(row) ? divideStore(row, '1') : null,
+    cost: row.set['protocol'] === 'tiers' ? null : costOfStore(row, '1'),
+  };
+}
+
+/** From calm to dying servers: the scenarios that every store is put into. */
+export const SITUATIONS = ['store-in-calm', 'store-in-a-partition', 'store-with-dying-servers'];
+
+/** What breaks one of these breaks the levels before it, too. */
+const WEAKER: Partial<Record<Column, readonly Column[]>> = {
+  linearizable: ['sequential', 'causal', 'pram', 'read-your-writes', 'monotonic-reads'],
+  sequential: ['causal', 'pram', 'read-your-writes', 'monotonic-reads'],
+  causal: ['read-your-writes'],
+  pram: ['read-your-writes', 'monotonic-reads'],
+};
+
+/** The broken levels that no weaker one explains, each with its seed. */
+export function brokenFirst(broken: Broken): readonly (readonly [Column, string])[] {
+  return COLUMNS.flatMap((column) => {
+    const seed = broken[column];
+    if (typeof seed !== 'string') return [];
+    const isExplained = WEAKER[column]?.some((weaker) => typeof broken[weaker] === 'string');
+    return isExplained === true ? [] : [[column, seed] as const];
+  });
+}
+
+/** What both sides of a long partition were given, and whether clients saw one order of all. */
+export interface Divided {
+  readonly isLinearizable: boolean;
+  readonly largerSide: number;
+  readonly smallerSide: number;
+}
+
+const PATIENCE_MS = 100;
+
+/** The first server, who leads where anybody does, stands on the smaller side, with half of the clients. */
+export function divideStore(row: StoreRow, seed: string): Divided {
+  const topology = (row.set['topology'] ?? { servers: 3 }) as ScenarioDocument['topology'];
+  const servers = nodeNames(topology.servers, 'n');
+  const smaller = servers.slice(0, Math.max(1, (servers.length - 1) >> 1));
+  const larger = servers.slice(smaller.length);
+  const config = (row.set['config'] ?? {}) as Readonly<Record<string, unknown>>;
+  const document: ScenarioDocument = {
+    name: 'divided',
+    title: 'divided',
+    protocol: 'replication',
+    ...row.set,
+    topology: { servers, clients: 4 },
+    config: {
+      ...config,
+      operationTimeout: `${PATIENCE_MS}ms`,
+      attemptTimeout: `${PATIENCE_MS / 2}ms`,
+    },
+    network: { latency: ['1ms', '10ms'] },
+    duration: '6s',
+    liveness: 'none',
+    workload: { mix: { read: 2, write: 1 }, keys: 2, think: ['5ms', '20ms'] },
+    faults: [
+      {
+        id: 'cut',
+        at: '2s',
+        for: '4s',
+        kind: 'partition',
+        groups: [
+          [...smaller, 'c1', 'c2'],
+          [...larger, 'c3', 'c4'],
+        ],
+      },
+    ],
+    properties: { linearizable: 'violated' },
+  };
+  const scenario = compileDocument({ document, file: `${row.id}.yaml`, protocols: PROTOCOLS });
+  const { properties, figures } = runScenario(scenario, { seed });
+  const share = (name: string): number => figures.find((one) => one.name === name)?.value ?? 0;
+  return {
+    isLinearizable: properties.find(({ name }) => name === 'linearizable')?.verdict === 'holds',
+    largerSide: share('larger-side-availability'),
+    smallerSide: share('smaller-side-availability'),
+  };
+}
+
+/** What one request takes, half of the time, without any fault. Times in virtual µs. */
+export interface StoreCost {
+  readonly readUs: number;
+  readonly writeUs: number;
+}
+
+const [NEAR, FAR] = ['500us', '40ms'];
+
+/** Servers in data centres of their own, each with clients beside it. */
+export function costOfStore(row: StoreRow, seed: string): StoreCost {
+  const topology = (row.set['topology'] ?? { servers: 3 }) as ScenarioDocument['topology'];
+  const servers = nodeNames(topology.servers, 'n');
+  const clients = servers.map((_, at) => `c${at + 1}`);
+  const document: ScenarioDocument = {
+    name: 'apart',
+    title: 'apart',
+    protocol: 'replication',
+    ...row.set,
+    topology: { servers, clients },
+    network: {
+      latency: FAR,
+      links: servers.flatMap((server, at) => [
+        { from: clients[at]!, to: server, latency: NEAR },
+        { from: server, to: clients[at]!, latency: NEAR },
+      ]),
+    },
+    disk: { sync: '1ms' },
+    duration: '10s',
+    liveness: 'none',
+    workload: { mix: { read: 1, write: 1 }, keys: 2, think: ['5ms', '20ms'] },
+    properties: { linearizable: 'violated' },
+  };
+  const scenario = compileDocument({ document, file: `${row.id}.yaml`, protocols: PROTOCOLS });
+  const { figures } = runScenario(scenario, { seed });
+  const valueOf = (name: string): number => figures.find((one) => one.name === name)?.value ?? 0;
+  return { readUs: valueOf('read-latency-median'), writeUs: valueOf('write-latency-median') };
+}

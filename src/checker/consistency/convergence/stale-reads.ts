@@ -1,0 +1,165 @@
+import { NEVER, type History } from '../../../history/history.ts';
+import { NO_VALUE, type Memory } from '../causal/memory.ts';
+
+/** One read that returned a value which had certainly been replaced before the read began. */
+export interface StaleRead {
+  /** Operation index of the read, of the write it returned (undefined: the initial value), and of the first newer write. */
+  readonly read: number;
+  readonly returned: number | undefined;
+  readonly newer: number;
+  /** From the acknowledgement of the first newer write to the invocation of the read; NaN without times. */
+  readonly ageUs: number;
+  /** The same in events (invocations and completions of anyone). */
+  readonly ageEvents: number;
+  /** How many newer writes had been acknowledged: k of k-staleness. */
+  readonly versionsBehind: number;
+}
+
+/** What one read shows: the write that it returned, and how stale that was. */
+export interface MeasuredRead {
+  /** Operation index. */
+  readonly read: number;
+  /** Null: it may have been current. */
+  readonly stale: StaleRead | null;
+}
+
+/**
+ * Measures every read of a memory. A write is newer than another only if it was invoked after the other had completed, and
+ * of several writes of one value the read is taken to have returned the newest it can have seen: staleness is never
+ * overestimated. Reads of a value that nobody wrote are left out.
+ */
+export function* measuredReads(history: History, memory: Memory): Generator<MeasuredRead> {
+  const { invoke, complete, invokeTimeUs, completeTimeUs } = history.columns;
+  const writes = writesByKey(history, memory);
+  const writers = new Writers(history, memory);
+  for (let step = 0; step < memory.steps; step += 1) {
+    if (memory.read[step] === NO_VALUE) continue;
+    const read = memory.operation[step]!;
+    const writer = writers.newestSeenBy(step);
+    if (writer === undefined && memory.read[step] !== memory.initial) continue;
+    const settled = writer === undefined ? -1 : complete[writer]!;
+    const { operations, earliest } = writes[memory.key[step]!]!;
+    const first = firstInvokedAfter(operations, invoke, settled);
+    const newer = earliest[first];
+    if (newer === undefined || complete[newer]! >= invoke[read]!) {
+      yield { read, stale: null };
+      continue;
+    }
+    let versionsBehind = 0;
+    for (let at = first; at < operations.length; at += 1) {
+      if (invoke[operations[at]!]! > invoke[read]!) break;
+      if (complete[operations[at]!]! < invoke[read]!) versionsBehind += 1;
+    }
+    yield {
+      read,
+      stale: {
+        read,
+        returned: writer,
+        newer,
+        ageUs: invokeTimeUs[read]! - completeTimeUs[newer]!,
+        ageEvents: invoke[read]! - complete[newer]!,
+        versionsBehind,
+      },
+    };
+  }
+}
+
+/** The writes of one value to one key. */
+interface SameWrites {
+  /** In order of invocation. */
+  readonly operations: number[];
+  /** For every place, the write up to it that completed last. */
+  latest: Int32Array | null;
+}
+
+/** Who wrote which value to which key. */
+class Writers {
+  readonly #history: History;
+  readonly #memory: Memory;
+  readonly #byValue = new Map<number, SameWrites>();
+
+  constructor(history: History, memory: Memory) {
+    this.#history = history;
+    this.#memory = memory;
+    for (let step = 0; step < memory.steps; step += 1) {
+      if (memory.write[step] === NO_VALUE) continue;
+      const slot = this.#slot(memory.key[step]!, memory.write[step]!);
+      const same = this.#byValue.get(slot);
+      if (same !== undefined) same.operations.push(memory.operation[step]!);
+      else this.#byValue.set(slot, { operations: [memory.operation[step]!], latest: null });
+    }
+  }
+
+  /** Of the writes that the read can have returned, the one that completed last; undefined: there is none. */
+  newestSeenBy(step: number): number | undefined {
+    const { invoke, complete } = this.#history.columns;
+    const { key, read, operation } = this.#memory;
+    const same = this.#byValue.get(this.#slot(key[step]!, read[step]!));
+    if (same === undefined) return undefined;
+    same.latest ??= latestUpTo(same.operations, complete);
+    const reader = operation[step]!;
+    const begun = firstInvokedAfter(same.operations, invoke, complete[reader]!);
+    const newest = same.latest[begun - 1];
+    if (newest !== reader) return newest;
+    // A compare-and-set of a value with itself did not read what it wrote.
+    const others = same.operations.slice(0, begun).filter((writer) => writer !== reader);
+    return latestUpTo(others, complete).at(-1);
+  }
+
+  #slot(key: number, value: number): number {
+    return value * this.#memory.keys + key;
+  }
+}
+
+function latestUpTo(operations: number[], complete: Int32Array): Int32Array {
+  operations.sort((a, b) => a - b);
+  const latest = new Int32Array(operations.length);
+  let best = -1;
+  for (const [at, operation] of operations.entries()) {
+    if (best < 0 || complete[operation]! > complete[best]!) best = operation;
+    latest[at] = best;
+  }
+  return latest;
+}
+
+interface KeyWrites {
+  /** Writes in order of invocation. */
+  readonly operations: readonly number[];
+  /** For every place, the write at it or after it that completed first. */
+  readonly earliest: Int32Array;
+}
+
+function writesByKey(history: History, memory: Memory): KeyWrites[] {
+  const lists: number[][] = Array.from({ length: memory.keys }, () => []);
+  for (let step = 0; step < memory.steps; step += 1)
+    if (memory.write[step] !== NO_VALUE) lists[memory.key[step]!]!.push(memory.operation[step]!);
+  const { complete } = history.columns;
+  return lists.map((operations) => {
+    operations.sort((a, b) => a - b);
+    const earliest = new Int32Array(operations.length);
+    let best = -1;
+    for (let at = operations.length - 1; at >= 0; at -= 1) {
+      const operation = operations[at]!;
+      if (best < 0 || complete[operation]! < complete[best]!) best = operation;
+      earliest[at] = best;
+    }
+    return { operations, earliest };
+  });
+}
+
+/** Place of the first write invoked after the position; none is when the position is NEVER. */
+function firstInvokedAfter(
+  operations: readonly number[],
+  invoke: Int32Array,
+  position: number,
+): number {
+  if (position === NEVER) return operations.length;
+  let low = 0;
+  let high = operations.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (invoke[operations[middle]!]! > position) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

@@ -1,0 +1,77 @@
+import type { History } from '../../../history/history.ts';
+import { because, fact } from '../../verdict/fact.ts';
+import { check } from '../../check.ts';
+import type { ObjectTask } from '../../linearizability/compile/search-tasks.ts';
+import type { Model } from '../../models/model.ts';
+import { Specification } from '../../models/specification.ts';
+import { sequentialObjects, type SequentialBudget } from '../sequential/sequential-consistency.ts';
+import { sequentialCore, type SequentialCore } from '../sequential/sequential-core.ts';
+import { modelProblem } from '../sequential/sequential-problems.ts';
+import { explainSequential } from './explain-sequential.ts';
+import { statedOrder } from '../sequential/stated-order.ts';
+import type { ModelVerdict } from './model-verdict.ts';
+import { noOrder, type VerdictWords } from './verdict-words.ts';
+
+const STRICT_BUDGET = { configurations: 100_000 };
+
+export interface SequentialQuestion {
+  readonly history: History;
+  readonly model: Model;
+  readonly tasks: readonly ObjectTask[];
+  readonly budget: SequentialBudget;
+  readonly words: VerdictWords;
+  /** Look for the order itself, even where its verdict follows from another one's. */
+  readonly independently: boolean;
+}
+
+/**
+ * Sequential consistency of any data type. A search over the orders of all clients may take for ever, so what costs little goes
+ * first: a linearizable history is sequential, and few operations that show it is not linearizable often show this, too.
+ */
+export function judgeSequential(question: SequentialQuestion): ModelVerdict {
+  const { history, model, tasks, budget, words, independently } = question;
+  const kind = model instanceof Specification ? model : model.name;
+  const { place } = history.columns;
+  const stated = place === undefined ? null : statedOrder(modelProblem(history, tasks), place);
+  if (stated !== null) return words.holds('sequential', 'the order that the store states', stated);
+  const strict = check(history, { model, budget: STRICT_BUDGET });
+  if (strict.verdict === 'holds' && !independently)
+    return words.holds('sequential', `implied by linearizable (${strict.procedure})`);
+  const problem = modelProblem(history, tasks);
+  const suspects = new Set([...strict.core, ...strict.context]);
+  const violated = (procedure: string, found: SequentialCore): ModelVerdict => {
+    const { anomaly, reasons, context } = explainSequential(history, found, kind);
+    const operations = [...found.operations, ...context].sort((a, b) => a - b);
+    const shown = { ...found, operations };
+    return {
+      ...words.violated('sequential', procedure, shown, anomaly, reasons),
+      core: found.operations,
+    };
+  };
+  const few = sequentialCore(history, problem, kind, (operation) => suspects.has(operation));
+  if (few !== undefined)
+    return violated('search over the operations that are not linearizable', few);
+  const outcome = sequentialObjects(history, tasks, budget);
+  switch (outcome.verdict) {
+    case 'holds':
+      return words.holds('sequential', outcome.procedure, outcome.order);
+    case 'inconclusive':
+      return words.inconclusive('sequential', outcome.procedure, outcome.reason);
+    case 'violated': {
+      const core = sequentialCore(history, problem, kind, () => true);
+      if (core !== undefined) return violated(outcome.procedure, core);
+      return words.violated(
+        'sequential',
+        outcome.procedure,
+        { operations: [], minimal: false },
+        noOrder(fact`all ${history.length} operations explains every answer`),
+        [
+          because(
+            'all tried',
+            fact`Every order that keeps the order of each client was tried, up to equal states.`,
+          ),
+        ],
+      );
+    }
+  }
+}

@@ -1,0 +1,217 @@
+import { canonicalJson } from '../../history/canonical-json.ts';
+import type { History, Operation } from '../../history/history.ts';
+import { anomaly, because, fact, type Anomaly, type Fact } from '../verdict/fact.ts';
+import { explanationText } from '../verdict/explanation-text.ts';
+import type { Specification } from '../models/specification.ts';
+import { anomalyOf } from './core-anomaly.ts';
+import type { FoundStates } from './found-states.ts';
+import { foundReason, specificationAnomaly } from './specification-words.ts';
+import { keyText } from '../../history/formats/operation-text.ts';
+import { clientName, operationLines } from './operation-text.ts';
+import { MOST_MEANWHILE, type Possible } from './possible-counts.ts';
+import { Reasons } from './reasons.ts';
+import { ValueSources } from './value-sources.ts';
+
+export interface Explanation {
+  readonly anomaly: Anomaly;
+  readonly reasons: readonly Fact[];
+  /** Operations beside the core that they speak of. */
+  readonly context: readonly number[];
+  /** All of it for people. */
+  readonly text: string;
+}
+
+/** What a core behind a cut takes as recorded. */
+export interface Settled {
+  readonly operations: number;
+  /** States that the object could be in at the cut. */
+  readonly states: readonly unknown[];
+}
+
+const MOST_STATES = 3;
+const MOST_LISTED = 12;
+const MOST_BEFORE = 3;
+
+/**
+ * Says what a core shows: the anomaly, the operations that it and the reasons speak of, and why no order works.
+ * `model`: the data type by name, or a specification of somebody's own, which is explained in its own words alone;
+ * `possible`: what the reading operation of a counter could have been told instead; `found`: where the last answer fits nowhere.
+ */
+export function explainViolation(
+  history: History,
+  core: readonly number[],
+  model: string | Specification,
+  minimal: boolean,
+  settled?: Settled,
+  possible?: Possible,
+  found?: FoundStates,
+): Explanation {
+  const operations = core.map((index) => history.operation(index));
+  const sources = new ValueSources(history, core[0]!);
+  const reasons = new Reasons(
+    history,
+    operations.slice(0, MOST_LISTED),
+    sources,
+    typeof model === 'string' ? model : undefined,
+  );
+  const counted = possible === undefined ? [] : [...fewMeanwhile(possible), ...fewBefore(possible)];
+  const led = found === undefined ? [] : fewBefore(found);
+  const context = [...new Set([...reasons.named, ...counted, ...led])]
+    .filter((index) => !core.includes(index))
+    .sort((a, b) => a - b);
+  const wrong =
+    typeof model !== 'string'
+      ? specificationAnomaly(operations, model, found)
+      : possible === undefined
+        ? anomalyOf(operations, {
+            model,
+            hasSource: (op) =>
+              sources.of(op).some((index) => history.columns.invoke[index]! < op.complete) ||
+              sources.isInitial(sources.seenBy(op)),
+            sourcesOf: (op) => sources.of(op).map((index) => history.operation(index)),
+            failedSources: (value) =>
+              sources.failed(value).map((index) => history.operation(index)),
+            appends: model === 'kv' && history.columns.functions.includes('append'),
+            misplacedIn: (read) => sources.misplacedIn(read),
+            strangeIn(read) {
+              const strange = sources.strangeIn(read);
+              if (strange === undefined) return undefined;
+              const [failed] = sources.failed(strange.element);
+              return {
+                ...strange,
+                failed: failed === undefined ? undefined : history.operation(failed),
+              };
+            },
+          })
+        : countAnomaly(history.operation(possible.read), possible);
+  const listed = [...core.slice(0, MOST_LISTED), ...context].sort((a, b) => a - b);
+  const lines = operationLines(history, listed);
+  if (core.length > MOST_LISTED) lines.push(`    ... and ${core.length - MOST_LISTED} more`);
+  const told = [
+    ...reasons.facts,
+    ...(possible === undefined ? [] : countReasons(possible, listed)),
+    ...(typeof model === 'string' || found === undefined ? [] : [foundReason(model, found)]),
+  ];
+  if (told.length === 0)
+    told.push(
+      core.length === 1
+        ? because(
+            'impossible alone',
+            fact`No order of the other operations leaves a state in which #${core[0]!} can end like this.`,
+          )
+        : because(
+            'all tried',
+            fact`Every order of them was tried, with and without the other operations.`,
+          ),
+    );
+  if (settled !== undefined && settled.operations > 0) told.push(settledFact(settled));
+  told.push(...minimality(core, context, minimal));
+  return {
+    anomaly: wrong,
+    reasons: told,
+    text: explanationText(wrong, lines, 'Why no order works', told),
+    context,
+  };
+}
+
+/** Whether every operation of the core is needed. */
+function minimality(core: readonly number[], context: readonly number[], minimal: boolean): Fact[] {
+  if (!minimal)
+    return [
+      because(
+        'not minimal',
+        fact`The budget ended before this set was minimal; it may hold operations that do not matter.`,
+      ),
+    ];
+  if (core.length === 1) return [];
+  return [
+    context.length === 0
+      ? because(
+          'minimal',
+          fact`Without any one of these ${core.length} operations there would be an order.`,
+        )
+      : because(
+          'minimal',
+          fact`Without ${eitherOf(core.map((index) => `#${index}`))} there would be an order.`,
+        ),
+  ];
+}
+
+/** `1, 2 or 3`, or `between 1 and 90`. */
+const countText = ({ counts, between }: Possible): string =>
+  between === undefined
+    ? eitherOf(counts.map(String))
+    : between[0] === between[1]
+      ? String(between[0])
+      : `between ${between[0]} and ${between[1]}`;
+
+function countAnomaly(read: Operation, possible: Possible): Anomaly {
+  const where = read.key === undefined ? '' : ` ${keyText(read.key)}`;
+  const could = countText(possible);
+  return anomaly(
+    possible.lost ? 'lost increment' : 'impossible count',
+    fact`${clientName(read)} read${where} = ${canonicalJson(read.output)}, but it could only have been ${could}.`,
+  );
+}
+
+/** The changes before an operation, when they are few enough to be shown one by one. */
+function fewBefore({ before }: Pick<Possible, 'before'>): readonly number[] {
+  return before.length <= MOST_BEFORE ? before : [];
+}
+
+const fewMeanwhile = ({ meanwhile }: Possible): readonly number[] =>
+  meanwhile.length <= MOST_MEANWHILE ? meanwhile : [];
+
+/** How many of these operations stand in the list above, when it has only some of them. */
+function someListed(changes: readonly number[], listed: readonly number[]): string {
+  const shown = changes.filter((index) => listed.includes(index)).length;
+  return shown > 0 && shown < changes.length ? ` (${shown} of them listed)` : '';
+}
+
+function countReasons(possible: Possible, listed: readonly number[]): Fact[] {
+  const { read, meanwhile, before, left } = possible;
+  const others = meanwhile.map((index) => `#${index}`).join(', ');
+  const few = fewBefore(possible).map((index) => `#${index}`);
+  const changes =
+    few.length > 0 ? eitherOf(few, 'and') : `${before.length} changes${someListed(before, listed)}`;
+  return [
+    ...(before.length === 0
+      ? []
+      : [
+          because(
+            'left before',
+            fact`Before #${read} began, ${changes} had ended and left ${left}.`,
+          ),
+        ]),
+    meanwhile.length === 0
+      ? because('nothing meanwhile', fact`No change was under way while #${read} read.`)
+      : meanwhile.length > MOST_MEANWHILE
+        ? because(
+            'meanwhile',
+            fact`While #${read} read, ${meanwhile.length} changes${someListed(meanwhile, listed)} were under way.`,
+          )
+        : because(
+            'meanwhile',
+            fact`While #${read} read, only ${others} ${meanwhile.length === 1 ? 'was' : 'were'} under way.`,
+          ),
+    because('could only find', fact`In every order #${read} finds ${countText(possible)}.`),
+  ];
+}
+
+/** `a`, `a or b`, `a, b or c`. */
+function eitherOf(names: readonly string[], word: 'or' | 'and' = 'or'): string {
+  return names.length < 2
+    ? names.join('')
+    : `${names.slice(0, -1).join(', ')} ${word} ${names.at(-1)!}`;
+}
+
+function settledFact({ operations, states }: Settled): Fact {
+  const taken = fact`The ${operations} operations that had begun before are taken as recorded`;
+  const plain = states.filter((state) => state === null || typeof state !== 'object');
+  if (states.length === 0 || states.length > MOST_STATES || plain.length < states.length)
+    return because('settled', fact`${taken}.`);
+  return because(
+    'settled',
+    fact`${taken}; they leave ${plain.map((state) => canonicalJson(state)).join(' or ')}.`,
+  );
+}

@@ -1,0 +1,105 @@
+import { canonicalJson } from '../../history/canonical-json.ts';
+import type { History, Operation } from '../../history/history.ts';
+import { FAIL } from '../../history/history.ts';
+import { answers } from '../../history/formats/operation-text.ts';
+import { misplacedIn, type Misplaced } from './misplaced.ts';
+
+/** Finds the operations of one object that put a value where another one found it. */
+export class ValueSources {
+  readonly #history: History;
+  /** The key of the object, by number. */
+  readonly #key: number;
+
+  /** `one`: any operation on the object. */
+  constructor(history: History, one: number) {
+    this.#history = history;
+    this.#key = history.columns.key[one]!;
+  }
+
+  /** The value that the operation found there; undefined when it found none. */
+  seenBy(op: Operation): unknown {
+    if (op.f === 'cas')
+      return Array.isArray(op.input) && !isRefused(op) ? (op.input as unknown[])[0] : undefined;
+    return answers(op) && op.status === 'ok' ? op.output : undefined;
+  }
+
+  isInitial(value: unknown): boolean {
+    return canonicalJson(value ?? null) === canonicalJson(this.#history.dialect.initial ?? null);
+  }
+
+  /** Operations that left there what `op` found, in order of invocation. */
+  of(op: Operation): readonly number[] {
+    const seen = this.seenBy(op);
+    return seen === undefined ? [] : this.#leaving(seen, op.index, false);
+  }
+
+  /** Operations that tried to put a value there and were told that they had failed. */
+  failed(value: unknown): readonly number[] {
+    return this.#leaving(value, -1, true);
+  }
+
+  /** Operations that put a value there. */
+  putting(value: unknown): readonly number[] {
+    return this.#leaving(value, -1, false);
+  }
+
+  /** An element of a list that was read in the wrong place, or too often; see {@link Misplaced}. */
+  misplacedIn(read: Operation): Misplaced | undefined {
+    return misplacedIn(read, (element) =>
+      this.putting(element).map((index) => this.#history.operation(index)),
+    );
+  }
+
+  /** The first element of a list that was read before anybody had begun to put it there; undefined when there is none. */
+  strangeIn(read: Operation): { readonly element: unknown } | undefined {
+    if (typeof read.output === 'string') return this.#failedPiece(read.output);
+    if (!Array.isArray(read.output)) return undefined;
+    const { invoke } = this.#history.columns;
+    for (const element of read.output as unknown[])
+      if (!this.putting(element).some((index) => invoke[index]! < read.complete))
+        return { element };
+    return undefined;
+  }
+
+  /** A piece of a text that only a failed operation had tried to put there. */
+  #failedPiece(text: string): { readonly element: unknown } | undefined {
+    const { input, status, key } = this.#history.columns;
+    const pieces = { failed: new Set<string>(), put: new Set<string>() };
+    for (let index = 0; index < input.length; index++) {
+      const piece = key[index] === this.#key ? this.#history.values.decode(input[index]!) : null;
+      for (const one of Array.isArray(piece) ? (piece as unknown[]) : [piece])
+        if (typeof one === 'string' && one !== '' && text.includes(one))
+          pieces[status[index] === FAIL ? 'failed' : 'put'].add(one);
+    }
+    const puts = [...pieces.put];
+    const element = [...pieces.failed].find((piece) => !puts.some((put) => put.includes(piece)));
+    return element === undefined ? undefined : { element };
+  }
+
+  #leaving(value: unknown, except: number, failed: boolean): readonly number[] {
+    const { values, columns } = this.#history;
+    const { input, f, functions, status, key } = columns;
+    const removes = functions.some((name) => name === 'add' || name === 'insert');
+    const code = values.intern(value);
+    const found: number[] = [];
+    for (let index = 0; index < input.length; index++) {
+      if (key[index] !== this.#key || index === except || (status[index] === FAIL) !== failed)
+        continue;
+      const name = functions[f[index]!]!;
+      if (name === 'cas') {
+        const pair = values.decode(input[index]!);
+        const sets = Array.isArray(pair) && values.intern(pair[1]) === code;
+        if (sets && (failed || !isRefused(this.#history.operation(index)))) found.push(index);
+      } else if (name === 'delete' || name === 'remove') {
+        if (value === null && !removes) found.push(index);
+      } else if (input[index] === code && !answers(this.#history.operation(index)))
+        found.push(index);
+    }
+    return found;
+  }
+}
+
+/** A compare-and-set that said it found another value. */
+function isRefused(op: Operation): boolean {
+  return op.status === 'fail' || op.output === false;
+}

@@ -1,0 +1,149 @@
+import type { History } from '../../history/history.ts';
+import type { CheckOptions } from '../check-options.ts';
+import { compileRegisters } from './compile/compile-registers.ts';
+import { refuseUnknownFunctions } from './compile/complain.ts';
+import { modelTasks, registerTasks } from './compile/search-tasks.ts';
+import type { ObjectTask } from './compile/search-tasks.ts';
+import type { Model } from '../models/model.ts';
+import { counter, queue, stack } from '../models/containers.ts';
+import { lock, mutex } from '../models/locks.ts';
+import { prepareModel } from '../models/prepare-model.ts';
+import { isRegisterModel } from '../models/register.ts';
+import { containerMonitor } from './monitors/container-monitor.ts';
+import type { Discipline } from './monitors/container-monitor.ts';
+import { counterMonitor } from './monitors/counter-monitor.ts';
+import { outOfTurn } from './monitors/queue-monitor.ts';
+import { outOfNest } from './monitors/stack-monitor.ts';
+import { shownOrder } from './monitors/shown-order.ts';
+import { subTask } from './monitors/sub-task.ts';
+import { DEFAULT_BUDGET } from './search/budget.ts';
+import type { Budget } from './search/budget.ts';
+import { portfolioSearch } from './search/portfolio.ts';
+import { findUntested } from '../verdict/untested.ts';
+import type { Verdict } from '../verdict/verdict.ts';
+import { VerdictMaker } from '../verdict/verdict-maker.ts';
+import { frontierSearch } from './search/frontier-search.ts';
+import { zoneCheck } from './zones/zone-check.ts';
+import { zoneTask } from './zones/zone-task.ts';
+import { zoneOrder } from './zones/zone-order.ts';
+
+/** The two values at fault are a small part of a history; when even that is too much, the zones' own ends are named. */
+const FIRST_FAILURE_BUDGET: Budget = { configurations: 200_000, bytes: 64 * 1024 * 1024 };
+
+/** Routes each object to the cheapest exact procedure and puts their answers together. */
+export function checkLinearizable(recorded: History, asked: Model, options: CheckOptions): Verdict {
+  const { history, model, searched } = prepareModel(recorded, asked);
+  const verdict = judged(history, searched, options);
+  if (verdict.verdict === 'holds') return { ...verdict, ...findUntested(history, model) };
+  if (asked !== mutex || verdict.verdict !== 'violated' || verdict.core.length <= 2) return verdict;
+  // Which releases are missing is a matter of counting; that two clients held it at once is the plain fact.
+  const owned = judged(history, lock, options);
+  if (owned.verdict !== 'violated' || owned.core.length >= verdict.core.length) return verdict;
+  const { core, coreIsMinimal, context, anomaly, reasons, explanation, summary } = owned;
+  return {
+    ...verdict,
+    core,
+    coreIsMinimal,
+    context,
+    ...(anomaly === undefined ? {} : { anomaly }),
+    ...(reasons === undefined ? {} : { reasons }),
+    explanation,
+    summary,
+  };
+}
+
+function judged(history: History, model: Model, options: CheckOptions): Verdict {
+  refuseUnknownFunctions(history, model);
+  const budget: Budget = { ...DEFAULT_BUDGET, ...options.budget };
+  const maker = new VerdictMaker(history, model, budget);
+  if (!isRegisterModel(model))
+    return judgeObjects(
+      history,
+      model,
+      modelTasks(history, model, history.dialect),
+      budget,
+      options,
+      maker,
+    );
+  const registers = compileRegisters(history, model, history.dialect);
+  const zones = zoneCheck(history.columns, registers);
+  maker.zonesJudged(registers, zones);
+  if (zones.violation !== undefined) {
+    const { task, candidates, failed } = zoneTask(history, registers, zones.violation);
+    // The story ends at the first answer that no order explains; what came later only repeats it.
+    const searched = frontierSearch(task.task, FIRST_FAILURE_BUDGET);
+    return searched.outcome === 'violated'
+      ? maker.violated(task, searched.failedOperation, undefined, zones.violation)
+      : maker.violated(task, failed, candidates, zones.violation);
+  }
+  if (options.witness === true) zoneOrder(history, registers, zones, maker);
+  const tasks = registerTasks(history, registers, new Set(zones.unjudged.keys()));
+  return searchAll(tasks, budget, options, maker);
+}
+
+/** In a longer history a monitor's core is told as it is. */
+const MOST_SEARCHED = 2_000;
+
+const DISCIPLINES = new Map<Model, { kind: 'queue' | 'stack'; discipline: Discipline }>([
+  [queue, { kind: 'queue', discipline: outOfTurn }],
+  [stack, { kind: 'stack', discipline: outOfNest }],
+]);
+
+/** Each data type has a monitor that judges most of its histories at once; what that leaves is searched. */
+function judgeObjects(
+  history: History,
+  model: Model,
+  tasks: readonly ObjectTask[],
+  budget: Budget,
+  options: CheckOptions,
+  maker: VerdictMaker,
+): Verdict {
+  const container = DISCIPLINES.get(model);
+  const left: ObjectTask[] = [];
+  for (const object of tasks) {
+    const { op } = object;
+    const finding =
+      options.witness === true
+        ? undefined
+        : container === undefined
+          ? model === counter
+            ? counterMonitor(history, op, history.dialect.initial)
+            : shownOrder(model, history, op)
+          : containerMonitor(history, op, container.kind, container.discipline);
+    if (finding === undefined || finding.outcome === 'not-judged') {
+      if (finding !== undefined) maker.fallsBack(finding.because);
+      left.push(object);
+      continue;
+    }
+    maker.judgedBy(`${model.name} monitor`);
+    if (finding.outcome === 'linearizable') continue;
+    if (finding.minimal === false && op.length <= MOST_SEARCHED)
+      return maker.violatedAmong(object, finding.operations);
+    if (finding.minimal !== undefined)
+      return maker.violatedBy(object, finding.operations, finding.minimal);
+    // Leaving out the passage of every other value keeps a queue linearizable.
+    const task = subTask(object.task, finding.operations);
+    return maker.violatedFor({ name: object.name, op: task.op, task });
+  }
+  return searchAll(left, budget, options, maker);
+}
+
+function searchAll(
+  tasks: readonly ObjectTask[],
+  budget: Budget,
+  options: CheckOptions,
+  maker: VerdictMaker,
+): Verdict {
+  let left = budget.configurations;
+  for (const object of tasks) {
+    const result = portfolioSearch(
+      object.task,
+      { ...budget, configurations: left },
+      options.witness,
+    );
+    left -= result.work;
+    maker.searched(object, result);
+    if (result.outcome === 'violated') return maker.violated(object, result.failedOperation);
+  }
+  return maker.finish();
+}

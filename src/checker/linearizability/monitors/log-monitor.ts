@@ -1,0 +1,141 @@
+import { NEVER } from '../../../history/history.ts';
+import type { History } from '../../../history/history.ts';
+import { ABSENT, NULL_VALUE } from '../../../history/value-table.ts';
+import type { ContainerFinding } from './passages.ts';
+import { againstTime } from './ranked-order.ts';
+import type { Ranked } from './ranked-order.ts';
+
+/** Whether an operation must have happened; any other may be left out, unless a read shows it. */
+export type Must = (operation: number) => boolean;
+
+const notJudged = (because: string): ContainerFinding => ({ outcome: 'not-judged', because });
+const violated = (...operations: (number | undefined)[]): ContainerFinding => ({
+  outcome: 'violated',
+  operations: [...new Set(operations.filter((i) => i !== undefined))],
+});
+
+/**
+ * A log whose entries have known places: the longest read shows them, and answered offsets do. Every operation then has a place
+ * in the order, and the history is linearizable exactly when no two of them contradict real time. What no read shows came
+ * after everything that one does. Linear in the history and the entries read.
+ */
+export function logMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
+  const { f, functions, input, output, invoke, complete, status } = history.columns;
+  const { values } = history;
+  const appends: number[] = [];
+  const reads: { operation: number; entries: readonly unknown[] }[] = [];
+  const others: number[] = [];
+  let longest: (typeof reads)[number] | undefined;
+  for (let i = 0; i < ops.length; i++) {
+    const op = ops[i]!;
+    if (functions[f[op]!] === 'append') appends.push(i);
+    else if (!must(i) || status[op] !== 0 || output[op] === ABSENT) continue;
+    else if (functions[f[op]!] === 'length' || typeof values.decode(input[op]!) === 'number')
+      others.push(i);
+    else {
+      const entries = values.decode(output[op]!);
+      if (!Array.isArray(entries)) return violated(i);
+      const read = { operation: i, entries };
+      reads.push(read);
+      if (longest === undefined || entries.length > longest.entries.length) longest = read;
+    }
+  }
+  const shown = (longest?.entries ?? []).map((entry) => values.intern(entry ?? null));
+  for (const { operation, entries } of reads)
+    if (entries.some((entry, at) => values.intern(entry ?? null) !== shown[at]))
+      return violated(operation, longest!.operation);
+
+  /** Per place: the append that is known to have filled it. */
+  const filled: (number | undefined)[] = [];
+  const unplaced = new Map<number, number[]>();
+  /** Per place: appends that took it if they happened. */
+  const spare = new Map<number, number[]>();
+  const offsetOf = (i: number): number | undefined => {
+    const op = ops[i]!;
+    const offset = output[op] === ABSENT ? undefined : values.decode(output[op]!);
+    return typeof offset === 'number' && output[op] !== input[op] ? offset : undefined;
+  };
+  let certain = 0;
+  for (const i of appends) {
+    const offset = offsetOf(i);
+    if (offset === undefined) {
+      const value = input[ops[i]!] === ABSENT ? NULL_VALUE : input[ops[i]!]!;
+      const same = unplaced.get(value);
+      if (same === undefined) unplaced.set(value, [i]);
+      else same.push(i);
+      continue;
+    }
+    // Whether it took that place depends on whether it happened at all.
+    if (!must(i)) {
+      const same = spare.get(offset);
+      if (same === undefined) spare.set(offset, [i]);
+      else same.push(i);
+      continue;
+    }
+    if (!Number.isInteger(offset) || offset < 0) return violated(i);
+    if (filled[offset] !== undefined) return violated(i, filled[offset]);
+    if (offset < shown.length && shown[offset] !== input[ops[i]!])
+      return violated(i, longest!.operation);
+    if (offset > 4 * ops.length) return notJudged('places are left open between known ones');
+    filled[offset] = i;
+    certain = Math.max(certain, offset + 1);
+  }
+  const known = Math.max(certain, shown.length);
+  for (let at = 0; at < known; at++) {
+    if (filled[at] !== undefined) continue;
+    const value = shown[at];
+    const same = value === undefined ? [...unplaced.values()].flat() : (unplaced.get(value) ?? []);
+    const here = (spare.get(at) ?? []).filter(
+      (i) => value === undefined || input[ops[i]!] === value,
+    );
+    if (same.length + here.length === 0)
+      return value === undefined
+        ? notJudged('places are left open between known ones')
+        : violated(longest!.operation);
+    if (same.length + here.length > 1)
+      return notJudged('more than one append may have filled a place');
+    filled[at] = here[0] ?? same[0]!;
+    if (here.length === 0) unplaced.delete(input[ops[same[0]!]!]!);
+  }
+
+  const items: Ranked[] = [];
+  const exactly = (operation: number, rank: number): void => {
+    items.push({ operation, before: rank, after: rank });
+  };
+  for (const [at, operation] of filled.entries()) exactly(operation!, 2 * at + 1);
+  let late = 0;
+  for (const same of unplaced.values())
+    for (const i of same) {
+      if (!must(i) || complete[ops[i]!] === NEVER) continue;
+      exactly(i, 2 * known + 1);
+      late++;
+    }
+  for (const { operation, entries } of reads) exactly(operation, 2 * entries.length);
+  for (const i of others) {
+    const op = ops[i]!;
+    const answer = values.decode(output[op]!);
+    if (functions[f[op]!] === 'length') {
+      if (typeof answer !== 'number' || answer > known)
+        return notJudged('more entries were counted than are known');
+      exactly(i, 2 * answer);
+      continue;
+    }
+    const at = values.decode(input[op]!) as number;
+    const entry = filled[at];
+    if (entry === undefined) {
+      if (late > 0 || answer !== null)
+        return notJudged('an entry was read that nothing else shows');
+      continue;
+    }
+    if (input[ops[entry]!] === output[op])
+      items.push({ operation: i, after: 2 * at + 2, before: Infinity });
+    else if (answer === null) items.push({ operation: i, after: -Infinity, before: 2 * at });
+    else return violated(i, entry, longest?.operation);
+  }
+  const pair = againstTime(
+    items,
+    (i) => invoke[ops[i]!]!,
+    (i) => (complete[ops[i]!] === NEVER ? Infinity : complete[ops[i]!]!),
+  );
+  return pair === undefined ? { outcome: 'linearizable' } : violated(...pair, longest?.operation);
+}

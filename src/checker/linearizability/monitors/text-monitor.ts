@@ -1,0 +1,86 @@
+import { NEVER } from '../../../history/history.ts';
+import type { History } from '../../../history/history.ts';
+import { ABSENT } from '../../../history/value-table.ts';
+import type { Must } from './log-monitor.ts';
+import type { ContainerFinding } from './passages.ts';
+import { againstTime } from './ranked-order.ts';
+import type { Ranked } from './ranked-order.ts';
+
+const notJudged = (because: string): ContainerFinding => ({ outcome: 'not-judged', because });
+const violated = (...operations: number[]): ContainerFinding => ({
+  outcome: 'violated',
+  operations: [...new Set(operations)],
+});
+
+/**
+ * A text that only grows: when the longest read falls into appended pieces in one way only, it gives the order of the
+ * appends, and two operations that contradict it and real time are all there can be wrong. Linear in the history and the
+ * texts read.
+ */
+export function textMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
+  const { f, functions, input, output, invoke, complete } = history.columns;
+  const { values } = history;
+  const start = typeof history.dialect.initial === 'string' ? history.dialect.initial : '';
+  const pieces = new Map<string, number>();
+  const readers: number[] = [];
+  // All operations are looked at before any read is called wrong: a later one may have written what it saw.
+  for (let i = 0; i < ops.length; i++) {
+    const op = ops[i]!;
+    const name = functions[f[op]!]!;
+    if (name === 'append') {
+      const piece = values.decode(input[op]!) as string;
+      if (piece === '') return notJudged('an empty text was appended');
+      if (pieces.has(piece)) return notJudged('the same text was appended twice');
+      pieces.set(piece, i);
+    } else if (name !== 'get' && name !== 'read' && name !== 'r')
+      return notJudged('a value was also written as a whole');
+    else if (must(i) && complete[op] !== NEVER && output[op] !== ABSENT) readers.push(i);
+  }
+  const reads: { operation: number; text: string }[] = [];
+  for (const i of readers) {
+    const seen = values.decode(output[ops[i]!]!);
+    // Only an object that starts with nothing can show nothing.
+    const nothing = seen === null && (history.dialect.initial ?? null) === null;
+    if (typeof seen !== 'string' && !nothing) return violated(i);
+    if (seen === '' && (history.dialect.initial ?? null) === null) return violated(i);
+    reads.push({ operation: i, text: nothing ? '' : (seen as string) });
+  }
+  let longest = reads[0];
+  for (const read of reads) if (read.text.length > longest!.text.length) longest = read;
+  const whole = longest?.text ?? start;
+  if (!whole.startsWith(start)) return violated(longest!.operation);
+  /** How many appends lie before each place where one ends. */
+  const ends = new Map<number, number>([[start.length, 0]]);
+  const items: Ranked[] = [];
+  const lengths = [...new Set([...pieces.keys()].map((piece) => piece.length))];
+  const unseen = new Map(pieces);
+  for (let at = start.length; at < whole.length;) {
+    const next = lengths
+      .map((length) => whole.slice(at, at + length))
+      .filter((piece, i) => piece.length === lengths[i] && unseen.has(piece));
+    if (next.length === 0) return violated(longest!.operation);
+    if (next.length > 1) return notJudged('the texts read can be put together in several ways');
+    const rank = 2 * ends.size - 1;
+    items.push({ operation: unseen.get(next[0]!)!, before: rank, after: rank });
+    unseen.delete(next[0]!);
+    at += next[0]!.length;
+    ends.set(at, ends.size);
+  }
+  const last = 2 * ends.size - 1;
+  for (const i of unseen.values())
+    if (must(i) && complete[ops[i]!] !== NEVER)
+      items.push({ operation: i, before: last, after: last });
+  for (const { operation, text } of reads) {
+    const before = ends.get(text.length);
+    if (before === undefined || !whole.startsWith(text))
+      return violated(operation, longest!.operation);
+    items.push({ operation, before: 2 * before, after: 2 * before });
+  }
+  const pair = againstTime(
+    items,
+    (i) => invoke[ops[i]!]!,
+    (i) => (complete[ops[i]!] === NEVER ? Infinity : complete[ops[i]!]!),
+  );
+  if (pair === undefined) return { outcome: 'linearizable' };
+  return violated(...pair, ...(longest === undefined ? [] : [longest.operation]));
+}

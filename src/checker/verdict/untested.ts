@@ -1,0 +1,166 @@
+import { canonicalJson } from '../../history/canonical-json.ts';
+import type { Dialect, History, Operation } from '../../history/history.ts';
+import { isNumeric } from '../../history/numeric.ts';
+import type { Call, Model } from '../models/model.ts';
+import { isRegisterModel } from '../models/register.ts';
+import { Specification } from '../models/specification.ts';
+import { READS } from '../recognition/independent-keys.ts';
+
+/** Why a history is vacuous. `nothing-to-compare`: nothing failed, but the clients did too little. */
+export type VacuousCause =
+  'operations-failed' | 'reads-failed' | 'writes-failed' | 'nothing-to-compare';
+
+/** The gaps in a history that satisfies its model. Empty if it tested both reads and writes. */
+export interface Untested {
+  /** Why `holds` means nothing for this history. */
+  readonly vacuous?: string;
+  readonly vacuousCause?: VacuousCause;
+  /** Caveats that do not change the verdict. */
+  readonly notes?: readonly string[];
+}
+
+/** The note on a history that holds and contains no read at all. */
+export const NO_READ_NOTE =
+  'The history contains no read, so a lost or stale write could not be detected. Record reads to test that.';
+
+/** The contribution of one operation to the test. */
+interface Contribution {
+  readonly isRead: boolean;
+  readonly isWrite: boolean;
+  /** Its result depends on the state, so it could have been wrong. */
+  readonly observed: boolean;
+  /** It changed the state, or saw a state other than the initial one. */
+  readonly provesWrite: boolean;
+}
+
+/** Finds what a history left untested. Call it only for a history that satisfies the model. */
+export function findUntested(history: History, model: Model | 'transactions'): Untested {
+  const classify =
+    model === 'transactions' || (model.name === 'multi-register' && !isCustom(model))
+      ? (op: Operation) => classifyTransaction(op, history.dialect.initial)
+      : (op: Operation) => classifyCall(op, model, history.dialect);
+  const succeeded = new Set<string>();
+  let [reads, writes, emptyReads] = [0, 0, 0];
+  let [hasRead, hasObserved, hasWritten] = [false, false, false];
+  for (let index = 0; index < history.length; index++) {
+    const op = history.operation(index);
+    const { isRead, isWrite, observed, provesWrite } = classify(op);
+    if (op.status === 'ok') succeeded.add(op.f);
+    if (isRead) reads++;
+    if (isWrite) writes++;
+    if (isRead && !observed && op.status === 'ok') emptyReads++;
+    hasRead ||= isRead && observed;
+    hasObserved ||= observed;
+    hasWritten ||= provesWrite;
+    if (hasRead && hasWritten) return {};
+  }
+  if (succeeded.size === 0) return vacuous('operations-failed', 'no operation succeeded');
+  if (reads > 0 && !hasRead)
+    return emptyReads > 0
+      ? vacuous('reads-failed', `no read returned a value (${reads} attempted)`)
+      : vacuous('reads-failed', `no read succeeded (${reads} attempted)`);
+  if (model === 'transactions' && reads + writes === 0)
+    return vacuous('nothing-to-compare', 'every transaction is empty');
+  if (!hasWritten && writes > 0) return noWriteSucceeded(writes);
+  // A custom model may have no state to write: its results can be wrong all the same.
+  if (!hasWritten && !isCustom(model)) return noWriteSucceeded(0);
+  if (hasObserved) return {};
+  if (model === 'transactions' || model.observes === undefined) return { notes: [NO_READ_NOTE] };
+  const names = [...succeeded].join(', ');
+  return vacuous('nothing-to-compare', `only ${names} succeeded, and nobody read what came of it`);
+}
+
+/** The result for a history in which none of the `attempted` writes is known to have taken effect. */
+export function noWriteSucceeded(attempted: number, noun = 'write'): Untested {
+  return attempted === 0
+    ? vacuous('nothing-to-compare', `the history contains no ${noun}`)
+    : vacuous('writes-failed', `no ${noun} succeeded (${attempted} attempted)`);
+}
+
+export function vacuous(vacuousCause: VacuousCause, reason: string): Untested {
+  return { vacuous: reason, vacuousCause };
+}
+
+const isCustom = (model: Model | 'transactions'): boolean => model instanceof Specification;
+
+/** Operations of the built-in models that exist to return the state or a part of it. */
+const QUERIES: readonly string[] = [
+  ...READS,
+  ...['contains', 'length', 'peek', 'dequeue', 'poll', 'pop'],
+];
+
+function classifyCall(op: Operation, model: Model, dialect: Dialect): Contribution {
+  const { f, process, key, input, status } = op;
+  const output = status === 'ok' ? op.output : undefined;
+  const call: Call = { f, process, key, input, output, outcome: 'ok' };
+  const isRefused =
+    status === 'fail'
+      ? (model.refuses?.(call, op.error, dialect) ?? false)
+      : f === 'cas' && output === false;
+  if (model instanceof Specification)
+    return classifyCustomCall(op, call, model, dialect, isRefused);
+  const isRead = QUERIES.includes(f);
+  const isUnknown =
+    output === undefined || (output === null && READS.includes(f) && dialect.nilRead === 'unknown');
+  const observed =
+    isRefused ||
+    (status === 'ok' && (isRead ? !isUnknown : (model.observes?.(call) ?? reportsState(call))));
+  const provesWrite = isRead
+    ? observed && !fitsInitialState(call, model, dialect)
+    : status === 'ok' && !isRefused;
+  return { isRead, isWrite: !isRead, observed, provesWrite };
+}
+
+/** Whether a successful write says something about the state: a cas, a lock, or an increment that returns the count. */
+function reportsState({ f, input, output }: Call): boolean {
+  if (['cas', 'acquire', 'lock', 'release', 'unlock'].includes(f)) return true;
+  const counts = ['add', 'increment', 'inc', 'decrement', 'dec', 'append'].includes(f);
+  return counts && isNumeric(output) && output !== input;
+}
+
+function fitsInitialState(call: Call, model: Model, { initial }: Dialect): boolean {
+  if (isRegisterModel(model)) return canonicalJson(call.output) === canonicalJson(initial);
+  return model.step(model.init(initial ?? null), call) !== undefined;
+}
+
+/** A custom model does not list its writes, so each successful call is tried on the initial state. */
+function classifyCustomCall(
+  { status }: Operation,
+  call: Call,
+  model: Specification,
+  dialect: Dialect,
+  isRefused: boolean,
+): Contribution {
+  const isQuery = READS.includes(call.f);
+  if (status !== 'ok') {
+    const isRead = isQuery || model.isPure({ ...call, outcome: 'unknown' });
+    return { isRead, isWrite: !isRead, observed: isRefused, provesWrite: false };
+  }
+  const isUnknown =
+    isQuery &&
+    (call.output === undefined || (call.output === null && dialect.nilRead === 'unknown'));
+  return {
+    isRead: isQuery || model.isPure(call),
+    isWrite: false,
+    observed: !isUnknown && model.observes(call),
+    provesWrite: !isUnknown && !model.keepsInitialState(call, dialect.initial ?? null),
+  };
+}
+
+function classifyTransaction({ status, input, output }: Operation, initial: unknown): Contribution {
+  const isOk = status === 'ok';
+  const steps = listSteps(isOk ? (output ?? input) : input);
+  const reads = steps.filter(([f]) => /^:?r(?:ead)?$/i.test(String(f)));
+  const isWrite = reads.length < steps.length;
+  const isChanged = (value: unknown): boolean =>
+    !['null', '[]', canonicalJson(initial)].includes(canonicalJson(value));
+  return {
+    isRead: reads.length > 0,
+    isWrite,
+    observed: isOk && reads.length > 0,
+    provesWrite: isOk && (isWrite || reads.some(([, , value]) => isChanged(value))),
+  };
+}
+
+const listSteps = (value: unknown): (readonly unknown[])[] =>
+  Array.isArray(value) ? value.filter((step): step is unknown[] => Array.isArray(step)) : [];

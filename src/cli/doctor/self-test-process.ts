@@ -1,0 +1,37 @@
+// The child process of `runSelfTest`. If the self-test fails, it prints why and exits with 1.
+import { fileURLToPath } from 'node:url';
+
+import { skipSelfTest } from '../../services/runtime/self-test/run-self-test.ts';
+import type { ServiceProcess } from '../../services/runtime/service-process.ts';
+import { simulateAsync } from '../../scenario/run/simulate.ts';
+
+const entry = fileURLToPath(
+  new URL('../../services/runtime/self-test/program.js', import.meta.url),
+);
+const DURATION_US = 5_000_000;
+
+/** Returns why the service failed, or null. */
+async function findFailure(): Promise<string | null> {
+  let service: ServiceProcess | undefined;
+  const readStep = (): string => service?.process.env['SELF_TEST_STEP'] ?? 'startup';
+  try {
+    // Loading the runtime can fail, too.
+    const { machinesOf, serviceProcess } = await import('../../services/runtime/inside.ts');
+    const { failures } = await simulateAsync({
+      seed: 'self-test',
+      durationUs: DURATION_US,
+      nodes: { 'self-test': (env) => (service = serviceProcess(machinesOf(env), env, { entry })) },
+    });
+    for (const { error } of failures) throw error;
+    return readStep() === 'done' ? null : `${readStep()}: it never completed`;
+  } catch (error) {
+    return `${readStep()}: ${String(error).split('\n')[0]!}`;
+  }
+}
+
+skipSelfTest();
+void findFailure().then((failure) => {
+  if (failure === null) return;
+  process.stdout.write(failure);
+  process.exitCode = 1;
+});

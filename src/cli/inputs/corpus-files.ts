@@ -1,0 +1,53 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parse } from 'yaml';
+
+import { parseExpectation, type Expectation } from '../../search/corpus/entry.ts';
+import type { ScenarioDocument } from '../../search/documents/document.ts';
+import type { KnownFailure } from '../../search/campaign/known-failure.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { readText } from './find-scenarios.ts';
+
+/** The two files of a corpus entry. */
+export interface CorpusFile {
+  readonly name: string;
+  readonly scenarioFile: string;
+  readonly expectFile: string;
+}
+
+/** @throws CommandError when there is none. */
+export function corpusFiles(dir: string): CorpusFile[] {
+  if (existsSync(dir) && !statSync(dir).isDirectory())
+    throw new CommandError(`--dir ${dir}: it is a file; expected the folder of the corpus`);
+  const names = existsSync(dir)
+    ? readdirSync(dir, { recursive: true })
+        .map(String)
+        .filter((file) => file.endsWith('.expect.json'))
+        .sort((a, b) => (a < b ? -1 : 1))
+    : [];
+  if (names.length === 0)
+    throw new CommandError(
+      `no corpus entries in ${dir}: splitbrain corpus add pins a failing run`,
+      EXIT.nothingSelected,
+    );
+  return names.map((file) => {
+    const expectFile = join(dir, file);
+    const scenarioFile = expectFile.replace(/\.expect\.json$/, '.yaml');
+    return { name: basename(file, '.expect.json'), scenarioFile, expectFile };
+  });
+}
+
+export function readPinned({ expectFile }: Pick<CorpusFile, 'expectFile'>): Expectation {
+  return parseExpectation(readText(expectFile), expectFile);
+}
+
+/** What a corpus expects to fail, for campaigns that are to find something else. */
+export function knownFailures(dir: string): readonly KnownFailure[] {
+  return corpusFiles(dir).flatMap((entry): KnownFailure[] => {
+    const { expected, signature } = readPinned(entry);
+    if (expected !== 'violated') return [];
+    const { protocol, bug = [] } = parse(readText(entry.scenarioFile)) as ScenarioDocument;
+    const planted = [bug].flat().join('+');
+    return [{ protocol, bug: planted === '' ? null : planted, signature }];
+  });
+}

@@ -1,0 +1,60 @@
+import type { Command } from 'commander';
+
+import { CommandError } from '../io/exit-codes.ts';
+
+/** For each command: a flag, and the flags that have no effect together with it. */
+const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  replay: { '--step': ['--json', '--verbose', '--expect'] },
+  show: {
+    '--why': ['--story', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
+  },
+  fuzz: { '--no-state': ['--resume'] },
+  zoo: { '--compare': ['--strategy'] },
+  list: {
+    '--protocols': ['--bugs', '--properties', '--figures', '--nemesis', '--presets'],
+    '--bugs': ['--properties', '--figures', '--nemesis', '--presets'],
+    '--properties': ['--figures', '--nemesis', '--presets'],
+    '--figures': ['--nemesis', '--presets'],
+    '--nemesis': ['--presets'],
+  },
+};
+
+/** The formats of `export` that read each flag. */
+const EXPORT_FLAGS: Readonly<Record<string, readonly string[]>> = {
+  '--event': ['shiviz', 'mermaid', 'markdown', 'dot', 'itf'],
+  '--max': ['shiviz', 'mermaid', 'markdown', 'dot', 'itf'],
+  '--graph': ['dot'],
+  '--table': ['csv'],
+  '--twin-without': ['shiviz'],
+};
+
+/**
+ * Rejects a flag that the command would ignore because of another flag.
+ * @throws CommandError
+ */
+export function checkFlagCombinations(command: Command): void {
+  const given = listGivenFlags(command);
+  for (const [flag, ignored] of Object.entries(OVERRIDES[command.name()] ?? {})) {
+    const other = ignored.find((name) => given.includes(name));
+    if (given.includes(flag) && other !== undefined)
+      throw new CommandError(`${other} has no effect together with ${flag}: remove one of them`);
+  }
+  if (command.name() !== 'export') return;
+  const { format } = command.opts<{ readonly format: string }>();
+  for (const [flag, formats] of Object.entries(EXPORT_FLAGS))
+    if (given.includes(flag) && !formats.includes(format))
+      throw new CommandError(
+        `${flag} has no effect on --format ${format}: it applies to ${formats.join(', ')}`,
+      );
+}
+
+function listGivenFlags(command: Command): string[] {
+  return command.options
+    .filter((option) => {
+      const name = option.attributeName();
+      // `--state` and `--no-state` share one value.
+      const isNegated = command.getOptionValue(name) === false;
+      return command.getOptionValueSource(name) === 'cli' && option.negate === isNegated;
+    })
+    .map(({ long = '' }) => long);
+}

@@ -1,0 +1,19 @@
+import type { CampaignResult } from '../../search/campaign/campaign.ts';
+import { judgeCampaign } from '../../search/campaign/verdict.ts';
+import { EXIT } from './exit-codes.ts';
+
+/** The exit code of a whole campaign. */
+export function exitForCampaign(result: CampaignResult, requireCoverage: boolean): number {
+  switch (judgeCampaign(result, requireCoverage).verdict) {
+    case 'nondeterministic':
+      return EXIT.nondeterministic;
+    case 'violated':
+      return EXIT.violated;
+    case 'error':
+      return EXIT.internal;
+    case 'inconclusive':
+      return EXIT.inconclusive;
+    case 'passed':
+      return EXIT.ok;
+  }
+}

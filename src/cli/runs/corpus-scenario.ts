@@ -1,0 +1,38 @@
+import { dirname } from 'node:path';
+import { parseDocument } from 'yaml';
+
+import type { ScenarioDocument } from '../../search/documents/document.ts';
+import { writeScenario } from '../../search/documents/write-scenario.ts';
+import { withProtocolFile } from '../../testing/modules/protocol-file.ts';
+import { fileOfProtocol } from '../../scenario/registry.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { copyGeneratedServices } from './generated-services.ts';
+import { writeWhole } from './scenario-files.ts';
+import { serviceFiles } from './service-files.ts';
+
+/** Writes the scenario file of a corpus entry. `text`: the file that it came from, kept for its comments; null: write the document. */
+export function writeCorpusScenario(
+  file: string,
+  document: ScenarioDocument,
+  text: string | null,
+): void {
+  if (serviceFiles(file).length > 0)
+    throw new CommandError(
+      `the entry would overwrite the services file ${file}: choose another --name or --dir`,
+    );
+  const code = fileOfProtocol(document.protocol);
+  const copy = code === null ? null : copyGeneratedServices(code, dirname(file));
+  if (copy !== null) writeWhole(copy.file, copy.text);
+  const stored = withProtocolFile(document, file, copy?.file ?? code);
+  writeWhole(
+    file,
+    text === null ? writeScenario(stored) : setProtocolFile(text, stored.protocolFile),
+  );
+}
+
+function setProtocolFile(text: string, path: string | undefined): string {
+  const yaml = parseDocument(text);
+  if (path === undefined || yaml.get('protocolFile') === path) return text;
+  yaml.set('protocolFile', path);
+  return yaml.toString({ lineWidth: 0 });
+}

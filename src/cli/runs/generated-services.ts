@@ -1,0 +1,24 @@
+import { basename, dirname, join } from 'node:path';
+import { parse } from 'yaml';
+
+import { writeScenario } from '../../search/documents/write-scenario.ts';
+import { movedServices } from '../../scenario/compile/service-file.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { RESOLVED } from './service-files.ts';
+
+/**
+ * A services file that `--set` generated is not in version control, so whatever outlives it needs a copy. Returns the copy for `directory`,
+ * or null if `code` is one of the user's files.
+ */
+export function copyGeneratedServices(
+  code: string,
+  directory: string,
+): { readonly file: string; readonly text: string } | null {
+  if (!dirname(code).endsWith(RESOLVED)) return null;
+  const services = parse(readTextFile(code)) as Record<string, unknown>;
+  return {
+    // The file's name is the name of its protocol.
+    file: join(directory, basename(code)),
+    text: writeScenario(movedServices(services, dirname(code), directory)),
+  };
+}

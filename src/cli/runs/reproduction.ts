@@ -1,0 +1,35 @@
+import { readSubject } from '../../search/documents/document.ts';
+import { withExplicitFaults } from '../../search/documents/explicit.ts';
+import { writeScenario } from '../../search/documents/write-scenario.ts';
+import type { ExportOptions } from '../../report/export/exporter.ts';
+import { sharedPath } from '../../report/reproduce.ts';
+import { fileOfProtocol } from '../../scenario/registry.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { copyGeneratedServices } from './generated-services.ts';
+import type { OpenedRun } from './open-run.ts';
+import { ownScenarioText } from '../inputs/own-code.ts';
+
+/** The files that the reader of an export needs to reproduce a run. An edited schedule is written into the scenario. */
+export function describeReproduction(
+  { keptOnlyIn, scenarioText, scenario }: OpenedRun,
+  { schedule }: RunResult,
+): Pick<ExportOptions, 'scenarioText' | 'project'> {
+  const code = fileOfProtocol(scenario.protocol.name);
+  if (keptOnlyIn === null && code === null) return { scenarioText };
+  const { document } = readSubject(scenarioText, scenario.file ?? scenario.name);
+  const exact = keptOnlyIn === null ? document : withExplicitFaults(document, schedule);
+  if (code === null) return { scenarioText: writeScenario(exact) };
+  const copy = copyGeneratedServices(code, '.');
+  const file = sharedPath(copy?.file ?? code);
+  const isServices = /\.ya?ml$/i.test(code);
+  return {
+    scenarioText: writeScenario({ ...exact, protocolFile: file }),
+    project: {
+      file,
+      servicesText: isServices ? (copy?.text ?? readTextFile(code)) : null,
+      isGenerated: copy !== null,
+      isScenario: isServices && keptOnlyIn === null && ownScenarioText(code) === scenarioText,
+    },
+  };
+}

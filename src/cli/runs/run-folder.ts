@@ -1,0 +1,100 @@
+import { existsSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+
+import { POINTERS } from '../../report/path-word.ts';
+import {
+  digestOf,
+  runFolderOf,
+  RUNS,
+  writeRunFiles,
+  type RunRecord,
+} from '../../report/run-files.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { CODE_WORD } from '../inputs/code-word.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { readText } from '../inputs/find-scenarios.ts';
+import { modulesOf } from '../inputs/own-code.ts';
+import { resultKind } from '../inputs/result-file.ts';
+
+/** Writes the files of a run and returns their folder. @throws CommandError when there is no room for them. */
+export function writeRunFolder(result: RunResult, scenarioText: string): string {
+  try {
+    return writeRunFiles(result, scenarioText, modulesOf(result.scenario));
+  } catch (error) {
+    throw new CommandError(
+      `cannot write the run's files to ${runFolderOf(result)}: ${(error as Error).message}. ` +
+        'Free some space or choose another working directory, or pass --no-files.',
+      EXIT.internal,
+    );
+  }
+}
+
+/** The folder that `last`, `last-failed` or a path means; its `run.json` means the folder, too. */
+export function resolveRunFolder(arg: string): string {
+  if (!POINTERS.some((name) => name === arg))
+    return resultKind(arg) === 'run record' ? dirname(arg) : arg;
+  try {
+    return readTextFile(join(RUNS, arg)).trim();
+  } catch {
+    if (arg === 'last-failed' && existsSync(join(RUNS, 'last')))
+      throw new CommandError(`no run in ${RUNS} has failed: \`last\` is the latest of them`);
+    throw new CommandError(`there is no ${arg} run in ${RUNS}: run a scenario first`);
+  }
+}
+
+/**
+ * A file that a run folder names, as it is found from here. It was written relative to the project in whose `.splitbrain` the
+ * folder lies; a folder that was brought from another machine is looked at from the project.
+ */
+export function recordedPath(folder: string, file: string): string {
+  const whole = resolve(folder);
+  const at = whole.lastIndexOf(`${sep}${RUNS}${sep}`);
+  if (at < 0 || isAbsolute(file)) return file;
+  const inProject = join(whole.slice(0, at), file);
+  const [, code = inProject] = CODE_WORD.exec(inProject) ?? [];
+  return existsSync(code) ? relative(process.cwd(), inProject) : file;
+}
+
+export interface RunFolder {
+  readonly record: RunRecord;
+  /** The text of schedule.json, for {@link parseSchedule}. */
+  readonly scheduleText: string;
+  readonly scheduleFile: string;
+  readonly scheduleEdited: boolean;
+}
+
+/** @throws CommandError when a file of the folder is missing, or is not what `run` wrote. */
+export function readRunFolder(folder: string): RunFolder {
+  const recordFile = join(folder, 'run.json');
+  const scheduleFile = join(folder, 'schedule.json');
+  const record = parseJson(recordFile, readText(recordFile)) as Partial<RunRecord>;
+  for (const field of ['scenarioText', 'seed', 'hash', 'splitbrain'] as const)
+    if (typeof record[field] !== 'string')
+      throw new CommandError(
+        `${recordFile}: "${field}" is missing or is no text. ${EXPECTED_RUN_FILE}`,
+      );
+  const scheduleText = readText(scheduleFile);
+  const { scenarioFile = null } = record;
+  return {
+    record: {
+      checkpoints: [],
+      ...record,
+      scenarioFile: scenarioFile === null ? null : recordedPath(folder, scenarioFile),
+    } as RunRecord,
+    scheduleText,
+    scheduleFile,
+    scheduleEdited: digestOf(parseJson(scheduleFile, scheduleText)) !== record.scheduleDigest,
+  };
+}
+
+const EXPECTED_RUN_FILE =
+  'Expected the file that `splitbrain run` wrote there; run the scenario again.';
+
+function parseJson(file: string, text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw new CommandError(`${file}: ${(error as Error).message}. ${EXPECTED_RUN_FILE}`);
+  }
+}

@@ -1,0 +1,165 @@
+import { RandomStream } from '../../sim/engine/random.ts';
+import { PROTOCOLS } from '../../scenario/registry.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { compileDocument, type ScenarioDocument } from '../../search/documents/document.ts';
+import type { TheoryCheck } from './theory-check.ts';
+
+function run(
+  document: Omit<ScenarioDocument, 'name' | 'title' | 'protocol'>,
+  seed: string,
+): RunResult {
+  const whole: ScenarioDocument = {
+    name: 'copies',
+    title: 'copies',
+    protocol: 'replication',
+    network: { latency: '0ms' },
+    disk: { sync: '0ms' },
+    liveness: 'none',
+    ...document,
+  };
+  const scenario = compileDocument({ document: whole, file: 'copies.yaml', protocols: PROTOCOLS });
+  return runScenario(scenario, { seed });
+}
+
+export interface Quorum {
+  readonly readCopies: number;
+  readonly writeCopies: number;
+  /** From the word that a write is done to the question of the reader. */
+  readonly afterMs: number;
+}
+
+const PAIRS = 300;
+
+const slow = (
+  types: readonly string[],
+  mean: string,
+): NonNullable<ScenarioDocument['faults']>[number] => ({
+  id: types[0]!.toLowerCase(),
+  at: '0ms',
+  kind: 'messages',
+  from: 'servers',
+  to: 'servers',
+  types: [...types],
+  delay: { exponential: { mean } },
+});
+
+/** Share of reads that give what was just written: three copies, writes of 10 ms on average, all else of 1 ms. */
+export function freshShare({ readCopies, writeCopies, afterMs }: Quorum, seed: string): number {
+  const script = Array.from({ length: PAIRS }, (_, at) => [
+    // c4 and c8 ask n4, which has no copy of a.
+    { id: `w${at}`, at: `${at * 200}ms`, client: 'c4', do: 'write', key: 'a', value: at },
+    {
+      when: { operation: `w${at}`, is: 'completed' as const },
+      after: `${afterMs}ms`,
+      client: 'c8',
+      do: 'read',
+      key: 'a',
+    },
+  ]).flat();
+  const { history } = run(
+    {
+      topology: { servers: 4, clients: 8 },
+      duration: `${PAIRS * 200}ms`,
+      config: {
+        writes: 'quorum',
+        copies: 3,
+        readCopies,
+        writeCopies,
+        repair: 'never',
+        hintsKept: '0s',
+        antiEntropy: '0s',
+        flush: 'never',
+      },
+      script,
+      faults: [slow(['Store'], '10ms'), slow(['HasStored', 'Fetch', 'Fetched'], '1ms')],
+    },
+    seed,
+  );
+  const reads = history.operations().filter(({ f }) => f === 'read');
+  return reads.filter(({ output }, at) => output === at).length / reads.length;
+}
+
+function staleOf({ figures }: RunResult): number {
+  const valueOf = (name: string): number => figures.find((one) => one.name === name)!.value;
+  return valueOf('stale-reads') / valueOf('reads');
+}
+
+/** Two writes a second, and half of the readers ask a copy that is always 300 ms behind. */
+function staleBehind(seed: string): number {
+  const document: Parameters<typeof run>[0] = {
+    topology: { servers: 2, clients: 2 },
+    duration: '400s',
+    config: { failover: 'none', reads: 'pinned', heartbeat: '100ms', applyDelay: '300ms' },
+    workload: {
+      mix: { write: 1, read: 1 },
+      keys: 1,
+      arrivals: { perSecond: 4, spacing: 'random' },
+    },
+  };
+  return staleOf(run(document, seed));
+}
+
+/** Two writes a second, each on its way to the readers' copy for 300 ms on average, whatever becomes of the others. */
+function staleOnTheWay(seed: string): number {
+  const random = new RandomStream(seed, 'writes');
+  const script: NonNullable<ScenarioDocument['script']>[number][] = [];
+  for (let atMs = 0, value = 1; ; value += 1) {
+    atMs -= 500 * Math.log(1 - random.below(1_000_000) / 1_000_000);
+    if (atMs > 400_000) break;
+    const at = `${Math.round(atMs * 1_000)}us`;
+    script.push({ id: `w${value}`, at, client: 'c1', do: 'write', key: 'a', value });
+  }
+  for (let atMs = 1_000; atMs < 400_000; atMs += 500)
+    script.push({ id: `r${atMs}`, at: `${atMs}ms`, client: 'c2', do: 'read', key: 'a' });
+  const document: Parameters<typeof run>[0] = {
+    topology: { servers: 2, clients: 2 },
+    duration: '400s',
+    config: {
+      writes: 'quorum',
+      readCopies: 1,
+      writeCopies: 1,
+      repair: 'never',
+      antiEntropy: '0s',
+      attemptTimeout: '10s',
+    },
+    script,
+    faults: [
+      { ...slow(['Store'], '300ms'), from: 'n1', to: 'n2' },
+      // Readers are answered by the copy that is near to them.
+      { ...slow(['Fetch'], '50ms'), from: 'n2', to: 'n1' },
+    ],
+  };
+  return staleOf(run(document, seed));
+}
+
+const fresh = (quorum: Quorum, theory: number): TheoryCheck => ({
+  what: `N 3, R ${quorum.readCopies}, W ${quorum.writeCopies}, ${quorum.afterMs} ms after a write: share of fresh reads`,
+  unit: 'share',
+  theory,
+  formula: 'Bailis et al. 2012 (PBS), by drawing a million cases',
+  measure: (seed) => freshShare(quorum, seed),
+});
+
+export const COPY_CHECKS: readonly TheoryCheck[] = [
+  fresh({ readCopies: 1, writeCopies: 1, afterMs: 0 }, 0.418),
+  fresh({ readCopies: 1, writeCopies: 1, afterMs: 10 }, 0.785),
+  fresh({ readCopies: 1, writeCopies: 1, afterMs: 65 }, 0.999),
+  fresh({ readCopies: 2, writeCopies: 1, afterMs: 0 }, 0.757),
+  fresh({ readCopies: 1, writeCopies: 2, afterMs: 0 }, 0.711),
+  fresh({ readCopies: 2, writeCopies: 2, afterMs: 0 }, 1),
+  {
+    what: 'half of the readers at a copy that is 0.3 s behind, 2 writes a second: stale share',
+    unit: 'share',
+    theory: (1 - Math.exp(-0.6)) / 2,
+    formula: '(1 - e^(-λL)) / 2',
+    measure: staleBehind,
+  },
+  {
+    what: 'readers whose copy hears of each write after 0.3 s on average, 2 writes a second: stale share',
+    unit: 'share',
+    theory: 0.6 / 1.6,
+    formula: 'λL / (1 + λL)',
+    measure: staleOnTheWay,
+  },
+];

@@ -1,0 +1,183 @@
+import { Arrivals } from '../../resilience/arrivals.ts';
+import { Balancer, type BalancerPolicy } from '../../resilience/balancer.ts';
+import { BloomFilter } from '../../resilience/bloom-filter.ts';
+import { Cache } from '../../resilience/cache.ts';
+import { HashRing } from '../../resilience/hash-ring.ts';
+import { Popularity } from '../../resilience/popularity.ts';
+import { simulate } from '../../scenario/run/simulate.ts';
+import type { Message, NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
+import { RandomStream } from '../../sim/engine/random.ts';
+import type { TheoryCheck } from './theory-check.ts';
+
+const SERVERS = 200;
+const REQUESTS = 60_000;
+/** All servers are idle at first. */
+const WARM_UP = 20_000;
+const SERVICE = { kind: 'exponential', minUs: 0, meanUs: 1_000 } as const;
+/** 200 servers of 1,000 a second each, 70 % busy. */
+const PER_SECOND = 140_000;
+const DURATION_US = 500_000;
+
+interface Asked extends Message {
+  readonly sentUs: number;
+}
+
+/** Spreads requests over all others, and notes how long each took. */
+class Spreading implements NodeProgram {
+  readonly #tookUs: number[];
+  readonly #env: NodeEnv;
+  readonly #balancer: Balancer;
+  readonly #arrivals: Arrivals;
+
+  constructor(env: NodeEnv, policy: BalancerPolicy, tookUs: number[]) {
+    this.#env = env;
+    this.#tookUs = tookUs;
+    const nowUs = (): number => env.wallUs();
+    this.#balancer = new Balancer(SERVERS, { policy, ejection: null }, env.random('pick'), nowUs);
+    const steps = [{ fromUs: 0, perSecond: PER_SECOND }];
+    const plan = { kind: 'rate', steps, spacing: 'random', burst: 1 } as const;
+    this.#arrivals = new Arrivals(plan, env.random('arrivals'));
+  }
+
+  onStart(): void {
+    this.#env.setTimer('next', Math.max(0, this.#arrivals.nextUs() - this.#env.monotonicUs()));
+  }
+
+  onTimer(): void {
+    const server = this.#balancer.begin();
+    this.#env.send<Asked>(server + 1, { type: 'Ask', sentUs: this.#env.monotonicUs() });
+    this.onStart();
+  }
+
+  onMessage(from: number, message: Message): void {
+    this.#balancer.end(from - 1, true);
+    this.#tookUs.push(this.#env.monotonicUs() - (message as Asked).sentUs);
+  }
+}
+
+/** Sends back what it got when it has worked on it. */
+class Working implements NodeProgram {
+  readonly #env: NodeEnv;
+
+  constructor(env: NodeEnv) {
+    this.#env = env;
+  }
+
+  onMessage(from: number, message: Message): void {
+    this.#env.send(from, message);
+  }
+}
+
+const meanMsWith =
+  (policy: BalancerPolicy) =>
+  (seed: string): number => {
+    const tookUs: number[] = [];
+    const workers = Array.from({ length: SERVERS }, (_, at) => `worker${at}`);
+    const build = (env: NodeEnv): NodeProgram => new Working(env);
+    simulate({
+      seed,
+      nodes: {
+        front: (env) => new Spreading(env, policy, tookUs),
+        ...Object.fromEntries(workers.map((name) => [name, build])),
+      },
+      capacity: Object.fromEntries(workers.map((name) => [name, { service: SERVICE }])),
+      network: { latency: { kind: 'constant', us: 0 } },
+      durationUs: DURATION_US,
+    });
+    const counted = tookUs.slice(WARM_UP);
+    return counted.reduce((sum, us) => sum + us, 0) / counted.length / 1_000;
+  };
+
+/** The share of questions that a cache of 1,000 entries answers, where 10,000 keys are wanted by Zipf's law. */
+function lruHits(seed: string): number {
+  const cache = new Cache<true>({ maxEntries: 1_000, leaseUs: 1 }, () => 0);
+  const popularity = new Popularity(10_000, 0.99);
+  const stream = new RandomStream(seed, 'keys');
+  const ask = (times: number): void => {
+    for (let asked = 0; asked < times; asked += 1) {
+      const key = `k${popularity.draw(stream)}`;
+      if (cache.get(key) === undefined) cache.set(key, true, 1);
+    }
+  };
+  ask(WARM_UP);
+  const before = cache.hits;
+  ask(REQUESTS);
+  return (cache.hits - before) / REQUESTS;
+}
+
+/** One key, asked for ten times a second at random, whose entry lives for a second. */
+function expiredShare(seed: string): number {
+  const clock = { nowUs: 0 };
+  const cache = new Cache<true>({ maxEntries: 1, leaseUs: 1 }, () => clock.nowUs);
+  const steps = [{ fromUs: 0, perSecond: 10 }];
+  const plan = { kind: 'rate', steps, spacing: 'random', burst: 1 } as const;
+  const arrivals = new Arrivals(plan, new RandomStream(seed, 'arrivals'));
+  for (let asked = 0; asked < REQUESTS; asked += 1) {
+    clock.nowUs = arrivals.nextUs();
+    if (cache.get('x') === undefined) cache.set('x', true, 1_000_000);
+  }
+  return cache.misses / REQUESTS;
+}
+
+const KEYS = 5_000;
+
+function takenForKnown(seed: string): number {
+  const filter = new BloomFilter({ keys: KEYS, bitsPerKey: 10 });
+  for (let key = 0; key < KEYS; key += 1) filter.add(`${seed}/${key}`);
+  let taken = 0;
+  for (let key = 0; key < REQUESTS; key += 1) if (filter.mayHave(`${seed}/no/${key}`)) taken += 1;
+  return taken / REQUESTS;
+}
+
+function movedShare(seed: string): number {
+  const names = Array.from({ length: 11 }, (_, at) => `${seed}/s${at}`);
+  const ring = new HashRing(names);
+  let moved = 0;
+  for (let key = 0; key < KEYS; key += 1) if (ring.serverOf(`k${key}`) === 10) moved += 1;
+  return moved / KEYS;
+}
+
+export const LOAD_CHECKS: readonly TheoryCheck[] = [
+  {
+    what: '200 servers, 70 % busy, each request to any of them: time from question to answer',
+    unit: 'ms',
+    theory: 10 / 3,
+    formula: '1 / (μ - λ)',
+    measure: meanMsWith('random'),
+  },
+  {
+    what: 'The same, each request to the idler of two',
+    unit: 'ms',
+    theory: 1.6145,
+    formula: 'Σ ρ^(2^i - 2) / μ, Mitzenmacher 2001',
+    measure: meanMsWith('two-choices'),
+  },
+  {
+    what: '10,000 keys by popularity, room for 1,000, the longest unused goes: share of hits',
+    unit: 'share',
+    theory: 0.664,
+    formula: 'Che et al. 2002',
+    measure: lruHits,
+  },
+  {
+    what: 'A key is wanted 10 times a second, its entry lives for a second: share of misses',
+    unit: 'share',
+    theory: 1 / 11,
+    formula: '1 / (1 + λT)',
+    measure: expiredShare,
+  },
+  {
+    what: 'Bloom filter with 10 bits for each key: share of absent keys taken for known',
+    unit: 'share',
+    theory: 0.0082,
+    formula: '(1 - e^(-k/b))^k, k = 7',
+    measure: takenForKnown,
+  },
+  {
+    what: 'An eleventh server on a ring: share of keys that move',
+    unit: 'share',
+    theory: 1 / 11,
+    formula: '1 / servers, Karger et al. 1997',
+    measure: movedShare,
+  },
+];

@@ -1,0 +1,116 @@
+import { defineProtocol } from '../../protocols/kit/define-protocol.ts';
+import { compileScenario } from '../../scenario/compile/compile.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import type { Message, NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
+import { latencySampler } from '../../sim/network/latency.ts';
+import type { TheoryCheck } from './theory-check.ts';
+
+const ARRIVALS = 12_000;
+/** The line is empty at first. */
+const WARM_UP = 1_000;
+const MEAN_GAP_US = 1_250;
+
+interface Asked extends Message {
+  readonly sentUs: number;
+}
+
+/** A server that asks itself at random, 800 times a second, and notes how long each answer took. */
+class Asking implements NodeProgram {
+  readonly sojournsUs: number[] = [];
+  readonly #env: NodeEnv;
+  readonly #gap = latencySampler({ kind: 'exponential', minUs: 0, meanUs: MEAN_GAP_US });
+  #asked = 0;
+
+  constructor(env: NodeEnv) {
+    this.#env = env;
+  }
+
+  onStart(): void {
+    this.#env.setTimer('ask', this.#gap(this.#env.random('gap')));
+  }
+
+  onTimer(): void {
+    const env = this.#env;
+    const message: Asked = { type: 'Ask', sentUs: env.wallUs() };
+    env.send(env.id, message);
+    this.#asked += 1;
+    if (this.#asked < ARRIVALS) this.onStart();
+  }
+
+  onMessage(_from: number, message: Message): void {
+    this.sojournsUs.push(this.#env.wallUs() - (message as Asked).sentUs);
+  }
+}
+
+const asking = defineProtocol({
+  name: 'asking',
+  operations: [],
+  createServer: ({ env }) => new Asking(env),
+  createClient: () => ({ perform: () => undefined }),
+});
+
+/** How long each answer took that the server gave with this capacity, µs. */
+function sojournsUs(capacity: string, seed: string): readonly number[] {
+  const file = [
+    'name: asking',
+    'title: a server that asks itself',
+    'protocol: asking',
+    'topology: { servers: 1 }',
+    'duration: 30s',
+    'liveness: none',
+    `capacity: ${capacity}`,
+  ].join('\n');
+  const { world } = runScenario(compileScenario(file, 'asking.yaml', { asking }), { seed });
+  return (world.simulation.hosts[0]!.program as Asking).sojournsUs;
+}
+
+const meanMs =
+  (capacity: string) =>
+  (seed: string): number => {
+    const all = sojournsUs(capacity, seed).slice(WARM_UP);
+    return all.reduce((sum, us) => sum + us, 0) / all.length / 1_000;
+  };
+
+const lostShare =
+  (capacity: string) =>
+  (seed: string): number =>
+    1 - sojournsUs(capacity, seed).length / ARRIVALS;
+
+/** Kleinrock, Queueing Systems I (1975); λ is 800 a second. */
+export const QUEUE_CHECKS: readonly TheoryCheck[] = [
+  {
+    what: 'M/M/1, 80 % busy: time from question to answer',
+    unit: 'ms',
+    theory: 5,
+    formula: '1 / (μ - λ)',
+    measure: meanMs('{ service: { exponential: { mean: 1ms } } }'),
+  },
+  {
+    what: 'M/D/1, 80 % busy: the same',
+    unit: 'ms',
+    theory: 3,
+    formula: '1/μ + ρ / (2μ (1 - ρ))',
+    measure: meanMs('{ service: 1ms }'),
+  },
+  {
+    what: 'M/M/4, 80 % busy: the same',
+    unit: 'ms',
+    theory: 4 + 0.5964 * 5,
+    formula: '1/μ + C(4, 3.2) / (4μ - λ), Erlang C',
+    measure: meanMs('{ slots: 4, service: { exponential: { mean: 4ms } } }'),
+  },
+  {
+    what: 'M/M/1/10, 80 % busy: share that finds no room',
+    unit: 'share',
+    theory: 0.02349,
+    formula: '(1 - ρ) ρ^10 / (1 - ρ^11)',
+    measure: lostShare('{ service: { exponential: { mean: 1ms } }, queue: 9 }'),
+  },
+  {
+    what: 'M/M/10/10, offered 8: share that finds no slot',
+    unit: 'share',
+    theory: 0.1217,
+    formula: 'B(10, 8), Erlang B',
+    measure: lostShare('{ slots: 10, service: { exponential: { mean: 10ms } }, queue: 0 }'),
+  },
+];

@@ -1,0 +1,169 @@
+import { canonicalJson } from '../../canonical-json.ts';
+import type { Status } from '../../history.ts';
+import { HistoryError, type SourcePlace } from '../../history-error.ts';
+import { swapIn, swapNames } from '../../keyed-value.ts';
+import { answers } from '../operation-text.ts';
+import {
+  HTTP_STATUS_NOTE,
+  isError,
+  parseHttpStatus,
+  parseStatusWord,
+  parseSuccess,
+  STATUS_CHOICES,
+  type RowStatus,
+} from './row-status.ts';
+import { COLUMNS, EVENT_TYPE, type Fields } from '../timed-operation.ts';
+
+/** Gives the name of a column as the file spells it. */
+export type Spell = (name: string) => string;
+
+/** Operations of workloads whose `value` is their result. */
+const RETURNING: readonly string[] = [
+  ...['drain', 'generate', 'strong-read', 'read-init', 'leader', 'inspect', 'elect'],
+  ...['take', 'receive', 'recv', 'consume'],
+];
+/** Operations that mean nothing without an argument. */
+const CARRYING: readonly string[] = [
+  ...['write', 'put', 'w', 'set', 'cas', 'append', 'enqueue', 'push', 'transfer', 'txn'],
+];
+const MAX_NAMED_COLUMNS = 20;
+
+/** Converts whole operations, rows of a table or JSON objects, to Porcupine's fields, and remembers what it did not use. */
+export class RowReader {
+  /** Ignored columns as the file spells them, by their plain name. */
+  readonly #ignored = new Map<string, string>();
+  /** For each part that has a default: whether any row gives it, and the line of the first row that does not. */
+  readonly #given = new Set<string>();
+  readonly #blankLines = new Map<string, number | undefined>();
+  #hasHttpStatus = false;
+  #hasValues = false;
+  /** The first operation that needed a value and had no column for it. */
+  #valueless: { readonly f: string; readonly place: SourcePlace } | undefined;
+
+  /** `fields` has names as `withLowerNames` gives them. @throws HistoryError for a status that is not understood. */
+  convert(fields: Fields, place: SourcePlace, spell: Spell): Fields {
+    const used: string[] = [];
+    const pick = (names: readonly string[]): string | undefined => {
+      const name =
+        names.find((one) => (fields[one] ?? null) !== null) ?? names.find((one) => one in fields);
+      if (name !== undefined) used.push(name);
+      return name;
+    };
+    const read = (names: readonly string[]): unknown => fields[pick(names) ?? ''];
+    const isEventType = typeof fields['type'] === 'string' && EVENT_TYPE.test(fields['type']);
+    const name = read(isEventType ? COLUMNS.name.filter((one) => one !== 'type') : COLUMNS.name);
+    const f = typeof name === 'string' ? name.replace(/^:/, '') : name;
+    const plain = typeof f === 'string' ? f.toLowerCase() : '';
+    const asks = (answers({ f: plain }) && plain !== 'contains') || RETURNING.includes(plain);
+    const [argument, answer] = [read(COLUMNS.argument), read(COLUMNS.answer)];
+    // Null is an answer, too: nothing was there.
+    const needsValue = ((asks ? answer : argument) ?? null) === null;
+    const cell = needsValue ? read(COLUMNS.value) : undefined;
+    const value = needsValue ? (cell ?? swapIn(fields) ?? cell) : undefined;
+    if (value !== cell) used.push(...swapNames(fields)!);
+    const hasSteps = plain === 'txn' || (plain === 'send' && Array.isArray(value));
+    const output = (asks || hasSteps) && value !== undefined ? (answer ?? value) : answer;
+    const input = argument ?? (asks ? undefined : value);
+    const error = read(COLUMNS.error);
+    const column = pick(isEventType ? [...COLUMNS.status, 'type'] : COLUMNS.status);
+    const refuse = (name: string, problem: string, expected: string, fix: string): never => {
+      const subject = `${canonicalJson(fields[name])} in the column ${JSON.stringify(spell(name))}`;
+      throw new HistoryError(place, `${subject} ${problem}`, expected, fix);
+    };
+    let said: RowStatus | undefined;
+    if (column !== undefined && (fields[column] ?? '') !== '')
+      said =
+        this.#parseStatus(column, fields[column]) ??
+        refuse(
+          column,
+          'is not a status',
+          STATUS_CHOICES,
+          'Write fail only if the operation had no effect, and info if that is unknown.',
+        );
+    else if (
+      !asks &&
+      typeof answer === 'string' &&
+      answer !== input &&
+      (parseStatusWord(answer) ?? 'ok') !== 'ok'
+    )
+      refuse(
+        pick(COLUMNS.answer)!,
+        'looks like a status',
+        'the result of the operation',
+        'If the column says how operations ended, name it "status".',
+      );
+    // An error that does not say that nothing happened leaves it open.
+    said ??= isError(error) ? 'info' : 'ok';
+    const status: Status = said === 'not-found' ? (asks ? 'ok' : 'fail') : said;
+    if ([argument, answer, value].some((one) => one !== undefined)) this.#hasValues = true;
+    else if (status === 'ok' && said !== 'not-found' && (asks || CARRYING.includes(plain)))
+      this.#valueless ??= { f: plain, place };
+    const converted = {
+      clientid: read(COLUMNS.client),
+      input: { f, key: read(COLUMNS.key), value: input },
+      call: read(COLUMNS.begin),
+      output: {
+        value: said === 'not-found' ? null : output,
+        status,
+        error: isError(error) ? error : undefined,
+      },
+      return: read(COLUMNS.end),
+    };
+    this.#noteBlank('"client"', converted.clientid, place);
+    if (plain === 'add') this.#noteBlank('"value" for its add', input, place);
+    if (asks || CARRYING.includes(plain)) this.#noteBlank('"key"', converted.input.key, place);
+    // `splitbrain export` numbers its rows in this column.
+    if (typeof fields['operation'] === 'number') used.push('operation');
+    this.noteIgnored(fields, used, spell);
+    return converted;
+  }
+
+  /** Remembers the fields that hold something and are not among `used`. */
+  noteIgnored(fields: Fields, used: readonly string[], spell: Spell): void {
+    for (const name of Object.keys(fields))
+      if (!used.includes(name) && (fields[name] ?? null) !== null && !this.#ignored.has(name))
+        this.#ignored.set(name, spell(name));
+  }
+
+  /** Returns the warnings about all rows. @throws HistoryError when operations need values and no column holds any. */
+  finish(): string[] {
+    const names = [...this.#ignored.values()].map((name) => JSON.stringify(name));
+    const more =
+      names.length > MAX_NAMED_COLUMNS ? `, and ${names.length - MAX_NAMED_COLUMNS} more` : '';
+    const ignored = `${names.length === 1 ? 'column' : 'columns'} ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}${more}`;
+    if (this.#valueless !== undefined && !this.#hasValues)
+      throw new HistoryError(
+        this.#valueless.place,
+        `this ${this.#valueless.f} has no value, because there is no column "value"`,
+        'a column "value", or the columns "input" and "output"',
+        names.length === 0
+          ? 'Add it.'
+          : `Rename the column that holds the values; the ${ignored} could not be used.`,
+      );
+    return [
+      ...(names.length === 0
+        ? []
+        : [
+            `Warning: ignored the ${ignored}. The verdict uses only client, op, key, value (or input and output), start, end, status and error; rename a column that holds one of these.`,
+          ]),
+      ...[...this.#blankLines]
+        .filter(([part]) => this.#given.has(part))
+        .map(
+          ([part, line]) => `Warning: line ${line} has no ${part}, although other rows have one.`,
+        ),
+      ...(this.#hasHttpStatus ? [HTTP_STATUS_NOTE] : []),
+    ];
+  }
+
+  #noteBlank(part: string, value: unknown, { line }: SourcePlace): void {
+    if (value !== undefined && value !== null) this.#given.add(part);
+    else if (!this.#blankLines.has(part)) this.#blankLines.set(part, line);
+  }
+
+  #parseStatus(column: string, cell: unknown): RowStatus | undefined {
+    if (column === 'ok' || column === 'success') return parseSuccess(cell);
+    const http = parseHttpStatus(cell);
+    this.#hasHttpStatus ||= http !== undefined;
+    return http ?? parseStatusWord(cell);
+  }
+}

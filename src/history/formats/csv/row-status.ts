@@ -1,0 +1,49 @@
+import type { Status } from '../../history.ts';
+
+/** The outcome that a status cell gives. `not-found` is HTTP 404: a read saw nothing, and any other operation failed. */
+export type RowStatus = Status | 'not-found';
+
+const WORDS: Readonly<Record<Status, readonly string[]>> = {
+  ok: ['ok', 'success', 'succeeded', 'successful', 'committed', 'true', 'yes'],
+  fail: ['fail', 'failed', 'failure', 'aborted', 'rejected', 'false', 'no'],
+  info: ['info', 'unknown', 'timeout', 'timedout', 'error', 'pending', 'indeterminate'],
+};
+
+/** Placeholders in an error column that mean no error. */
+const NO_ERROR = /^(?:|-|0|false|no|none|nil|<nil>|null|n\/a|ok)$/i;
+
+export const STATUS_CHOICES =
+  'ok, fail, info (or timeout, unknown, error), true, false, or an HTTP status of 2xx, 4xx or 5xx';
+
+export const HTTP_STATUS_NOTE =
+  'Statuses were read as HTTP: 2xx succeeded, 4xx failed, and 202, 408, 499 and 5xx may have taken effect. A read with 404 found nothing.';
+
+/** Reads a word or a boolean. Returns undefined for anything else. */
+export function parseStatusWord(cell: unknown): Status | undefined {
+  if (typeof cell !== 'string' && typeof cell !== 'boolean') return undefined;
+  const word = String(cell)
+    .toLowerCase()
+    .replaceAll(/[\s:_-]/g, '');
+  return (['ok', 'fail', 'info'] as const).find((status) => WORDS[status].includes(word));
+}
+
+/** Reads `200`, `"503"` or `"404 Not Found"`. A redirect says nothing about the outcome, so it is not understood. */
+export function parseHttpStatus(cell: unknown): RowStatus | undefined {
+  if (typeof cell !== 'string' && typeof cell !== 'number') return undefined;
+  const code = Number(/^([245]\d\d)(?:\.0+)?(?: \D.*)?$/.exec(String(cell).trim())?.[1]);
+  if (Number.isNaN(code)) return undefined;
+  if (code >= 500 || [202, 408, 499].includes(code)) return 'info';
+  return code < 300 ? 'ok' : code === 404 ? 'not-found' : 'fail';
+}
+
+/** Reads the cell of an `ok` or `success` column, where 1 and 0 are unambiguous. */
+export function parseSuccess(cell: unknown): Status | undefined {
+  const letter = typeof cell === 'string' || typeof cell === 'number' ? String(cell) : '';
+  if (/^[1ty]$/i.test(letter)) return 'ok';
+  return /^[0fn]$/i.test(letter) ? 'fail' : parseStatusWord(cell);
+}
+
+export function isError(cell: unknown): boolean {
+  if (typeof cell === 'string') return !NO_ERROR.test(cell.trim());
+  return Boolean(cell);
+}

@@ -1,0 +1,96 @@
+import type { Buffer } from 'node:buffer';
+import { beginsAsTable } from './csv/csv-rows.ts';
+import { HistoryError } from '../history-error.ts';
+import { JsonElements, type JsonElement } from './json/json-elements.ts';
+import { withLowerNames } from './json/json-event.ts';
+import { JsonParser } from './json/json-parser.ts';
+import { isTimedOperation } from './timed-operation.ts';
+
+/**
+ * `kv` is EDN maps with a `:key`, as Porcupine's key-value logs have them: strings that start out empty. `porcupine` is the log
+ * that Porcupine ships as test data, `jepsen-text` what Jepsen writes today: `history.txt` and `jepsen.log`. `json` are events
+ * that do not stand one a line.
+ */
+export type HistoryFormat =
+  'jsonl' | 'json' | 'edn' | 'jepsen-text' | 'porcupine' | 'porcupine-json' | 'kv';
+
+export const HISTORY_FORMATS: readonly HistoryFormat[] = [
+  'jsonl',
+  'json',
+  'edn',
+  'jepsen-text',
+  'porcupine',
+  'porcupine-json',
+  'kv',
+];
+
+/** Blank lines, comments, and the first mark of a piece of Markdown. In EDN `#` also begins a tag or a set. */
+const BEFORE = /^(?:[\s,]+|(?:;|\/\/|#[ \t!\n]|```)[^\n]*(?:\n|$))*/;
+const BEFORE_JSON = /^(?:[\s,]+|(?:;|\/\/|#|```)[^\n]*(?:\n|$))*/;
+const JSON_START = /^(?:\{\s*"|\[\s*(?:(?:\/\/|#|;)[^\n]*\n\s*)*(?:\{\s*"|\]|$))/;
+const LOG_LINE = /^(?:\S+ \S+\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b.*\bjepsen\b/m;
+const TEXT_LINE = /^\s*(?:\d+|:\w[\w-]*)\s+:(?:invoke|ok|fail|info)\s+\S/m;
+
+/** Tells the format from the first bytes of a file. @throws HistoryError when they look like none of them. */
+export function detectFormat(head: Buffer, file: string | undefined): HistoryFormat {
+  const text = head.toString('utf8');
+  if (/^INFO\s+jepsen\.util\s+-/m.test(text)) return 'porcupine';
+  const start = text.replace(BEFORE, '');
+  if (start === '') return 'jsonl';
+  const json = text.replace(BEFORE_JSON, '');
+  if (JSON_START.test(json)) return jsonFormat(json);
+  if (/^\{\s*:/.test(start)) return isKeyValueLog(start) ? 'kv' : 'edn';
+  if (/^[[({#]/.test(start)) return 'edn';
+  if (beginsAsTable(text)) return 'porcupine-json';
+  if (LOG_LINE.test(start) || TEXT_LINE.test(start)) return 'jepsen-text';
+  throw new HistoryError(
+    { file, line: 1, column: 1 },
+    `a file that starts with ${JSON.stringify(start.slice(0, 24))}`,
+    'JSON lines ({"process": ...}), a JSON array, Jepsen EDN ([{:process ...), history.txt, jepsen.log, or a table (CSV) whose first line names its columns: client, op, key, value, start, end',
+    'Name the format with --format if this is a history.',
+  );
+}
+
+function jsonFormat(start: string): HistoryFormat {
+  const first = firstElement(start);
+  if (/^\{\s*"operations"/.test(start) && !/"process"/.test(first?.text ?? ''))
+    return 'porcupine-json';
+  if (/"(?:Call|Return|ClientId)"\s*:/i.test(first?.text ?? start)) return 'porcupine-json';
+  if (first !== undefined && holdsOperation(first.text)) return 'porcupine-json';
+  // An object that ends on its first line, or has no second one.
+  const isLine = start.startsWith('{') && first?.line === 1 && first.column === 1;
+  const lines = first === undefined ? start.trimEnd() : first.text;
+  return (isLine || (first === undefined && start.startsWith('{'))) && !lines.includes('\n')
+    ? 'jsonl'
+    : 'json';
+}
+
+/** Whether an object says when an operation began and ended, instead of being one of its two events. */
+function holdsOperation(text: string): boolean {
+  try {
+    const fields = new JsonParser(text, undefined, 1).parse();
+    return isTimedOperation(withLowerNames(fields as Readonly<Record<string, unknown>>));
+  } catch {
+    return false;
+  }
+}
+
+function firstElement(start: string): JsonElement | undefined {
+  let first: JsonElement | undefined;
+  const done = new Error();
+  const elements = new JsonElements(undefined, (element) => {
+    first = element;
+    throw done;
+  });
+  try {
+    elements.push(start);
+  } catch {
+    // Either the first one was found, or whoever reads the file says what is wrong with it.
+  }
+  return first;
+}
+
+function isKeyValueLog(start: string): boolean {
+  const line = start.split('\n', 1)[0]!;
+  return /:key[\s,]/.test(line) && /:f\s+:(?:put|append|get)\b/.test(line);
+}

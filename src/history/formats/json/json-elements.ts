@@ -1,0 +1,133 @@
+import { HistoryError } from '../../history-error.ts';
+import { DEEPEST, refuseDepth } from '../../limits.ts';
+
+/** One element as text, and the place where it begins. */
+export interface JsonElement {
+  readonly text: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** What wrappers call the list of events: everything around it is left out. */
+const LIST = /"(?:history|events|operations|ops)"\s*:\s*$/i;
+const LONGEST_NAME = 40;
+/** What begins a line that is no JSON: the marks around a piece of Markdown that was saved as it is, and comments. */
+const NO_JSON = '`#/;';
+
+/**
+ * Cuts JSON into the objects of a history, chunk by chunk: an array of them, an object that holds such an array, or objects
+ * one after the other, each over several lines or not.
+ */
+export class JsonElements {
+  readonly #file: string | undefined;
+  readonly #each: (element: JsonElement) => void;
+  #text = '';
+  #at = 0;
+  #line = 1;
+  /** Where the current line begins in the text; below zero once that part is gone. */
+  #lineStart = 0;
+  #start = -1;
+  #startLine = 0;
+  #startColumn = 0;
+  #depth = 0;
+  #inString = false;
+  #passing = false;
+  #list: 'none yet' | 'open' | 'closed' = 'none yet';
+  #wrapped = false;
+  #seen = false;
+
+  constructor(file: string | undefined, each: (element: JsonElement) => void) {
+    this.#file = file;
+    this.#each = each;
+  }
+
+  /** The line of what {@link push} will bring. */
+  get line(): number {
+    return this.#line;
+  }
+
+  push(text: string): void {
+    const keep = this.#start < 0 ? this.#at : this.#start;
+    this.#text = this.#text.slice(keep) + text;
+    this.#at -= keep;
+    this.#lineStart -= keep;
+    if (this.#start >= 0) this.#start = 0;
+    while (this.#at < this.#text.length) this.#step();
+  }
+
+  /** @throws HistoryError when something is still open. */
+  end(): void {
+    if (this.#start < 0 && this.#list !== 'open') return;
+    throw new HistoryError(
+      this.#place(),
+      this.#start < 0
+        ? 'the file ends inside the array of events'
+        : 'the file ends in the middle of a JSON value',
+      this.#start < 0 ? '"]"' : 'the bracket that closes it',
+      'Is the file truncated? Write it again, or cut it after its last whole event and close the array.',
+    );
+  }
+
+  #step(): void {
+    const c = this.#text[this.#at]!;
+    if (c === '\n') {
+      this.#line++;
+      this.#lineStart = this.#at + 1;
+      this.#passing = false;
+    } else if (this.#inString) {
+      if (c === '\\') this.#at++;
+      else if (c === '"') this.#inString = false;
+    } else if (this.#start >= 0) this.#within(c);
+    else if (!this.#passing) this.#between(c);
+    this.#at++;
+  }
+
+  #within(c: string): void {
+    if (c === '"') this.#inString = true;
+    else if (c === '{' || c === '[') {
+      if (c === '[' && this.#depth === 1 && this.#isList()) {
+        this.#start = -1;
+        this.#list = 'open';
+        this.#wrapped = true;
+      } else if (++this.#depth > DEEPEST) refuseDepth(this.#place());
+    } else if ((c === '}' || c === ']') && --this.#depth === 0) {
+      const text = this.#text.slice(this.#start, this.#at + 1);
+      this.#start = -1;
+      this.#seen = true;
+      this.#each({ text, line: this.#startLine, column: this.#startColumn });
+    }
+  }
+
+  #between(c: string): void {
+    if (this.#wrapped && this.#list === 'closed') return;
+    if (c === '[' && this.#list === 'none yet' && !this.#seen) this.#list = 'open';
+    else if (c === ']' && this.#list === 'open') this.#list = 'closed';
+    else if (NO_JSON.includes(c)) this.#passing = true;
+    else if (' \t\r,\ufeff'.includes(c)) return;
+    else if (this.#list === 'closed')
+      this.#refuse(c, 'the end of the file after the array of events', 'Keep one history a file.');
+    else if (c === '{' || c === '[') {
+      this.#start = this.#at;
+      this.#startLine = this.#line;
+      this.#startColumn = this.#at - this.#lineStart + 1;
+      this.#depth = 1;
+    } else this.#refuse(c, 'one JSON object an event', 'Correct it, or remove it.');
+  }
+
+  #isList(): boolean {
+    return (
+      this.#list === 'none yet' &&
+      !this.#seen &&
+      LIST.test(this.#text.slice(Math.max(this.#start, this.#at - LONGEST_NAME), this.#at))
+    );
+  }
+
+  #place(): { file: string | undefined; line: number; column: number } {
+    return { file: this.#file, line: this.#line, column: this.#at - this.#lineStart + 1 };
+  }
+
+  #refuse(c: string, expected: string, fix: string): never {
+    const shown = JSON.stringify(this.#text.slice(this.#at, this.#at + 12) || c);
+    throw new HistoryError(this.#place(), `invalid JSON at ${shown}`, expected, fix);
+  }
+}

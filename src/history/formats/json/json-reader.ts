@@ -1,0 +1,55 @@
+import type { Buffer } from 'node:buffer';
+import type { EventOptions } from '../event-record.ts';
+import type { HistoryBuilder } from '../../history-builder.ts';
+import { HistoryError } from '../../history-error.ts';
+import { JsonElements, type JsonElement } from './json-elements.ts';
+import { recordJsonEvent } from './json-event.ts';
+import { JsonParser } from './json-parser.ts';
+import { NamelessProcesses } from '../nameless-processes.ts';
+
+/** Reads events as JSON that is not one a line: an array, alone or in an object, or objects spread over lines. */
+export class JsonReader {
+  skipped = 0;
+  readonly #builder: HistoryBuilder;
+  readonly #options: EventOptions;
+  readonly #nameless: NamelessProcesses;
+  readonly #elements: JsonElements;
+
+  constructor(builder: HistoryBuilder, options: EventOptions) {
+    this.#builder = builder;
+    this.#options = options;
+    this.#nameless = new NamelessProcesses(builder);
+    this.#elements = new JsonElements(options.file, (element) => {
+      this.#event(element);
+    });
+  }
+
+  get line(): number {
+    return this.#elements.line;
+  }
+
+  push(chunk: Buffer): void {
+    this.#elements.push(chunk.toString('utf8'));
+  }
+
+  end(): void {
+    this.#elements.end();
+  }
+
+  #event({ text, line, column }: JsonElement): void {
+    const parser = new JsonParser(text, this.#options.file, line, column);
+    const value = parser.parse();
+    if (Array.isArray(value))
+      throw new HistoryError(
+        { file: this.#options.file, line, column },
+        'an array inside the array of events',
+        '{"process": 0, "type": "invoke", "f": "read", ...}',
+        'Write one list of events.',
+      );
+    const object = value as Record<string, unknown>;
+    const place = { line, column };
+    const { timeText } = parser;
+    if (!recordJsonEvent(this.#builder, object, timeText, place, this.#options, this.#nameless))
+      this.skipped++;
+  }
+}

@@ -1,0 +1,103 @@
+import { Buffer } from 'node:buffer';
+import type { EventOptions } from '../event-record.ts';
+import type { HistoryBuilder } from '../../history-builder.ts';
+import { HistoryError } from '../../history-error.ts';
+import { recordJsonEvent } from './json-event.ts';
+import { JsonParser } from './json-parser.ts';
+import { NamelessProcesses } from '../nameless-processes.ts';
+import { checkLength } from '../../limits.ts';
+import { JsonlScanner } from './jsonl-scanner.ts';
+
+const NEWLINE = 0x0a;
+const LINE_END = Buffer.from('\n');
+/** A line of Markdown around a piece that was saved as it is, or a comment. */
+const NO_EVENT = /^\s*(?:```\w*\s*$|\/\/|#|;)/;
+
+/**
+ * Reads JSON lines from chunks of bytes. Lines of the common shape are scanned without making objects; every other line
+ * goes through the JSON parser. Lines that are not a client's are counted in `skipped`.
+ */
+export class JsonlReader {
+  skipped = 0;
+  readonly #builder: HistoryBuilder;
+  readonly #options: EventOptions;
+  readonly #nameless: NamelessProcesses;
+  readonly #scanner: JsonlScanner;
+  /** The pieces of a line whose end is still to come. */
+  #carry: Buffer[] = [];
+  #length = 0;
+
+  constructor(builder: HistoryBuilder, options: EventOptions) {
+    this.#builder = builder;
+    this.#options = options;
+    this.#nameless = new NamelessProcesses(builder);
+    this.#scanner = new JsonlScanner(builder);
+  }
+
+  get line(): number {
+    return this.#scanner.line + 1;
+  }
+
+  push(chunk: Buffer): void {
+    const end = chunk.lastIndexOf(NEWLINE) + 1;
+    let start = 0;
+    if (this.#carry.length > 0 && end > 0) {
+      start = chunk.indexOf(NEWLINE) + 1;
+      this.#keep(chunk.subarray(0, start));
+      this.#carried();
+    }
+    this.#lines(chunk, start, end);
+    if (end < chunk.length) this.#keep(chunk.subarray(end));
+  }
+
+  end(): void {
+    if (this.#carry.length === 0) return;
+    this.#keep(LINE_END);
+    this.#carried();
+  }
+
+  #keep(piece: Buffer): void {
+    this.#carry.push(Buffer.from(piece));
+    this.#length += piece.length;
+    checkLength(this.#length, { file: this.#options.file, line: this.line });
+  }
+
+  #carried(): void {
+    const line = Buffer.concat(this.#carry);
+    this.#carry = [];
+    this.#length = 0;
+    this.#lines(line, 0, line.length);
+  }
+
+  /** Reads whole lines. */
+  #lines(bytes: Buffer, start: number, end: number): void {
+    const scans = this.#options.independent !== true;
+    for (let at = start; at < end;) {
+      if (scans && !this.#nameless.some) at = this.#scanner.scan(bytes, at, end);
+      if (at === end) return;
+      const newline = bytes.indexOf(NEWLINE, at);
+      if (scans) this.#scanner.learn(bytes.subarray(at, newline + 1));
+      this.#scanner.line++;
+      this.#parse(bytes.toString('utf8', at, newline), this.#scanner.line);
+      at = newline + 1;
+    }
+  }
+
+  #parse(text: string, line: number): void {
+    if (text.trim() === '' || NO_EVENT.test(text)) return;
+    const parser = new JsonParser(text, this.#options.file, line);
+    const value = parser.parse();
+    const place = { line, column: text.search(/\S/) + 1 };
+    if (typeof value !== 'object' || value === null || Array.isArray(value))
+      throw new HistoryError(
+        { file: this.#options.file, line, column: 1 },
+        'a line that is not a JSON object',
+        '{"process": 0, "type": "invoke", "f": "read", ...}',
+        'Write one event a line, or all of them as one JSON array.',
+      );
+    const object = value as Record<string, unknown>;
+    const { timeText } = parser;
+    if (!recordJsonEvent(this.#builder, object, timeText, place, this.#options, this.#nameless))
+      this.skipped++;
+  }
+}

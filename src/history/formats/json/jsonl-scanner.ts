@@ -1,0 +1,249 @@
+import type { Buffer } from 'node:buffer';
+
+import { ByteStrings } from './byte-strings.ts';
+import { normalTransaction } from '../event-record.ts';
+import type { HistoryBuilder } from '../../history-builder.ts';
+import { JsonParser } from './json-parser.ts';
+import {
+  END,
+  ERROR,
+  INVOKE,
+  KEY,
+  LineShapes,
+  PROCESS,
+  TIME,
+  VALUE,
+  WORD,
+  type Piece,
+} from './line-shapes.ts';
+import { TransactionScanner, UNKNOWN } from './transaction-scanner.ts';
+import { valueEnd } from './value-end.ts';
+import { ABSENT, NULL_VALUE, type ValueTable } from '../../value-table.ts';
+
+const QUOTE = 0x22;
+const MINUS = 0x2d;
+const ZERO = 0x30;
+const NINE = 0x39;
+const BRACKET = 0x5b;
+/** Scanned lines begin with the event's brace. */
+const EVENT_COLUMN = 1;
+/** Integers longer than this many digits are left to the parser, which keeps them exact. */
+const LONGEST_INTEGER = 15;
+/** So many digits fit into a small integer, with which processors are faster. */
+const SMALL_DIGITS = 9;
+const SMALL_PROCESSES = 4096;
+/** Longer lists are seldom the same twice: remembering them would cost more than it saves. */
+const LONGEST_COMPOSITE = 64;
+const NOT_OURS: readonly string[] = ['nemesis', ':nemesis'];
+
+/**
+ * Records lines straight from their bytes, as far as they have the shape of lines that came before. Anything else is left,
+ * untouched, to the parser.
+ */
+export class JsonlScanner {
+  /** Lines that were read so far; whoever reads one in its place counts it. */
+  line = 0;
+  readonly #builder: HistoryBuilder;
+  readonly #shapes = new LineShapes();
+  readonly #processes = new Int32Array(SMALL_PROCESSES).fill(-1);
+  readonly #processNames: ByteStrings;
+  readonly #composites: ByteStrings;
+  readonly #transactions: TransactionScanner;
+  #at = 0;
+  /** Whether the line's value was scanned as a transaction. */
+  #isPacked = false;
+  /** What the line says went wrong. */
+  #error: string | undefined;
+
+  constructor(builder: HistoryBuilder) {
+    this.#builder = builder;
+    this.#processNames = new ByteStrings((name) =>
+      NOT_OURS.includes(name) ? UNKNOWN : builder.processIndex(name),
+    );
+    this.#composites = new ByteStrings((text) => codeOfJson(text, builder.values));
+    this.#transactions = new TransactionScanner(builder.values);
+  }
+
+  /** Takes the shape of a line that {@link scan} did not know; the newline belongs to it. */
+  learn(line: Buffer): void {
+    this.#shapes.learn(line);
+  }
+
+  /**
+   * Records the lines in `bytes[start, end)`, of which each has its newline. Returns where the first one begins that is not
+   * recorded.
+   */
+  scan(bytes: Buffer, start: number, end: number): number {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    const { values } = this.#builder;
+    for (let begin = start; begin < end; begin = this.#at) {
+      this.#at = begin;
+      let pieces = this.#shapes.first;
+      let process = UNKNOWN;
+      let key = ABSENT;
+      let value = ABSENT;
+      let time = NaN;
+      this.#error = undefined;
+      this.#isPacked = false;
+      for (;;) {
+        const piece = pieceAt(bytes, view, this.#at, end, pieces);
+        if (piece === undefined) return begin;
+        this.#at += piece.text.length;
+        const { next } = piece;
+        if (next === END) {
+          if (!this.#record(piece, process, key, value, time)) return begin;
+          break;
+        }
+        pieces = piece.after;
+        const c = bytes[this.#at]!;
+        if (c <= NINE && next !== ERROR && c !== QUOTE) {
+          const integer = this.#integer(bytes);
+          if (Number.isNaN(integer)) return begin;
+          if (next === TIME) time = integer;
+          else if (next === VALUE) value = values.intern(integer);
+          else if (next === KEY) key = values.intern(integer);
+          else if (next === PROCESS) process = this.#processOf(integer);
+        } else {
+          const code = this.#code(bytes, c, next);
+          if (code === UNKNOWN) return begin;
+          if (next === VALUE) value = code;
+          else if (next === KEY) key = code;
+          else if (next === PROCESS) process = code;
+        }
+      }
+    }
+    return end;
+  }
+
+  #record(piece: Piece, process: number, key: number, written: number, time: number): boolean {
+    const value = this.#valueFor(piece, written);
+    if (process === UNKNOWN || value === UNKNOWN) return false;
+    const line = this.line + 1;
+    const builder = this.#builder;
+    const { type } = piece;
+    if (piece.f < 0) piece.f = builder.functionIndex(piece.name);
+    if (type === INVOKE) {
+      if (!builder.isFree(process)) return false; // what the slow path says, or allows
+      builder.invokeIndexed(process, piece.f, key, value, time, line, EVENT_COLUMN);
+      this.line = line;
+      return true;
+    }
+    if (builder.openFunctionIndex(process) !== piece.f) return false;
+    const index = builder.completeIndexed(process, type, value, time, line, EVENT_COLUMN);
+    if (this.#error !== undefined) builder.explain(index, this.#error);
+    this.line = line;
+    return true;
+  }
+
+  /** Only in a `txn` do micro-operations get their short names, and a line may say its function last. */
+  #valueFor({ isTransaction }: Piece, code: number): number {
+    if (this.#isPacked) return isTransaction || !this.#transactions.isRenamed ? code : UNKNOWN;
+    if (!isTransaction) return code;
+    const { values } = this.#builder;
+    const value = values.decode(code);
+    const normal = normalTransaction(value);
+    return normal === value ? code : values.intern(normal);
+  }
+
+  /** The integer that begins here; NaN for what is none, or has to be kept exact. */
+  #integer(bytes: Buffer): number {
+    let at = this.#at;
+    const isNegative = bytes[at] === MINUS;
+    if (isNegative) at++;
+    const first = at;
+    let small = 0;
+    let digit = bytes[at]! - ZERO;
+    for (; digit >= 0 && digit <= 9 && at - first < SMALL_DIGITS; digit = bytes[++at]! - ZERO)
+      small = small * 10 + digit;
+    let integer = small;
+    for (; digit >= 0 && digit <= 9; digit = bytes[++at]! - ZERO) integer = integer * 10 + digit;
+    const digits = at - first;
+    if (digits === 0 || digits > LONGEST_INTEGER) return NaN;
+    // No JSON, or minus zero.
+    if (bytes[first] === ZERO && (digits > 1 || isNegative)) return NaN;
+    this.#at = at;
+    return isNegative ? -integer : integer;
+  }
+
+  /** The number of a process or the code of a value that is no integer; {@link UNKNOWN}: the parser has to look at it. */
+  #code(bytes: Buffer, first: number, meant: number): number {
+    const at = this.#at;
+    if (
+      first === 0x6e &&
+      bytes[at + 1] === 0x75 &&
+      bytes[at + 2] === 0x6c &&
+      bytes[at + 3] === 0x6c
+    ) {
+      this.#at = at + 4;
+      return meant === PROCESS ? UNKNOWN : NULL_VALUE;
+    }
+    if (first === BRACKET && meant === VALUE) {
+      const code = this.#transactions.scan(bytes, at);
+      this.#isPacked = code !== UNKNOWN;
+      this.#at = this.#transactions.end;
+      if (this.#isPacked) return code;
+    }
+    const end = valueEnd(bytes, at);
+    if (end < 0) return UNKNOWN;
+    this.#at = end;
+    if (first === QUOTE) {
+      if (meant === PROCESS) return this.#processNames.code(bytes, at + 1, end - 1);
+      if (meant === ERROR) this.#error = bytes.toString('utf8', at + 1, end - 1);
+      // A date is a time, too.
+      if (meant === TIME) return UNKNOWN;
+      return meant === VALUE || meant === KEY
+        ? this.#builder.values.internBytes(bytes, at + 1, end - 1)
+        : NULL_VALUE;
+    }
+    if (meant === PROCESS || meant === TIME || meant === ERROR) return UNKNOWN;
+    return end - at > LONGEST_COMPOSITE
+      ? codeOfJson(bytes.toString('utf8', at, end), this.#builder.values)
+      : this.#composites.code(bytes, at, end);
+  }
+
+  #processOf(name: number): number {
+    if (name < 0) return UNKNOWN;
+    if (name >= SMALL_PROCESSES) return this.#builder.processIndex(name);
+    let process = this.#processes[name]!;
+    if (process < 0) {
+      process = this.#builder.processIndex(name);
+      this.#processes[name] = process;
+    }
+    return process;
+  }
+}
+
+/** The code of a value by its text, as the parser reads it within its event. */
+function codeOfJson(text: string, values: ValueTable): number {
+  try {
+    const event = new JsonParser(`{"value":${text}}`, undefined, 1).parse();
+    return values.intern((event as { readonly value: unknown }).value);
+  } catch {
+    return UNKNOWN; // the parser says what is wrong, and where
+  }
+}
+
+/** Which of these pieces stands at a place; the line that it belongs to ends before `end`. */
+function pieceAt(
+  bytes: Buffer,
+  view: DataView,
+  at: number,
+  end: number,
+  pieces: readonly Piece[],
+): Piece | undefined {
+  for (let candidate = 0; candidate < pieces.length; candidate++) {
+    const piece = pieces[candidate]!;
+    const { words, text } = piece;
+    if (at + text.length > end) continue;
+    const last = words.length - 1;
+    let i = 0;
+    if (last < 0) {
+      while (i < text.length && bytes[at + i] === text[i]) i++;
+      if (i === text.length) return piece;
+      continue;
+    }
+    while (i < last && view.getFloat64(at + i * WORD, true) === words[i]) i++;
+    if (i === last && view.getFloat64(at + text.length - WORD, true) === words[last]) return piece;
+  }
+  return undefined;
+}

@@ -1,0 +1,311 @@
+import type { Buffer } from 'node:buffer';
+import { canonicalJson } from '../canonical-json.ts';
+import { beginsAsTable, CsvRows } from './csv/csv-rows.ts';
+import { etcdTransaction, isEtcdRequest } from './etcd-operations.ts';
+import { OWNED, recordEvent, type EventOptions } from './event-record.ts';
+import type { Dialect } from '../history.ts';
+import type { HistoryBuilder } from '../history-builder.ts';
+import { HistoryError } from '../history-error.ts';
+import { JsonElements } from './json/json-elements.ts';
+import { lowerName, withLowerNames } from './json/json-event.ts';
+import { JsonParser } from './json/json-parser.ts';
+import { momentOf as timeOf, nanosecondsOf } from './moment.ts';
+import { compareNumerics, toNumeric, type Numeric } from '../numeric.ts';
+import type { PorcupineOperation, PorcupineRequest } from './porcupine-operation.ts';
+import type { EventTimes } from './positions-by-time.ts';
+import { RowReader } from './csv/row-reader.ts';
+import { isObject, isTimedOperation, momentNames, type Fields } from './timed-operation.ts';
+
+/** Go's largest int64, or what is left of it after a program that has only doubles: the return never came. */
+const NEVER_RETURNS = 9223372036854775000n;
+
+const STRUCT_FIELDS: readonly string[] = [
+  'clientid',
+  'input',
+  'call',
+  'output',
+  'return',
+  'metadata',
+];
+
+/**
+ * Reads operations as Porcupine's Go struct has them in JSON (`ClientId`, `Input`, `Call`, `Output`, `Return`): in an object's
+ * `operations`, as an array, or one after the other; also with fields that say the same (`isTimedOperation`). Calls come before returns of the same moment (Porcupine, checker.go,
+ * `byTime`).
+ */
+export class PorcupineJsonReader {
+  skipped = 0;
+  /** When operations began and ended, for the builder: ranks of their moments. */
+  times: EventTimes | undefined;
+  readonly notes: string[] = [];
+  /** What the operations themselves say of the state before them. */
+  dialect: Partial<Dialect> = {};
+  readonly #builder: HistoryBuilder;
+  readonly #options: EventOptions;
+  #elements: JsonElements | CsvRows | undefined;
+  readonly #operations: PorcupineOperation[] = [];
+  readonly #rows = new RowReader();
+  /** Whether the first operation has dates for times. Dates and numbers cannot be compared. */
+  #hasDates: boolean | undefined;
+
+  constructor(builder: HistoryBuilder, options: EventOptions) {
+    this.#builder = builder;
+    this.#options = options;
+  }
+
+  get line(): number {
+    return this.#elements?.line ?? 1;
+  }
+
+  push(chunk: Buffer): void {
+    const text = chunk.toString('utf8');
+    this.#elements ??= this.#elementsOf(text);
+    this.#elements.push(text);
+  }
+
+  end(): void {
+    this.#elements?.end();
+    this.notes.push(...this.#rows.finish());
+    if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
+    const operations = singleKeys(this.#operations);
+    // Equal calls keep the order of the file.
+    operations.sort((a, b) => compareNumerics(a.call, b.call));
+    const overlapping = clientsThatOverlap(operations);
+    if (overlapping.size > 0)
+      this.notes.push(
+        `Client ${nameOf([...overlapping][0])}${overlapping.size > 1 ? ` and ${overlapping.size - 1} more` : ''} had several operations open at once: each counts as a client of its own.`,
+      );
+    operations.forEach((operation, index) => {
+      const alone = overlapping.has(operation.client) && !OWNED.includes(operation.f as string);
+      this.#record(operation, alone ? `${nameOf(operation.client)}/${index}` : operation.client);
+    });
+    this.times = ranksOf(operations);
+  }
+
+  /** Operations are JSON objects, or rows of a table. */
+  #elementsOf(start: string): JsonElements | CsvRows {
+    const { file } = this.#options;
+    if (!/^\s*[[{]/.test(start) && beginsAsTable(start)) {
+      const rows = new CsvRows(file, (row, { line, column }) => {
+        this.#operation(row, line, column, (name) => rows.spelled(name));
+      });
+      return rows;
+    }
+    return new JsonElements(file, ({ text, line, column }) => {
+      const parsed = plainJson(text) ?? new JsonParser(text, file, line, column).parse();
+      const spelled = (name: string): string =>
+        Object.keys(parsed as Fields).find((own) => lowerName(own) === name) ?? name;
+      this.#operation(withLowerNames(parsed as Fields), line, column, spelled);
+    });
+  }
+
+  /** `spelled` gives a field's name as the file has it. */
+  #operation(named: Fields, line: number, column: number, spelled: (name: string) => string): void {
+    const place = { file: this.#options.file, line, column };
+    const fields = isTimedOperation(named) ? this.#rows.convert(named, place, spelled) : named;
+    if (fields === named) this.#rows.noteIgnored(named, STRUCT_FIELDS, spelled);
+    const refuse = (problem: string, expected: string): never => {
+      const fix = 'Write it as `splitbrain export --format porcupine` does.';
+      throw new HistoryError(place, problem, expected, fix);
+    };
+    const name = `operation ${this.#operations.length + this.skipped}`;
+    if ('operations' in fields) refuse('no operations', '"operations": [...]');
+    const call = this.#parseTime(fields['call']);
+    const returns =
+      (fields['return'] ?? '') === '' ? Infinity : returnOf(this.#parseTime(fields['return']));
+    if (call === undefined || returns === undefined || compareNumerics(call, returns) > 0) {
+      const [first, last] = momentNames(named);
+      const [begin, end] = [spelled(first), spelled(last)];
+      const isBackward = call !== undefined && returns !== undefined;
+      throw new HistoryError(
+        place,
+        `${name} ${isBackward ? 'ends before it begins' : 'does not say when it was'}: "${begin}" is ${shown(fields['call'])}, "${end}" is ${shown(fields['return'])}`,
+        'numbers in one unit, or dates, the end not before the beginning',
+        isBackward
+          ? 'Take both times from one clock: one process, or one machine.'
+          : `Write both in the same way; an operation without an answer has no "${end}".`,
+      );
+    }
+    const request = isEtcdRequest(fields['input'])
+      ? etcdTransaction(fields['input'], fields['output'], place)
+      : plainRequest(fields, name, refuse);
+    if (request === null) {
+      this.skipped++;
+      return;
+    }
+    if (isGoStruct(fields['input'])) this.dialect = { initial: '' };
+    const metadata = (fields['metadata'] ?? {}) as Fields;
+    const timeUs = (name: string): number =>
+      typeof metadata[name] === 'number' ? metadata[name] : NaN;
+    // Field by field: a copy by `...` would get a hidden class of its own each time.
+    this.#operations.push({
+      f: request.f,
+      key: request.key,
+      input: request.input,
+      output: request.output,
+      status: returns === Infinity ? 'info' : request.status,
+      error: request.error,
+      client: metadata['process'] ?? fields['clientid'] ?? 0,
+      call,
+      return: returns,
+      written: [fields['call'], fields['return']],
+      callUs: timeUs('callUs'),
+      returnUs: timeUs('returnUs'),
+      line,
+      column,
+    });
+  }
+
+  /** JSON made by other languages writes an int64 as text, and some programs write dates. Undefined: not a time like the others. */
+  #parseTime(value: unknown): Numeric | undefined {
+    const number = toNumeric(value);
+    if (number !== undefined && returnOf(number) === Infinity) return number;
+    this.#hasDates ??= number === undefined;
+    if (!this.#hasDates) return number;
+    const date = number === undefined ? timeOf(value) : undefined;
+    return date === undefined ? undefined : nanosecondsOf(date);
+  }
+
+  #record(operation: PorcupineOperation, process: unknown): void {
+    const { f, key, input, output, status, error, callUs, returnUs, line, column } = operation;
+    const record = (type: unknown, value: unknown, timeUs: number, error: unknown): void => {
+      const event = { process, type, f, key, value, timeUs, error, line, column };
+      recordEvent(this.#builder, event, this.#options);
+    };
+    record('invoke', input, callUs, undefined);
+    record(status, output, returnUs, error);
+  }
+}
+
+/** Digits that a double may not hold. */
+const LONG_NUMBER = /\d{16}|[\d.]{18}/;
+
+/** What the engine's own parser reads as {@link JsonParser} does, in a fraction of its time; undefined: that one has to look. */
+function plainJson(text: string): unknown {
+  if (LONG_NUMBER.test(text)) return undefined;
+  try {
+    return JSON.parse(text) as unknown;
+  } catch {
+    return undefined;
+  }
+}
+
+function plainRequest(
+  fields: Fields,
+  operation: string,
+  refuse: (problem: string, expected: string) => never,
+): PorcupineRequest {
+  const input = isObject(fields['input']) ? knownNames(fields['input']) : {};
+  const code = input['f'] ?? input['op'];
+  const f = typeof code === 'number' && 'key' in input ? STORE_CODES[code] : code;
+  if (typeof f !== 'string')
+    refuse(
+      `${operation} has the Input ${shown(fields['input'])}`,
+      'its name in "f": {"f": "read", "key": "x"}',
+    );
+  // A program's own answers: the plain value, or null for a change that answers nothing.
+  const answer = fields['output'];
+  const output = isObject(answer) ? knownNames(answer) : { value: answer ?? undefined };
+  const names = Object.keys(output);
+  if (input['value'] === undefined && names.length > 0 && !names.some((name) => ANSWER.has(name)))
+    refuse(`${operation} has the Output ${shown(answer)}`, '{"status": "ok", "value": 1}');
+  return {
+    f,
+    key: input['key'],
+    input: isGoStruct(fields['input']) && /^get$/i.test(f) ? undefined : input['value'],
+    output: output['value'],
+    status: output['status'] ?? 'ok',
+    error: output['error'] ?? undefined,
+  };
+}
+
+/** The operations of Porcupine's own key-value model, by number: `KvInput` in the labs of MIT 6.5840 and all that copied it. */
+const STORE_CODES: readonly string[] = ['get', 'put', 'append'];
+
+/** A Go struct of a store that holds strings: it has all its fields, and a key that was never put reads as "". */
+function isGoStruct(input: unknown): boolean {
+  return isObject(input) && 'Key' in input && typeof input['Value'] === 'string';
+}
+
+/** What an Output may say; one with none of these says something that is not understood. */
+const ANSWER: ReadonlySet<string> = new Set(['value', 'status', 'error']);
+
+function knownNames(fields: Fields): Fields {
+  return 'f' in fields || 'status' in fields || 'value' in fields ? fields : withLowerNames(fields);
+}
+
+function returnOf(time: Numeric | undefined): Numeric | undefined {
+  return time !== undefined && compareNumerics(time, NEVER_RETURNS) >= 0 ? Infinity : time;
+}
+
+function shown(value: unknown): string {
+  return value === undefined ? 'missing' : canonicalJson(value);
+}
+
+function nameOf(client: unknown): string {
+  return typeof client === 'number' ? `c${client}` : String(client);
+}
+
+/** etcd's transactions of one key each are what a key-value store does: put and get. */
+function singleKeys(operations: readonly PorcupineOperation[]): PorcupineOperation[] {
+  const microsOf = (value: unknown): readonly (readonly unknown[])[] =>
+    Array.isArray(value) ? (value as readonly (readonly unknown[])[]) : [];
+  const isSingle = ({ f, input, output }: PorcupineOperation): boolean =>
+    f === 'txn' && microsOf(input).length === 1 && microsOf(output).length <= 1;
+  if (!operations.every(isSingle)) return [...operations];
+  return operations.map((operation): PorcupineOperation => {
+    const [kind, key, value] = microsOf(operation.input)[0]!;
+    const found = microsOf(operation.output)[0]?.[2];
+    return kind === 'w'
+      ? { ...operation, f: 'put', key, input: value, output: undefined }
+      : { ...operation, f: 'get', key, input: undefined, output: found };
+  });
+}
+
+/**
+ * Clients with two operations at once. Porcupine allows it (`ClientId` is only for its pictures), so such a number says nothing
+ * about order.
+ */
+function clientsThatOverlap(byCall: readonly PorcupineOperation[]): ReadonlySet<unknown> {
+  const until = new Map<unknown, Numeric>();
+  const overlapping = new Set<unknown>();
+  for (const { client, call, return: returns, status } of byCall) {
+    const last = until.get(client);
+    if (last !== undefined && compareNumerics(call, last) < 0) overlapping.add(client);
+    // Whoever gave up waiting goes on.
+    if (status !== 'info' && (last === undefined || compareNumerics(returns, last) > 0))
+      until.set(client, returns);
+  }
+  return overlapping;
+}
+
+/** Two an operation; numbers where none is too big for one. */
+function momentsOf(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
+  const isPlain = operations.every(
+    (operation) => typeof operation.call === 'number' && typeof operation.return === 'number',
+  );
+  const moments: ArrayLike<Numeric> & Record<number, Numeric> = isPlain
+    ? new Float64Array(2 * operations.length)
+    : [];
+  operations.forEach((operation, index) => {
+    moments[2 * index] = operation.call;
+    moments[2 * index + 1] = operation.return;
+  });
+  return moments;
+}
+
+function ranksOf(operations: readonly PorcupineOperation[]): EventTimes {
+  const n = operations.length;
+  const moments = momentsOf(operations);
+  const order = Uint32Array.from({ length: 2 * n }, (_, event) => event).sort(
+    (a, b) => compareNumerics(moments[a]!, moments[b]!) || a - b,
+  );
+  const written = operations.flatMap((operation) => operation.written);
+  const times = { invoke: new Float64Array(n), complete: new Float64Array(n), written };
+  let rank = 0;
+  order.forEach((event, index) => {
+    if (index > 0 && compareNumerics(moments[order[index - 1]!]!, moments[event]!) < 0) rank++;
+    (event & 1 ? times.complete : times.invoke)[event >> 1] = rank;
+  });
+  return times;
+}

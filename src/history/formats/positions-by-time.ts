@@ -1,0 +1,137 @@
+import { HistoryError } from '../history-error.ts';
+import { INFO, NEVER } from '../history.ts';
+import type { HistoryColumns } from '../history.ts';
+
+/** When operations began and ended, in any one unit; `rest` adds to them what a double leaves out (see `Moment`). */
+export interface EventTimes {
+  readonly invoke: Float64Array;
+  readonly complete: Float64Array;
+  /** By event: twice the operation's index, plus 1 for its end. */
+  readonly rest?: Float64Array | undefined;
+  /** By event, as the file has them, for people: a number in whatever unit, or a date. */
+  readonly written?: readonly unknown[] | undefined;
+}
+
+/**
+ * The same columns with positions taken from the events' own times.
+ * @throws HistoryError for an event without time, and an operation that ends before it began.
+ */
+export function positionsByTime(
+  columns: HistoryColumns,
+  rest: Float64Array | undefined,
+): HistoryColumns {
+  const times = { invoke: columns.invokeTimeUs, complete: columns.completeTimeUs, rest };
+  const { invokeLine, completeLine, file, status } = columns;
+  const refuse = (line: number, problem: string, expected: string, fix: string): never => {
+    throw new HistoryError({ file, line: line || undefined }, problem, expected, fix);
+  };
+  const missing = 'Give every event a time, or order by line (the default).';
+  const expected =
+    'a "time" on every line: a number in one unit, or a date like 2024-05-01T12:00:00Z';
+  for (let i = 0; i < columns.invoke.length; i++) {
+    if (Number.isNaN(times.invoke[i]))
+      refuse(invokeLine[i]!, 'an invocation without time', expected, missing);
+    if (status[i] === INFO) continue;
+    if (Number.isNaN(times.complete[i]))
+      refuse(completeLine[i]!, 'a completion without time', expected, missing);
+    if (compareTimes(times, 2 * i, 2 * i + 1) > 0)
+      refuse(
+        completeLine[i]!,
+        'an operation completes before its invocation',
+        'completion time >= invocation time',
+        'Order by line instead, or correct the clock that wrote this history.',
+      );
+  }
+  return arranged(columns, times);
+}
+
+/**
+ * The same columns with positions by `times`. At equal times invocations come before completions, so that operations which
+ * touch at one instant count as concurrent (closed intervals). One process' own operations keep their order all the same,
+ * as far as one total order can say both: for one process an instant.
+ */
+export function arranged(columns: HistoryColumns, times: EventTimes): HistoryColumns {
+  const n = columns.invoke.length;
+  const events: number[] = [];
+  for (let i = 0; i < n; i++) {
+    events.push(2 * i);
+    if (columns.status[i] !== INFO) events.push(2 * i + 1);
+  }
+  events.sort((a, b) => compareTimes(times, a, b) || (a & 1) - (b & 1) || a - b);
+  keepOwnOrder(events, columns, times);
+  const order = events.filter((event) => (event & 1) === 0).map((event) => event >> 1);
+  const invoke = new Int32Array(n);
+  const complete = new Int32Array(n).fill(NEVER);
+  events.forEach((event, position) => {
+    if (event & 1) complete[event >> 1] = position;
+    else invoke[event >> 1] = position;
+  });
+  const take = <A extends Int32Array | Uint16Array | Uint8Array | Float64Array>(array: A): A => {
+    const moved = array.slice() as A;
+    order.forEach((from, to) => (moved[to] = array[from]!));
+    return moved;
+  };
+  return {
+    ...columns,
+    process: take(columns.process),
+    f: take(columns.f),
+    key: take(columns.key),
+    input: take(columns.input),
+    output: take(columns.output),
+    status: take(columns.status),
+    error: take(columns.error),
+    invoke: take(invoke),
+    complete: take(complete),
+    invokeTimeUs: take(columns.invokeTimeUs),
+    completeTimeUs: take(columns.completeTimeUs),
+    timeRestUs:
+      columns.timeRestUs === undefined
+        ? undefined
+        : Float64Array.from({ length: 2 * n }, (_, event) => {
+            const from = order[event >> 1]!;
+            return columns.timeRestUs![2 * from + (event & 1)] ?? 0;
+          }),
+    final: columns.final === undefined ? undefined : take(columns.final),
+    place: columns.place === undefined ? undefined : take(columns.place),
+    writtenTimes:
+      times.written === undefined
+        ? undefined
+        : order.flatMap((from) => [times.written![2 * from], times.written![2 * from + 1]]),
+    invokeLine: take(columns.invokeLine),
+    completeLine: take(columns.completeLine),
+  };
+}
+
+function compareTimes({ invoke, complete, rest }: EventTimes, a: number, b: number): number {
+  const x = (a & 1 ? complete : invoke)[a >> 1]!;
+  const y = (b & 1 ? complete : invoke)[b >> 1]!;
+  if (x !== y) return x < y ? -1 : 1;
+  return rest === undefined ? 0 : rest[a]! - rest[b]!;
+}
+
+function keepOwnOrder(events: number[], { process }: HistoryColumns, times: EventTimes): void {
+  for (let from = 0, to = 1; from < events.length; from = to, to++) {
+    while (to < events.length && compareTimes(times, events[from]!, events[to]!) === 0) to++;
+    if (to - from < 2) continue;
+    const instant = events.slice(from, to);
+    const own = touching(instant, process);
+    if (own === undefined) continue;
+    const isOwn = (event: number): boolean => process[event >> 1] === own;
+    const others = instant.filter((event) => !isOwn(event));
+    const inOrder = [
+      ...others.filter((event) => (event & 1) === 0),
+      ...instant.filter(isOwn).sort((a, b) => a - b),
+      ...others.filter((event) => (event & 1) === 1),
+    ];
+    inOrder.forEach((event, index) => (events[from + index] = event));
+  }
+}
+
+/** The first process that ends one operation and begins another in these events of one instant. */
+function touching(instant: readonly number[], process: Int32Array): number | undefined {
+  const began = new Map<number, number>();
+  for (const event of instant)
+    if ((event & 1) === 0) began.set(process[event >> 1]!, event);
+    else if ((began.get(process[event >> 1]!) ?? -1) > event) return process[event >> 1];
+  return undefined;
+}

@@ -1,0 +1,269 @@
+import { Buffer } from 'node:buffer';
+import { statSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { createGunzip, gunzipSync } from 'node:zlib';
+import { isGzip } from '../../util/text/decode-text.ts';
+import { NotText, TextStream } from '../../util/text/text-stream.ts';
+import { detectFormat } from './detect-format.ts';
+import type { HistoryFormat } from './detect-format.ts';
+import { EdnReader } from './edn/edn-reader.ts';
+import type { EventOptions } from './event-record.ts';
+import { HistoryBuilder } from '../history-builder.ts';
+import { HistoryError } from '../history-error.ts';
+import type { Dialect, History } from '../history.ts';
+import { JepsenTextReader } from './jepsen-text-reader.ts';
+import { JsonReader } from './json/json-reader.ts';
+import { JsonlReader } from './json/jsonl-reader.ts';
+import { PorcupineJsonReader } from './porcupine-json-reader.ts';
+import { saidDialect } from './said-dialect.ts';
+import type { EventTimes } from './positions-by-time.ts';
+
+export interface ReadOptions {
+  /** Default `auto`: told by the first bytes. */
+  readonly format?: HistoryFormat | 'auto' | undefined;
+  /** The name that errors give; {@link readHistory} takes the path. */
+  readonly file?: string | undefined;
+  /** Values are `[key, value]` pairs of independent objects (jepsen.independent). */
+  readonly independent?: boolean | undefined;
+  /** Real-time order by line (default) or by the time of each event. */
+  readonly order?: 'line' | 'time' | undefined;
+  /** Overrides what the format implies. */
+  readonly dialect?: Partial<Dialect> | undefined;
+  /** Aborted: a file is read no further. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface ReadResult {
+  readonly history: History;
+  readonly format: HistoryFormat;
+  /** Events and lines that are no client's operation (nemesis, other loggers). */
+  readonly skipped: number;
+  /** What was taken for granted to read it, in sentences: a verdict depends on it. */
+  readonly notes: readonly string[];
+}
+
+const DIALECTS: Readonly<Record<HistoryFormat, Dialect>> = {
+  jsonl: { initial: null, nilRead: 'value', casFail: 'compare-if-said' },
+  json: { initial: null, nilRead: 'value', casFail: 'compare-if-said' },
+  edn: { initial: null, nilRead: 'unknown', casFail: 'no-effect' },
+  'jepsen-text': { initial: null, nilRead: 'unknown', casFail: 'no-effect' },
+  porcupine: { initial: null, nilRead: 'value', casFail: 'compare-failed' },
+  'porcupine-json': { initial: null, nilRead: 'value', casFail: 'compare-if-said' },
+  kv: { initial: '', nilRead: 'value', casFail: 'compare-failed' },
+};
+
+const CHUNK_BYTES = 1 << 18;
+/** As many bytes are looked at to tell the format. */
+const DETECTION_BYTES = 1 << 16;
+const SAID_BYTES = 1 << 10;
+const SPARE = 1.1;
+const MOST_EXPECTED = 1 << 24;
+
+interface FormatReader {
+  skipped: number;
+  /** The line of the next byte. */
+  readonly line: number;
+  push(chunk: Buffer): void;
+  end(): void;
+  /** When operations began and ended, where the format says more than the order of its events. */
+  readonly times?: EventTimes | undefined;
+  readonly notes?: readonly string[];
+  /** What the operations themselves say of how they are meant. */
+  readonly dialect?: Partial<Dialect>;
+}
+
+type ReaderClass = new (builder: HistoryBuilder, options: EventOptions) => FormatReader;
+
+const READERS: Readonly<Record<HistoryFormat, ReaderClass>> = {
+  jsonl: JsonlReader,
+  json: JsonReader,
+  edn: EdnReader,
+  'jepsen-text': JepsenTextReader,
+  porcupine: JepsenTextReader,
+  'porcupine-json': PorcupineJsonReader,
+  kv: EdnReader,
+};
+
+/**
+ * Reads a history file of any supported format, gzipped or not, in one pass over its chunks.
+ * @throws HistoryError naming file, line and column when it is not a history.
+ */
+export async function readHistory(path: string, options: ReadOptions = {}): Promise<ReadResult> {
+  const named = { ...options, file: options.file ?? path };
+  const reading = new Reading(named);
+  try {
+    // Read once, from the beginning on: a pipe cannot be looked into first.
+    const chunks = chunksOf(path, options.signal);
+    const first = await chunks.next();
+    if (first.done === true) return reading.finish();
+    if (isGzip(first.value)) {
+      const packed = Readable.from(copiesOf(first.value, chunks));
+      await pipeline(packed, createGunzip({ chunkSize: CHUNK_BYTES }), async (plain) => {
+        for await (const chunk of plain) reading.push(chunk as Buffer);
+      });
+    } else {
+      reading.push(first.value);
+      reading.expect(statSync(path).size);
+      for await (const chunk of chunks) reading.push(chunk);
+    }
+    return reading.finish();
+  } catch (error) {
+    throw explained(error, named.file);
+  }
+}
+
+/** Reads a history from memory; `text` may be the bytes of a file, gzipped or not. Errors as {@link readHistory}. */
+export function parseHistory(text: string | Uint8Array, options: ReadOptions = {}): ReadResult {
+  const reading = new Reading(options);
+  const bytes = typeof text === 'string' ? Buffer.from(text) : Buffer.from(text);
+  try {
+    reading.push(isGzip(bytes) ? gunzipSync(bytes) : bytes);
+    return reading.finish();
+  } catch (error) {
+    throw explained(error, options.file);
+  }
+}
+
+class Reading {
+  readonly #options: ReadOptions;
+  readonly #builder: HistoryBuilder;
+  #bytes = 0;
+  #head: Buffer = Buffer.alloc(0);
+  #reader: FormatReader | undefined;
+  #text: TextStream | undefined;
+  #format: HistoryFormat = 'jsonl';
+  /** What the file itself says of how it is meant. */
+  #said: Partial<Dialect> = {};
+
+  constructor(options: ReadOptions) {
+    this.#options = options;
+    this.#builder = new HistoryBuilder(options.file);
+  }
+
+  push(chunk: Buffer): void {
+    this.#bytes += chunk.length;
+    if (this.#reader !== undefined) {
+      this.#feed(this.#reader, (text) => text.write(chunk));
+      return;
+    }
+    this.#head = Buffer.concat([this.#head, chunk]);
+    if (this.#head.length >= DETECTION_BYTES) this.#start();
+  }
+
+  /** Makes room for what a file of so many bytes will hold, if it goes on as it began. */
+  expect(bytes: number): void {
+    const operations = (this.#builder.length * bytes) / this.#bytes;
+    this.#builder.reserve(Math.min(Math.ceil(operations * SPARE), MOST_EXPECTED));
+  }
+
+  finish(): ReadResult {
+    const reader = this.#reader ?? this.#start();
+    this.#feed(reader, (text) => text.end());
+    reader.end();
+    if (this.#builder.length === 0)
+      throw new HistoryError(
+        { file: this.#options.file },
+        'a history without operations',
+        'at least one invocation',
+        'Nothing was judged: is it the right file, and did the recording client run?',
+      );
+    const dialect = {
+      ...DIALECTS[this.#format],
+      ...reader.dialect,
+      ...this.#said,
+      ...this.#options.dialect,
+    };
+    const order = this.#options.order ?? 'line';
+    const times = reader.times === undefined ? {} : { times: reader.times };
+    const history = this.#builder.build({ dialect, order, ...times, isLast: true });
+    return {
+      history,
+      format: this.#format,
+      skipped: reader.skipped,
+      notes: [...this.#builder.assumptions.sentences(), ...(reader.notes ?? [])],
+    };
+  }
+
+  #start(): FormatReader {
+    const asked = this.#options.format ?? 'auto';
+    const { text: head, wrong } = this.#decodeHead();
+    this.#format = asked === 'auto' ? detectFormat(head, this.#options.file) : asked;
+    if (this.#format === 'edn') this.#said = saidDialect(head.toString('utf8', 0, SAID_BYTES));
+    this.#reader = new READERS[this.#format](this.#builder, { ...this.#options, assume: true });
+    this.#reader.push(head);
+    if (wrong !== undefined) throw this.#notText(wrong, this.#reader.line);
+    return this.#reader;
+  }
+
+  /** The first bytes as text; what is wrong in them is told after what comes before it was read. */
+  #decodeHead(): { text: Buffer; wrong?: NotText } {
+    try {
+      this.#text = new TextStream(this.#head);
+      return { text: this.#text.write(this.#head) };
+    } catch (error) {
+      if (!(error instanceof NotText)) throw error;
+      if (error.before.length === 0) throw this.#notText(error, 1);
+      return { text: error.before, wrong: error };
+    }
+  }
+
+  #feed(reader: FormatReader, next: (text: TextStream) => Buffer): void {
+    let text: Buffer;
+    try {
+      text = next(this.#text!);
+    } catch (error) {
+      if (!(error instanceof NotText)) throw error;
+      reader.push(error.before);
+      throw this.#notText(error, reader.line);
+    }
+    reader.push(text);
+  }
+
+  #notText(error: NotText, line: number): HistoryError {
+    const { problem, expected, fix } = error.at(line);
+    return new HistoryError({ file: this.#options.file, line }, problem, expected, fix);
+  }
+}
+
+/** The bytes of a file, each time in the same memory: what is to last has to be copied. */
+async function* chunksOf(path: string, signal?: AbortSignal): AsyncGenerator<Buffer, void> {
+  const file = await open(path);
+  try {
+    const buffer = Buffer.allocUnsafeSlow(CHUNK_BYTES);
+    for (;;) {
+      signal?.throwIfAborted();
+      const { bytesRead } = await file.read(buffer, 0, buffer.length);
+      if (bytesRead === 0) return;
+      yield buffer.subarray(0, bytesRead);
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+/** For a stream, which asks for the next chunk while it still has the last one. */
+async function* copiesOf(first: Buffer, chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  yield Buffer.from(first);
+  for await (const chunk of chunks) yield Buffer.from(chunk);
+}
+
+function explained(error: unknown, file: string | undefined): unknown {
+  const code = (error as { code?: unknown } | null)?.code;
+  if (code === 'Z_BUF_ERROR' || code === 'Z_DATA_ERROR')
+    return new HistoryError(
+      { file },
+      code === 'Z_BUF_ERROR' ? 'the gzip data end too early' : 'the gzip data are damaged',
+      'a whole gzip file',
+      'Copy or compress the file again: a partly read history is never judged.',
+    );
+  if (code === 'ENOENT' || code === 'EISDIR' || code === 'EACCES')
+    return new HistoryError(
+      { file },
+      code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'a directory' : 'not readable',
+      'a history file',
+      'Check the path.',
+    );
+  return error;
+}

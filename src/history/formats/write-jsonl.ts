@@ -1,0 +1,72 @@
+import { canonicalJson } from '../canonical-json.ts';
+import type { History, Operation } from '../history.ts';
+import { INFO } from '../history.ts';
+
+/** Of a microsecond: clocks tell no more. */
+const FRACTION_DIGITS = 6;
+
+/** The history as JSON lines, in the order of its positions; reading it back gives an equal history. */
+export function writeJsonl(history: History): string {
+  let text = '';
+  for (const line of jsonlLines(history)) text += line;
+  return text;
+}
+
+/** The lines of {@link writeJsonl}, each with its newline: one at a time, so that a large history is never held twice. */
+export function* jsonlLines(history: History): Generator<string, void, undefined> {
+  for (const event of eventsInOrder(history)) {
+    const op = history.operation(event >> 1);
+    const restUs = history.columns.timeRestUs?.[event] ?? 0;
+    yield (event & 1) === 0
+      ? lineOf(op, 'invoke', op.input, timeText(op.invokeTimeUs, restUs), null)
+      : lineOf(op, op.status, op.output, timeText(op.completeTimeUs, restUs), op.error);
+  }
+}
+
+/** Twice the operation's index, plus 1 for a completion. */
+export function eventsInOrder(history: History): Int32Array {
+  const { status, invoke, complete, completeLine, completeTimeUs, error } = history.columns;
+  const events = new Int32Array(2 * history.length);
+  let count = 0;
+  for (let i = 0; i < history.length; i++) {
+    events[count++] = 2 * i;
+    const ended = completeLine[i]! > 0 || error[i] !== 0 || !Number.isNaN(completeTimeUs[i]!);
+    if (status[i] !== INFO || ended) events[count++] = 2 * i + 1;
+  }
+  // An info line binds nothing: it goes to the end, where it cannot be mistaken for the operation's last moment.
+  const at = (event: number): number =>
+    (event & 1) === 0 ? invoke[event >> 1]! : complete[event >> 1]!;
+  return events.subarray(0, count).sort((a, b) => at(a) - at(b) || a - b);
+}
+
+function lineOf(
+  op: Operation,
+  type: string,
+  value: unknown,
+  time: string,
+  error: string | null,
+): string {
+  return (
+    `{"process":${JSON.stringify(op.process)},"type":"${type}","f":${JSON.stringify(op.f)}` +
+    (op.key === undefined ? '' : `,"key":${canonicalJson(op.key)}`) +
+    (value === undefined ? '' : `,"value":${canonicalJson(value)}`) +
+    (time === '' ? '' : `,"time":${time}`) +
+    (op.final === true ? ',"final?":true' : '') +
+    (error === null ? '' : `,"error":${JSON.stringify(error)}`) +
+    '}\n'
+  );
+}
+
+/** A time with all its digits, also those that a double has no room for; '' when there is none. */
+function timeText(us: number, restUs: number): string {
+  if (Number.isNaN(us)) return '';
+  if (restUs === 0) return String(us);
+  if (us < 0) return `-${timeText(-us, -restUs)}`;
+  const below = Math.floor(us);
+  const part = us - below + restUs;
+  const carried = Math.floor(part);
+  const digits = (part - carried).toFixed(FRACTION_DIGITS);
+  // Rounded up to a whole one, the fraction begins with 1.
+  const whole = BigInt(below) + BigInt(carried) + BigInt(digits[0]!);
+  return `${whole}.${digits.slice(2)}`.replace(/\.?0+$/, '');
+}

@@ -1,0 +1,372 @@
+import { KeyValueMachine, StoreClient } from '../key-value/index.ts';
+import type { Caller, ClientRequest } from '../key-value/index.ts';
+import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { BugDefinition, BugSetup } from '../../kit/protocol.ts';
+import { Acceptor, type PaxosRecord } from './acceptor.ts';
+import { Ballots } from './ballots.ts';
+import { KeyValueServer } from './key-value-server.ts';
+import { Learner } from './learner.ts';
+import type { Value } from './value.ts';
+
+/** The classes that a run is made of: the correct ones, or some of the zoo's. */
+interface PaxosClasses {
+  readonly server: typeof KeyValueServer;
+  readonly client: typeof StoreClient;
+}
+
+class ForgetsPromises extends KeyValueServer {
+  protected override redo(record: PaxosRecord): void {
+    if (record.kind !== 'promised') super.redo(record);
+  }
+}
+
+class IgnoresAccepted extends KeyValueServer {
+  protected override valuesToPropose(): ReadonlyMap<number, Value> {
+    return new Map();
+  }
+}
+
+class TakesFirstReported extends KeyValueServer {
+  protected override outranks(): boolean {
+    return false;
+  }
+}
+
+class AcceptsAnything extends Acceptor {
+  override mayAccept(): boolean {
+    return true;
+  }
+}
+
+class AcceptsBelowPromise extends KeyValueServer {
+  protected override createAcceptor(): Acceptor {
+    return new AcceptsAnything();
+  }
+}
+
+class HalfIsEnough extends KeyValueServer {
+  protected override quorum(): number {
+    return this.servers.length >> 1;
+  }
+}
+
+class SharedBallots extends Ballots {
+  override above(ballot: number): number {
+    return ballot + 1;
+  }
+}
+
+class PromisesTwice extends Acceptor {
+  override mayPromise(ballot: number): boolean {
+    return ballot >= this.promised;
+  }
+}
+
+class SharesBallots extends KeyValueServer {
+  protected override createBallots(place: number): Ballots {
+    return new SharedBallots(place, this.servers.length);
+  }
+
+  protected override createAcceptor(): Acceptor {
+    return new PromisesTwice();
+  }
+}
+
+class LeavesGaps extends KeyValueServer {
+  protected override gapValue(): null {
+    return null;
+  }
+}
+
+class SkippingLearner extends Learner {
+  protected override next(): number | null {
+    for (let slot = this.executed + 1; slot < this.chosen.length; slot += 1)
+      if (this.chosen[slot] !== undefined) return slot;
+    return null;
+  }
+}
+
+class SkipsGaps extends KeyValueServer {
+  protected override createLearner(): Learner {
+    return new SkippingLearner(this.createMachine());
+  }
+}
+
+class AnswersAtOnce extends KeyValueServer {
+  protected override proposeCommand(caller: Caller, request: ClientRequest): void {
+    const slot = this.nextSlot;
+    super.proposeCommand(caller, request);
+    const open = this.open.get(slot);
+    if (open !== undefined && request.f === 'write')
+      this.answerCommand(caller, slot, open.value, { status: 'ok', value: null });
+  }
+}
+
+class ReadsLocally extends KeyValueServer {
+  protected override readsUnchecked(): boolean {
+    return true;
+  }
+}
+
+class ReadsTooSoon extends KeyValueServer {
+  protected override knowsChosen(): boolean {
+    return true;
+  }
+}
+
+class TalksBeforeDisk extends KeyValueServer {
+  protected override whenDurable(then: () => void): void {
+    super.whenDurable(() => undefined);
+    then();
+  }
+}
+
+class TrustsItsOwnValue extends KeyValueServer {
+  protected override isWhatWasChosen(): boolean {
+    return true;
+  }
+}
+
+class TrustsEmptyDisk extends KeyValueServer {
+  protected override trustsEmptyDisk(): boolean {
+    return true;
+  }
+}
+
+class StandsAtOnce extends KeyValueServer {
+  protected override onRefused(...refused: Parameters<KeyValueServer['onRefused']>): void {
+    super.onRefused(...refused);
+    if (this.role === 'follower') this.campaign();
+  }
+}
+
+class ForgetfulMachine extends KeyValueMachine {
+  protected override tookEffect(): boolean {
+    return false;
+  }
+}
+
+class ExecutesTwice extends KeyValueServer {
+  protected override createMachine(): KeyValueMachine {
+    return new ForgetfulMachine(this.config.sessionExpiryUs);
+  }
+}
+
+/** Every 500 ms a follower does not hear the leader, and stands; of that the leader hears nothing, and goes on. */
+const unawareLeader: NonNullable<BugSetup['faults']> = [300, 800, 1_300, 1_800].flatMap((atMs) => [
+  {
+    id: `impatient-${atMs}`,
+    at: `${atMs}ms`,
+    kind: 'messages',
+    from: 'leader',
+    to: 'random 1',
+    types: ['Heartbeat', 'Accept'],
+    drop: '100%',
+    for: '400ms',
+    mayMiss: true,
+  },
+  {
+    id: `unaware-${atMs}`,
+    at: `${atMs}ms`,
+    kind: 'messages',
+    from: 'servers',
+    to: 'leader',
+    types: ['Prepare', 'Refused', 'Heartbeat', 'Accept'],
+    drop: '100%',
+    for: '400ms',
+    mayMiss: true,
+  },
+]);
+
+/** As soon as somebody stands beside a leader, others are gone for a moment. */
+const gone = (
+  kind: string,
+  target: string,
+  times: readonly number[],
+): NonNullable<BugSetup['faults']> =>
+  times.map((nth) => ({
+    id: `gone-${nth}`,
+    when: { mark: 'candidate', nth },
+    after: '20ms',
+    kind,
+    target,
+    for: '5ms',
+    mayMiss: true,
+  }));
+
+/** What a leader asks for is lost for a moment, the next arrives, and the leader dies. */
+const overtaken: NonNullable<BugSetup['faults']> = [500, 1_100, 1_700].flatMap((atMs) => [
+  {
+    id: `lost-${atMs}`,
+    at: `${atMs}ms`,
+    kind: 'messages',
+    from: 'leader',
+    types: ['Accept'],
+    drop: '100%',
+    for: '15ms',
+    mayMiss: true,
+  },
+  { id: `dies-${atMs}`, at: `${atMs + 25}ms`, kind: 'kill', target: 'leader', for: '300ms' },
+]);
+
+const planted: readonly PlantedBug<PaxosClasses>[] = [
+  bug({
+    id: 'promise-forgotten',
+    mutation: 'An acceptor does not find its promise again after a restart.',
+    source: 'Lamport 2001, §2.2',
+    caughtBy: ['promise-kept'],
+    needs: ['a ballot', 'crash'],
+    rarity: 'medium',
+    setup: { faults: [...unawareLeader, ...gone('kill', 'random 2', [2, 3, 4, 5])] },
+    classes: { server: ForgetsPromises },
+  }),
+  bug({
+    id: 'accepted-values-ignored',
+    mutation: 'A new leader gives its own values to slots in which others were accepted.',
+    source: 'Lamport 2001, §2.2, P2c',
+    caughtBy: ['chosen-survives', 'agreement'],
+    needs: ['a second leader'],
+    rarity: 'easy',
+    classes: { server: IgnoresAccepted },
+  }),
+  bug({
+    id: 'first-reported-value',
+    mutation:
+      'A new leader takes the value that was reported first, not the one of the highest ballot.',
+    source: 'Lamport 2001, §2.2, P2c',
+    caughtBy: ['chosen-survives', 'agreement'],
+    needs: ['two leaders with values for one slot, and a third'],
+    rarity: 'easy',
+    classes: { server: TakesFirstReported },
+  }),
+  bug({
+    id: 'accepts-below-promise',
+    mutation: 'An acceptor accepts whatever it is asked to.',
+    source: 'Lamport 2001, §2.2, P1a',
+    caughtBy: ['promise-kept'],
+    needs: ['a leader that was replaced unnoticed'],
+    rarity: 'easy',
+    classes: { server: AcceptsBelowPromise },
+  }),
+  bug({
+    id: 'half-is-enough',
+    mutation: 'Half of the servers, rounded down, count as a majority.',
+    source: 'Lamport 2001, §2.2',
+    caughtBy: ['learned-is-chosen'],
+    needs: [],
+    rarity: 'easy',
+    classes: { server: HalfIsEnough },
+  }),
+  bug({
+    id: 'shared-ballots',
+    mutation:
+      'Two servers may use one ballot, and an acceptor promises it to both. (To either alone nothing happens: one promise a ballot is how Raft shares its terms.)',
+    source: 'Lamport 2001, §2.5',
+    caughtBy: ['promise-kept', 'one-value-a-ballot'],
+    needs: ['two candidates at once'],
+    rarity: 'easy',
+    classes: { server: SharesBallots },
+  }),
+  bug({
+    id: 'gaps-left-open',
+    mutation: 'A new leader proposes nothing for slots in which nothing was accepted.',
+    source: 'Lamport 2001, §3',
+    caughtBy: ['servers-catch-up', 'liveness'],
+    needs: ['a leader that stops while a command is on its way and the next has arrived'],
+    rarity: 'medium',
+    setup: { faults: overtaken },
+    classes: { server: LeavesGaps },
+  }),
+  bug({
+    id: 'gaps-skipped',
+    mutation: 'A slot that is not decided is skipped, and what follows is executed.',
+    source: 'Lamport 2001, §3',
+    caughtBy: ['executed-in-order'],
+    needs: [],
+    rarity: 'easy',
+    classes: { server: SkipsGaps },
+  }),
+  bug({
+    id: 'answered-before-chosen',
+    mutation: 'A leader answers a write when it has proposed it.',
+    source: 'Lamport 2001, §2.1',
+    caughtBy: ['answered-when-chosen'],
+    needs: [],
+    rarity: 'easy',
+    classes: { server: AnswersAtOnce },
+  }),
+  bug({
+    id: 'reads-at-deposed-leader',
+    mutation: 'A leader answers reads without asking whether it still leads.',
+    source: "Ongaro's dissertation, §6.4",
+    caughtBy: ['reads-are-fresh', 'answers-follow-the-log', 'linearizable'],
+    needs: ['partition, or a paused leader'],
+    rarity: 'medium',
+    classes: { server: ReadsLocally },
+  }),
+  bug({
+    id: 'reads-before-recovered',
+    mutation: 'A new leader answers reads before the values that phase 1 told of are decided.',
+    source: "Ongaro's dissertation, §6.4",
+    caughtBy: ['reads-are-fresh', 'answers-follow-the-log', 'linearizable'],
+    needs: ['a second leader'],
+    rarity: 'medium',
+    classes: { server: ReadsTooSoon },
+  }),
+  bug({
+    id: 'talks-before-disk',
+    mutation: 'Promises and acceptances are told before they are on the disk.',
+    source: 'Lamport 2001, §2.5',
+    caughtBy: ['durable-before-talk'],
+    needs: [],
+    rarity: 'easy',
+    classes: { server: TalksBeforeDisk },
+  }),
+  bug({
+    id: 'own-value-trusted',
+    mutation:
+      'A server that hears that a slot is decided takes what it accepted there, in whatever ballot.',
+    source: 'Lamport 2001, §2.3',
+    caughtBy: ['learned-is-chosen'],
+    needs: ['a value that one server accepted and another ballot replaced'],
+    rarity: 'medium',
+    classes: { server: TrustsItsOwnValue },
+  }),
+  bug({
+    id: 'wiped-acceptor-promises',
+    mutation: 'A server whose disk was lost goes on as if it had never promised anything.',
+    source: 'Lamport 2001, §2.2',
+    caughtBy: ['promise-kept'],
+    needs: ['disk loss'],
+    rarity: 'medium',
+    setup: { faults: [...unawareLeader, ...gone('disk-loss', 'random 1', [2, 3])] },
+    classes: { server: TrustsEmptyDisk },
+  }),
+  bug({
+    id: 'duelling-proposers',
+    mutation: 'Who is refused for a higher ballot tries an even higher one at once.',
+    source: 'Lamport 2001, §2.4; Fischer, Lynch, Paterson 1985',
+    caughtBy: ['leader-within-bound', 'liveness'],
+    needs: ['two proposers in step'],
+    rarity: 'hard',
+    setup: { byScript: true },
+    classes: { server: StandsAtOnce },
+  }),
+  bug({
+    id: 'repeated-command-executed',
+    mutation: 'A command that stands in two slots is executed twice.',
+    source: "Ongaro's dissertation, §6.3",
+    caughtBy: ['exactly-once'],
+    needs: ['client timeouts'],
+    rarity: 'easy',
+    classes: { server: ExecutesTwice },
+  }),
+];
+
+/** The zoo: each bug a small override of one rule of the correct code. */
+export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
+
+/** The classes to run: the correct ones, or those with the bug planted. */
+export function classesFor(id: string | null): PaxosClasses {
+  return classesWith('multi-paxos', planted, { server: KeyValueServer, client: StoreClient }, id);
+}

@@ -1,0 +1,120 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import { fact } from '../../../../checker/verdict/fact.ts';
+import { Judge } from '../../../kit/judge.ts';
+import {
+  type ApplyResult,
+  type ClientRequest,
+  KeyValueMachine,
+  Witness,
+} from '../../key-value/index.ts';
+import type { InvariantViolation, ReportViolation, RunPhase } from '../../../kit/protocol.ts';
+import type { ShadowLog } from '../../../kit/shadow-log.ts';
+import type { PaxosRecord } from '../acceptor.ts';
+import type { PaxosConfig } from '../config.ts';
+import type { PaxosMessage } from '../messages.ts';
+import type { PaxosObserver, PaxosView } from '../observer.ts';
+import { sameValue, valueText, type Value } from '../value.ts';
+import { Decisions } from './decisions.ts';
+import { Executions } from './executions.ts';
+import { Promises } from './promises.ts';
+import { Recovery } from './recovery.ts';
+
+/** Watches all servers of one run and judges the invariants at every event. */
+export class PaxosMonitor implements PaxosObserver {
+  /** Clients tell it what they asked and learned. */
+  readonly witness: Witness;
+  readonly #judge: Judge;
+  readonly #freshReads: boolean;
+  readonly #decisions: Decisions;
+  readonly #promises: Promises;
+  readonly #executions: Executions;
+  readonly #recovery: Recovery;
+  #acknowledged = 0;
+
+  constructor(
+    servers: readonly NodeId[],
+    config: PaxosConfig,
+    nameOf: (id: NodeId) => string,
+    report: ReportViolation,
+    nowUs: () => number,
+  ) {
+    this.#judge = new Judge(report, nameOf);
+    this.#freshReads = config.reads !== 'leaderLocal';
+    this.witness = new Witness(this.#judge, this.#freshReads);
+    this.#decisions = new Decisions(this.#judge, servers.length);
+    this.#promises = new Promises(this.#judge, (acceptor, proposal) => {
+      this.#decisions.accepted(acceptor, proposal);
+    });
+    const reference = new KeyValueMachine(config.sessionExpiryUs);
+    this.#executions = new Executions(this.#judge, reference, this.witness);
+    this.#recovery = new Recovery(this.#judge, config, servers.length, nowUs);
+  }
+
+  phase(phase: RunPhase): void {
+    if (phase === 'healed') this.#recovery.healed();
+  }
+
+  unfinished(): readonly InvariantViolation[] {
+    return this.#recovery.unfinished();
+  }
+
+  crashed(id: NodeId): void {
+    this.#recovery.crashed(id);
+  }
+
+  logOf(node: NodeId): ShadowLog<PaxosRecord> {
+    return this.#promises.logOf(node);
+  }
+
+  started(node: PaxosView): void {
+    this.#executions.started(node.id);
+    this.#recovery.started(node);
+  }
+
+  sending(node: PaxosView, _to: NodeId, message: PaxosMessage): void {
+    this.#promises.sending(node, message);
+  }
+
+  proposed(node: PaxosView, slot: number, value: Value): void {
+    this.#decisions.proposed(node, slot, value);
+  }
+
+  requested(slot: number, value: Value, request: ClientRequest): void {
+    this.#decisions.requested(slot, value);
+    this.witness.proposed({ index: slot, term: value.madeIn }, request);
+  }
+
+  learned(node: PaxosView, slot: number, value: Value): void {
+    this.#decisions.learned(node, slot, value);
+  }
+
+  executed(node: PaxosView, slot: number, value: Value, result: ApplyResult, hash: number): void {
+    this.#executions.executed(node, slot, value, result, hash);
+  }
+
+  acknowledgedSlot(): number {
+    return this.#acknowledged;
+  }
+
+  acknowledged({ id }: PaxosView, slot: number, value: Value | null): void {
+    this.#acknowledged = Math.max(this.#acknowledged, slot);
+    if (value === null) return;
+    const chosen = this.#decisions.chosenAt(slot);
+    if (chosen !== null && sameValue(chosen, value)) return;
+    this.#judge.violated(
+      'answered-when-chosen',
+      [id],
+      fact`${this.#judge.name(id)} answers a client that "${valueText(value)}" is done, which is not chosen for slot ${slot}.`,
+      [fact`the next leader may give the slot to another command`],
+    );
+  }
+
+  readServed({ id, ballot }: PaxosView, key: string, slot: number, floor: number): void {
+    if (!this.#freshReads || slot >= floor) return;
+    this.#judge.violated(
+      'reads-are-fresh',
+      [id],
+      fact`${this.#judge.name(id)}, leader of ballot ${ballot}, answered a read of ${key} from slot ${slot}, although slot ${floor} was acknowledged to a client before the read arrived.`,
+    );
+  }
+}

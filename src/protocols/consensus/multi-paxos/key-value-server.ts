@@ -1,0 +1,196 @@
+import type { Message, NodeId } from '../../../sim/engine/env.ts';
+import {
+  type ApplyResult,
+  type Caller,
+  type ClientReply,
+  type ClientRequest,
+  type ForwardReply,
+  KeyValueMachine,
+  type PendingRead,
+  Reads,
+} from '../key-value/index.ts';
+import type { PaxosRecord } from './acceptor.ts';
+import type { PaxosMessage } from './messages.ts';
+import { PaxosServer } from './server.ts';
+import type { Value } from './value.ts';
+
+/** A command in a slot whose caller waits for it to be executed. */
+interface WaitingCommand {
+  readonly caller: Caller;
+  readonly value: Value;
+}
+
+/** A server of Multi-Paxos that replicates keys and values, and what its clients see of it. */
+export class KeyValueServer extends PaxosServer {
+  readonly #reads = new Reads();
+  /** On a leader: by slot. */
+  readonly #waiting = new Map<number, WaitingCommand>();
+  /** On a follower: the clients behind the requests passed on, by ticket. */
+  readonly #forwarded = new Map<number, Caller>();
+  #lastTicket = 0;
+
+  protected override createMachine(): KeyValueMachine {
+    return new KeyValueMachine(this.config.sessionExpiryUs);
+  }
+
+  protected override replay(records: readonly PaxosRecord[]): void {
+    this.#reads.takeAll();
+    this.#waiting.clear();
+    this.#forwarded.clear();
+    super.replay(records);
+  }
+
+  protected override receive(from: NodeId, received: Message, replyTo: number): void {
+    if (this.inert) return;
+    const message = received as PaxosMessage;
+    if (message.type === 'ClientRequest') this.serve({ from, replyTo, ticket: 0 }, message);
+    else if (message.type === 'ForwardRequest')
+      this.serve({ from, replyTo, ticket: message.ticket }, message.request);
+    else if (message.type === 'ForwardReply') this.#forwardReplied(message);
+    else if (message.type !== 'ClientReply') this.hear(from, message);
+  }
+
+  protected serve(caller: Caller, request: ClientRequest): void {
+    if (this.role !== 'leader') this.#passOn(caller, request);
+    else if (request.f === 'read' && this.config.reads !== 'log') this.read(caller, request.key);
+    else this.proposeCommand(caller, request);
+  }
+
+  /** "Clients send commands to the leader, who decides where in the sequence each command should appear" (Lamport 2001, §3). */
+  protected proposeCommand(caller: Caller, request: ClientRequest): void {
+    if (this.nextSlot > this.chosenUpTo + this.config.window) {
+      this.answer(caller, 'busy', null);
+      return;
+    }
+    const { session, sequence, f, key, value: operand } = request;
+    const value = this.newValue({ session, sequence, f, key, value: operand });
+    const slot = this.nextSlot;
+    this.nextSlot += 1;
+    this.observer?.requested(slot, value, request);
+    this.#waiting.set(slot, { caller, value });
+    this.propose(new Map([[slot, value]]));
+  }
+
+  /** A client is answered when its command has been executed, and so is decided, as all before it are. */
+  protected override tellExecuted(slot: number, value: Value, result: ApplyResult): void {
+    const waiting = this.#waiting.get(slot);
+    if (waiting === undefined) return;
+    this.#waiting.delete(slot);
+    if (this.isAnswer(waiting.value, value))
+      this.answerCommand(waiting.caller, slot, waiting.value, result);
+    else this.answer(waiting.caller, 'unknown', null);
+  }
+
+  /** The slot alone does not tell: a leader that was replaced may hear of another's command there. */
+  protected isAnswer(proposed: Value, executed: Value): boolean {
+    return proposed === executed;
+  }
+
+  protected answerCommand(caller: Caller, slot: number, value: Value, result: ApplyResult): void {
+    this.observer?.acknowledged(this, slot, value);
+    this.answer(caller, result.status, result.value);
+  }
+
+  protected override leadershipWon(): void {
+    super.leadershipWon();
+    this.#reads.begin();
+  }
+
+  /** What was proposed may or may not be decided by the next leader. */
+  protected override leadershipLost(): void {
+    super.leadershipLost();
+    for (const { caller } of this.#reads.takeAll()) this.answer(caller, 'notLeader', null);
+    for (const { caller } of this.#waiting.values()) this.answer(caller, 'unknown', null);
+    this.#waiting.clear();
+  }
+
+  protected answer(caller: Caller, status: ClientReply['status'], value: unknown): void {
+    const reply: ClientReply = { type: 'ClientReply', status, value, leader: this.leaderId };
+    if (caller.ticket === 0) this.env.reply(caller.from, caller.replyTo, reply);
+    else this.transmit(caller.from, { type: 'ForwardReply', ticket: caller.ticket, reply });
+  }
+
+  // --- Requests that reach another server than the leader ---
+
+  #passOn(caller: Caller, request: ClientRequest): void {
+    if (this.config.requests === 'redirect' || caller.ticket > 0 || this.leaderId === null) {
+      this.answer(caller, 'notLeader', null);
+      return;
+    }
+    this.#lastTicket += 1;
+    // Never used twice, not even after a restart: a late answer must not reach another client.
+    const ticket = this.env.incarnation * 0x1_0000_0000 + this.#lastTicket;
+    this.#forwarded.set(ticket, caller);
+    this.transmit(this.leaderId, { type: 'ForwardRequest', ticket, request });
+  }
+
+  #forwardReplied({ ticket, reply }: ForwardReply): void {
+    const caller = this.#forwarded.get(ticket);
+    if (caller === undefined) return;
+    this.#forwarded.delete(ticket);
+    this.answer(caller, reply.status, reply.value);
+  }
+
+  /** The leader that was asked may be gone: clients ask again by themselves. */
+  protected override campaign(): void {
+    this.#forwarded.clear();
+    super.campaign();
+  }
+
+  // --- Reads that take no slot ---
+
+  /**
+   * A leader that was replaced does not know it. So a read waits until a majority has answered a heartbeat sent after it came:
+   * none of them had promised a higher ballot, hence nothing was decided without this leader (Ongaro's dissertation, §6.4).
+   */
+  protected read(caller: Caller, key: string): void {
+    const floor = this.observer?.acknowledgedSlot() ?? 0;
+    const read: PendingRead = { caller, key, floor, round: 0, readIndex: 0 };
+    if (this.readsUnchecked()) this.#answerRead(read);
+    else {
+      this.#reads.add(read);
+      this.#registerReads();
+    }
+  }
+
+  /** Config `reads: leaderLocal` answers from whatever this server has: stale when it was replaced unnoticed. */
+  protected readsUnchecked(): boolean {
+    return this.config.reads === 'leaderLocal';
+  }
+
+  /** Until all that phase 1 told of is decided, and executed, this leader may lack what its predecessor answered. */
+  protected knowsChosen(): boolean {
+    return this.chosenUpTo >= this.recoveredUpTo;
+  }
+
+  /** Reads wait for the next round; at most one begun for them is unanswered, later ones share the next. */
+  #registerReads(): void {
+    if (!this.knowsChosen()) return;
+    for (const read of this.#reads.withoutIndex()) {
+      read.readIndex = this.chosenUpTo;
+      read.round = this.round + 1;
+    }
+    if (this.#reads.openRound > 0 || !this.#reads.waitsForRound) return;
+    this.startRound();
+    this.#reads.openRound = this.round;
+    this.roundConfirmed();
+  }
+
+  protected override execute(): void {
+    super.execute();
+    if (this.role === 'leader') this.#registerReads();
+  }
+
+  protected override roundConfirmed(): void {
+    const confirmed = this.confirmedRound();
+    if (confirmed >= this.#reads.openRound) this.#reads.openRound = 0;
+    for (const read of this.#reads.takeConfirmed(confirmed)) this.#answerRead(read);
+    this.#registerReads();
+  }
+
+  #answerRead({ caller, key, floor }: PendingRead): void {
+    this.observer?.readServed(this, key!, this.chosenUpTo, floor);
+    this.observer?.acknowledged(this, this.chosenUpTo, null);
+    this.answer(caller, 'ok', this.learner.machine.read(key!));
+  }
+}

@@ -1,0 +1,542 @@
+import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
+import type { RandomStream } from '../../../sim/engine/random.ts';
+import type { ApplyResult, Command, KeyValueMachine } from '../key-value/index.ts';
+import { LoggedNode } from '../../kit/logged-node.ts';
+import { reachedBy } from '../../kit/reached-by.ts';
+import { Acceptor, type PaxosRecord } from './acceptor.ts';
+import { Ballots } from './ballots.ts';
+import type { PaxosConfig } from './config.ts';
+import { Learner } from './learner.ts';
+import type {
+  Accept,
+  Accepted,
+  Heartbeat,
+  HeartbeatReply,
+  Learn,
+  Learned,
+  PaxosMessage,
+  PeerMessage,
+  Prepare,
+  PromiseReply,
+  Refused,
+} from './messages.ts';
+import type { PaxosObserver, PaxosView } from './observer.ts';
+import { SharedForce } from './shared-force.ts';
+import type { Proposal, Value } from './value.ts';
+
+/** A proposal of a leader that is not decided yet. */
+interface OpenSlot {
+  readonly value: Value;
+  readonly accepts: Set<NodeId>;
+  /** The round of heartbeats in which it was sent first. */
+  readonly round: number;
+}
+
+/**
+ * A server of Multi-Paxos: proposer, acceptor and learner of every slot (Lamport, Paxos Made Simple, 2001, §3; the sections
+ * named below are of that paper). Each rule is one method, and a planted bug overrides it. Whom it serves is in
+ * `KeyValueServer`.
+ */
+export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements PaxosView {
+  role: 'follower' | 'candidate' | 'leader' = 'follower';
+  /** The ballot of its own that it began last. */
+  ballot = 0;
+  /** Who leads, once heard. */
+  leaderId: NodeId | null = null;
+  /** A disk that was lost leaves a server that must not take part: it cannot know what it promised. */
+  inert = false;
+  acceptor: Acceptor;
+  learner: Learner;
+  protected readonly config: PaxosConfig;
+  protected readonly observer: PaxosObserver | null;
+  protected readonly servers: readonly NodeId[];
+  protected readonly peers: readonly NodeId[];
+  protected readonly ballots: Ballots;
+  /** On a candidate: what each acceptor that promised had accepted before. */
+  protected promises = new Map<NodeId, readonly Proposal[]>();
+  /** On a leader: the proposals that are not decided, by slot. */
+  protected open = new Map<number, OpenSlot>();
+  protected nextSlot = 1;
+  /** On a leader: the last slot that phase 1 told of. Up to there others may have been answered from. */
+  protected recoveredUpTo = 0;
+  /** On a leader: the number of its latest round of heartbeats, and the latest that each server has answered. */
+  protected round = 0;
+  protected answered: number[] = [];
+  /** On a leader: when a majority last answered a round that it had not answered before. */
+  #heardUs = 0;
+  /** The highest ballot that anybody told of. */
+  #highestSeen = 0;
+  #force: SharedForce;
+  readonly #electionRandom: RandomStream;
+
+  constructor(
+    env: NodeEnv,
+    config: PaxosConfig,
+    servers: readonly NodeId[],
+    observer: PaxosObserver | null,
+  ) {
+    super(env, observer?.logOf(env.id) ?? null);
+    this.config = config;
+    this.observer = observer;
+    this.servers = servers;
+    this.peers = servers.filter((id) => id !== env.id);
+    this.ballots = this.createBallots(servers.indexOf(env.id));
+    this.acceptor = this.createAcceptor();
+    this.learner = this.createLearner();
+    this.#force = new SharedForce(this.log);
+    this.#electionRandom = env.random('election');
+  }
+
+  get id(): NodeId {
+    return this.env.id;
+  }
+
+  /** The ballot that this server leads or stands for, else the one that it has promised. */
+  get currentBallot(): number {
+    return this.role === 'follower' ? this.acceptor.promised : this.ballot;
+  }
+
+  get chosenUpTo(): number {
+    return this.learner.executed;
+  }
+
+  get openSlots(): number {
+    return this.role === 'leader' ? this.nextSlot - 1 - this.chosenUpTo : 0;
+  }
+
+  protected abstract createMachine(): KeyValueMachine;
+
+  protected createAcceptor(): Acceptor {
+    return new Acceptor();
+  }
+
+  protected createLearner(): Learner {
+    return new Learner(this.createMachine());
+  }
+
+  protected createBallots(place: number): Ballots {
+    return new Ballots(place, this.servers.length);
+  }
+
+  /** Any two majorities share a server: so what is decided is never missed (§2.2). */
+  protected quorum(): number {
+    return (this.servers.length >> 1) + 1;
+  }
+
+  // --- The disk ---
+
+  /** "An acceptor must remember this information even if it fails and then restarts" (§2.2). */
+  protected override replay(records: readonly PaxosRecord[]): void {
+    this.role = 'follower';
+    this.leaderId = null;
+    this.acceptor = this.createAcceptor();
+    this.learner = this.createLearner();
+    this.#force = new SharedForce(this.log);
+    this.inert = records.length === 0;
+    for (const record of records) this.redo(record);
+    this.observer?.started(this);
+    this.execute();
+  }
+
+  protected redo(record: PaxosRecord): void {
+    if (record.kind === 'promised') this.acceptor.promise(record.ballot);
+    else if (record.kind === 'accepted') this.acceptor.accept(record);
+    else this.learner.learn(record.slot, record.value);
+  }
+
+  /** By this a server knows later that its disk was not lost. */
+  protected override firstRecords(): readonly PaxosRecord[] {
+    return this.trustsEmptyDisk() ? [{ kind: 'promised', ballot: 0 }] : [];
+  }
+
+  /** An empty disk is right at the first boot, and until its first sync has ended: later it was lost, and with it promises. */
+  protected trustsEmptyDisk(): boolean {
+    return this.env.incarnation === 1 || this.env.disk.isNew === true;
+  }
+
+  protected override resume(): void {
+    if (!this.inert) this.resetElectionTimer();
+  }
+
+  /** "An acceptor records its intended response in stable storage before actually sending the response" (§2.5). */
+  protected whenDurable(then: () => void): void {
+    this.#force.whenDurable(then);
+  }
+
+  // --- What comes in ---
+
+  /** What another server says. */
+  protected hear(from: NodeId, message: PeerMessage): void {
+    switch (message.type) {
+      case 'Prepare':
+        this.onPrepare(from, message);
+        break;
+      case 'Promise':
+        this.onPromise(from, message);
+        break;
+      case 'Accept':
+        this.onAccept(from, message);
+        break;
+      case 'Accepted':
+        this.onAccepted(from, message);
+        break;
+      case 'Refused':
+        this.onRefused(message);
+        break;
+      case 'Heartbeat':
+        this.onHeartbeat(from, message);
+        break;
+      case 'HeartbeatReply':
+        this.onHeartbeatReply(from, message);
+        break;
+      case 'Learn':
+        this.onLearn(from, message);
+        break;
+      case 'Learned':
+        this.onLearned(message);
+        break;
+    }
+  }
+
+  protected override timeout(purpose: string): void {
+    if (purpose === 'heartbeat' && this.role === 'leader') this.heartbeat();
+    else if (purpose === 'election' && this.role !== 'leader') this.campaign();
+  }
+
+  protected transmit(to: NodeId, message: PaxosMessage): void {
+    this.observer?.sending(this, to, message);
+    this.env.send(to, message);
+  }
+
+  // --- Who proposes (§2.4) ---
+
+  /**
+   * "A reliable algorithm for electing a proposer must use either randomness or real time": silence of the leader for a
+   * time that is drawn anew each time, so that two who stand at once do not go on doing so.
+   */
+  protected resetElectionTimer(): void {
+    const { electionTimeoutMinUs: leastUs, electionTimeoutMaxUs: mostUs } = this.config;
+    this.env.setTimer('election', leastUs + this.#electionRandom.below(mostUs - leastUs));
+  }
+
+  /** Phase 1a: "selects a proposal number n and sends a prepare request", one for all slots that it does not know (§3). */
+  protected campaign(): void {
+    this.role = 'candidate';
+    this.leaderId = null;
+    this.ballot = this.ballots.above(Math.max(this.acceptor.promised, this.#highestSeen));
+    this.promises.clear();
+    this.env.mark('candidate', { ballot: this.ballot });
+    this.resetElectionTimer();
+    const prepare: Prepare = {
+      type: 'Prepare',
+      ballot: this.ballot,
+      fromSlot: this.chosenUpTo + 1,
+    };
+    // "Remembers (in stable storage) the highest-numbered proposal it has tried to issue" (§2.5): as its own promise.
+    this.promise(this.id, prepare, () => {
+      if (this.role === 'candidate' && this.ballot === prepare.ballot)
+        for (const peer of this.peers) this.transmit(peer, prepare);
+    });
+  }
+
+  /** Another proposer has begun with a higher number: "abandon its proposal" (§2.2). */
+  protected stepDown(): void {
+    if (this.role === 'follower') return;
+    const led = this.role === 'leader';
+    this.role = 'follower';
+    this.open.clear();
+    this.promises.clear();
+    this.env.mark('follower', { ballot: this.ballot });
+    this.resetElectionTimer();
+    if (led) this.leadershipLost();
+  }
+
+  protected leadershipLost(): void {
+    this.env.cancelTimer('heartbeat');
+  }
+
+  protected onRefused({ ballot, promised }: Refused): void {
+    this.#highestSeen = Math.max(this.#highestSeen, promised);
+    if (ballot === this.ballot) this.stepDown();
+  }
+
+  /** Somebody else proposes in this ballot, and nobody here has promised a higher one. */
+  protected follow(leader: NodeId, ballot: number): void {
+    if (leader === this.id) return;
+    if (this.ballot < ballot) this.stepDown();
+    this.leaderId = leader;
+    this.resetElectionTimer();
+  }
+
+  // --- Phase 1 ---
+
+  /** Phase 1b: "a promise not to accept any more proposals numbered less than n" (§2.2). */
+  protected onPrepare(from: NodeId, prepare: Prepare): void {
+    if (prepare.ballot < this.acceptor.promised) this.refuse(from, prepare.ballot);
+    else if (this.acceptor.mayPromise(prepare.ballot)) {
+      this.stepDown();
+      this.leaderId = null;
+      this.resetElectionTimer();
+      this.promise(from, prepare);
+    }
+  }
+
+  protected promise(to: NodeId, { ballot, fromSlot }: Prepare, then?: () => void): void {
+    this.acceptor.promise(ballot);
+    this.log.append({ kind: 'promised', ballot });
+    const promise: PromiseReply = {
+      type: 'Promise',
+      ballot,
+      accepted: this.acceptor.acceptedFrom(fromSlot),
+    };
+    this.whenDurable(() => {
+      then?.();
+      if (to === this.id) this.onPromise(to, promise);
+      else this.transmit(to, promise);
+    });
+  }
+
+  protected refuse(to: NodeId, ballot: number): void {
+    this.transmit(to, { type: 'Refused', ballot, promised: this.acceptor.promised });
+  }
+
+  /** "If the proposer receives a response to its prepare requests (numbered n) from a majority of the acceptors" (§2.2). */
+  protected onPromise(from: NodeId, { ballot, accepted }: PromiseReply): void {
+    if (this.role !== 'candidate' || !this.isCurrent(ballot)) return;
+    this.promises.set(from, accepted);
+    if (this.promises.size >= this.quorum()) this.lead();
+  }
+
+  /** "Response messages are tagged with the corresponding proposal number to prevent confusion" (§2.5). */
+  protected isCurrent(ballot: number): boolean {
+    return ballot === this.ballot;
+  }
+
+  // --- Phase 2, at the leader ---
+
+  /** Phase 1 is done for all slots: those that are open are decided at once, so that commands behind them can be executed (§3). */
+  protected lead(): void {
+    this.role = 'leader';
+    this.leaderId = this.id;
+    this.round = 0;
+    this.answered = [];
+    this.#heardUs = this.env.monotonicUs();
+    this.env.mark('leader', { ballot: this.ballot });
+    const values = this.valuesToPropose();
+    this.recoveredUpTo = Math.max(this.chosenUpTo, ...values.keys());
+    this.nextSlot = this.recoveredUpTo + 1;
+    this.promises.clear();
+    this.leadershipWon();
+    this.propose(values);
+    this.heartbeat();
+  }
+
+  protected leadershipWon(): void {
+    this.env.cancelTimer('election');
+  }
+
+  /** What phase 2 begins with: a value for each slot from the first unknown one to the last that anything was accepted in. */
+  protected valuesToPropose(): ReadonlyMap<number, Value> {
+    const accepted = new Map<number, Proposal>();
+    for (const proposals of this.promises.values())
+      for (const proposal of proposals) {
+        const other = accepted.get(proposal.slot);
+        if (other === undefined || this.outranks(proposal, other))
+          accepted.set(proposal.slot, proposal);
+      }
+    const last = Math.max(this.chosenUpTo, ...accepted.keys());
+    const values = new Map<number, Value>();
+    for (let slot = this.chosenUpTo + 1; slot <= last; slot += 1) {
+      const value = accepted.get(slot)?.value ?? this.gapValue();
+      if (value !== null) values.set(slot, value);
+    }
+    return values;
+  }
+
+  /** P2c: "the value of the highest-numbered proposal among the responses" (§2.2). */
+  protected outranks(proposal: Proposal, other: Proposal): boolean {
+    return proposal.ballot > other.ballot;
+  }
+
+  /** "We let it fill the gap immediately by proposing a special no-op command that leaves the state unchanged" (§3). */
+  protected gapValue(): Value | null {
+    return this.newValue(null);
+  }
+
+  protected newValue(command: Command | null): Value {
+    return { command, timeUs: this.env.wallUs(), madeIn: this.ballot };
+  }
+
+  /** Phase 2a: "sends an accept request for a proposal numbered n" (§2.2), without phase 1: that was done for all slots. */
+  protected propose(values: ReadonlyMap<number, Value>): void {
+    if (values.size === 0) return;
+    for (const [slot, value] of values) {
+      this.open.set(slot, { value, accepts: new Set(), round: this.round });
+      this.observer?.proposed(this, slot, value);
+    }
+    const accept = this.#acceptOf(values);
+    for (const peer of this.peers) this.transmit(peer, accept);
+    this.onAccept(this.id, accept);
+  }
+
+  #acceptOf(values: ReadonlyMap<number, Value>): Accept {
+    const { ballot, chosenUpTo } = this;
+    const [slots, proposed] = [[...values.keys()], [...values.values()]];
+    return { type: 'Accept', ballot, slots, values: proposed, chosenUpTo };
+  }
+
+  /** "When the leader fails to receive the expected response to its phase 2 messages, it will retransmit" (§3). */
+  protected retransmit(): void {
+    for (const peer of this.peers) {
+      const missing = new Map<number, Value>();
+      for (const [slot, { value, accepts, round }] of this.open)
+        if (round < this.round - 1 && !accepts.has(peer)) missing.set(slot, value);
+      if (missing.size > 0) this.transmit(peer, this.#acceptOf(missing));
+    }
+  }
+
+  /** A value is chosen when a majority has accepted it at one ballot (§2.2). */
+  protected onAccepted(from: NodeId, { ballot, slots }: Accepted): void {
+    if (this.role !== 'leader' || !this.isCurrent(ballot)) return;
+    for (const slot of slots) {
+      const open = this.open.get(slot);
+      if (open === undefined) continue;
+      open.accepts.add(from);
+      if (open.accepts.size < this.quorum()) continue;
+      this.open.delete(slot);
+      this.learn(slot, open.value);
+    }
+    this.execute();
+  }
+
+  // --- Phase 2, at an acceptor ---
+
+  /** Phase 2b: "it accepts the proposal unless it has already responded to a prepare request having a number greater" (§2.2). */
+  protected onAccept(from: NodeId, { ballot, slots, values, chosenUpTo }: Accept): void {
+    if (!this.acceptor.mayAccept(ballot)) {
+      this.refuse(from, ballot);
+      return;
+    }
+    this.follow(from, ballot);
+    slots.forEach((slot, index) => {
+      const proposal: Proposal = { slot, ballot, value: values[index]! };
+      this.acceptor.accept(proposal);
+      this.log.append({ kind: 'accepted', ...proposal });
+    });
+    this.learnUpTo(ballot, chosenUpTo);
+    const accepted: Accepted = { type: 'Accepted', ballot, slots };
+    this.whenDurable(() => {
+      if (from === this.id) this.onAccepted(from, accepted);
+      else this.transmit(from, accepted);
+    });
+  }
+
+  // --- Learning (§2.3) ---
+
+  /** The distinguished learner "informs the other learners when a value has been chosen": the leader, with what it sends anyway. */
+  protected learnUpTo(ballot: number, chosenUpTo: number): void {
+    for (let slot = this.chosenUpTo + 1; slot <= chosenUpTo; slot += 1) {
+      const accepted = this.acceptor.accepted[slot];
+      if (accepted !== undefined && this.isWhatWasChosen(accepted, ballot))
+        this.learn(slot, accepted.value);
+    }
+    this.execute();
+  }
+
+  /** What was accepted in another ballot than the leader's may have lost against another value. */
+  protected isWhatWasChosen(accepted: Proposal, leadersBallot: number): boolean {
+    return accepted.ballot === leadersBallot;
+  }
+
+  protected learn(slot: number, value: Value): void {
+    if (!this.learner.learn(slot, value)) return;
+    this.log.append({ kind: 'learned', slot, value });
+    this.observer?.learned(this, slot, value);
+  }
+
+  /** "The i-th state machine command in the sequence" is the value chosen in instance i (§3). */
+  protected execute(): void {
+    this.learner.execute((slot, value, result) => {
+      this.observer?.executed(this, slot, value, result, this.learner.machine.stateHash);
+      this.tellExecuted(slot, value, result);
+    });
+  }
+
+  protected abstract tellExecuted(slot: number, value: Value, result: ApplyResult): void;
+
+  /** A server that was away asks another learner: "it is easy for one learner to find out from another" (§2.3). */
+  protected catchUp(leader: NodeId, chosenUpTo: number): void {
+    if (this.chosenUpTo < chosenUpTo)
+      this.transmit(leader, { type: 'Learn', fromSlot: this.chosenUpTo + 1 });
+  }
+
+  protected onLearn(from: NodeId, { fromSlot }: Learn): void {
+    const last = Math.min(this.chosenUpTo, fromSlot + this.config.slotsPerMessage - 1);
+    if (fromSlot > last) return;
+    const values = this.learner.chosen.slice(fromSlot, last + 1) as Value[];
+    this.transmit(from, { type: 'Learned', fromSlot, values });
+  }
+
+  protected onLearned({ fromSlot, values }: Learned): void {
+    values.forEach((value, index) => {
+      this.learn(fromSlot + index, value);
+    });
+    this.execute();
+  }
+
+  // --- A leader that stays (§2.4) ---
+
+  /** Keeps others from standing, and tells them what is decided. */
+  protected heartbeat(): void {
+    this.env.setTimer('heartbeat', this.config.heartbeatUs);
+    if (this.isCutOff()) {
+      this.stepDown();
+      return;
+    }
+    this.startRound();
+    this.retransmit();
+  }
+
+  /** "If the distinguished proposer can communicate successfully with a majority" (§2.4): one that cannot gives up. */
+  protected isCutOff(): boolean {
+    return this.env.monotonicUs() - this.#heardUs > this.config.electionTimeoutMaxUs;
+  }
+
+  protected startRound(): void {
+    this.round += 1;
+    const { ballot, round, chosenUpTo } = this;
+    this.answered[this.id] = round;
+    for (const peer of this.peers)
+      this.transmit(peer, { type: 'Heartbeat', ballot, round, chosenUpTo });
+  }
+
+  protected onHeartbeat(from: NodeId, { ballot, round, chosenUpTo }: Heartbeat): void {
+    if (!this.acceptor.mayAccept(ballot)) {
+      this.refuse(from, ballot);
+      return;
+    }
+    this.follow(from, ballot);
+    this.transmit(from, { type: 'HeartbeatReply', ballot, round });
+    this.learnUpTo(ballot, chosenUpTo);
+    this.catchUp(from, chosenUpTo);
+  }
+
+  protected onHeartbeatReply(from: NodeId, { ballot, round }: HeartbeatReply): void {
+    if (this.role !== 'leader' || !this.isCurrent(ballot)) return;
+    const before = this.confirmedRound();
+    this.answered[from] = Math.max(this.answered[from] ?? 0, round);
+    if (this.confirmedRound() === before) return;
+    this.#heardUs = this.env.monotonicUs();
+    this.roundConfirmed();
+  }
+
+  /** The latest round that a majority has answered: none of them had promised a higher ballot. */
+  protected confirmedRound(): number {
+    return reachedBy(
+      this.quorum(),
+      this.servers.map((id) => this.answered[id] ?? 0),
+    );
+  }
+
+  protected abstract roundConfirmed(): void;
+}

@@ -1,0 +1,70 @@
+import type { NodeProgram } from '../../../sim/engine/env.ts';
+import { COMMIT_FIELD, LOG_FIELD, LOG_FIRST_FIELD, type LaneTone } from '../../kit/lane.ts';
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { KeyValueServer } from './key-value-server.ts';
+import type { PaxosView } from './observer.ts';
+import { valueText } from './value.ts';
+
+const TONES: Readonly<Record<KeyValueServer['role'], LaneTone>> = {
+  leader: 'lead',
+  candidate: 'bid',
+  follower: 'rest',
+};
+
+export function serverOf(program: NodeProgram): KeyValueServer {
+  if (program instanceof KeyValueServer) return program;
+  throw new TypeError('not a server of Multi-Paxos');
+}
+
+/** Of those that believe to lead, the one of the highest ballot. */
+export function leaderOf<Server extends PaxosView>(servers: readonly Server[]): Server | null {
+  let leader: Server | null = null;
+  for (const server of servers)
+    if (server.role === 'leader' && server.ballot > (leader?.ballot ?? 0)) leader = server;
+  return leader;
+}
+
+/** A server's role, ballot and slots. */
+export const { view, lane } = tellPrograms([
+  told(KeyValueServer, {
+    role: roleOf,
+    rank: ({ currentBallot }) => currentBallot,
+    line: (server) => {
+      const { acceptor, chosenUpTo } = server;
+      const last = Math.max(chosenUpTo, acceptor.accepted.length - 1);
+      return `${roleOf(server)} b${server.currentBallot} log 1..${last} chosen ${chosenUpTo}`;
+    },
+    lane: (server, nameOf) => {
+      const { acceptor, learner, leaderId, chosenUpTo } = server;
+      const { chosen } = learner;
+      return {
+        tone: server.inert ? 'off' : TONES[server.role],
+        role: roleOf(server),
+        label: `b${server.currentBallot}`,
+        fields: {
+          role: roleOf(server),
+          ballot: server.currentBallot,
+          promised: acceptor.promised,
+          leader: leaderId === null ? null : nameOf(leaderId),
+          [COMMIT_FIELD]: chosenUpTo,
+          openSlots: server.openSlots,
+          [LOG_FIRST_FIELD]: 1,
+        },
+        lists: {
+          [LOG_FIELD]: {
+            length: Math.max(chosen.length, acceptor.accepted.length, 1) - 1,
+            lineage: acceptor.lineage,
+            at: (index) => {
+              const value = chosen[index + 1] ?? acceptor.accepted[index + 1]?.value;
+              return value === undefined ? '0 nothing' : `${value.madeIn} ${valueText(value)}`;
+            },
+          },
+        },
+      };
+    },
+  }),
+]);
+
+function roleOf({ inert, role }: KeyValueServer): string {
+  return inert ? 'inert' : role;
+}

@@ -1,0 +1,318 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import { KeyValueReplica } from '../key-value-replica.ts';
+import type { AppendEntries, RaftMessage } from '../messages.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { RaftClasses } from '../node.ts';
+
+class DoubleVote extends KeyValueReplica {
+  protected override voteIsFree(): boolean {
+    return this.role !== 'leader';
+  }
+}
+
+class VoteErasedOnStepDown extends KeyValueReplica {
+  override becomeFollower(term: number, leader: NodeId | null): void {
+    super.becomeFollower(term, leader);
+    if (this.votedFor === null) return;
+    this.votedFor = null;
+    this.persistHardState();
+  }
+}
+
+class SelfVoteNotSaved extends KeyValueReplica {
+  protected override enterTerm(term: number, votedFor: NodeId | null): void {
+    super.enterTerm(term, null);
+    this.votedFor = votedFor;
+  }
+}
+
+class VoteBeforeSync extends KeyValueReplica {
+  override sendPromise(to: NodeId, message: RaftMessage): void {
+    if (message.type === 'RequestVoteReply') this.transmit(to, message);
+    else super.sendPromise(to, message);
+  }
+}
+
+class TermNotSavedOnCampaign extends KeyValueReplica {
+  protected override enterTerm(term: number, votedFor: NodeId | null): void {
+    if (votedFor === null) super.enterTerm(term, votedFor);
+    this.currentTerm = term;
+    this.votedFor = votedFor;
+    this.leaderId = null;
+  }
+}
+
+class StaleVoteCounted extends KeyValueReplica {
+  protected override voteIsCurrent(): boolean {
+    return true;
+  }
+}
+
+class RepeatedVoteCounted extends KeyValueReplica {
+  protected override recordVote(from: NodeId): void {
+    this.votes.push(from);
+  }
+
+  protected override hasWonElection(): boolean {
+    return this.votes.length >= this.majority(this.membership.voters.length);
+  }
+}
+
+class NoUpToDateCheck extends KeyValueReplica {
+  protected override isUpToDate(): boolean {
+    return true;
+  }
+}
+
+class LengthBeforeTerm extends KeyValueReplica {
+  protected override isUpToDate(lastLogIndex: number, lastLogTerm: number): boolean {
+    const ownIndex = this.log.lastIndex;
+    return (
+      lastLogIndex > ownIndex || (lastLogIndex === ownIndex && lastLogTerm >= this.log.lastTerm)
+    );
+  }
+}
+
+class CommitIndexAsLogPosition extends KeyValueReplica {
+  protected override isUpToDate(lastLogIndex: number): boolean {
+    return lastLogIndex >= this.commitIndex;
+  }
+}
+
+class EqualLogRefused extends KeyValueReplica {
+  protected override isUpToDate(lastLogIndex: number, lastLogTerm: number): boolean {
+    const ownTerm = this.log.lastTerm;
+    return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex > this.log.lastIndex);
+  }
+}
+
+class LastTermForgottenByCompaction extends KeyValueReplica {
+  protected override isUpToDate(lastLogIndex: number, lastLogTerm: number): boolean {
+    if (this.log.size > 0) return super.isUpToDate(lastLogIndex, lastLogTerm);
+    return lastLogTerm > 0 || lastLogIndex >= this.log.lastIndex;
+  }
+}
+
+class HalfIsEnough extends KeyValueReplica {
+  override majority(size: number): number {
+    return Math.max(1, Math.floor(size / 2));
+  }
+}
+
+class FixedTimeouts extends KeyValueReplica {
+  protected override electionTimeoutUs(): number {
+    return this.config.electionTimeoutMinUs;
+  }
+}
+
+class TimerResetByAnything extends KeyValueReplica {
+  override step(from: NodeId, message: RaftMessage, replyTo: number): void {
+    super.step(from, message, replyTo);
+    if (this.role !== 'leader') this.resetElectionTimer();
+  }
+}
+
+class StaleLeaderAccepted extends KeyValueReplica {
+  protected override onAppendEntries(from: NodeId, request: AppendEntries): void {
+    if (this.role === 'leader') super.onAppendEntries(from, request);
+    else
+      super.onAppendEntries(from, { ...request, term: Math.max(request.term, this.currentTerm) });
+  }
+}
+
+class LeaderResumesAfterRestart extends KeyValueReplica {
+  override start(): void {
+    super.start();
+    if (this.votedFor !== this.id || !this.promotable()) return;
+    this.becomeLeader();
+    this.syncWrites();
+  }
+}
+
+class PreVotesCounted extends KeyValueReplica {
+  override startElection(leadershipTransfer: boolean): void {
+    super.startElection(leadershipTransfer);
+    for (const id of this.preVotes) if (id !== this.id) this.recordVote(id);
+  }
+}
+
+class WipedServerVotes extends KeyValueReplica {
+  protected override trustsEmptyDisk(): boolean {
+    return true;
+  }
+}
+
+/** Bugs of leader election (Raft §5.2, §5.4.1). */
+export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
+  bug({
+    id: 'double-vote',
+    mutation: 'Grants its vote to every candidate of a term.',
+    source: 'Raft §5.2; ktoso/akka-raft#47',
+    caughtBy: ['one-vote-a-term', 'election-safety'],
+    needs: ['delays'],
+    rarity: 'easy',
+    classes: { core: DoubleVote },
+  }),
+  bug({
+    id: 'vote-erased-on-step-down',
+    mutation: 'Forgets its vote whenever it becomes a follower, also in the same term.',
+    source: 'redpanda#14, redpanda#19, akka-raft#56',
+    caughtBy: ['one-vote-a-term', 'election-safety'],
+    needs: ['delays', 'partition'],
+    rarity: 'medium',
+    classes: { core: VoteErasedOnStepDown },
+  }),
+  bug({
+    id: 'self-vote-not-saved',
+    mutation: "A candidate's vote for itself never reaches the disk.",
+    source: 'nebula#3415',
+    caughtBy: ['promise-after-durable', 'one-vote-a-term'],
+    needs: ['crash', 'delays'],
+    rarity: 'medium',
+    classes: { core: SelfVoteNotSaved },
+  }),
+  bug({
+    id: 'vote-before-sync',
+    mutation: 'Tells its vote before the vote is on disk.',
+    source: 'Raft Figure 2; nodedb#161',
+    caughtBy: ['promise-after-durable', 'one-vote-a-term'],
+    needs: ['power loss'],
+    rarity: 'hard',
+    classes: { core: VoteBeforeSync },
+  }),
+  bug({
+    id: 'term-not-saved-on-campaign',
+    mutation: 'A candidate raises its term in memory only.',
+    source: 'raft-java#57',
+    caughtBy: ['promise-after-durable', 'term-monotonic'],
+    needs: ['crash'],
+    rarity: 'easy',
+    classes: { core: TermNotSavedOnCampaign },
+  }),
+  bug({
+    id: 'stale-vote-counted',
+    mutation: 'Counts a vote that was given to it in an earlier term.',
+    source: 'xnnyygn/xraft#33',
+    caughtBy: ['election-quorum', 'election-safety'],
+    needs: ['delays', 'reordering'],
+    rarity: 'medium',
+    classes: { core: StaleVoteCounted },
+  }),
+  bug({
+    id: 'repeated-vote-counted',
+    mutation: 'Counts votes instead of voters: a duplicated reply is two votes.',
+    source: 'classic',
+    caughtBy: ['election-quorum', 'election-safety'],
+    needs: ['duplication'],
+    rarity: 'easy',
+    classes: { core: RepeatedVoteCounted },
+  }),
+  bug({
+    id: 'no-up-to-date-check',
+    mutation: "Votes without comparing the candidate's log with its own.",
+    source: 'akka-raft#30, jgroups-raft#14',
+    caughtBy: ['leader-completeness', 'committed-never-removed', 'state-machine-safety'],
+    needs: ['partition', 'crash'],
+    rarity: 'easy',
+    classes: { core: NoUpToDateCheck },
+  }),
+  bug({
+    id: 'length-before-term',
+    mutation: 'Compares the lengths of logs before their last terms.',
+    source: 'openraft a48a3282',
+    caughtBy: ['leader-completeness', 'committed-never-removed', 'state-machine-safety'],
+    needs: ['partition', 'crash'],
+    rarity: 'medium',
+    classes: { core: LengthBeforeTerm },
+  }),
+  bug({
+    id: 'commit-index-as-log-position',
+    mutation: "Compares the candidate's log with its own commit index.",
+    source: 'CCF#520',
+    caughtBy: ['leader-completeness', 'committed-never-removed'],
+    needs: ['delays', 'crash'],
+    rarity: 'medium',
+    classes: { core: CommitIndexAsLogPosition },
+  }),
+  bug({
+    id: 'equal-log-refused',
+    mutation: 'Votes only for a strictly better log.',
+    source: 'classic',
+    caughtBy: ['leader-within-bound', 'liveness'],
+    needs: [],
+    rarity: 'easy',
+    classes: { core: EqualLogRefused },
+  }),
+  bug({
+    id: 'last-term-forgotten-by-compaction',
+    mutation: 'Takes the last log term as 0 when everything is compacted.',
+    source: 'willemt/raft#118',
+    caughtBy: ['leader-completeness', 'committed-never-removed'],
+    needs: ['snapshots', 'crash'],
+    rarity: 'medium',
+    classes: { core: LastTermForgottenByCompaction },
+  }),
+  bug({
+    id: 'half-is-enough',
+    mutation: 'Takes half of the servers for a majority.',
+    source: 'openraft d60f1e85',
+    caughtBy: ['election-quorum', 'committed-on-durable-quorum', 'election-safety'],
+    needs: ['partition'],
+    rarity: 'easy',
+    classes: { core: HalfIsEnough },
+  }),
+  bug({
+    id: 'fixed-timeouts',
+    mutation: 'All servers have the same election timeout.',
+    source: 'Raft §5.2',
+    caughtBy: ['leader-within-bound', 'liveness'],
+    needs: [],
+    rarity: 'easy',
+    classes: { core: FixedTimeouts },
+  }),
+  bug({
+    id: 'timer-reset-by-anything',
+    mutation: 'Any message resets the election timer, also a refused vote request.',
+    source: 'MIT student guide to Raft',
+    caughtBy: ['logs-converge', 'liveness'],
+    needs: ['partition', 'one-way partition'],
+    rarity: 'hard',
+    classes: { core: TimerResetByAnything },
+  }),
+  bug({
+    id: 'stale-leader-accepted',
+    mutation: 'Takes AppendEntries of an earlier term as if it were of the current one.',
+    source: 'Raft §5.1',
+    caughtBy: ['log-matching', 'committed-never-removed', 'state-machine-safety'],
+    needs: ['partition', 'delays'],
+    rarity: 'easy',
+    classes: { core: StaleLeaderAccepted },
+  }),
+  bug({
+    id: 'leader-resumes-after-restart',
+    mutation: 'A restarted server goes on as leader of the term it voted for itself in.',
+    source: 'openraft ff9a9335',
+    caughtBy: ['log-matching', 'election-safety', 'election-quorum'],
+    needs: ['crash'],
+    rarity: 'easy',
+    classes: { core: LeaderResumesAfterRestart },
+  }),
+  bug({
+    id: 'pre-votes-counted',
+    mutation: 'Pre-votes count as votes when the real election begins.',
+    source: 'raft-rs#83',
+    caughtBy: ['election-quorum', 'election-safety'],
+    needs: ['preVote', 'partition'],
+    rarity: 'medium',
+    classes: { core: PreVotesCounted },
+  }),
+  bug({
+    id: 'wiped-server-votes',
+    mutation: 'A server whose disk was lost takes part as if it had promised nothing.',
+    source: 'classic; RethinkDB 2.2.3 (aphyr 330) similar',
+    caughtBy: ['one-vote-a-term', 'leader-completeness', 'term-monotonic'],
+    needs: ['disk loss'],
+    rarity: 'medium',
+    classes: { core: WipedServerVotes },
+  }),
+];

@@ -1,0 +1,208 @@
+import type { Caller } from '../../key-value/index.ts';
+import { KeyValueReplica } from '../key-value-replica.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { RaftClasses } from '../node.ts';
+
+class LocalLeaderRead extends KeyValueReplica {
+  protected override readsUnchecked(): boolean {
+    return true;
+  }
+}
+
+class ReadBeforeOwnTermCommit extends KeyValueReplica {
+  protected override knowsCommitted(): boolean {
+    return true;
+  }
+}
+
+class ReadBeforeQuorum extends KeyValueReplica {
+  protected override confirmedRound(): number {
+    return this.round;
+  }
+}
+
+class TicketReused extends KeyValueReplica {
+  #ticket = 0;
+
+  protected override newTicket(): number {
+    this.#ticket = (this.#ticket % 4) + 1;
+    return this.#ticket;
+  }
+}
+
+class ReadBeforeApply extends KeyValueReplica {
+  protected override hasApplied(): boolean {
+    return true;
+  }
+}
+
+class LocalFollowerRead extends KeyValueReplica {
+  protected override followerRead(caller: Caller, key: string): void {
+    this.serveRead(caller, key, this.observer?.acknowledgedIndex() ?? 0, false);
+  }
+}
+
+class LeaseFromAcknowledgement extends KeyValueReplica {
+  protected override leaseStart(): number {
+    return this.port.monotonicUs();
+  }
+}
+
+class LeaseWithoutMargin extends KeyValueReplica {
+  protected override leaseLengthUs(): number {
+    return this.config.electionTimeoutMinUs;
+  }
+}
+
+class LeaseKeptDuringTransfer extends KeyValueReplica {
+  protected override leaseRevoked(): boolean {
+    return false;
+  }
+}
+
+class LeaseWithoutStickiness extends KeyValueReplica {
+  protected override protectsLeader(): boolean {
+    return false;
+  }
+}
+
+class ReadCacheWithoutKey extends KeyValueReplica {
+  #cached: unknown = null;
+  #reads = 0;
+
+  protected override serveRead(caller: Caller, key: string, floor: number, leased: boolean): void {
+    this.observer?.readServed(this, key, this.lastApplied, floor, leased);
+    this.observer?.acknowledged(this, this.lastApplied, null);
+    this.#reads += 1;
+    if (this.#reads % 4 !== 0 || this.#cached === null) this.#cached = this.machine.read(key);
+    this.answer(caller, 'ok', this.#cached);
+  }
+}
+
+class ReadCacheKept extends KeyValueReplica {
+  readonly #cached = new Map<string, { readonly value: unknown; left: number }>();
+
+  protected override serveRead(caller: Caller, key: string, floor: number, leased: boolean): void {
+    const cached = this.#cached.get(key);
+    if (cached === undefined || cached.left === 0) {
+      this.#cached.set(key, { value: this.machine.read(key), left: 8 });
+      super.serveRead(caller, key, floor, leased);
+      return;
+    }
+    cached.left -= 1;
+    this.observer?.acknowledged(this, this.lastApplied, null);
+    this.answer(caller, 'ok', cached.value);
+  }
+}
+
+/** Bugs of reads that do not go through the log (dissertation §6.4). */
+export const readBugs: readonly PlantedBug<RaftClasses>[] = [
+  bug({
+    id: 'local-leader-read',
+    mutation: 'A leader answers reads without asking whether it still leads.',
+    source: 'aphyr 316 (etcd, Consul)',
+    caughtBy: ['reads-are-fresh', 'linearizable'],
+    needs: ['partition', 'pause'],
+    rarity: 'medium',
+    classes: { core: LocalLeaderRead },
+  }),
+  bug({
+    id: 'read-before-own-term-commit',
+    mutation: 'A new leader takes its commit index for a read before it knows what is committed.',
+    source: 'etcd#7331, tikv#6340, tikv#9239',
+    caughtBy: ['reads-are-fresh', 'linearizable'],
+    needs: ['crash', 'delays', 'partition'],
+    rarity: 'medium',
+    classes: { core: ReadBeforeOwnTermCommit },
+  }),
+  bug({
+    id: 'read-before-quorum',
+    mutation: 'Answers a read when the round is sent, not when a quorum has answered it.',
+    source: 'd-engine#381',
+    caughtBy: ['reads-are-fresh', 'linearizable'],
+    needs: ['partition', 'pause'],
+    rarity: 'medium',
+    classes: { core: ReadBeforeQuorum },
+  }),
+  bug({
+    id: 'read-ticket-reused',
+    mutation: 'A follower reuses the numbers of its reads: a late answer releases a newer read.',
+    source: 'etcd#20418, etcd-io/raft#397',
+    caughtBy: ['reads-are-fresh', 'linearizable', 'answers-follow-the-log'],
+    needs: ['followerReads', 'delays', 'reordering', 'pause'],
+    rarity: 'hard',
+    classes: { core: TicketReused },
+  }),
+  bug({
+    id: 'read-before-apply',
+    mutation: 'A follower answers before it has applied up to the read index.',
+    source: 'dissertation §6.4',
+    caughtBy: ['reads-are-fresh', 'linearizable'],
+    needs: ['followerReads', 'delays'],
+    rarity: 'medium',
+    classes: { core: ReadBeforeApply },
+  }),
+  bug({
+    id: 'local-follower-read',
+    mutation: 'A follower answers reads from what it has.',
+    source: 'dissertation §6.4',
+    caughtBy: ['reads-are-fresh', 'linearizable'],
+    needs: ['followerReads', 'delays'],
+    rarity: 'easy',
+    classes: { core: LocalFollowerRead },
+  }),
+  bug({
+    id: 'lease-from-acknowledgement',
+    mutation: 'Counts the lease from when the answers came, not from when the round was sent.',
+    source: 'yugabyte#16',
+    caughtBy: ['lease-is-exclusive', 'reads-are-fresh'],
+    needs: ['reads: lease', 'delays', 'partition'],
+    rarity: 'hard',
+    classes: { core: LeaseFromAcknowledgement },
+  }),
+  bug({
+    id: 'lease-without-margin',
+    mutation: 'The lease leaves no room for clocks that drift.',
+    source: 'tikv#964, etcd#6005',
+    caughtBy: ['lease-is-exclusive', 'reads-are-fresh'],
+    needs: ['reads: lease', 'clock drift', 'partition'],
+    rarity: 'hard',
+    classes: { core: LeaseWithoutMargin },
+  }),
+  bug({
+    id: 'lease-kept-during-transfer',
+    mutation: 'Goes on reading on its lease after telling another to campaign.',
+    source: 'tikv#1593, openraft#1747',
+    caughtBy: ['lease-is-exclusive', 'reads-are-fresh'],
+    needs: ['reads: lease', 'leadership transfer'],
+    rarity: 'medium',
+    classes: { core: LeaseKeptDuringTransfer },
+  }),
+  bug({
+    id: 'lease-without-stickiness',
+    mutation: 'Servers vote although they hear a leader that reads on its lease.',
+    source: 'raft-rs#141, nebula#5351',
+    caughtBy: ['lease-is-exclusive', 'reads-are-fresh', 'terms-settle'],
+    needs: ['reads: lease', 'one-way partition'],
+    rarity: 'medium',
+    classes: { core: LeaseWithoutStickiness },
+  }),
+  bug({
+    id: 'read-cache-without-key',
+    mutation: 'Every fourth read is answered with the answer before it, of whatever key.',
+    source: 'classic',
+    caughtBy: ['values-were-written', 'answers-follow-the-log', 'linearizable'],
+    needs: [],
+    rarity: 'easy',
+    classes: { core: ReadCacheWithoutKey },
+  }),
+  bug({
+    id: 'read-cache-kept',
+    mutation: 'A leader answers reads from a cache that writes do not touch.',
+    source: 'classic',
+    caughtBy: ['answers-follow-the-log', 'linearizable'],
+    needs: [],
+    rarity: 'easy',
+    classes: { core: ReadCacheKept },
+  }),
+];

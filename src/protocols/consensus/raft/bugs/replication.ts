@@ -1,0 +1,326 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import { KeyValueReplica } from '../key-value-replica.ts';
+import type { Entry } from '../entry.ts';
+import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
+import type { Progress } from '../progress.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { RaftClasses } from '../node.ts';
+
+class NoConsistencyCheck extends KeyValueReplica {
+  protected override consistent(): boolean {
+    return true;
+  }
+}
+
+class PreviousTermIgnored extends KeyValueReplica {
+  protected override consistent(request: AppendEntries): boolean {
+    return request.prevLogIndex <= this.log.lastIndex;
+  }
+}
+
+class UnconditionalTruncation extends KeyValueReplica {
+  protected override storeEntries(entries: readonly Entry[]): void {
+    const first = entries[0];
+    if (
+      first !== undefined &&
+      first.index > this.log.compactedIndex &&
+      first.index <= this.log.lastIndex
+    )
+      this.truncateLog(first.index);
+    super.storeEntries(entries);
+  }
+}
+
+class NoTruncation extends KeyValueReplica {
+  protected override conflicts(): boolean {
+    return false;
+  }
+}
+
+class HeartbeatTruncates extends KeyValueReplica {
+  protected override learnCommit(request: AppendEntries, lastNew: number): void {
+    if (request.entries.length === 0 && lastNew < this.log.lastIndex) this.truncateLog(lastNew + 1);
+    super.learnCommit(request, lastNew);
+  }
+}
+
+class AcknowledgesWholeLog extends KeyValueReplica {
+  protected override matchToReport(): number {
+    return this.log.lastIndex;
+  }
+}
+
+class MatchMayFall extends KeyValueReplica {
+  protected override raiseMatch(progress: Progress, matchIndex: number): boolean {
+    progress.matchIndex = matchIndex;
+    return true;
+  }
+}
+
+class MatchSetAtSend extends KeyValueReplica {
+  protected override sendNext(peer: NodeId, progress: Progress): boolean {
+    const sent = super.sendNext(peer, progress);
+    if (sent && progress.mode === 'replicate' && progress.nextIndex - 1 > progress.matchIndex) {
+      progress.matchIndex = progress.nextIndex - 1;
+      this.observer?.matchAdvanced(this, peer, progress.matchIndex, progress.session);
+      this.matchAdvanced(peer, progress);
+    }
+    return sent;
+  }
+}
+
+class NextMayFallBelowMatch extends KeyValueReplica {
+  protected override rejectionIsNews(): boolean {
+    return true;
+  }
+
+  protected override nextAfterRejection(_progress: Progress, reply: AppendEntriesReply): number {
+    return Math.max(1, Math.min(this.skipConflictingTerm(reply), reply.rejectedIndex));
+  }
+}
+
+class AckOfEarlierTermCounted extends KeyValueReplica {
+  protected override answersThisTerm(): boolean {
+    return true;
+  }
+
+  protected override answersThisSession(): boolean {
+    return true;
+  }
+}
+
+class AckOfEarlierSessionCounted extends KeyValueReplica {
+  protected override answersThisSession(): boolean {
+    return true;
+  }
+}
+
+class BacktrackingNeverArrives extends KeyValueReplica {
+  protected override nextAfterRejection(progress: Progress, reply: AppendEntriesReply): number {
+    return Math.max(progress.matchIndex + 1, reply.rejectedIndex + 1);
+  }
+}
+
+class StepDownTruncates extends KeyValueReplica {
+  override becomeFollower(term: number, leader: NodeId | null): void {
+    const wasFollower = this.role === 'follower';
+    super.becomeFollower(term, leader);
+    if (!wasFollower && this.log.lastIndex > this.commitIndex)
+      this.truncateLog(this.commitIndex + 1);
+  }
+}
+
+class HoleAfterRejection extends KeyValueReplica {
+  protected override rejectionIsNews(progress: Progress, reply: AppendEntriesReply): boolean {
+    return progress.mode !== 'replicate' && super.rejectionIsNews(progress, reply);
+  }
+
+  protected override noticeLoss(): void {
+    // Believes in what it sent.
+  }
+}
+
+class IndexReused extends KeyValueReplica {
+  protected override propose(content: Parameters<KeyValueReplica['propose']>[0]): Entry {
+    const entry = super.propose(content);
+    // Its own write failed, but the message is on its way.
+    if (entry.index % 20 === 0) this.truncateLog(entry.index);
+    return entry;
+  }
+}
+
+class CommitBeyondLog extends KeyValueReplica {
+  protected override learnCommit(request: AppendEntries): void {
+    this.advanceCommit(request.leaderCommit, false);
+  }
+}
+
+class CommitUpToOwnLast extends KeyValueReplica {
+  protected override learnCommit(request: AppendEntries): void {
+    this.advanceCommit(Math.min(request.leaderCommit, this.log.lastIndex), false);
+  }
+}
+
+class CommitRegresses extends KeyValueReplica {
+  protected override learnCommit(request: AppendEntries, lastNew: number): void {
+    super.learnCommit(request, lastNew);
+    if (request.entries.length > 0) this.commitIndex = Math.min(request.leaderCommit, lastNew);
+  }
+}
+
+/** Bugs of log replication (Raft §5.3). */
+export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
+  bug({
+    id: 'no-consistency-check',
+    mutation: 'Appends entries without looking at the entry before them.',
+    source: 'Raft §5.3',
+    caughtBy: ['log-matching', 'log-shape', 'progress-is-sound'],
+    needs: ['loss'],
+    rarity: 'easy',
+    classes: { core: NoConsistencyCheck },
+  }),
+  bug({
+    id: 'previous-term-ignored',
+    mutation: 'The consistency check compares the index before, not its term.',
+    source: 'Raft §5.3',
+    caughtBy: ['log-matching', 'promise-after-durable', 'state-machine-safety'],
+    needs: ['partition'],
+    rarity: 'easy',
+    classes: { core: PreviousTermIgnored },
+  }),
+  bug({
+    id: 'unconditional-truncation',
+    mutation: 'Cuts its log at every AppendEntries with entries, conflict or not.',
+    source: 'openraft 9540c904, CCF#5991',
+    caughtBy: ['committed-never-removed', 'committed-on-durable-quorum'],
+    needs: ['reordering', 'duplication'],
+    rarity: 'medium',
+    classes: { core: UnconditionalTruncation },
+  }),
+  bug({
+    id: 'no-truncation',
+    mutation: 'Keeps its own entries where the leader has others.',
+    source: 'Raft §5.3',
+    caughtBy: [
+      'log-matching',
+      'state-machine-safety',
+      'progress-is-sound',
+      'replication-progresses',
+    ],
+    needs: ['partition'],
+    rarity: 'easy',
+    classes: { core: NoTruncation },
+  }),
+  bug({
+    id: 'heartbeat-truncates',
+    mutation: 'An empty AppendEntries cuts everything after the entry it names.',
+    source: 'raftos#26',
+    caughtBy: ['committed-never-removed', 'committed-on-durable-quorum', 'promise-after-durable'],
+    needs: ['reordering'],
+    rarity: 'medium',
+    classes: { core: HeartbeatTruncates },
+  }),
+  bug({
+    id: 'acknowledges-whole-log',
+    mutation: 'Acknowledges its own last index instead of the last one that was checked.',
+    source: 'CCF#6001',
+    caughtBy: [
+      'progress-is-sound',
+      'committed-on-durable-quorum',
+      'state-machine-safety',
+      'promise-after-durable',
+    ],
+    needs: ['partition'],
+    rarity: 'medium',
+    classes: { core: AcknowledgesWholeLog },
+  }),
+  bug({
+    id: 'match-may-fall',
+    mutation: 'The leader takes a late acknowledgement for the latest.',
+    source: 'PySyncObj#167, raftos#25',
+    caughtBy: ['progress-is-sound', 'liveness'],
+    needs: ['reordering'],
+    rarity: 'hard',
+    classes: { core: MatchMayFall },
+  }),
+  bug({
+    id: 'match-set-at-send',
+    mutation: 'The leader counts entries as replicated when it sends them.',
+    source: 'classic',
+    caughtBy: ['progress-is-sound', 'committed-on-durable-quorum'],
+    needs: ['loss'],
+    rarity: 'easy',
+    classes: { core: MatchSetAtSend },
+  }),
+  bug({
+    id: 'next-below-match',
+    mutation: 'A late rejection moves the next index below what is known to match.',
+    source: 'PySyncObj#167, etcd-io/raft#149, CCF#3723, openraft fbbf37b1',
+    caughtBy: ['progress-is-sound', 'liveness'],
+    needs: ['reordering', 'delays'],
+    rarity: 'medium',
+    classes: { core: NextMayFallBelowMatch },
+  }),
+  bug({
+    id: 'ack-of-earlier-term-counted',
+    mutation: 'A leader counts acknowledgements of an earlier leadership.',
+    source: 'willemt/raft#97, openraft a80579ef',
+    caughtBy: ['progress-is-sound', 'committed-on-durable-quorum'],
+    needs: ['reordering', 'crash'],
+    rarity: 'medium',
+    classes: { core: AckOfEarlierTermCounted },
+  }),
+  bug({
+    id: 'ack-of-earlier-session-counted',
+    mutation: 'Counts acknowledgements from before the member was removed and added again.',
+    source: 'raft-rs#571, etcd-io/raft#349',
+    caughtBy: ['progress-is-sound', 'liveness'],
+    needs: ['membership change', 'delays'],
+    rarity: 'hard',
+    classes: { core: AckOfEarlierSessionCounted },
+  }),
+  bug({
+    id: 'backtracking-never-arrives',
+    mutation: 'After a rejection the leader tries the same place again.',
+    source: 'openraft 6d53aa12',
+    caughtBy: ['replication-progresses', 'liveness'],
+    needs: ['partition'],
+    rarity: 'medium',
+    classes: { core: BacktrackingNeverArrives },
+  }),
+  bug({
+    id: 'step-down-truncates',
+    mutation: 'A server that becomes follower drops everything that is not committed.',
+    source: 'CCF#5674, camunda#57393',
+    caughtBy: ['committed-never-removed', 'committed-on-durable-quorum', 'leader-completeness'],
+    needs: ['partition'],
+    rarity: 'medium',
+    classes: { core: StepDownTruncates },
+  }),
+  bug({
+    id: 'hole-after-rejection',
+    mutation: 'A pipelining leader ignores rejections and goes on behind the hole.',
+    source: 'etcd#14633',
+    caughtBy: ['logs-converge', 'liveness'],
+    needs: ['loss'],
+    rarity: 'medium',
+    classes: { core: HoleAfterRejection },
+  }),
+  bug({
+    id: 'index-reused',
+    mutation:
+      'A leader whose own write failed gives the index to the next entry, though it was sent.',
+    source: 'canonical/raft#320',
+    caughtBy: ['leader-append-only', 'log-matching', 'state-machine-safety'],
+    needs: [],
+    rarity: 'medium',
+    classes: { core: IndexReused },
+  }),
+  bug({
+    id: 'commit-beyond-log',
+    mutation: "A follower takes over the leader's commit index as it is.",
+    source: 'Raft Figure 2',
+    caughtBy: ['state-ordering', 'state-machine-safety'],
+    needs: ['reordering'],
+    rarity: 'medium',
+    classes: { core: CommitBeyondLog },
+  }),
+  bug({
+    id: 'commit-up-to-own-last',
+    mutation: 'A follower commits up to its own last entry, not the last that was checked.',
+    source: 'willemt/raft#118',
+    caughtBy: ['state-machine-safety', 'committed-never-removed'],
+    needs: ['partition'],
+    rarity: 'medium',
+    classes: { core: CommitUpToOwnLast },
+  }),
+  bug({
+    id: 'commit-regresses',
+    mutation: 'A late AppendEntries lowers the commit index.',
+    source: 'PySyncObj#166',
+    caughtBy: ['commit-monotonic', 'state-ordering'],
+    needs: ['delays'],
+    rarity: 'easy',
+    classes: { core: CommitRegresses },
+  }),
+];

@@ -1,0 +1,210 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import { KeyValueMachine } from '../../key-value/index.ts';
+import { KeyValueReplica } from '../key-value-replica.ts';
+import type { Membership } from '../membership.ts';
+import type { InstallSnapshot } from '../messages.ts';
+import type { Progress } from '../progress.ts';
+import { RaftStore } from '../storage.ts';
+import type { Snapshot } from '../storage.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { RaftClasses } from '../node.ts';
+
+class SnapshotOffByOne extends KeyValueReplica {
+  protected override snapshotIndex(): number {
+    return Math.min(this.lastApplied + 1, this.log.lastIndex);
+  }
+}
+
+class UncommittedMembershipSaved extends KeyValueReplica {
+  protected override membershipForSnapshot(): Membership {
+    return this.membership;
+  }
+}
+
+class SessionsNotSavedMachine extends KeyValueMachine {
+  override save(): unknown[] {
+    return super.save().filter((record) => (record as readonly unknown[])[0] !== 'session');
+  }
+}
+
+class SessionsNotSaved extends KeyValueReplica {
+  protected override createMachine(): KeyValueMachine {
+    return new SessionsNotSavedMachine(this.config.sessionExpiryUs);
+  }
+}
+
+class OldSnapshotAccepted extends KeyValueReplica {
+  protected override snapshotIsNews(request: InstallSnapshot): boolean {
+    return request.lastIncludedIndex > this.log.compactedIndex;
+  }
+
+  protected override install(snapshot: Snapshot): void {
+    this.replaceLog(snapshot);
+  }
+}
+
+class InstallWipesLog extends KeyValueReplica {
+  protected override install(snapshot: Snapshot): void {
+    this.replaceLog(snapshot);
+  }
+}
+
+class InstallKeepsConflict extends KeyValueReplica {
+  protected override install(snapshot: Snapshot): void {
+    if (this.log.lastIndex >= snapshot.lastIncludedIndex)
+      this.advanceCommit(snapshot.lastIncludedIndex, false);
+    else super.install(snapshot);
+  }
+}
+
+class ChunksMixed extends KeyValueReplica {
+  protected override sameSnapshot(): boolean {
+    return true;
+  }
+
+  protected override takeChunk(request: InstallSnapshot): boolean {
+    return super.takeChunk(
+      request.offset === 0 && this.receiving() ? { ...request, offset: -1 } : request,
+    );
+  }
+}
+
+class SnapshotNeverRetried extends KeyValueReplica {
+  readonly #lastSent: string[] = [];
+
+  protected override sendSnapshot(peer: NodeId, progress: Progress): boolean {
+    const index = (progress.snapshot ?? this.snapshot!).lastIncludedIndex;
+    const chunk = `${this.currentTerm}/${index}/${progress.snapshotReceived}`;
+    if (this.#lastSent[peer] === chunk) return false;
+    this.#lastSent[peer] = chunk;
+    return super.sendSnapshot(peer, progress);
+  }
+}
+
+class HastyStore extends RaftStore {
+  protected override whenDurable(action: () => void): void {
+    action();
+  }
+}
+
+class LogCutBeforeSnapshotDurable extends KeyValueReplica {
+  protected override createStore(): RaftStore {
+    return new HastyStore(this.port.disk, this.id, this.observer);
+  }
+}
+
+class PurgedLeaderSendsNothing extends KeyValueReplica {
+  protected override sendSnapshot(peer: NodeId, progress: Progress): boolean {
+    return this.log.size > 0 && super.sendSnapshot(peer, progress);
+  }
+}
+
+class TermFromSnapshot extends KeyValueReplica {
+  protected override replaceLog(snapshot: Snapshot): void {
+    super.replaceLog(snapshot);
+    this.currentTerm = snapshot.lastIncludedTerm;
+  }
+}
+
+/** Bugs of snapshots and compaction (Raft §7, Figure 13). */
+export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
+  bug({
+    id: 'snapshot-off-by-one',
+    mutation: 'A snapshot claims one entry more than it holds.',
+    source: 'classic',
+    caughtBy: ['snapshot-is-prefix', 'state-ordering', 'apply-in-order'],
+    needs: ['snapshots'],
+    rarity: 'easy',
+    classes: { core: SnapshotOffByOne },
+  }),
+  bug({
+    id: 'uncommitted-membership-in-snapshot',
+    mutation: 'A snapshot holds the latest membership, committed or not.',
+    source: 'canonical/raft#250, canonical/raft#354',
+    caughtBy: ['snapshot-is-prefix', 'latest-membership-in-force'],
+    needs: ['snapshots', 'membership change', 'partition'],
+    rarity: 'hard',
+    classes: { core: UncommittedMembershipSaved },
+  }),
+  bug({
+    id: 'sessions-missing-in-snapshot',
+    mutation: 'A snapshot leaves out the table of sessions.',
+    source: 'dissertation §6.3; openraft#2096',
+    caughtBy: ['snapshot-is-prefix', 'exactly-once', 'deterministic-apply'],
+    needs: ['snapshots', 'crash'],
+    rarity: 'medium',
+    classes: { core: SessionsNotSaved },
+  }),
+  bug({
+    id: 'old-snapshot-accepted',
+    mutation: 'Installs a snapshot that is older than its own state.',
+    source: 'NuRaft#407',
+    caughtBy: ['snapshot-moves-forward', 'committed-never-removed'],
+    needs: ['snapshots', 'reordering', 'duplication'],
+    rarity: 'medium',
+    classes: { core: OldSnapshotAccepted },
+  }),
+  bug({
+    id: 'install-wipes-log',
+    mutation: 'Installing a snapshot drops also the entries after it that were acknowledged.',
+    source: 'Raft Figure 13, rule 6; camunda#6092',
+    caughtBy: ['committed-on-durable-quorum', 'leader-completeness', 'snapshot-moves-forward'],
+    needs: ['snapshots', 'reordering'],
+    rarity: 'hard',
+    classes: { core: InstallWipesLog },
+  }),
+  bug({
+    id: 'install-keeps-conflict',
+    mutation: 'Installing a snapshot keeps a log that is long enough but another.',
+    source: 'hashicorp/raft#697, camunda#10202',
+    caughtBy: ['state-machine-safety', 'progress-is-sound'],
+    needs: ['snapshots', 'partition'],
+    rarity: 'hard',
+    classes: { core: InstallKeepsConflict },
+  }),
+  bug({
+    id: 'snapshot-chunks-mixed',
+    mutation: 'Adds a chunk of one snapshot to the chunks of another.',
+    source: 'openraft 2eccb9e1',
+    caughtBy: ['snapshot-is-prefix'],
+    needs: ['snapshots', 'reordering', 'crash'],
+    rarity: 'medium',
+    classes: { core: ChunksMixed },
+  }),
+  bug({
+    id: 'snapshot-never-retried',
+    mutation: 'A chunk that got lost is not sent again.',
+    source: 'etcd TestSnapshotFailure',
+    caughtBy: ['replication-progresses', 'liveness'],
+    needs: ['snapshots', 'loss'],
+    rarity: 'medium',
+    classes: { core: SnapshotNeverRetried },
+  }),
+  bug({
+    id: 'log-cut-before-snapshot-durable',
+    mutation: 'Removes log segments before the snapshot that replaces them is on disk.',
+    source: 'redisraft#43, redisraft#654',
+    caughtBy: ['recovery-is-faithful', 'term-monotonic'],
+    needs: ['snapshots', 'power loss of a disk that reorders writes'],
+    rarity: 'medium',
+    classes: { core: LogCutBeforeSnapshotDurable },
+  }),
+  bug({
+    id: 'purged-leader-sends-nothing',
+    mutation: 'A leader whose log is compacted away altogether sends no snapshot.',
+    source: 'openraft afd6508b',
+    caughtBy: ['replication-progresses', 'liveness'],
+    needs: ['snapshots', 'crash'],
+    rarity: 'hard',
+    classes: { core: PurgedLeaderSendsNothing },
+  }),
+  bug({
+    id: 'term-from-snapshot',
+    mutation: "Takes the snapshot's term for the current one.",
+    source: 'willemt/raft#118',
+    caughtBy: ['term-monotonic', 'message-term'],
+    needs: ['snapshots'],
+    rarity: 'easy',
+    classes: { core: TermFromSnapshot },
+  }),
+];

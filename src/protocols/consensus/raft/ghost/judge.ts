@@ -1,0 +1,49 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import type { Sentence } from '../../../../checker/verdict/fact.ts';
+import { broken } from '../../../kit/judge.ts';
+import { describeCommand } from '../../key-value/index.ts';
+import type { ReportViolation } from '../../../kit/protocol.ts';
+import { describeEntry, type Entry } from '../entry.ts';
+
+/** Passes violations on, each invariant's first only: what follows a broken rule is rarely news. */
+export class Judge {
+  readonly #report: ReportViolation;
+  readonly #nameOf: (id: NodeId) => string;
+  readonly #describe: (command: unknown) => string;
+  readonly #reported = new Set<string>();
+
+  /** `describe`: a command in words. */
+  constructor(
+    report: ReportViolation,
+    nameOf: (id: NodeId) => string,
+    describe: (command: unknown) => string = describeCommand,
+  ) {
+    this.#report = report;
+    this.#nameOf = nameOf;
+    this.#describe = describe;
+  }
+
+  /** What an entry says. */
+  text(entry: Entry): string {
+    return describeEntry(entry, this.#describe);
+  }
+
+  name(id: NodeId | null): string {
+    return id === null ? 'nobody' : this.#nameOf(id);
+  }
+
+  names(ids: readonly NodeId[]): string {
+    return ids.length === 0 ? 'nobody' : ids.map(this.#nameOf).join(' ');
+  }
+
+  violated(
+    invariant: string,
+    nodes: readonly NodeId[],
+    sentence: Sentence,
+    because: readonly Sentence[],
+  ): void {
+    if (this.#reported.has(invariant)) return;
+    this.#reported.add(invariant);
+    this.#report(broken(invariant, nodes, sentence, because));
+  }
+}

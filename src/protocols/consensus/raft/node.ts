@@ -1,0 +1,73 @@
+import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
+import type { StoreClient } from '../key-value/index.ts';
+import type { RaftConfig } from './config.ts';
+import { KeyValueReplica } from './key-value-replica.ts';
+import type { Membership } from './membership.ts';
+import type { RaftMessage } from './messages.ts';
+import type { RaftObserver } from './observer.ts';
+import { Operator } from './operator.ts';
+import { plantLog } from './planted-logs.ts';
+import type { RaftPort } from './port.ts';
+
+/** The correct core, or one of the zoo's. */
+export type RaftClass = new (
+  port: RaftPort,
+  config: RaftConfig,
+  initial: Membership,
+  observer: RaftObserver | null,
+) => KeyValueReplica;
+
+/** The classes that a run is made of. */
+export interface RaftClasses {
+  readonly core: RaftClass;
+  readonly client: typeof StoreClient;
+}
+
+/** The voters and learners a cluster starts with: the first servers of the topology. */
+export function initialMembership(servers: readonly NodeId[], config: RaftConfig): Membership {
+  // Not `slice`, which would pass on how V8 lays `servers` out: when that changes, every rule that reads a membership is compiled anew.
+  const voters: NodeId[] = [];
+  const learners: NodeId[] = [];
+  const count = Math.min(servers.length, config.voters + config.learners);
+  for (let at = 0; at < count; at += 1) (at < config.voters ? voters : learners).push(servers[at]!);
+  return { voters, outgoing: null, learners };
+}
+
+/** A Raft server as a node of the simulator. The rules are in `raft.ts`. */
+export class RaftNode implements NodeProgram {
+  readonly raft: KeyValueReplica;
+  readonly #operator: Operator;
+  readonly #env: NodeEnv;
+
+  constructor(
+    env: NodeEnv,
+    config: RaftConfig,
+    servers: readonly NodeId[],
+    observer: RaftObserver | null,
+    core: RaftClass = KeyValueReplica,
+  ) {
+    this.#env = env;
+    this.raft = new core(env, config, initialMembership(servers, config), observer);
+    this.#operator = new Operator(env, this.raft, servers);
+  }
+
+  onStart(): void {
+    const { logs } = this.raft.config;
+    if (logs.length > 0 && this.#env.incarnation === 1)
+      plantLog(this.#env.disk, logs, this.raft.id);
+    this.raft.start();
+    this.#operator.start();
+  }
+
+  onMessage(from: NodeId, message: Message, replyTo: number): void {
+    this.raft.step(from, message as RaftMessage, replyTo);
+  }
+
+  onTimer(name: string): void {
+    if (!this.#operator.onTimer(name)) this.raft.timeout(name);
+  }
+
+  onSynced(_token: number, error: DiskError | null): void {
+    this.raft.synced(error);
+  }
+}

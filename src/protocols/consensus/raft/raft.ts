@@ -1,0 +1,1490 @@
+import type { DiskError, NodeId } from '../../../sim/engine/env.ts';
+import { INNER_STATE, type WithInnerState } from '../../../sim/engine/inner-state.ts';
+import type { RandomStream } from '../../../sim/engine/random.ts';
+import type { ApplyResult, StateMachine } from '../key-value/index.ts';
+import type { RaftConfig } from './config.ts';
+import { Durability } from './durability.ts';
+import type { Entry } from './entry.ts';
+import { RaftLog } from './log.ts';
+import { MembershipHistory, isMember, isVoter, members, voterDistance } from './membership.ts';
+import type { Membership } from './membership.ts';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  PeerMessage,
+  RaftMessage,
+  RequestPreVote,
+  RequestPreVoteReply,
+  RequestVote,
+  RequestVoteReply,
+  TimeoutNow,
+} from './messages.ts';
+import type { RaftObserver, RaftView } from './observer.ts';
+import { Progress } from './progress.ts';
+import type { RaftPort } from './port.ts';
+import { RaftStore } from './storage.ts';
+import type { Snapshot } from './storage.ts';
+
+export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
+
+/** The chunks of a snapshot that have arrived so far. */
+interface IncomingSnapshot {
+  readonly index: number;
+  readonly term: number;
+  readonly records: unknown[];
+}
+
+const NO_ENTRIES: readonly Entry[] = [];
+/**
+ * So often between two heartbeats a member is sent again what it refused, ahead of its answers. On links that overtake, each
+ * refusal would be followed by everything once more, and that by as many refusals: real servers speak over TCP.
+ */
+const SENT_BACK = 8;
+
+const matchOf = (progress: Progress): number => progress.matchIndex;
+const roundOf = (progress: Progress): number => progress.round;
+
+/**
+ * One Raft server without any I/O of its own: messages, timers and completed syncs go in; messages, writes and timers come
+ * out through its port.
+ *
+ * To be read beside Figure 2 of the paper, in its order: the state; the receivers of AppendEntries and RequestVote; the
+ * rules for all servers, followers, candidates and leaders. Then what the figure leaves out: stable storage, snapshots
+ * (Figure 13), pre-vote, changes of membership, and handing leadership over. Each rule is one method, and a planted bug
+ * overrides it. What the commands in the log say only the state machine knows; who stands on this class makes it, and serves
+ * its clients: `KeyValueReplica`, `ServiceReplica`.
+ */
+export abstract class Raft implements RaftView, WithInnerState {
+  // --- State (Figure 2) ---
+
+  // Persistent on all servers.
+
+  /** Latest term seen; durable before any message says it. */
+  currentTerm = 0;
+  /** Who got this server's vote in the current term; durable before the vote is told. */
+  votedFor: NodeId | null = null;
+  readonly log = new RaftLog();
+
+  // Volatile on all servers.
+
+  commitIndex = 0;
+  lastApplied = 0;
+
+  // Volatile on leaders.
+
+  /** On a leader: what it knows of each member (nextIndex, matchIndex, and more), by id, itself included. */
+  progress: (Progress | undefined)[] = [];
+
+  // What the figure leaves out: roles and elections, memberships, the disk, snapshots, rounds of messages, the world.
+
+  role: Role = 'follower';
+  /** The leader of the current term, once heard. */
+  leaderId: NodeId | null = null;
+  /** When a valid message of the current leader last arrived, by the monotonic clock; protects that leader. */
+  protected leaderHeardUs = Number.NEGATIVE_INFINITY;
+  /** Who granted this candidate its vote in the current term; a set, so that a repeated reply counts once. */
+  protected votes: NodeId[] = [];
+  /** The write that holds this candidate's vote for itself. */
+  #ownVoteWrite = 0;
+  /** Who would vote for this server, itself included. */
+  protected preVotes: NodeId[] = [];
+
+  /** Who takes part: the latest membership in the log. */
+  membership: Membership;
+  memberships: MembershipHistory;
+  /** The other members, ascending. */
+  peers: readonly NodeId[] = [];
+
+  /** A disk that was lost leaves a server that must not take part: it cannot know what it promised. */
+  inert = false;
+  readonly durability = new Durability();
+  snapshot: Snapshot | null = null;
+  /** The write that makes the latest snapshot durable; 0 when the log is already compacted. */
+  #compactAfterWrite = 0;
+  #incoming: IncomingSnapshot | null = null;
+
+  /** On a leader: the number of its latest round of messages. They carry it, answers echo it, and so confirm that it led. */
+  protected round = 0;
+  /** On a leader: stretches of membership so far, to tell an answer from before a member was removed and added again. */
+  #sessions = 0;
+  #lastSent: AppendEntries | null = null;
+  #batching = false;
+  /** On a leader: to whom it hands its office over. */
+  transferTarget: NodeId | null = null;
+  /** A TimeoutNow was sent in this term: it may arrive at any time and bypasses the protection a lease rests on. */
+  protected toldToCampaign = false;
+
+  readonly id: NodeId;
+  readonly port: RaftPort;
+  readonly config: RaftConfig;
+  readonly observer: RaftObserver | null;
+  readonly store: RaftStore;
+  machine: StateMachine;
+  readonly #electionRandom: RandomStream;
+
+  constructor(
+    port: RaftPort,
+    config: RaftConfig,
+    initial: Membership,
+    observer: RaftObserver | null,
+  ) {
+    this.id = port.id;
+    this.port = port;
+    this.config = config;
+    this.observer = observer;
+    this.store = this.createStore();
+    this.machine = this.createMachine();
+    this.membership = initial;
+    this.memberships = new MembershipHistory(0, initial);
+    this.#electionRandom = port.random('election');
+  }
+
+  [INNER_STATE](): unknown {
+    return [
+      this.durability.isDurable(this.#ownVoteWrite),
+      this.#compactAfterWrite > 0,
+      this.#incoming,
+      this.#sessions,
+      this.#batching,
+    ];
+  }
+
+  protected createStore(): RaftStore {
+    return new RaftStore(this.port.disk, this.id, this.observer);
+  }
+
+  /** What the log is replicated for. Called by the constructor, before a subclass has set any field. */
+  protected abstract createMachine(): StateMachine;
+
+  name(id: NodeId = this.id): string {
+    return this.port.nameOf(id);
+  }
+
+  // --- What goes in ---
+
+  /** Recovers from the disk and begins as a follower (Raft §5.2). */
+  start(): void {
+    const found = this.store.recover();
+    this.inert = !found.used && !this.trustsEmptyDisk();
+    this.currentTerm = found.term;
+    this.votedFor = found.votedFor;
+    if (found.snapshot !== null) {
+      this.snapshot = found.snapshot;
+      this.log.resetTo(found.snapshot.lastIncludedIndex, found.snapshot.lastIncludedTerm);
+      this.loadSnapshot(found.snapshot);
+    }
+    for (let at = 0; at < found.entries.length; at += 1) {
+      const entry = found.entries[at]!;
+      this.log.append(entry);
+      if (entry.membership !== null) this.memberships.add(entry.index, entry.membership);
+    }
+    this.adoptLatestMembership();
+    this.observer?.started(this, found.snapshot, this.machine.stateHash, found.used);
+    // What was read back may have survived only in the page cache: make it durable before building on it.
+    if (!this.inert) this.persistHardState();
+    if (this.config.stickyLeader && this.port.incarnation > 1)
+      this.leaderHeardUs = this.port.monotonicUs();
+    this.resetElectionTimer();
+    this.syncWrites();
+  }
+
+  /**
+   * An empty disk is right at the first boot, and until its first sync has ended, for before that a server tells nobody anything.
+   * Later it was lost, and with it votes and acknowledgements.
+   */
+  protected trustsEmptyDisk(): boolean {
+    return this.port.incarnation === 1 || this.port.disk.isNew === true;
+  }
+
+  step(from: NodeId, message: PeerMessage): void {
+    switch (message.type) {
+      case 'AppendEntries':
+        this.onAppendEntries(from, message);
+        break;
+      case 'AppendEntriesReply':
+        this.onAppendEntriesReply(from, message);
+        break;
+      case 'RequestVote':
+        this.onRequestVote(from, message);
+        break;
+      case 'RequestVoteReply':
+        this.onRequestVoteReply(from, message);
+        break;
+      case 'RequestPreVote':
+        this.onRequestPreVote(from, message);
+        break;
+      case 'RequestPreVoteReply':
+        this.onRequestPreVoteReply(from, message);
+        break;
+      case 'InstallSnapshot':
+        this.onInstallSnapshot(from, message);
+        break;
+      case 'InstallSnapshotReply':
+        this.onInstallSnapshotReply(from, message);
+        break;
+      case 'TimeoutNow':
+        this.onTimeoutNow(from, message);
+        break;
+    }
+    this.syncWrites();
+  }
+
+  timeout(timer: string): void {
+    switch (timer) {
+      case 'election':
+        this.electionTimedOut();
+        break;
+      case 'heartbeat':
+        if (this.role === 'leader') this.heartbeat();
+        break;
+      case 'checkQuorum':
+        this.checkQuorum();
+        break;
+      case 'batch':
+        this.#batching = false;
+        if (this.role === 'leader') this.replicateToAll();
+        break;
+      case 'transfer':
+        this.transferTimedOut();
+        break;
+      default:
+        throw new Error(`${this.name()}: unknown timer ${timer}`);
+    }
+    this.syncWrites();
+  }
+
+  synced(error: DiskError | null): void {
+    this.syncEnded(error);
+    this.syncWrites();
+  }
+
+  /** An operator's wish, from outside any message. False when refused. */
+  requestTransfer(target: NodeId): boolean {
+    const begun = this.transferLeadership(target);
+    this.syncWrites();
+    return begun;
+  }
+
+  /** An operator's wish, from outside any message. Null when proposed, else why it was refused. */
+  requestMembership(voters: readonly NodeId[], learners: readonly NodeId[]): string | null {
+    const refusal = this.changeMembership(voters, learners);
+    this.syncWrites();
+    return refusal;
+  }
+
+  // --- AppendEntries, receiver implementation (Figure 2, §5.3) ---
+
+  protected onAppendEntries(from: NodeId, request: AppendEntries): void {
+    if (this.inert) return;
+    if (this.isStale(request.term)) {
+      this.reject(from, request, 0, this.log.lastIndex + 1);
+      return;
+    }
+    this.observeTerm(request.term);
+    this.heardFromLeader(request.leaderId);
+    if (!this.consistent(request)) {
+      this.rejectInconsistent(from, request);
+      return;
+    }
+    this.storeEntries(request.entries);
+    const lastNew = request.prevLogIndex + request.entries.length;
+    this.learnCommit(request, lastNew);
+    this.acknowledge(from, request, this.matchToReport(lastNew));
+  }
+
+  /** "Reply false if term < currentTerm" (Raft §5.1). */
+  protected isStale(term: number): boolean {
+    return term < this.currentTerm;
+  }
+
+  /** "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (Raft §5.3). */
+  protected consistent(request: AppendEntries): boolean {
+    // A compacted prefix is committed, hence the same at every leader.
+    if (request.prevLogIndex < this.log.compactedIndex) return true;
+    return this.log.termAt(request.prevLogIndex) === request.prevLogTerm;
+  }
+
+  /** Adds what is new; cuts only at a real conflict, never because a message is short or late (Raft §5.3). */
+  protected storeEntries(entries: readonly Entry[]): void {
+    for (let at = 0; at < entries.length; at += 1) {
+      const entry = entries[at]!;
+      if (entry.index <= this.log.compactedIndex) continue;
+      if (entry.index <= this.log.lastIndex) {
+        if (!this.conflicts(entry)) continue;
+        this.truncateLog(entry.index);
+      }
+      this.appendEntry(entry);
+    }
+  }
+
+  /** "An existing entry conflicts with a new one: same index but different terms" (Raft §5.3). */
+  protected conflicts(entry: Entry): boolean {
+    return this.log.termAt(entry.index) !== entry.term;
+  }
+
+  /** "Set commitIndex = min(leaderCommit, index of last new entry)": beyond it the logs may differ (Raft Figure 2). */
+  protected learnCommit(request: AppendEntries, lastNew: number): void {
+    this.advanceCommit(Math.min(request.leaderCommit, lastNew), false);
+  }
+
+  /** What this follower may acknowledge: as far as the request was checked, or what it knows to be committed. */
+  protected matchToReport(lastNew: number): number {
+    return Math.max(lastNew, this.log.compactedIndex);
+  }
+
+  protected acknowledge(from: NodeId, request: AppendEntries, matchIndex: number): void {
+    this.sendPromise(from, {
+      type: 'AppendEntriesReply',
+      term: this.currentTerm,
+      success: true,
+      matchIndex,
+      rejectedIndex: 0,
+      conflictTerm: 0,
+      conflictIndex: 0,
+      round: request.round,
+      session: request.session,
+    });
+  }
+
+  /** Tells the leader where to look next: past the end, or before the whole conflicting term (Raft §5.3, end). */
+  protected rejectInconsistent(from: NodeId, request: AppendEntries): void {
+    const conflictTerm = this.log.termAt(request.prevLogIndex);
+    if (conflictTerm === undefined) this.reject(from, request, 0, this.log.lastIndex + 1);
+    else this.reject(from, request, conflictTerm, this.log.firstIndexOfTerm(conflictTerm));
+  }
+
+  protected reject(
+    from: NodeId,
+    request: AppendEntries,
+    conflictTerm: number,
+    conflictIndex: number,
+  ): void {
+    this.sendPromise(from, {
+      type: 'AppendEntriesReply',
+      term: this.currentTerm,
+      success: false,
+      matchIndex: 0,
+      rejectedIndex: request.prevLogIndex,
+      conflictTerm,
+      conflictIndex,
+      round: request.round,
+      session: request.session,
+    });
+  }
+
+  // --- RequestVote, receiver implementation (Figure 2, §5.2, §5.4.1) ---
+
+  protected onRequestVote(from: NodeId, request: RequestVote): void {
+    if (this.inert || this.protectsLeader(request)) return;
+    this.observeTerm(request.term);
+    const granted = this.mayGrantVote(request);
+    if (granted) this.grantVote(request);
+    this.sendPromise(from, {
+      type: 'RequestVoteReply',
+      term: this.currentTerm,
+      voteGranted: granted,
+    });
+  }
+
+  /**
+   * A server that hears from a leader drops vote requests, and does not even learn their term, so that a server
+   * which was removed or cut off cannot depose that leader (dissertation §4.2.3). A transfer is the exception.
+   */
+  protected protectsLeader(request: RequestVote): boolean {
+    return this.config.stickyLeader && !request.leadershipTransfer && this.leaderIsAlive();
+  }
+
+  protected mayGrantVote(request: RequestVote): boolean {
+    return (
+      !this.isStale(request.term) &&
+      this.voteIsFree(request.candidateId) &&
+      this.isUpToDate(request.lastLogIndex, request.lastLogTerm)
+    );
+  }
+
+  /** One vote a term, first come first served (Raft §5.2). */
+  protected voteIsFree(candidate: NodeId): boolean {
+    return this.role !== 'leader' && (this.votedFor === null || this.votedFor === candidate);
+  }
+
+  /** The later last term wins; with equal last terms the longer log does (Raft §5.4.1). */
+  protected isUpToDate(lastLogIndex: number, lastLogTerm: number): boolean {
+    const ownTerm = this.log.lastTerm;
+    return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= this.log.lastIndex);
+  }
+
+  protected grantVote(request: RequestVote): void {
+    if (this.votedFor !== request.candidateId) {
+      this.votedFor = request.candidateId;
+      this.persistHardState();
+    }
+    this.resetElectionTimer();
+  }
+
+  // --- Rules for all servers (Figure 2) ---
+
+  /** "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2). */
+  protected observeTerm(term: number): void {
+    if (term > this.currentTerm) this.becomeFollower(term, null);
+  }
+
+  /** Follows `leader`, or nobody yet, in `term`, which is never below the current term. */
+  becomeFollower(term: number, leader: NodeId | null): void {
+    const wasLeader = this.role === 'leader';
+    const wasFollower = this.role === 'follower';
+    if (term > this.currentTerm) this.enterTerm(term, null);
+    this.role = 'follower';
+    this.leaderId = leader;
+    if (wasLeader) this.leadershipLost();
+    if (!wasFollower) {
+      this.port.mark('follower', { term: this.currentTerm });
+      this.resetElectionTimer();
+    }
+  }
+
+  /** Moves to a later term, in which the vote is free or, when campaigning, one's own. */
+  protected enterTerm(term: number, votedFor: NodeId | null): void {
+    this.currentTerm = term;
+    this.votedFor = votedFor;
+    this.leaderId = null;
+    this.persistHardState();
+  }
+
+  /** Raises the commit index, never lowers it, and goes on with whatever waited for that. */
+  protected advanceCommit(index: number, counted: boolean): void {
+    if (index > this.commitIndex) {
+      const from = this.commitIndex;
+      this.commitIndex = index;
+      this.observer?.commitAdvanced(this, from, counted);
+      this.applyCommitted();
+    }
+    if (this.snapshotDue()) this.takeSnapshot();
+  }
+
+  /** "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2). */
+  protected applyCommitted(): void {
+    while (this.lastApplied < this.commitIndex) {
+      const next = this.lastApplied + 1;
+      const entry = this.log.at(next);
+      if (entry === undefined)
+        throw new Error(
+          `${this.name()}: index ${next} is committed but not in the log, which ends at ${this.log.lastIndex}`,
+        );
+      this.lastApplied = next;
+      const result = this.applyEntry(entry);
+      this.observer?.applied(this, entry, result, this.machine.stateHash);
+      this.entryApplied(entry, result);
+    }
+  }
+
+  /** A deterministic function of the entry and the state before it (Raft §2). */
+  protected applyEntry(entry: Entry): ApplyResult {
+    return this.machine.apply(entry);
+  }
+
+  /** What follows from an entry that has taken effect here. */
+  protected entryApplied(entry: Entry, result: ApplyResult): void {
+    this.tellApplied(entry, result);
+    if (entry.membership !== null) this.resignIfRemoved();
+    if (this.role === 'leader') this.leaderApplied();
+  }
+
+  /** Tells whoever waits for the entry at this index. */
+  protected abstract tellApplied(entry: Entry, result: ApplyResult): void;
+
+  /** A leader goes on with whatever waited for an entry to be committed. */
+  protected leaderApplied(): void {
+    if (this.jointPhaseOver()) this.proposeMembership({ ...this.membership, outgoing: null });
+  }
+
+  // --- Rules for followers (Figure 2, §5.2) ---
+
+  /** A message of the current term's leader arrived. A candidate of that term has lost (Figure 2, "Candidates"). */
+  protected heardFromLeader(leader: NodeId): void {
+    this.leaderHeardUs = this.port.monotonicUs();
+    if (this.role !== 'follower') this.becomeFollower(this.currentTerm, leader);
+    this.leaderId = leader;
+    this.resetElectionTimer();
+  }
+
+  /** Only members that may campaign keep an election timer; learners and removed servers wait to be called. */
+  protected resetElectionTimer(): void {
+    if (this.promotable()) this.port.setTimer('election', this.electionTimeoutUs());
+    else this.port.cancelTimer('election');
+  }
+
+  /** The timeout is drawn anew each time, so that split votes are rare and resolved quickly (Raft §5.2). */
+  protected electionTimeoutUs(): number {
+    const { electionTimeoutMinUs: min, electionTimeoutMaxUs: max } = this.config;
+    return min + this.#electionRandom.below(max - min);
+  }
+
+  /** The election timeout elapsed without a leader or a granted vote (Raft §5.2). */
+  protected electionTimedOut(): void {
+    if (!this.promotable() || this.role === 'leader') return;
+    this.leaderId = null;
+    if (this.config.preVote) this.startPreVote();
+    else this.startElection(false);
+  }
+
+  /** A server that may campaign: a voter, of the membership in force or of the one before, with a disk it can trust. */
+  promotable(): boolean {
+    return !this.inert && (isVoter(this.membership, this.id) || this.mayBeNeeded());
+  }
+
+  /**
+   * True while the leader was heard within the minimum election timeout (dissertation §4.2.3). A leader counts itself: one
+   * whose quorum went elsewhere learns the later term from the replies to its heartbeats, or by checkQuorum.
+   */
+  protected leaderIsAlive(): boolean {
+    if (this.role === 'leader') return true;
+    return this.port.monotonicUs() - this.leaderHeardUs < this.config.electionTimeoutMinUs;
+  }
+
+  // --- Rules for candidates (Figure 2, §5.2) ---
+
+  /** "Increment currentTerm, vote for self, reset election timer, send RequestVote RPCs" (Raft Figure 2). */
+  startElection(leadershipTransfer: boolean): void {
+    this.role = 'candidate';
+    this.enterTerm(this.currentTerm + 1, this.id);
+    this.#ownVoteWrite = this.durability.lastWrite;
+    this.votes = [];
+    this.port.mark('candidate', { term: this.currentTerm });
+    this.resetElectionTimer();
+    const request: RequestVote = {
+      type: 'RequestVote',
+      term: this.currentTerm,
+      candidateId: this.id,
+      lastLogIndex: this.log.lastIndex,
+      lastLogTerm: this.log.lastTerm,
+      leadershipTransfer,
+    };
+    this.#askVoters(request);
+    this.countOwnVote();
+  }
+
+  #askVoters(request: RequestVote | RequestPreVote): void {
+    const { peers, membership } = this;
+    for (let at = 0; at < peers.length; at += 1)
+      if (isVoter(membership, peers[at]!)) this.sendPromise(peers[at]!, request);
+  }
+
+  /** The candidate's vote for itself counts once it is durable, as any other. */
+  protected countOwnVote(): void {
+    if (this.role !== 'candidate' || !this.durability.isDurable(this.#ownVoteWrite)) return;
+    if (isVoter(this.membership, this.id)) this.countVote(this.id);
+  }
+
+  protected onRequestVoteReply(from: NodeId, reply: RequestVoteReply): void {
+    this.observeTerm(reply.term);
+    if (this.role === 'candidate' && this.voteIsCurrent(reply) && reply.voteGranted)
+      this.countVote(from);
+  }
+
+  /** A vote given in an earlier term says nothing about this one. */
+  protected voteIsCurrent(reply: RequestVoteReply): boolean {
+    return reply.term === this.currentTerm;
+  }
+
+  protected countVote(from: NodeId): void {
+    this.recordVote(from);
+    if (this.hasWonElection()) this.becomeLeader();
+  }
+
+  protected recordVote(from: NodeId): void {
+    if (!this.votes.includes(from)) this.votes.push(from);
+  }
+
+  /** "If votes received from majority of servers: become leader" (Raft Figure 2). */
+  protected hasWonElection(): boolean {
+    return this.isQuorum((id) => this.votes.includes(id));
+  }
+
+  // --- Rules for leaders (Figure 2): office ---
+
+  protected becomeLeader(): void {
+    this.role = 'leader';
+    this.leaderId = this.id;
+    this.port.cancelTimer('election');
+    this.port.mark('leader', { term: this.currentTerm });
+    this.observer?.becameLeader(this);
+    this.leadershipWon();
+  }
+
+  /** A leader at first knows nothing of the others: "nextIndex = last log index + 1, matchIndex = 0" (Figure 2). */
+  protected leadershipWon(): void {
+    this.transferTarget = null;
+    this.toldToCampaign = false;
+    this.progress = [];
+    this.round = 0;
+    this.membershipChanged();
+    this.startRound();
+    this.proposeNoop();
+    this.announce();
+    if (this.config.checkQuorum)
+      this.port.setTimer('checkQuorum', this.config.electionTimeoutMinUs);
+  }
+
+  /** A blank entry of one's own term commits everything before it, without waiting for clients (Raft §8). */
+  protected proposeNoop(): void {
+    this.propose({ command: null, membership: null });
+  }
+
+  /** A leader that a quorum has not answered for an election timeout steps down (dissertation §6.2). */
+  protected checkQuorum(): void {
+    if (this.role !== 'leader') return;
+    this.progress[this.id]!.active = true;
+    const heard = this.isQuorum((id) => this.progress[id]?.active ?? false);
+    for (const progress of this.progress) if (progress !== undefined) progress.active = false;
+    if (heard) this.port.setTimer('checkQuorum', this.config.electionTimeoutMinUs);
+    else this.becomeFollower(this.currentTerm, null);
+  }
+
+  /** Whoever waits for this leader is told to look for the next. */
+  protected leadershipLost(): void {
+    this.port.cancelTimer('heartbeat');
+    this.port.cancelTimer('checkQuorum');
+    this.progress = [];
+    this.transferTarget = null;
+    this.port.cancelTimer('transfer');
+  }
+
+  // --- Rules for leaders (Figure 2): sending the log (§5.3) ---
+
+  /** "If command received from client: append entry to local log" (Raft Figure 2). */
+  protected propose(content: Pick<Entry, 'command' | 'membership'>): Entry {
+    const entry: Entry = {
+      index: this.log.lastIndex + 1,
+      term: this.currentTerm,
+      prevTerm: this.log.lastTerm,
+      command: content.command,
+      membership: content.membership,
+      timeUs: this.port.wallUs(),
+    };
+    this.appendEntry(entry);
+    if (this.config.batchUs === 0) this.replicateToAll();
+    else if (!this.#batching) {
+      this.#batching = true;
+      this.port.setTimer('batch', this.config.batchUs);
+    }
+    return entry;
+  }
+
+  /** "Repeat during idle periods to prevent election timeouts" (Raft §5.2); also finds lost messages. */
+  protected heartbeat(): void {
+    this.startRound();
+    for (let at = 0; at < this.peers.length; at += 1) {
+      const progress = this.progress[this.peers[at]!]!;
+      this.noticeLoss(progress);
+      progress.probing = false;
+      progress.sentBack = 0;
+    }
+    this.announce();
+  }
+
+  /** Every member hears from its leader now, unless a message to it has just left. */
+  protected announce(): void {
+    this.port.setTimer('heartbeat', this.config.heartbeatUs);
+    for (let at = 0; at < this.peers.length; at += 1) {
+      const peer = this.peers[at]!;
+      const progress = this.progress[peer]!;
+      if (!progress.probing && !this.sendNext(peer, progress)) this.sendHeartbeat(peer, progress);
+    }
+  }
+
+  /** Messages are under way but nothing was acknowledged since the last heartbeat: send again from the match on. */
+  protected noticeLoss(progress: Progress): void {
+    const stalled =
+      progress.mode === 'replicate' &&
+      progress.nextIndex > progress.matchIndex + 1 &&
+      progress.matchIndex === progress.matchAtHeartbeat;
+    if (stalled) progress.becomeProbe(progress.matchIndex + 1);
+    progress.matchAtHeartbeat = progress.matchIndex;
+  }
+
+  protected replicateToAll(): void {
+    const { peers } = this;
+    for (let at = 0; at < peers.length; at += 1)
+      this.replicateTo(peers[at]!, this.progress[peers[at]!]!);
+  }
+
+  /** "If last log index >= nextIndex for a follower: send AppendEntries with entries starting at nextIndex". */
+  protected replicateTo(peer: NodeId, progress: Progress): void {
+    while (progress.nextIndex <= this.log.lastIndex && this.sendNext(peer, progress));
+  }
+
+  /** Sends the next entries, or the snapshot when they are compacted away. False when nothing may be sent now. */
+  protected sendNext(peer: NodeId, progress: Progress): boolean {
+    if (progress.mode === 'snapshot') return this.sendSnapshot(peer, progress);
+    if (progress.probing) return false;
+    if (progress.nextIndex <= this.log.compactedIndex) return this.sendSnapshot(peer, progress);
+    const limit = this.sendableEntries(progress);
+    if (limit <= 0) return false;
+    const message = this.appendFrom(progress.nextIndex - 1, limit, progress);
+    if (progress.mode === 'probe') progress.probing = true;
+    else progress.nextIndex += message.entries.length;
+    this.transmit(peer, message);
+    return true;
+  }
+
+  /** How many entries the limits let go to this member now. */
+  protected sendableEntries(progress: Progress): number {
+    const { entriesPerAppend, inflightEntries, pipeline } = this.config;
+    if (progress.mode === 'probe') return entriesPerAppend;
+    const inflight = progress.nextIndex - 1 - progress.matchIndex;
+    if (!pipeline && inflight > 0) return 0;
+    if (progress.nextIndex > this.log.lastIndex) return 0;
+    return Math.min(entriesPerAppend, inflightEntries - inflight);
+  }
+
+  /** Says "I lead" about the part of the log that the member is known to share. */
+  protected sendHeartbeat(peer: NodeId, progress: Progress): void {
+    const shared = Math.max(progress.matchIndex, this.log.compactedIndex);
+    this.transmit(peer, this.appendFrom(shared, 0, progress));
+  }
+
+  /** Builds an AppendEntries, or takes the last one again when it says the same: messages are never changed. */
+  protected appendFrom(prevLogIndex: number, limit: number, progress: Progress): AppendEntries {
+    const count = Math.min(limit, this.log.lastIndex - prevLogIndex);
+    const leaderCommit = this.commitIndex;
+    const last = this.#lastSent;
+    if (
+      last?.prevLogIndex === prevLogIndex &&
+      last.entries.length === count &&
+      last.leaderCommit === leaderCommit &&
+      last.round === this.round &&
+      last.term === this.currentTerm &&
+      last.session === progress.session
+    )
+      return last;
+    this.#lastSent = {
+      type: 'AppendEntries',
+      term: this.currentTerm,
+      leaderId: this.id,
+      prevLogIndex,
+      prevLogTerm: this.log.termAt(prevLogIndex) ?? 0,
+      entries: count === 0 ? NO_ENTRIES : this.log.slice(prevLogIndex + 1, count),
+      leaderCommit,
+      round: this.round,
+      session: progress.session,
+    };
+    return this.#lastSent;
+  }
+
+  protected onAppendEntriesReply(from: NodeId, reply: AppendEntriesReply): void {
+    this.observeTerm(reply.term);
+    if (this.role !== 'leader' || !this.answersThisTerm(reply)) return;
+    const progress = this.progress[from];
+    if (progress === undefined || !this.answersThisSession(progress, reply)) return;
+    progress.active = true;
+    this.noteRound(progress, reply.round);
+    if (reply.success) this.onAccepted(from, progress, reply);
+    else if (this.rejectionIsNews(progress, reply)) {
+      if (progress.mode === 'replicate') progress.sentBack += 1;
+      progress.becomeProbe(this.nextAfterRejection(progress, reply));
+      this.observer?.backtracked(this, from, progress.nextIndex, progress.matchIndex);
+      this.sendNext(from, progress);
+    }
+  }
+
+  /** An answer to an earlier leadership of this server says nothing about this one's log. */
+  protected answersThisTerm(reply: AppendEntriesReply): boolean {
+    return reply.term === this.currentTerm;
+  }
+
+  /** An answer from before the member was removed and added again may speak of a log that is gone (etcd raft#349). */
+  protected answersThisSession(progress: Progress, reply: { readonly session: number }): boolean {
+    return reply.session === progress.session;
+  }
+
+  /** "If successful: update nextIndex and matchIndex for follower" (Raft §5.3). */
+  protected onAccepted(from: NodeId, progress: Progress, reply: AppendEntriesReply): void {
+    const raised = this.raiseMatch(progress, reply.matchIndex);
+    if (raised) {
+      this.observer?.matchAdvanced(this, from, progress.matchIndex, progress.session);
+      progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
+      this.matchAdvanced(from, progress);
+    }
+    if (this.role !== 'leader') return;
+    if (progress.mode === 'probe') this.probed(progress, raised);
+    else if (progress.mode === 'snapshot' && progress.matchIndex >= this.log.compactedIndex)
+      progress.becomeProbe(progress.matchIndex + 1);
+    this.replicateTo(from, progress);
+  }
+
+  /**
+   * The place to go on from is found; whoever refuses again and again gets one message at a time until the next
+   * heartbeat. For them only an answer that raised the match lets the next message go: if its duplicates did too, each
+   * would bring forth a message that is duplicated in turn.
+   */
+  protected probed(progress: Progress, raised: boolean): void {
+    if (progress.sentBack < SENT_BACK) progress.becomeReplicate();
+    else if (raised) progress.becomeProbe(progress.matchIndex + 1);
+  }
+
+  /** Acknowledgements may arrive in any order: the match only rises (Raft Figure 2: "increases monotonically"). */
+  protected raiseMatch(progress: Progress, matchIndex: number): boolean {
+    if (matchIndex <= progress.matchIndex) return false;
+    progress.matchIndex = matchIndex;
+    return true;
+  }
+
+  protected matchAdvanced(peer: NodeId, progress: Progress): void {
+    if (progress.matchIndex > this.commitIndex) this.commitByCounting();
+    if (peer === this.transferTarget) this.tellToCampaign(peer, progress);
+  }
+
+  /** A late rejection, of a message before the ones that since succeeded or were retried, changes nothing. */
+  protected rejectionIsNews(progress: Progress, reply: AppendEntriesReply): boolean {
+    if (progress.mode === 'replicate') return reply.rejectedIndex > progress.matchIndex;
+    return progress.mode === 'probe' && reply.rejectedIndex === progress.nextIndex - 1;
+  }
+
+  /** "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Raft §5.3). */
+  protected nextAfterRejection(progress: Progress, reply: AppendEntriesReply): number {
+    const next =
+      this.config.backtracking === 'slow' ? reply.rejectedIndex : this.skipConflictingTerm(reply);
+    return Math.max(progress.matchIndex + 1, Math.min(next, reply.rejectedIndex));
+  }
+
+  /** The optimization at the end of Raft §5.3: one rejection a conflicting term instead of one an entry. */
+  protected skipConflictingTerm(reply: AppendEntriesReply): number {
+    if (reply.conflictTerm === 0) return reply.conflictIndex;
+    const shared = this.log.lastIndexOfTerm(reply.conflictTerm);
+    return shared === 0 || shared >= reply.rejectedIndex ? reply.conflictIndex : shared + 1;
+  }
+
+  // --- Rules for leaders (Figure 2): committing (§5.3, §5.4.2) ---
+
+  /**
+   * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm:
+   * set commitIndex = N" (Raft Figure 2, §5.3, §5.4).
+   */
+  protected commitByCounting(): void {
+    const index = this.replicatedIndex();
+    if (index > this.commitIndex && this.mayCommitByCounting(index))
+      this.advanceCommit(index, true);
+  }
+
+  /** The highest index that a quorum holds. */
+  protected replicatedIndex(): number {
+    return this.quorumValue(matchOf);
+  }
+
+  /** Only entries of the own term are committed by counting; those before them follow (Raft §5.4.2, Figure 8). */
+  protected mayCommitByCounting(index: number): boolean {
+    return this.log.termAt(index) === this.currentTerm;
+  }
+
+  /** The leader's own copy counts once it is on its disk; sending need not wait for that (dissertation §10.2.1). */
+  protected countOwnEntries(): void {
+    const own = this.progress[this.id]!;
+    const held = this.ownMatch();
+    if (held <= own.matchIndex) return;
+    own.matchIndex = held;
+    this.observer?.matchAdvanced(this, this.id, held, own.session);
+    this.commitByCounting();
+  }
+
+  protected ownMatch(): number {
+    return this.durability.logIndex;
+  }
+
+  /** True once an entry of this leader's own term is committed: from then on it knows what is committed. */
+  hasCommittedInTerm(): boolean {
+    return this.log.termAt(this.commitIndex) === this.currentTerm;
+  }
+
+  // --- Rounds of messages: an answer to one confirms that this server led when it began (dissertation §6.4) ---
+
+  protected startRound(): void {
+    this.round += 1;
+    this.progress[this.id]!.round = this.round;
+  }
+
+  protected noteRound(progress: Progress, round: number): void {
+    if (round <= progress.round) return;
+    progress.round = round;
+    this.roundAnswered();
+  }
+
+  /** The latest round that a quorum has answered. */
+  protected confirmedRound(): number {
+    return this.quorumValue(roundOf);
+  }
+
+  /** A member has answered a later round than before, or fewer need to: for those who wait for a round to be confirmed. */
+  protected roundAnswered(): void {
+    // Here nobody does.
+  }
+
+  // --- Quorums (§5.2; of both memberships during joint consensus, §6) ---
+
+  /** A majority of `size` servers: more than half (Raft §5.2). */
+  majority(size: number): number {
+    return Math.floor(size / 2) + 1;
+  }
+
+  /** True when `count` of every voter set satisfies `test`: of both, during joint consensus (Raft §6). */
+  isQuorum(test: (id: NodeId) => boolean): boolean {
+    const { voters, outgoing } = this.membership;
+    return (
+      this.isMajorityOf(voters, test) && (outgoing === null || this.isMajorityOf(outgoing, test))
+    );
+  }
+
+  protected isMajorityOf(voters: readonly NodeId[], test: (id: NodeId) => boolean): boolean {
+    let count = 0;
+    for (let at = 0; at < voters.length; at += 1) if (test(voters[at]!)) count += 1;
+    return count >= this.majority(voters.length);
+  }
+
+  /** The highest value that a quorum has reached, each member's being `read` from its progress. */
+  quorumValue(read: (progress: Progress) => number): number {
+    const { voters, outgoing } = this.membership;
+    const value = this.majorityValue(voters, read);
+    return outgoing === null ? value : Math.min(value, this.majorityValue(outgoing, read));
+  }
+
+  /** The highest value that a majority of `voters` has reached. */
+  protected majorityValue(voters: readonly NodeId[], read: (progress: Progress) => number): number {
+    // Asked at every answer, and they are few: each is put in its place as it is read.
+    const descending: number[] = [];
+    for (let at = 0; at < voters.length; at += 1) {
+      const progress = this.progress[voters[at]!];
+      const value = progress === undefined ? 0 : read(progress);
+      let place = descending.push(value) - 1;
+      for (; place > 0 && descending[place - 1]! < value; place -= 1)
+        descending[place] = descending[place - 1]!;
+      descending[place] = value;
+    }
+    return descending[this.majority(voters.length) - 1] ?? 0;
+  }
+
+  // --- Stable storage: "updated on stable storage before responding to RPCs" (Figure 2) ---
+
+  /** Writes term and vote. */
+  protected persistHardState(): void {
+    this.store.saveHardState(this.currentTerm, this.votedFor);
+    this.durability.wroteTerm();
+  }
+
+  /** Adds an entry at the log's end. */
+  protected appendEntry(entry: Entry): void {
+    const prevTerm = this.log.lastTerm;
+    this.log.append(entry);
+    this.store.append(entry);
+    this.durability.wrote();
+    if (entry.membership !== null) this.activateMembership(entry);
+    this.observer?.appended(this, entry, prevTerm);
+  }
+
+  /** Removes the entries from `index` on. */
+  protected truncateLog(index: number): void {
+    this.observer?.truncating(this, index);
+    this.log.truncateFrom(index);
+    this.store.truncateFrom(index);
+    this.durability.wrote();
+    this.forgetDurable(index);
+    this.rollBackMembership(index);
+  }
+
+  /** What replaces removed entries is not durable yet, though a sync of those before may still be under way. */
+  protected forgetDurable(index: number): void {
+    this.durability.forget(index);
+  }
+
+  /** Sends a promise: at once when everything it may rest on is durable, else after the sync that makes it so. */
+  sendPromise(to: NodeId, message: RaftMessage): void {
+    if (this.durability.complete) this.transmit(to, message);
+    else this.durability.hold(to, message);
+  }
+
+  /** Sends what promises nothing but its term: that one must not be spoken of before it is durable. */
+  protected sendOfTerm(to: NodeId, message: RaftMessage): void {
+    if (this.durability.termComplete) this.transmit(to, message);
+    else this.durability.holdForTerm(to, message);
+  }
+
+  protected transmit(to: NodeId, message: RaftMessage): void {
+    this.observer?.sending(this, to, message);
+    this.port.send(to, message);
+  }
+
+  /** Starts a sync for what the last input wrote, unless one is under way that the next should wait for. */
+  protected syncWrites(): void {
+    const token = this.durability.beginSync(this.log.lastIndex, this.config.syncsInFlight);
+    if (token > 0) this.store.sync(token);
+  }
+
+  /**
+   * The oldest sync has ended: votes and entries that it covers may be counted, and what waited for it may leave.
+   * When it failed, that may be lost for good: this server stops, and recovers from its disk when it starts again.
+   */
+  protected syncEnded(error: DiskError | null): void {
+    if (error !== null)
+      this.port.exit(`fsync failed (${error}): the log cannot be trusted before it is read again`);
+    this.store.synced();
+    this.durability.endSync();
+    if (this.role === 'candidate') this.countOwnVote();
+    if (this.role === 'leader') this.countOwnEntries();
+    if (this.#compactAfterWrite > 0 && this.durability.isDurable(this.#compactAfterWrite))
+      this.compact();
+    for (;;) {
+      const held = this.durability.release();
+      if (held === undefined) return;
+      if (!this.outdated(held.message)) this.transmit(held.to, held.message);
+    }
+  }
+
+  /**
+   * What was overtaken while it waited for the disk: an acknowledgement of an earlier term, as the log it spoke of may
+   * have been cut since; a request for votes in a campaign that is over.
+   */
+  protected outdated(message: RaftMessage): boolean {
+    if (message.type === 'AppendEntriesReply' || message.type === 'InstallSnapshotReply')
+      return message.term < this.currentTerm;
+    if (message.type === 'RequestVote')
+      return this.role !== 'candidate' || message.term < this.currentTerm;
+    return false;
+  }
+
+  // --- Snapshots: taken by each server, and sent in chunks to who lags too far (§7, Figure 13) ---
+
+  protected snapshotDue(): boolean {
+    const every = this.config.snapshotEvery;
+    return every > 0 && this.lastApplied - (this.snapshot?.lastIncludedIndex ?? 0) >= every;
+  }
+
+  protected takeSnapshot(): void {
+    const index = this.snapshotIndex();
+    const snapshot: Snapshot = {
+      lastIncludedIndex: index,
+      lastIncludedTerm: this.log.termAt(index)!,
+      membership: this.membershipForSnapshot(index),
+      records: this.machine.save(),
+    };
+    this.snapshot = snapshot;
+    this.store.saveSnapshot(snapshot, this.log.lastIndex, this.log.lastTerm);
+    this.#compactAfterWrite = this.durability.wrote();
+    this.observer?.snapshotTaken(this, snapshot);
+  }
+
+  /** A snapshot holds what was applied, no more and no less. */
+  protected snapshotIndex(): number {
+    return this.lastApplied;
+  }
+
+  /** The membership as of `index`: a later one in the log may still be undone. */
+  protected membershipForSnapshot(index: number): Membership {
+    return this.memberships.asOf(index);
+  }
+
+  /** The snapshot is durable: the entries that it replaces go. */
+  protected compact(): void {
+    this.#compactAfterWrite = 0;
+    const { lastIncludedIndex: index, lastIncludedTerm: term, membership } = this.snapshot!;
+    if (index <= this.log.compactedIndex) return;
+    this.log.compactTo(index, term);
+    this.memberships.compactTo(index, membership);
+  }
+
+  /** Sends the next chunk to a member that needs entries which are compacted away. */
+  protected sendSnapshot(peer: NodeId, progress: Progress): boolean {
+    if (progress.snapshot === null) progress.becomeSnapshot(this.snapshot!);
+    if (progress.probing) return false;
+    progress.probing = true;
+    const snapshot = progress.snapshot!;
+    const offset = progress.snapshotReceived;
+    const end = Math.min(offset + this.config.snapshotChunk, snapshot.records.length);
+    this.transmit(peer, {
+      type: 'InstallSnapshot',
+      term: this.currentTerm,
+      leaderId: this.id,
+      lastIncludedIndex: snapshot.lastIncludedIndex,
+      lastIncludedTerm: snapshot.lastIncludedTerm,
+      membership: snapshot.membership,
+      offset,
+      data: snapshot.records.slice(offset, end),
+      done: end === snapshot.records.length,
+      round: this.round,
+      session: progress.session,
+    });
+    return true;
+  }
+
+  protected onInstallSnapshotReply(from: NodeId, reply: InstallSnapshotReply): void {
+    this.observeTerm(reply.term);
+    if (this.role !== 'leader' || reply.term !== this.currentTerm) return;
+    const progress = this.progress[from];
+    if (progress === undefined || !this.answersThisSession(progress, reply)) return;
+    progress.active = true;
+    this.noteRound(progress, reply.round);
+    if (progress.snapshot?.lastIncludedIndex !== reply.lastIncludedIndex) return;
+    if (reply.installed) this.snapshotArrived(from, progress, reply.lastIncludedIndex);
+    else if (reply.received !== progress.snapshotReceived) {
+      progress.snapshotReceived = reply.received;
+      progress.probing = false;
+      this.sendSnapshot(from, progress);
+    }
+  }
+
+  protected snapshotArrived(peer: NodeId, progress: Progress, index: number): void {
+    if (this.raiseMatch(progress, index)) {
+      this.observer?.matchAdvanced(this, peer, index, progress.session);
+      this.matchAdvanced(peer, progress);
+    }
+    progress.becomeProbe(progress.matchIndex + 1);
+    this.sendNext(peer, progress);
+  }
+
+  /** Receiver implementation of InstallSnapshot (Raft Figure 13). */
+  protected onInstallSnapshot(from: NodeId, request: InstallSnapshot): void {
+    if (this.inert) return;
+    if (this.isStale(request.term)) {
+      this.answerSnapshot(from, request, 0, false);
+      return;
+    }
+    this.observeTerm(request.term);
+    this.heardFromLeader(request.leaderId);
+    if (!this.snapshotIsNews(request)) this.answerSnapshot(from, request, 0, true);
+    else if (!this.takeChunk(request))
+      this.answerSnapshot(from, request, this.#held(request), false);
+    else if (!request.done)
+      this.answerSnapshot(from, request, this.#incoming!.records.length, false);
+    else {
+      const { records } = this.#incoming!;
+      this.#incoming = null;
+      const { lastIncludedIndex, lastIncludedTerm, membership } = request;
+      this.install({ lastIncludedIndex, lastIncludedTerm, membership, records });
+      this.answerSnapshot(from, request, records.length, true);
+    }
+  }
+
+  /** A snapshot of what is committed here already must change nothing: state never goes back. */
+  protected snapshotIsNews(request: InstallSnapshot): boolean {
+    return request.lastIncludedIndex > this.commitIndex;
+  }
+
+  /** Adds the chunk when it continues what is held of the very same snapshot. */
+  protected takeChunk(request: InstallSnapshot): boolean {
+    if (request.offset === 0)
+      this.#incoming = {
+        index: request.lastIncludedIndex,
+        term: request.lastIncludedTerm,
+        records: [],
+      };
+    if (request.offset !== this.#held(request)) return false;
+    this.#incoming!.records.push(...request.data);
+    return true;
+  }
+
+  /** True while chunks of some snapshot are here and more are to come. */
+  protected receiving(): boolean {
+    return this.#incoming !== null;
+  }
+
+  /** How many records of the snapshot that `request` belongs to are here. */
+  #held(request: InstallSnapshot): number {
+    const incoming = this.#incoming;
+    return incoming !== null && this.sameSnapshot(incoming, request) ? incoming.records.length : 0;
+  }
+
+  protected sameSnapshot(incoming: IncomingSnapshot, request: InstallSnapshot): boolean {
+    return (
+      incoming.index === request.lastIncludedIndex && incoming.term === request.lastIncludedTerm
+    );
+  }
+
+  /**
+   * "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it",
+   * otherwise "discard the entire log" (Raft Figure 13, rules 6-8).
+   */
+  protected install(snapshot: Snapshot): void {
+    const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
+    if (this.log.termAt(index) === term) this.advanceCommit(index, false);
+    else this.replaceLog(snapshot);
+  }
+
+  protected replaceLog(snapshot: Snapshot): void {
+    const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
+    const commitBefore = this.commitIndex;
+    this.snapshot = snapshot;
+    this.store.replaceBySnapshot(snapshot);
+    this.#compactAfterWrite = this.durability.wrote();
+    this.forgetDurable(this.log.compactedIndex + 1);
+    this.log.resetTo(index, term);
+    this.loadSnapshot(snapshot);
+    this.observer?.snapshotInstalled(this, snapshot, this.machine.stateHash, commitBefore);
+    this.membershipChanged();
+  }
+
+  /** State machine, indexes and membership as the snapshot has them. */
+  protected loadSnapshot(snapshot: Snapshot): void {
+    const index = snapshot.lastIncludedIndex;
+    this.machine = this.createMachine();
+    this.machine.restore(snapshot.records);
+    this.lastApplied = index;
+    this.commitIndex = index;
+    this.memberships = new MembershipHistory(index, snapshot.membership);
+    this.adoptLatestMembership();
+  }
+
+  protected answerSnapshot(
+    from: NodeId,
+    request: InstallSnapshot,
+    received: number,
+    installed: boolean,
+  ): void {
+    this.sendPromise(from, {
+      type: 'InstallSnapshotReply',
+      term: this.currentTerm,
+      lastIncludedIndex: request.lastIncludedIndex,
+      received,
+      installed,
+      round: request.round,
+      session: request.session,
+    });
+  }
+
+  // --- Pre-vote: a server that was cut off does not disturb the cluster when it comes back (dissertation §9.6) ---
+
+  /** Before it raises its term a server asks whether it could win at all. */
+  protected startPreVote(): void {
+    this.role = 'preCandidate';
+    this.preVotes = [this.id];
+    this.port.mark('preCandidate', { term: this.currentTerm });
+    this.resetElectionTimer();
+    if (this.isQuorum((id) => this.preVotes.includes(id))) {
+      this.startElection(false);
+      return;
+    }
+    const request: RequestPreVote = {
+      type: 'RequestPreVote',
+      term: this.currentTerm + 1,
+      candidateId: this.id,
+      lastLogIndex: this.log.lastIndex,
+      lastLogTerm: this.log.lastTerm,
+    };
+    this.#askVoters(request);
+  }
+
+  /** Answers without changing anything: neither term, nor vote, nor timer. */
+  protected onRequestPreVote(from: NodeId, request: RequestPreVote): void {
+    if (this.inert) return;
+    this.sendPromise(from, {
+      type: 'RequestPreVoteReply',
+      term: this.currentTerm,
+      proposedTerm: request.term,
+      voteGranted: this.wouldVoteFor(request),
+    });
+  }
+
+  protected wouldVoteFor(request: RequestPreVote): boolean {
+    return (
+      request.term > this.currentTerm &&
+      this.isUpToDate(request.lastLogIndex, request.lastLogTerm) &&
+      this.role !== 'leader' &&
+      !this.leaderIsAlive()
+    );
+  }
+
+  protected onRequestPreVoteReply(from: NodeId, reply: RequestPreVoteReply): void {
+    if (reply.term > this.currentTerm) {
+      this.learnTermFromPreVote(reply);
+      return;
+    }
+    if (this.role !== 'preCandidate' || reply.proposedTerm !== this.currentTerm + 1) return;
+    if (!reply.voteGranted) return;
+    if (!this.preVotes.includes(from)) this.preVotes.push(from);
+    if (this.isQuorum((id) => this.preVotes.includes(id))) this.startElection(false);
+  }
+
+  /** A refusal for being behind must teach the term, or a cohort of low terms asks for ever (etcd#8501). */
+  protected learnTermFromPreVote(reply: RequestPreVoteReply): void {
+    this.observeTerm(reply.term);
+  }
+
+  // --- Membership: who takes part (§6; single-server changes: dissertation §4.1) ---
+
+  /** "A server always uses the latest configuration in its log, regardless of whether it is committed" (Raft §6). */
+  protected activateMembership(entry: Entry): void {
+    this.memberships.add(entry.index, entry.membership!);
+    this.adoptLatestMembership();
+    this.membershipChanged();
+  }
+
+  /** A membership whose entry is gone was never in force: back to the one before (Raft §6). */
+  protected rollBackMembership(fromIndex: number): void {
+    if (!this.memberships.removeFrom(fromIndex)) return;
+    this.adoptLatestMembership();
+    this.membershipChanged();
+  }
+
+  protected adoptLatestMembership(): void {
+    this.membership = this.memberships.latest;
+    this.peers = members(this.membership).filter((id) => id !== this.id);
+  }
+
+  /** On a leader, members that joined get progress, members that left lose it. */
+  protected membershipChanged(): void {
+    if (this.role !== 'leader') {
+      this.resetElectionTimer();
+      return;
+    }
+    this.#sessions += 1;
+    for (const id of [...this.peers, this.id])
+      this.progress[id] ??= new Progress(this.log.lastIndex + 1, this.#sessions);
+    for (let id = 0; id < this.progress.length; id += 1)
+      if (id !== this.id && !isMember(this.membership, id)) this.progress[id] = undefined;
+  }
+
+  /** True when the log's last membership entry is not known to be committed. */
+  protected membershipPending(): boolean {
+    return this.memberships.latestIndex > this.commitIndex;
+  }
+
+  /**
+   * A server that its latest membership leaves out campaigns all the same while that one is not known to be committed:
+   * "it might still be needed until the C_new entry is committed" (dissertation §4.2.2). Its own vote counts for nothing.
+   */
+  protected mayBeNeeded(): boolean {
+    const { previous } = this.memberships;
+    return this.membershipPending() && previous !== undefined && isVoter(previous, this.id);
+  }
+
+  /** Null when the change was proposed, else why it was refused. */
+  changeMembership(voters: readonly NodeId[], learners: readonly NodeId[]): string | null {
+    if (this.role !== 'leader') return 'not the leader';
+    const refusal = this.refusesMembership(voters);
+    if (refusal !== null) return refusal;
+    this.proposeMembership(this.nextMembership(voters, learners));
+    return null;
+  }
+
+  /** Leaves the joint phase when `autoLeave` is off. Null when proposed, else why not. */
+  leaveJoint(): string | null {
+    if (this.role !== 'leader') return 'not the leader';
+    if (this.membership.outgoing === null) return 'not in a joint phase';
+    if (this.membershipPending()) return 'the joint membership is not committed yet';
+    this.proposeMembership({ ...this.membership, outgoing: null });
+    return null;
+  }
+
+  protected refusesMembership(voters: readonly NodeId[]): string | null {
+    if (voters.length === 0) return 'a cluster needs a voter';
+    if (this.membership.outgoing !== null) return 'a joint phase is under way';
+    if (!this.previousChangeCommitted()) return 'the last change is not committed yet';
+    if (!this.committedInOwnTerm()) return 'no entry of this term is committed yet';
+    if (this.changesTooMany(voters)) return 'more than one voter would change at once';
+    if (!this.newVotersCaughtUp(voters)) return 'a new voter has not caught up with the log';
+    return null;
+  }
+
+  /** One change at a time: majorities of two pending memberships need not overlap (dissertation §4.1). */
+  protected previousChangeCommitted(): boolean {
+    return !this.membershipPending();
+  }
+
+  /** Or an uncommitted change of an earlier leader could come back beside this one (Ongaro, raft-dev, July 2015). */
+  protected committedInOwnTerm(): boolean {
+    return this.hasCommittedInTerm();
+  }
+
+  /** Without a joint phase old and new majorities overlap only when one voter changes (dissertation §4.1). */
+  protected changesTooMany(voters: readonly NodeId[]): boolean {
+    return (
+      this.config.membershipChange === 'single' && voterDistance(this.membership.voters, voters) > 1
+    );
+  }
+
+  /** A voter that cannot acknowledge yet would make the cluster unavailable: be a learner first (dissertation §4.2.1). */
+  protected newVotersCaughtUp(voters: readonly NodeId[]): boolean {
+    return voters.every((id) => isVoter(this.membership, id) || this.hasCaughtUp(id));
+  }
+
+  protected hasCaughtUp(id: NodeId): boolean {
+    const progress = this.progress[id];
+    return progress !== undefined && progress.matchIndex >= this.commitIndex;
+  }
+
+  protected nextMembership(voters: readonly NodeId[], learners: readonly NodeId[]): Membership {
+    const sorted = [...voters].sort((a, b) => a - b);
+    const outgoing = this.needsJointPhase(voters) ? this.membership.voters : null;
+    return { voters: sorted, outgoing, learners: learners.filter((id) => !voters.includes(id)) };
+  }
+
+  protected needsJointPhase(voters: readonly NodeId[]): boolean {
+    return (
+      this.config.membershipChange === 'joint' && voterDistance(this.membership.voters, voters) > 0
+    );
+  }
+
+  /**
+   * In force at once (Raft §6): a round of reads that waited for a member which is none any more may be confirmed now, and
+   * where only the leader is left no answer would ever come to say so (raft-rs, read_when_quorum_becomes_less).
+   */
+  protected proposeMembership(membership: Membership): void {
+    this.propose({ command: null, membership });
+    this.roundAnswered();
+  }
+
+  /** The joint membership is committed: whoever leads now finishes the change (Raft §6). */
+  protected jointPhaseOver(): boolean {
+    return (
+      this.membership.outgoing !== null &&
+      this.config.autoLeave &&
+      !this.membershipPending() &&
+      this.hasCommittedInTerm()
+    );
+  }
+
+  /** "The leader steps down once it has committed the C_new log entry" that it is no part of (Raft §6). */
+  protected resignIfRemoved(): void {
+    if (this.role === 'leader' && !isVoter(this.membership, this.id) && !this.membershipPending())
+      this.becomeFollower(this.currentTerm, null);
+  }
+
+  // --- Leadership transfer: bring the target up to date, then let it campaign at once (dissertation §3.10) ---
+
+  /** True when the transfer has begun: proposals are refused until it ends, or is given up after an election timeout. */
+  transferLeadership(target: NodeId): boolean {
+    if (this.role !== 'leader' || !this.mayTransferTo(target)) return false;
+    this.transferTarget = target;
+    this.port.setTimer('transfer', this.config.electionTimeoutMinUs);
+    this.tellToCampaign(target, this.progress[target]!);
+    return true;
+  }
+
+  protected mayTransferTo(target: NodeId): boolean {
+    return target !== this.id && isVoter(this.membership, target) && this.transferTarget === null;
+  }
+
+  /** The target must hold the whole log, or it could not win. */
+  protected tellToCampaign(target: NodeId, progress: Progress): void {
+    if (progress.matchIndex !== this.log.lastIndex) return;
+    this.toldToCampaign = true;
+    this.transmit(target, { type: 'TimeoutNow', term: this.currentTerm });
+  }
+
+  /** The target did not take over in time: serve clients again. */
+  protected transferTimedOut(): void {
+    this.transferTarget = null;
+  }
+
+  protected onTimeoutNow(from: NodeId, message: TimeoutNow): void {
+    if (this.mayCampaignNow(from, message)) this.startElection(true);
+  }
+
+  /** Only at the word of the current leader: an old message must not start an election. */
+  protected mayCampaignNow(from: NodeId, message: TimeoutNow): boolean {
+    return (
+      message.term === this.currentTerm &&
+      this.role === 'follower' &&
+      this.leaderId === from &&
+      this.promotable()
+    );
+  }
+}

@@ -1,0 +1,19 @@
+import { electionBoundUs } from '../../kit/election-timeout.ts';
+import type { Surroundings, Wait } from '../../kit/protocol.ts';
+import { wait } from '../../kit/waits.ts';
+import type { RaftConfig } from './config.ts';
+
+/** A leader, and whoever asks a server that is none, or none any more, asks the next. */
+export function recovery(config: RaftConfig, { servers }: Surroundings): readonly Wait[] {
+  return [
+    wait('electionTimeout', electionBoundUs(config)),
+    wait('attemptTimeout', config.attemptTimeoutUs, servers),
+    wait('retryBackoff', config.retryBackoffUs, servers),
+    wait('batch', config.batchUs, 2),
+  ];
+}
+
+/** What a service on the replication core waits for before it serves at all. */
+export function electionWait(config: RaftConfig): Wait {
+  return wait('electionTimeout', electionBoundUs(config));
+}

@@ -1,0 +1,107 @@
+import type { NodeProgram } from '../../../sim/engine/env.ts';
+import type { StateMachine } from '../key-value/index.ts';
+import {
+  COMMIT_FIELD,
+  LOG_FIELD,
+  LOG_FIRST_FIELD,
+  type LaneState,
+  type LaneTone,
+  type LaneValue,
+} from '../../kit/lane.ts';
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { describeEntry, type Entry } from './entry.ts';
+import { isVoter, isMember } from './membership.ts';
+import { RaftNode } from './node.ts';
+import type { Raft } from './raft.ts';
+
+const TONES: Readonly<Record<string, LaneTone>> = {
+  leader: 'lead',
+  candidate: 'bid',
+  preCandidate: 'bid',
+  follower: 'rest',
+  learner: 'rest',
+  removed: 'off',
+  inert: 'off',
+};
+
+export function raftOf(program: NodeProgram): RaftNode['raft'] {
+  if (program instanceof RaftNode) return program.raft;
+  throw new TypeError('not a Raft server');
+}
+
+/** A server's role, term and log. */
+export const { view, lane } = tellPrograms([
+  told(RaftNode, {
+    role: ({ raft }) => roleOf(raft),
+    rank: ({ raft }) => raft.currentTerm,
+    line: ({ raft }) => {
+      const { log, currentTerm, commitIndex } = raft;
+      const entries =
+        log.size === 0
+          ? `log ends at ${log.lastIndex}`
+          : `log ${log.compactedIndex + 1}..${log.lastIndex}`;
+      return `${roleOf(raft)} t${currentTerm} ${entries} commit ${commitIndex}`;
+    },
+    lane: ({ raft }, nameOf) => replicaLane(raft, roleOf(raft), nameOf),
+  }),
+]);
+
+function roleOf(raft: RaftNode['raft']): string {
+  if (raft.inert) return 'inert';
+  if (raft.role === 'leader' || isVoter(raft.membership, raft.id)) return raft.role;
+  return isMember(raft.membership, raft.id) ? 'learner' : 'removed';
+}
+
+/** Entries are shared between all logs of a run: each is put into words once. */
+// eslint-disable-next-line determinism/no-module-state
+const entryTexts = new WeakMap<Entry, string>();
+
+/** An entry's term and what it says. */
+function textOf(entry: Entry, machine: StateMachine): string {
+  let text = entryTexts.get(entry);
+  if (text === undefined) {
+    text = `${entry.term} ${describeEntry(entry, (command) => machine.describe(command))}`;
+    entryTexts.set(entry, text);
+  }
+  return text;
+}
+
+/** The same for whoever stands on Raft. */
+export function replicaLane(raft: Raft, role: string, nameOf: (node: number) => string): LaneState {
+  const { log, currentTerm, votedFor, leaderId, commitIndex, lastApplied, durability } = raft;
+  const first = log.compactedIndex + 1;
+  return {
+    tone: TONES[role] ?? 'rest',
+    role,
+    label: `t${currentTerm}`,
+    fields: {
+      role,
+      term: currentTerm,
+      votedFor: votedFor === null ? null : nameOf(votedFor),
+      leader: leaderId === null ? null : nameOf(leaderId),
+      [COMMIT_FIELD]: commitIndex,
+      lastApplied,
+      durableIndex: durability.logIndex,
+      lastIndex: log.lastIndex,
+      [LOG_FIRST_FIELD]: first,
+      ...(role === 'leader' ? { matchIndex: matchIndexes(raft, nameOf) } : {}),
+    },
+    lists: {
+      [LOG_FIELD]: {
+        length: log.size,
+        lineage: log.lineage,
+        at: (index) => textOf(log.at(first + index)!, raft.machine),
+        sourceAt: (index) => log.at(first + index)!,
+      },
+    },
+  };
+}
+
+/** Read after every event of a leader. */
+function matchIndexes(raft: Raft, nameOf: (node: number) => string): LaneValue {
+  const indexes: Record<string, number> = {};
+  raft.progress.forEach((progress, node) => {
+    if (progress !== undefined) indexes[nameOf(node)] = progress.matchIndex;
+  });
+  return indexes;
+}

@@ -1,0 +1,99 @@
+import { row, workedOut } from './config-rows.ts';
+import {
+  meaningOf,
+  readConfig,
+  type Above,
+  type ConfigOf,
+  type ConfigRow,
+  type ConfigTable,
+} from './config-table.ts';
+import { shownValue } from './durations.ts';
+import { ConfigError } from '../protocol.ts';
+
+// Rows whose value is a section with keys of its own.
+
+interface About {
+  /** What such a section is of, for errors: `a cache`. */
+  readonly of: string;
+  readonly sentence: string;
+  readonly example: string;
+}
+
+/** A section that may be left out: null then. */
+export function section<Table extends ConfigTable>(
+  table: Table,
+  { of, sentence, example }: About,
+): ConfigRow<ConfigOf<Table> | null, ''> {
+  const parse = (key: string, value: unknown, _model: string, above: Above): ConfigOf<Table> =>
+    readSection(of, table, [key], value, example, above);
+  return row(
+    { type: keysOf(table), unit: '', schema: sectionSchema(table), parse },
+    workedOut('none', () => null),
+    sentence,
+    { example },
+  );
+}
+
+/** Such sections by name. */
+export function sections<Table extends ConfigTable>(
+  table: Table,
+  { of, sentence, example }: About,
+): ConfigRow<Readonly<Record<string, ConfigOf<Table>>>, ''> {
+  const parse = (
+    key: string,
+    value: unknown,
+    _model: string,
+    above: Above,
+  ): Readonly<Record<string, ConfigOf<Table>>> =>
+    Object.fromEntries(
+      Object.entries(mapping(key, value, example)).map(([name, own]) => [
+        name,
+        readSection(of, table, [key, name], own ?? {}, example, above),
+      ]),
+    );
+  const schema = { type: 'object', additionalProperties: sectionSchema(table) };
+  return row({ type: `by name: ${keysOf(table)}`, unit: '', schema, parse }, {}, sentence, {
+    example,
+  });
+}
+
+function keysOf(table: ConfigTable): string {
+  return `{${Object.keys(table).join(', ')}}`;
+}
+
+function sectionSchema(table: ConfigTable): Readonly<Record<string, unknown>> {
+  const properties = Object.entries(table).map(([key, one]) => [
+    key,
+    { description: `${meaningOf(one)} Default: ${one.preset}`, ...one.schema },
+  ]);
+  return {
+    type: ['object', 'null'],
+    properties: Object.fromEntries(properties) as object,
+    additionalProperties: false,
+  };
+}
+
+function mapping(key: string, value: unknown, example: string): Readonly<Record<string, unknown>> {
+  if (typeof value === 'object' && value !== null && !Array.isArray(value))
+    return value as Readonly<Record<string, unknown>>;
+  throw new ConfigError(key, `${key} is ${shownValue(value)}`, `write ${example}`);
+}
+
+/** What is wrong in it is a complaint about the key that holds it, `name` first where there are several. */
+function readSection<Table extends ConfigTable>(
+  of: string,
+  table: Table,
+  [key, name]: readonly [key: string, name?: string],
+  value: unknown,
+  example: string,
+  { servers }: Above,
+): ConfigOf<Table> {
+  const section = mapping(name ?? key, value, example);
+  try {
+    return readConfig(of, table, section, servers);
+  } catch (error) {
+    if (error instanceof ConfigError)
+      throw new ConfigError(key, `${name ?? key}: ${error.message}`, error.fix);
+    throw error;
+  }
+}

@@ -1,0 +1,81 @@
+import type { NodeId } from '../../sim/engine/env.ts';
+import {
+  factOf,
+  factText,
+  type Anomaly,
+  type Fact,
+  type Sentence,
+} from '../../checker/verdict/fact.ts';
+import type { InvariantViolation, ReportViolation } from './protocol.ts';
+
+/** A broken invariant, as data and in words. `sentence`: what happened, plainly; `because`: one fact a line. */
+export function broken(
+  invariant: string,
+  nodes: readonly NodeId[],
+  sentence: Sentence,
+  because: readonly Sentence[] = [],
+): InvariantViolation {
+  const { template, parameters } = factOf(sentence);
+  return new Broken(
+    invariant,
+    nodes,
+    { template, parameters, kind: invariant },
+    because.map(factOf),
+  );
+}
+
+/** Makes its words when somebody reads them: what is unfinished is mostly only counted, again and again. */
+class Broken implements InvariantViolation {
+  readonly invariant: string;
+  readonly nodes: readonly NodeId[];
+  readonly anomaly: Anomaly;
+  readonly reasons: readonly Fact[];
+
+  constructor(
+    invariant: string,
+    nodes: readonly NodeId[],
+    anomaly: Anomaly,
+    reasons: readonly Fact[],
+  ) {
+    this.invariant = invariant;
+    this.nodes = nodes;
+    this.anomaly = anomaly;
+    this.reasons = reasons;
+  }
+
+  get sentence(): string {
+    return factText(this.anomaly);
+  }
+
+  get because(): readonly string[] {
+    return this.reasons.map(factText);
+  }
+}
+
+/** Passes violations on, each invariant's first only: what follows a broken rule is rarely news. */
+export class Judge {
+  readonly #report: ReportViolation;
+  readonly #nameOf: (id: NodeId) => string;
+  readonly #reported = new Set<string>();
+
+  constructor(report: ReportViolation, nameOf: (id: NodeId) => string) {
+    this.#report = report;
+    this.#nameOf = nameOf;
+  }
+
+  name(id: NodeId): string {
+    return this.#nameOf(id);
+  }
+
+  /** As {@link broken}. */
+  violated(
+    invariant: string,
+    nodes: readonly NodeId[],
+    sentence: Sentence,
+    because: readonly Sentence[] = [],
+  ): void {
+    if (this.#reported.has(invariant)) return;
+    this.#reported.add(invariant);
+    this.#report(broken(invariant, nodes, sentence, because));
+  }
+}

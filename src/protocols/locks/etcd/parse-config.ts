@@ -1,0 +1,48 @@
+import { readConfig } from '../../kit/config/config-table.ts';
+import { coreSection, refuseUselessFence, refuseWeakEnsemble } from '../common/index.ts';
+import { ConfigError } from '../../kit/protocol.ts';
+import { raft } from '../../consensus/raft/index.ts';
+import type { RaftConfig } from '../../consensus/raft/index.ts';
+import { configTable, type EtcdConfig } from './config.ts';
+
+/** No lease may end within one election (etcd 3.4, server.go, minTTL), µs; a real server rounds it up to whole seconds. */
+export function leastTtlUs({
+  electionTimeoutMinUs,
+}: Pick<RaftConfig, 'electionTimeoutMinUs'>): number {
+  return Math.ceil((electionTimeoutMinUs * 3) / 2);
+}
+
+/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
+export function parseConfig(
+  input: Readonly<Record<string, unknown>>,
+  serverCount: number,
+): EtcdConfig {
+  const section = readConfig('etcd', configTable, input, serverCount);
+  const replicas = serverCount - 1;
+  refuseWeakEnsemble('etcd', replicas, section.weakEnsemble);
+  const config = { ...section, raft: raft.parseConfig(coreSection(section), replicas) };
+  refuseShortLease(config);
+  // The default may be longer: whoever writes only a short acquire timeout gets it, and is answered within it all the same.
+  if (input['requestTimeout'] !== undefined) refuseLongRequests(config);
+  refuseUselessFence(config, ['revision']);
+  return config;
+}
+
+function refuseShortLease({ raft: core, ttlUs }: EtcdConfig): void {
+  const leastUs = leastTtlUs(core);
+  if (ttlUs < leastUs)
+    throw new ConfigError(
+      'ttl',
+      `a lease of ${ttlUs / 1_000} ms can end within one election; a real server would silently make it longer`,
+      `write at least ${leastUs / 1_000}ms`,
+    );
+}
+
+function refuseLongRequests({ requestTimeoutUs, acquireTimeoutUs }: EtcdConfig): void {
+  if (requestTimeoutUs > acquireTimeoutUs)
+    throw new ConfigError(
+      'requestTimeout',
+      `one request of ${requestTimeoutUs / 1_000} ms would outlast the acquire timeout of ${acquireTimeoutUs / 1_000} ms`,
+      `write at most ${acquireTimeoutUs / 1_000}ms, or a longer acquireTimeout`,
+    );
+}

@@ -1,0 +1,269 @@
+import type {
+  DiskError,
+  Message,
+  NodeEnv,
+  NodeId,
+  NodeProgram,
+  Task,
+} from '../../../sim/engine/env.ts';
+import { ServiceReplica, initialMembership } from '../../consensus/raft/index.ts';
+import type { Entry, Logged, PeerMessage, ReplicaListener } from '../../consensus/raft/index.ts';
+import type { EtcdConfig } from './config.ts';
+import type { EtcdMessage, EtcdReply, ForwardProposal } from './messages.ts';
+import type { EtcdMonitor } from './monitor.ts';
+import { EtcdStore } from './store.ts';
+import type { Change, LoggedChange, Outcome } from './store.ts';
+
+class Replica extends ServiceReplica<LoggedChange, Outcome, EtcdStore> {
+  protected override createState(): EtcdStore {
+    return new EtcdStore();
+  }
+}
+
+export interface Caller {
+  readonly from: NodeId;
+  readonly replyTo: number;
+}
+
+const EXPIRY = 'lease-expiry';
+
+/** One etcd server: every change and every read goes through the log; leases are timed by the leader alone. */
+export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Outcome> {
+  readonly replica: Replica;
+  protected readonly env: NodeEnv;
+  protected readonly config: EtcdConfig;
+  readonly #monitor: EtcdMonitor | null;
+  readonly #waiting = new Map<string, Caller>();
+  readonly #watches = new Map<string, Caller[]>();
+  /** On the leader: when each lease ends, by its own clock. Volatile: a new leader gives each its time again, and more. */
+  readonly #deadlines = new Map<number, number>();
+  /** On the leader: when the lock-delay of each lapsed lease is over, by its own clock. Volatile too. */
+  readonly #delays = new Map<number, number>();
+  /** What a leader takes up when its disk has answered. */
+  readonly #nextTurns: (() => void)[] = [];
+  #promotedTerm = 0;
+  #tickets = 0;
+
+  constructor(
+    env: NodeEnv,
+    config: EtcdConfig,
+    servers: readonly NodeId[],
+    monitor: EtcdMonitor | null,
+  ) {
+    this.env = env;
+    this.config = config;
+    this.#monitor = monitor;
+    monitor?.handovers.showClock(env.id, () => env.monotonicUs());
+    const initial = initialMembership(servers.slice(0, -1), config.raft);
+    this.replica = new Replica(env, config.raft, initial, monitor?.raft ?? null);
+    this.replica.listener = this;
+  }
+
+  onStart(): void {
+    this.replica.start();
+    this.env.setTimer(EXPIRY, this.config.expiryCheckUs);
+  }
+
+  onMessage(from: NodeId, message: Message, replyTo: number): void {
+    if (this.#waitsForDisk()) this.#nextTurns.push(this.#handle.bind(this, from, message, replyTo));
+    else this.#handle(from, message, replyTo);
+  }
+
+  onTimer(name: string): void {
+    if (this.#waitsForDisk()) this.#nextTurns.push(this.#timeout.bind(this, name));
+    else this.#timeout(name);
+  }
+
+  onSynced(_token: number, error: DiskError | null): void {
+    this.replica.synced(error);
+    while (this.#nextTurns.length > 0 && !this.#waitsForDisk()) this.#nextTurns.shift()!();
+  }
+
+  /**
+   * One loop sends, saves and applies, and a sync holds it up: while the disk hangs not even heartbeats leave, and the others
+   * elect another leader (etcd 3.4, etcdserver/raft.go, raftNode.start; etcd-io/etcd#15247).
+   */
+  #waitsForDisk(): boolean {
+    return (
+      this.holdsUpHeartbeats() && this.replica.role === 'leader' && this.replica.durability.syncing
+    );
+  }
+
+  #handle(from: NodeId, message: Message, replyTo: number): void {
+    const request = message as EtcdMessage;
+    switch (request.type) {
+      case 'Propose':
+        this.#propose({ from, replyTo }, request.change);
+        break;
+      case 'KeepAlive':
+        this.env.spawn(this.#keepAlive({ from, replyTo }, request.lease));
+        break;
+      case 'WatchDelete':
+        this.#watch({ from, replyTo }, request.key);
+        break;
+      case 'ForwardProposal':
+        this.replica.submit({ ticket: request.ticket, change: request.change });
+        break;
+      default:
+        this.replica.step(from, message as PeerMessage);
+    }
+  }
+
+  #timeout(name: string): void {
+    if (name !== EXPIRY) {
+      this.replica.timeout(name);
+      return;
+    }
+    this.env.setTimer(EXPIRY, this.config.expiryCheckUs);
+    if (!this.#leads()) return;
+    // A cluster in use is never without something to write; an idle one here shall notice its disk as well.
+    this.replica.touchDisk();
+    this.#endOverdue(this.#deadlines, this.config.lockDelayUs > 0 ? 'expire' : 'revoke');
+    this.#endOverdue(this.#delays, 'revoke');
+  }
+
+  // --- the rules ---
+
+  /** Whether a leader's disk holds up all that it does. */
+  protected holdsUpHeartbeats(): boolean {
+    return true;
+  }
+
+  /**
+   * A new leader does not know when leases were last renewed: each gets its whole time again, and an election timeout
+   * for its owner to find the leader (etcd 3.4, lessor, Promote; measured in test/conformance/etcd/etcd-timing.ts).
+   */
+  protected refreshesLeases(): boolean {
+    return true;
+  }
+
+  /** Nor how much of a lock-delay has passed: each begins again. */
+  protected inheritedDelayUs(): number {
+    return this.config.lockDelayUs;
+  }
+
+  /** Once a lease's time is over nothing brings it back, though its holder's keys may still stand. */
+  protected isAlive(lease: number): boolean {
+    return this.#deadlines.has(lease);
+  }
+
+  // --- the steps ---
+
+  #endOverdue(times: Map<number, number>, op: 'expire' | 'revoke'): void {
+    times.forEach((endUs, lease) => {
+      if (this.env.monotonicUs() < endUs) return;
+      times.delete(lease);
+      this.replica.submit({ ticket: '', change: { op, lease } });
+    });
+  }
+
+  #propose(caller: Caller, change: Change): void {
+    const { leaderId } = this.replica;
+    if (leaderId === null) {
+      this.answer(caller, 'refused', null);
+      return;
+    }
+    this.#tickets += 1;
+    const ticket = `${this.env.id}.${this.env.incarnation}.${this.#tickets}`;
+    this.#waiting.set(ticket, caller);
+    const forward: ForwardProposal = { type: 'ForwardProposal', ticket, change };
+    if (leaderId === this.env.id) this.replica.submit({ ticket, change });
+    else this.env.send(leaderId, forward);
+  }
+
+  applied(entry: Entry, { ticket, change }: Logged<LoggedChange>, outcome: Outcome): void {
+    this.#monitor?.applied(entry, change);
+    if (change.op === 'grant' && this.#leads()) this.#granted(entry, outcome.lease);
+    if (change.op === 'revoke' || change.op === 'expire') this.#deadlines.delete(change.lease);
+    if (change.op === 'expire' && this.#leads()) this.#delay(change.lease, this.config.lockDelayUs);
+    for (let at = 0; at < outcome.deleted.length; at += 1) this.#fire(outcome.deleted[at]!);
+    const caller = this.#waiting.get(ticket);
+    if (caller === undefined) return;
+    this.#waiting.delete(ticket);
+    this.answer(caller, outcome.status, outcome);
+  }
+
+  replaced(): void {
+    for (const key of [...this.#watches.keys()])
+      if (this.replica.state.get(key) === null) this.#fire(key);
+  }
+
+  *#keepAlive(caller: Caller, lease: number): Task {
+    const { leaderId } = this.replica;
+    if (this.#leads()) {
+      const alive = this.isAlive(lease);
+      if (alive) this.#renew(lease);
+      this.answer(caller, alive ? 'ok' : 'LeaseNotFound', null);
+      return;
+    }
+    if (leaderId === null || leaderId === this.env.id) {
+      this.answer(caller, 'refused', null);
+      return;
+    }
+    const { electionTimeoutMaxUs } = this.config.raft;
+    const request = { type: 'KeepAlive', lease } as Message;
+    const result = yield* this.env.call<EtcdReply>(leaderId, request, electionTimeoutMaxUs);
+    this.answer(caller, result.ok ? result.message.status : 'refused', null);
+  }
+
+  #watch(caller: Caller, key: string): void {
+    if (this.replica.leaderId === null) {
+      this.answer(caller, 'refused', null);
+      return;
+    }
+    const callers = this.#watches.get(key);
+    if (this.replica.state.get(key) === null) this.answer(caller, 'ok', null);
+    else if (callers === undefined) this.#watches.set(key, [caller]);
+    else callers.push(caller);
+  }
+
+  #fire(key: string): void {
+    const callers = this.#watches.get(key);
+    if (callers === undefined) return;
+    this.#watches.delete(key);
+    for (let at = 0; at < callers.length; at += 1) this.answer(callers[at]!, 'ok', null);
+  }
+
+  /** What an earlier leader granted and this one applies only now has been taken over too. */
+  #granted({ term }: Entry, lease: number): void {
+    if (term === this.replica.currentTerm) this.#renew(lease);
+    else if (this.refreshesLeases()) this.#takeOver(lease);
+  }
+
+  #takeOver(lease: number): void {
+    this.#renew(lease, this.config.raft.electionTimeoutMinUs);
+  }
+
+  #renew(lease: number, extensionUs = 0): void {
+    const ttlUs = this.replica.state.leases.get(lease);
+    if (ttlUs === undefined) return;
+    this.#deadlines.set(lease, this.env.monotonicUs() + ttlUs + extensionUs);
+  }
+
+  #delay(lease: number, delayUs: number): void {
+    if (this.replica.state.lapsedLeases().has(lease))
+      this.#delays.set(lease, this.env.monotonicUs() + delayUs);
+  }
+
+  #leads(): boolean {
+    const { currentTerm, state, leadsUpToDate } = this.replica;
+    if (!leadsUpToDate) return false;
+    if (this.#promotedTerm === currentTerm) return true;
+    this.#promotedTerm = currentTerm;
+    if (!this.refreshesLeases()) return true;
+    this.#deadlines.clear();
+    for (const lease of state.leases.keys()) this.#takeOver(lease);
+    this.#delays.clear();
+    for (const lease of state.lapsedLeases()) this.#delay(lease, this.inheritedDelayUs());
+    return true;
+  }
+
+  protected answer(
+    { from, replyTo }: Caller,
+    status: EtcdReply['status'],
+    outcome: Outcome | null,
+  ): void {
+    const reply: EtcdReply = { type: 'EtcdReply', status, outcome };
+    this.env.reply(from, replyTo, reply);
+  }
+}

@@ -1,0 +1,25 @@
+import { toldResource, workerLane } from '../common/index.ts';
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { replicaLane } from '../../consensus/raft/index.ts';
+import { EtcdClient } from './client.ts';
+import { EtcdServer } from './server.ts';
+
+/** Servers with their log, revision and leases, the resource, and clients that wait for or hold a lock. */
+export const { view, lane } = tellPrograms([
+  toldResource,
+  told(EtcdClient, { lane: ({ worker }) => workerLane(worker) }),
+  told(EtcdServer, {
+    role: ({ replica }) => replica.role,
+    rank: ({ replica }) => replica.currentTerm,
+    line: ({ replica: { role, currentTerm, state } }) => {
+      const lapsed = state.lapsedLeases().size;
+      const delayed = lapsed > 0 ? `, ${lapsed} in lock-delay` : '';
+      return `${role} t${currentTerm} revision ${state.revision}, ${state.leases.size} leases${delayed}`;
+    },
+    lane: ({ replica }, nameOf) => {
+      const { revision, leases } = replica.state;
+      const state = replicaLane(replica, replica.role, nameOf);
+      return { ...state, fields: { ...state.fields, revision, leases: [...leases.keys()] } };
+    },
+  }),
+]);

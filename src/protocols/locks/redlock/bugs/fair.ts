@@ -1,0 +1,68 @@
+import type { RedisRequest } from '../../../../redis/index.ts';
+import { FairLock } from '../client/fair-lock.ts';
+import type { Lock } from '../client/lock.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { RedlockClasses } from '../classes.ts';
+
+class ClientClock extends FairLock {
+  protected override clockArguments(): readonly string[] {
+    return [String(Math.floor(this.env.wallUs() / 1_000))];
+  }
+}
+
+/** The lock is extended as one without a queue would be: the timeouts of those who wait stay where they were. */
+class TimeoutsStayBehind extends FairLock {
+  protected override extendRequest({ key, grant }: Lock): RedisRequest {
+    return { type: 'Extend', command: ['EVALSHA', 'extend', '1', key, grant, this.ttlText()] };
+  }
+}
+
+/** The first waiter sleeps until its own timeout: only the news of a release wakes it before. */
+class SleepsItsTimeout extends FairLock {
+  protected override patienceUs(freeUs: number): number {
+    return freeUs + this.config.fairWaitUs;
+  }
+}
+
+export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
+  bug({
+    id: 'fair-queue-client-clock',
+    mutation: "counts the timeouts of the server's queue on each client's own wall clock",
+    source: 'redisson RedissonFairLock, System.currentTimeMillis() as a script argument',
+    caughtBy: ['fair-order'],
+    needs: ['fair: true', "a client's clock that runs ahead", 'contention'],
+    rarity: 'medium',
+    classes: { fairLock: ClientClock },
+  }),
+  bug({
+    id: 'fair-queue-timeouts-stay-behind',
+    mutation: "extends the lock and leaves the timeouts of the server's queue where they were",
+    source: 'redisson/redisson#3004',
+    caughtBy: ['fair-order'],
+    needs: ['fair: true', 'extend: watchdog', 'a hold longer than ttl + fairWait'],
+    rarity: 'medium',
+    classes: { fairLock: TimeoutsStayBehind },
+  }),
+  bug({
+    id: 'fair-waiter-sleeps-its-timeout',
+    mutation: 'a waiter asks no more until its own timeout, unless it is told of the release',
+    source: 'redisson/redisson#3829',
+    caughtBy: ['liveness', 'as-told'],
+    needs: ['fair: true', 'wait: notify', "the lock's key goes before its release: nobody is told"],
+    rarity: 'medium',
+    classes: { fairLock: SleepsItsTimeout },
+    setup: {
+      serverNames: ['redis', 'store'],
+      config: {
+        aof: 'always',
+        fair: true,
+        wait: 'notify',
+        retryCount: -1,
+        ttl: '3s',
+        allowEven: true,
+        judgeBelief: false,
+      },
+      nemesis: 'clients',
+    },
+  }),
+];

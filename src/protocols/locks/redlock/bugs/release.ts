@@ -1,0 +1,93 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import type { RedisRequest } from '../../../../redis/index.ts';
+import type { Attempt } from '../client/attempt.ts';
+import { RedLock } from '../client/redlock.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { RedlockClasses } from '../classes.ts';
+
+class PlainDelete extends RedLock {
+  protected override releaseRequest(key: string): RedisRequest {
+    return { type: 'Del', command: ['DEL', key] };
+  }
+}
+
+class ReleaseOnlyAckers extends RedLock {
+  protected override releaseTargets(attempt: Attempt): readonly NodeId[] {
+    return attempt.acked;
+  }
+
+  protected override releasesLate(): boolean {
+    return false;
+  }
+}
+
+class NoReleaseOnFailure extends RedLock {
+  protected override releasesOnFailure(): boolean {
+    return false;
+  }
+
+  protected override releasesLate(): boolean {
+    return false;
+  }
+}
+
+/** A SET that lands after the release is nobody's business. */
+class LateSetForgotten extends RedLock {
+  protected override releasesLate(): boolean {
+    return false;
+  }
+}
+
+class NoScriptIgnored extends RedLock {
+  protected override retriesNoScript(): boolean {
+    return false;
+  }
+}
+
+export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
+  bug({
+    id: 'plain-delete',
+    mutation: 'releases with DEL, whoever holds the key',
+    source: 'Redis documentation, Distributed Locks with Redis',
+    caughtBy: ['owner-only-release', 'mutual-exclusion-grant'],
+    needs: ['contention, or a pause longer than the ttl before the release'],
+    rarity: 'easy',
+    classes: { lock: PlainDelete },
+  }),
+  bug({
+    id: 'release-only-ackers',
+    mutation: 'does not release on nodes whose answer was lost or came late',
+    source: 'Redis documentation, Distributed Locks with Redis',
+    caughtBy: ['no-forgotten-orphan'],
+    needs: ['lost replies'],
+    rarity: 'easy',
+    classes: { lock: ReleaseOnlyAckers },
+  }),
+  bug({
+    id: 'no-release-on-failure',
+    mutation: 'a failed attempt leaves its keys to expire',
+    source: 'Redis documentation, Distributed Locks with Redis',
+    caughtBy: ['no-forgotten-orphan', 'liveness'],
+    needs: ['contention'],
+    rarity: 'easy',
+    classes: { lock: NoReleaseOnFailure },
+  }),
+  bug({
+    id: 'noscript-ignored',
+    mutation: 'takes NOSCRIPT for an answer: the release is lost on a restarted node',
+    source: 'derived',
+    caughtBy: ['no-forgotten-orphan'],
+    needs: ['node restart'],
+    rarity: 'easy',
+    classes: { lock: NoScriptIgnored },
+  }),
+  bug({
+    id: 'late-set-forgotten',
+    mutation: 'does not release again when the answer to a SET comes after the release',
+    source: 'derived',
+    caughtBy: ['no-forgotten-orphan'],
+    needs: ['a SET that is slower than the lock'],
+    rarity: 'medium',
+    classes: { lock: LateSetForgotten },
+  }),
+];

@@ -1,0 +1,54 @@
+import { RedLock } from '../client/redlock.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { RedlockClasses } from '../classes.ts';
+
+class WaitsForNewsAlone extends RedLock {
+  protected override patienceUs(): number {
+    return Infinity;
+  }
+}
+
+class SubscribesTooLate extends RedLock {
+  protected override asksAfterSubscribing(): boolean {
+    return false;
+  }
+}
+
+export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
+  bug({
+    id: 'waits-for-news-alone',
+    mutation: 'waits for the message that tells of the release, however long, and for nothing else',
+    source:
+      'Redis documentation, Pub/Sub: at-most-once delivery; Redisson waits no longer than the lock has to live',
+    caughtBy: ['liveness', 'as-told'],
+    needs: ['wait: notify', 'a server that restarts, and has forgotten who listens', 'contention'],
+    rarity: 'easy',
+    classes: { lock: WaitsForNewsAlone },
+    setup: {
+      serverNames: ['redis', 'store'],
+      config: {
+        aof: 'always',
+        wait: 'notify',
+        retryCount: -1,
+        ttl: '1s',
+        allowEven: true,
+        judgeBelief: false,
+      },
+      nemesis: 'crashes',
+    },
+  }),
+  bug({
+    id: 'subscribes-too-late',
+    mutation: 'waits after it has subscribed, without looking whether the lock was released before',
+    source: 'Redisson, RedissonLock.lock: tries again after it has subscribed',
+    caughtBy: ['no-missed-news'],
+    needs: ['wait: notify', 'contention'],
+    rarity: 'easy',
+    classes: { lock: SubscribesTooLate },
+    setup: {
+      serverNames: ['redis', 'store'],
+      config: { aof: 'always', wait: 'notify', ttl: '1s', allowEven: true, judgeBelief: false },
+      nemesis: 'clients',
+    },
+  }),
+];

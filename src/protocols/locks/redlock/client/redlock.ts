@@ -1,0 +1,289 @@
+import type { NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
+import { andThen } from '../../../kit/and-then.ts';
+import type { LockService } from '../../common/index.ts';
+import { isOk, releaseChannel } from '../../../../redis/index.ts';
+import type { Published, RedisRequest } from '../../../../redis/index.ts';
+import type { Attempt } from './attempt.ts';
+import type { RedlockConfig } from '../config.ts';
+import { Keeper } from './keeper.ts';
+import type { Lock } from './lock.ts';
+import { LossSignal, type LossReason } from './loss-signal.ts';
+import type { RedlockMonitor } from '../monitor.ts';
+import { QuorumCall, type Ballot, type CallPorts, type Question } from './quorum-call.ts';
+import { RedisCaller, type Errand } from './redis-caller.ts';
+import { RedLockRules } from './rules.ts';
+import { quorumToken, singleNodeToken, type TokenPorts } from './tokens.ts';
+import { Notified, Polling, type Waiting } from './waiting.ts';
+
+export type ThenLock = (lock: Lock | null) => void;
+
+/**
+ * The RedLock algorithm as published by its author, step by step: note the time; SET NX PX on all nodes; it is locked
+ * with a majority and time left after the time spent and the drift margin; otherwise release on all nodes.
+ */
+export class RedLock extends RedLockRules implements LockService<Lock> {
+  /** Those that have not failed, by their values. */
+  readonly #attempts = new Map<string, Attempt>();
+  readonly #caller: RedisCaller;
+  readonly #calls: CallPorts;
+  readonly #keeper: Keeper;
+  readonly #tokens: TokenPorts;
+  protected readonly waiting: Waiting;
+
+  constructor(env: NodeEnv, config: RedlockConfig, monitor: RedlockMonitor | null) {
+    super(env, config, monitor);
+    this.#caller = new RedisCaller(
+      env,
+      config,
+      () => this.retriesNoScript(),
+      (node, { type, command }) => {
+        if (type === 'Release') monitor?.releaseRefused(firstArgument(command), node);
+      },
+    );
+    this.#calls = {
+      env,
+      caller: this.#caller,
+      sequential: config.contact === 'sequential',
+      nodeTimeoutUs: config.nodeTimeoutUs,
+      isSettled: (ballot, asked) => this.isSettled(ballot, asked),
+    };
+    this.#keeper = new Keeper(env, config, {
+      clockUs: () => this.clockUs(),
+      ttlUs: () => this.ttlUs(),
+      isHeld: (lock) => this.isHeld(lock),
+      keepsAlive: (lock) => this.keepsAlive(lock),
+      startsRenewing: (lock) => this.startsRenewing(lock),
+      renewsAfterFailure: (lock) => this.renewsAfterFailure(lock),
+      extend: (lock, then) => {
+        this.extend(lock, then);
+      },
+      lose: (lock, reason) => {
+        this.#lose(lock, reason);
+      },
+    });
+    this.#tokens = {
+      askAll: (question) => {
+        this.askAll(question);
+      },
+      isWon: (ballot) => this.isWon(ballot),
+      askInteger: (request, then) => {
+        env.spawn(this.#caller.integer(request, then));
+      },
+      writesBack: () => this.writesTokenBack(),
+    };
+    this.waiting = new (config.wait === 'notify' ? Notified : Polling)({
+      askAll: (question) => {
+        this.askAll(question);
+      },
+      isWon: (ballot) => this.isWon(ballot),
+      after: (delayUs, act) => {
+        this.after(delayUs, act);
+      },
+      retryDelayUs: () => this.retryDelayUs(),
+      wakeDelayUs: () => this.wakeDelayUs(),
+      asksAfterSubscribing: () => this.asksAfterSubscribing(),
+      freeUs: (ballot) => this.freeUs(ballot),
+      patienceUs: (freeUs) => this.patienceUs(freeUs),
+      subscribing: (channel) => monitor?.newsOrder?.subscribing(channel, env.id),
+      waits: (channel) => monitor?.newsOrder?.waits(channel, env.id),
+    });
+  }
+
+  /** A server tells of a channel that this client listens to. */
+  onPublished(message: Published): void {
+    this.waiting.heard(message);
+  }
+
+  /** Tries until it holds the lock or has used up its retries; `then` gets the lock or null. */
+  acquire(key: string, then: ThenLock, retriesLeft = this.config.retryCount): void {
+    this.askOrWait(releaseChannel(key), this.begin(key), retriesLeft, then, () => {
+      this.acquire(key, then, retriesLeft - 1);
+    });
+  }
+
+  /** Ends the lock here first, then on all nodes. */
+  release(lock: Lock, then: () => void): void {
+    this.endLock(lock);
+    this.noticed(lock);
+    const attempt = this.#attempts.get(lock.grant)!;
+    attempt.released = true;
+    this.#releaseAll(attempt, then);
+  }
+
+  /** The holder has seen that its lock is over. */
+  noticed(lock: Lock): void {
+    this.monitor?.beliefEnded(lock.grant);
+  }
+
+  /** Gives the lock a whole new time to live, where it still stands; `then` learns whether that worked. */
+  extend(lock: Lock, then: (extended: boolean) => void): void {
+    if (!this.isHeld(lock)) {
+      then(false);
+      return;
+    }
+    const startUs = this.clockUs();
+    this.monitor?.extending(lock.grant);
+    this.askAll({
+      request: () => this.extendRequest(lock),
+      isYes: (reply) => reply === 1 || isOk(reply),
+      then: (ballot) => {
+        const untilUs = this.extendedUntilUs(startUs);
+        const extended = !lock.over && this.isExtended(ballot) && untilUs > this.clockUs();
+        if (extended) lock.untilUs = untilUs;
+        then(extended);
+      },
+    });
+  }
+
+  // --- the steps ---
+
+  /** Asks once: `again` is called when it is worth asking once more, `then` when it has the lock or no try is left. */
+  protected askOrWait(
+    channel: string,
+    attempt: Attempt,
+    triesLeft: number,
+    then: ThenLock,
+    again: () => void,
+  ): void {
+    this.waiting.asks(channel);
+    this.ask(attempt, (lock) => {
+      if (lock === null && triesLeft > 0) {
+        this.waiting.pause(channel, attempt.ballot, again);
+        return;
+      }
+      this.waiting.done(channel);
+      then(lock);
+    });
+  }
+
+  protected begin(key: string): Attempt {
+    const attempt: Attempt = {
+      key,
+      value: this.newValue(),
+      startUs: this.clockUs(),
+      ended: false,
+      released: false,
+      acked: [],
+      ballot: null,
+    };
+    this.#attempts.set(attempt.value, attempt);
+    this.monitor?.attemptBegan(attempt.value, this.env.id, this.keysOf(key), () =>
+      this.env.monotonicUs(),
+    );
+    return attempt;
+  }
+
+  protected ask(attempt: Attempt, then: ThenLock): void {
+    this.askAll({
+      request: () => this.setRequest(attempt.key, attempt.value),
+      isYes: (reply) => this.isGranted(reply),
+      asksOn: (ballot) => this.asksOn(ballot),
+      then: (ballot) => {
+        attempt.acked.push(...ballot.yes);
+        this.decide(attempt, ballot, then);
+      },
+      late: (node, yes) => {
+        if (!attempt.ended || !this.leavesTrace(yes)) return;
+        this.monitor?.lateVote(attempt.value, node);
+        if (this.releasesLate()) this.#releaseOne(attempt, node);
+      },
+    });
+  }
+
+  protected decide(attempt: Attempt, ballot: Ballot, then: ThenLock): void {
+    const { key, value } = attempt;
+    const won = this.isWon(ballot) && this.isValid(this.validityUs(attempt));
+    this.monitor?.decided(value, ballot.yes.length, this.validityUs(attempt), won);
+    attempt.ballot = ballot;
+    if (!won) this.fail(attempt, then);
+    else if (this.config.fence === 'none') this.#finish(attempt, ballot, null, then);
+    else {
+      const next = this.config.fence === 'single-node-incr' ? singleNodeToken : quorumToken;
+      next(this.#tokens, key, (token) => {
+        if (token === null || !this.isValid(this.validityUs(attempt))) this.fail(attempt, then);
+        else this.#finish(attempt, ballot, token, then);
+      });
+    }
+  }
+
+  #finish(attempt: Attempt, ballot: Ballot, token: number | null, then: ThenLock): void {
+    const { key, value } = attempt;
+    const validityUs = this.validityUs(attempt);
+    const lock: Lock = {
+      key,
+      grant: value,
+      token,
+      untilUs: this.grantedUntilUs(validityUs),
+      extensions: 0,
+      over: false,
+      signal: new LossSignal(),
+    };
+    const grant = { id: value, key, client: this.env.id, token };
+    this.monitor?.granted(grant, ballot.yes.length, validityUs);
+    this.env.mark('acquired', { key, token });
+    this.#keeper.keep(lock);
+    then(lock);
+  }
+
+  protected fail(attempt: Attempt, then: ThenLock): void {
+    this.#attempts.delete(attempt.value);
+    if (this.releasesOnFailure()) this.#releaseAll(attempt, () => undefined);
+    else {
+      attempt.ended = true;
+      this.monitor?.attemptEnded(attempt.value);
+    }
+    then(null);
+  }
+
+  protected endLock(lock: Lock): void {
+    if (lock.over) return;
+    lock.over = true;
+    this.monitor?.beliefEnded(lock.grant);
+  }
+
+  #lose(lock: Lock, reason: LossReason): void {
+    if (lock.over) return;
+    this.env.mark(reason === 'deadline' ? 'expired' : 'extension-failed', { key: lock.key });
+    if (this.config.lookEveryUs === null) this.endLock(lock);
+    else lock.over = true;
+    lock.signal.abort(reason);
+  }
+
+  #releaseAll(attempt: Attempt, then: () => void): void {
+    attempt.ended = true;
+    this.monitor?.attemptEnded(attempt.value);
+    const { request, sending } = this.#releasing(attempt);
+    this.askAll({ nodes: this.releaseTargets(attempt), request, sending, isYes: () => true, then });
+  }
+
+  #releaseOne(attempt: Attempt, node: NodeId): void {
+    const errand = this.#releasing(attempt);
+    this.env.spawn(this.#caller.ask(node, errand.request(), errand, () => undefined));
+  }
+
+  #releasing(attempt: Attempt): Errand {
+    return {
+      request: () => this.#releaseOf(attempt),
+      sending: (node) => this.monitor?.releaseSent(attempt.value, node),
+    };
+  }
+
+  #releaseOf(attempt: Attempt): RedisRequest {
+    const { key, value, released } = attempt;
+    const keptUs = released ? this.keptUs(attempt) : 0;
+    return keptUs > 0 ? this.keepRequest(key, value, keptUs) : this.releaseRequest(key, value);
+  }
+
+  protected askAll(question: Question): void {
+    new QuorumCall(this.#calls, question.nodes ?? this.nodes, question).start();
+  }
+
+  protected after(delayUs: number, act: () => void): void {
+    this.env.spawn(andThen(this.env.sleep(delayUs), act));
+  }
+}
+
+/** The first argument of an EVALSHA or EVAL, after its keys: of all scripts that release, the lock's value. */
+function firstArgument(command: readonly string[]): string {
+  return command[3 + Number(command[2])]!;
+}

@@ -1,0 +1,162 @@
+import { ResourceNode } from '../../common/index.ts';
+import type { ConnectionState } from '../client/connection-states.ts';
+import { ConnectionStates } from '../client/connection-states.ts';
+import { LockRecipe } from '../client/lock-recipe.ts';
+import { nameOf } from '../paths.ts';
+import { sequenceOf } from '../queue-rules.ts';
+import { Reentrant } from '../client/reentrant.ts';
+import { ZkSession } from '../client/session.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { ZookeeperClasses } from '../classes.ts';
+
+class ExpiredHolderGoesOn extends LockRecipe {
+  protected override endsBelief(): boolean {
+    return false;
+  }
+}
+
+class UncheckedTokens extends ResourceNode {
+  protected override isOlder(): boolean {
+    return false;
+  }
+}
+
+class RetryHidesExpiry extends ConnectionStates {
+  override endsBelief(state: ConnectionState): boolean {
+    return state !== 'lost' && super.endsBelief(state);
+  }
+}
+
+class OldNodeReused extends LockRecipe {
+  protected override isOwn(): boolean {
+    return true;
+  }
+}
+
+class TimerFromSuspension extends ConnectionStates {
+  protected override deadlineUs(): number {
+    return this.env.monotonicUs() + this.session.timeoutUs;
+  }
+}
+
+class CountWithoutNode extends Reentrant {
+  protected override mayReenter(): boolean {
+    return true;
+  }
+}
+
+class TokenIsSequence extends LockRecipe {
+  protected override tokenOf(path: string): number {
+    return sequenceOf(nameOf(path));
+  }
+}
+
+class HeartbeatStarved extends ZkSession {
+  #busy = false;
+
+  override *write(...args: Parameters<ZkSession['write']>): ReturnType<ZkSession['write']> {
+    // The critical section runs in the thread that sends the heartbeats, from the create to the delete.
+    const [{ op }] = args;
+    if (op === 'create') this.#busy = true;
+    if (op === 'delete') this.#busy = false;
+    return yield* super.write(...args);
+  }
+
+  protected override beats(): boolean {
+    return !this.#busy;
+  }
+}
+
+/** A paused or cut-off client believes in its lock for longer than the service, whatever its code. */
+const BELIEFS = ['belief-within-grant', 'mutual-exclusion-belief'];
+
+/** What a holder takes for true: how long it holds, by which token, in which session. */
+export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
+  bug({
+    id: 'expired-holder-goes-on',
+    mutation: 'a holder does not listen to the state of its connection',
+    source: 'apache/curator#727',
+    caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
+    needs: ['partition longer than the session timeout'],
+    rarity: 'easy',
+    classes: { recipe: ExpiredHolderGoesOn },
+    setup: { config: { judgeBelief: true }, breaks: BELIEFS },
+  }),
+  bug({
+    id: 'tokens-unchecked',
+    mutation: 'the resource does not look at fencing tokens',
+    source: 'Kleppmann 2016',
+    caughtBy: ['mutual-exclusion-effect', 'no-lost-update'],
+    needs: ['a holder paused for longer than its session'],
+    rarity: 'medium',
+    classes: { resource: UncheckedTokens },
+  }),
+  bug({
+    id: 'retry-hides-expiry',
+    mutation: 'the library makes a new session and says nothing: the lock counts as held',
+    source: 'apache/accumulo#1086, vespa-engine/vespa#3340',
+    caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
+    needs: ['expiry'],
+    rarity: 'medium',
+    classes: { states: RetryHidesExpiry },
+    setup: { config: { judgeBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
+  }),
+  bug({
+    id: 'old-node-reused',
+    mutation:
+      'finds the node of its earlier session, which is about to be deleted, and takes it for its own',
+    source: 'apache/curator#1121 (CURATOR-604), #1211',
+    caughtBy: ['belief-within-grant', 'no-orphan', 'mutual-exclusion-belief'],
+    needs: ['a lost answer', 'a session given up', 'quick reconnect'],
+    rarity: 'hard',
+    classes: { recipe: OldNodeReused },
+    setup: {
+      config: { judgeBelief: true, onSuspended: 'deadline' },
+      byScript: true,
+      breaks: BELIEFS,
+    },
+  }),
+  bug({
+    id: 'timer-from-suspension',
+    mutation:
+      'counts the session timeout from when it noticed the loss, not from what was heard last',
+    source: "ZooKeeper programmer's guide, sessions; apache/curator, ConnectionStateManager",
+    caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
+    needs: ['partition longer than the session timeout'],
+    rarity: 'medium',
+    classes: { states: TimerFromSuspension },
+    setup: { config: { judgeBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
+  }),
+  bug({
+    id: 'count-without-node',
+    mutation: 'takes the lock again by a count in the client, although the node is gone',
+    source: 'apache/curator#1193',
+    caughtBy: ['mutual-exclusion-effect', 'no-lost-update', 'belief-within-grant'],
+    needs: ['expiry'],
+    rarity: 'easy',
+    classes: { reentrant: CountWithoutNode },
+  }),
+  bug({
+    id: 'token-is-sequence',
+    mutation: 'takes the number in the name for a fencing token',
+    source: 'apache/curator, clean(): "so that sequence numbers get reset"',
+    caughtBy: ['token-monotone'],
+    needs: ['the folder deleted and made anew'],
+    rarity: 'medium',
+    classes: { recipe: TokenIsSequence },
+    setup: { config: { lock: 'mutex', downgrade: false, cleanParent: true, fence: 'czxid' } },
+  }),
+  bug({
+    id: 'heartbeat-starved',
+    mutation: 'no heartbeat while the critical section runs',
+    source: "ZooKeeper programmer's guide, sessions",
+    caughtBy: ['belief-within-grant', 'mutual-exclusion-belief', 'liveness'],
+    needs: ['a critical section longer than the session timeout'],
+    rarity: 'medium',
+    classes: { session: HeartbeatStarved },
+    setup: {
+      config: { downgrade: false, judgeBelief: true, hold: ['1s', '4s'] },
+      breaks: BELIEFS,
+    },
+  }),
+];

@@ -1,0 +1,194 @@
+import { Replica } from '../server/replica.ts';
+import { ZookeeperServer } from '../server/server.ts';
+import { ZkSession } from '../client/session.ts';
+import { ZnodeTree } from '../server/znode-tree.ts';
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { ZookeeperClasses } from '../classes.ts';
+
+class WatchesNotRestored extends ZkSession {
+  protected override restoresWatches(): boolean {
+    return false;
+  }
+}
+
+class MissedWhileAway extends ZookeeperServer {
+  protected override missed(): null {
+    return null;
+  }
+}
+
+class ServesClientsAhead extends ZookeeperServer {
+  protected override mayServe(): boolean {
+    return true;
+  }
+}
+
+class SessionMovedIgnored extends ZookeeperServer {
+  protected override hasMoved(): boolean {
+    return false;
+  }
+}
+
+class TreeForgetsOwners extends ZnodeTree {
+  protected override ownerOf(): number {
+    return 0;
+  }
+}
+
+class ReplicaForgetsOwners extends Replica {
+  protected override createState(): ZnodeTree {
+    return new TreeForgetsOwners(this.config.firstSequence);
+  }
+}
+
+class EphemeralSurvives extends ZookeeperServer {
+  protected override replicaKind(): typeof Replica {
+    return ReplicaForgetsOwners;
+  }
+}
+
+class LocalExpiry extends ZookeeperServer {
+  protected override expire(session: number): void {
+    const { tree, zxid } = this.replica;
+    tree.applyAt({ op: 'closeSession', session }, { zxid, timeMs: 0 });
+    this.sessions.forget(session);
+  }
+}
+
+class SessionsNotTakenOver extends ZookeeperServer {
+  protected override refreshesSessions(): boolean {
+    return false;
+  }
+}
+
+/** One vote elects, one disk decides. */
+class AloneIsEnough extends Replica {
+  override majority(): number {
+    return 1;
+  }
+}
+
+class BothSidesGoOn extends ZookeeperServer {
+  protected override replicaKind(): typeof Replica {
+    return AloneIsEnough;
+  }
+}
+
+/** The plain lock, fenced: what a document says of others does not fit. */
+const FENCED_MUTEX = {
+  lock: 'mutex',
+  fence: 'czxid',
+  judgeBelief: false,
+  downgrade: false,
+  revokeAfter: 'never',
+};
+const GUIDE = "ZooKeeper programmer's guide";
+
+/** What the ensemble promises: sessions, watches, one image. */
+class DoubledRequest extends ZookeeperServer {
+  protected override isNew(): boolean {
+    return true;
+  }
+}
+
+class DoubledForward extends ZookeeperServer {
+  protected override isInTurn(): boolean {
+    return true;
+  }
+}
+
+export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
+  bug({
+    id: 'watches-not-restored',
+    mutation: 'does not register its watches again on another server',
+    source: `${GUIDE}, watches`,
+    caughtBy: ['no-lost-wakeup', 'liveness'],
+    needs: ['server crash'],
+    rarity: 'medium',
+    classes: { session: WatchesNotRestored },
+  }),
+  bug({
+    id: 'missed-while-away',
+    mutation: 'a watch that is registered again does not tell what happened meanwhile',
+    source: `${GUIDE}, watches`,
+    caughtBy: ['no-lost-wakeup', 'liveness'],
+    needs: ['a release while the waiter changes servers'],
+    rarity: 'medium',
+    classes: { server: MissedWhileAway },
+  }),
+  bug({
+    id: 'serves-clients-ahead',
+    mutation: 'a server that is behind takes a client that has seen more',
+    source: `${GUIDE}, single system image`,
+    caughtBy: ['single-system-image', 'mutual-exclusion-grant', 'event-before-state'],
+    needs: ['lagging follower', 'reconnect'],
+    rarity: 'hard',
+    classes: { server: ServesClientsAhead },
+  }),
+  bug({
+    id: 'session-moved-ignored',
+    mutation: 'orders a late create that came over a server which its client has left',
+    source: `${GUIDE}, SessionMovedException`,
+    caughtBy: ['no-orphan', 'liveness', 'watch-chain'],
+    needs: ['delay', 'reconnect'],
+    rarity: 'hard',
+    classes: { server: SessionMovedIgnored },
+  }),
+  bug({
+    id: 'ephemeral-survives',
+    mutation: 'a snapshot does not keep whose a node is: it outlives its session',
+    source: 'apache/zookeeper#621, #2172',
+    caughtBy: ['ephemerals-end-with-session', 'deterministic-apply', 'snapshot-is-prefix'],
+    needs: ['a snapshot', 'restart', 'a session that ends'],
+    rarity: 'hard',
+    classes: { server: EphemeralSurvives },
+    setup: { config: { snapshotEvery: 20 } },
+  }),
+  bug({
+    id: 'local-expiry',
+    mutation: 'a leader ends a session in its own tree, without a transaction',
+    source: 'derived',
+    caughtBy: ['deterministic-apply', 'ephemerals-end-with-session'],
+    needs: ['expiry'],
+    rarity: 'medium',
+    classes: { server: LocalExpiry },
+  }),
+  bug({
+    id: 'sessions-not-taken-over',
+    mutation: 'a new leader does not give every session its whole timeout again',
+    source: 'etcd lessor, Promote',
+    caughtBy: ['session-ended-in-time', 'session-not-ended-early', 'liveness'],
+    needs: ['leader change'],
+    rarity: 'medium',
+    classes: { server: SessionsNotTakenOver },
+  }),
+  bug({
+    id: 'both-sides-go-on',
+    mutation: 'each side of a partition elects its own leader and grants its own locks',
+    source: 'Jepsen, Hazelcast 3.8.3',
+    caughtBy: ['mutual-exclusion-grant', 'election-quorum', 'committed-on-durable-quorum'],
+    needs: ['partition'],
+    rarity: 'easy',
+    classes: { server: BothSidesGoOn },
+  }),
+  bug({
+    id: 'doubled-request',
+    mutation: 'carries out a request again that the network brings twice',
+    source: 'derived; a TCP connection brings every request once',
+    caughtBy: ['no-orphan', 'no-lost-wakeup', 'liveness', 'watch-chain', 'as-told'],
+    needs: ['duplicate-clients'],
+    rarity: 'easy',
+    classes: { server: DoubledRequest },
+    setup: { nemesis: 'clients', config: FENCED_MUTEX },
+  }),
+  bug({
+    id: 'doubled-forward',
+    mutation: 'the leader orders a change again that the network brings twice from another server',
+    source: 'derived; a TCP connection brings every request once',
+    caughtBy: ['no-orphan', 'watch-chain', 'liveness'],
+    needs: ['duplicate'],
+    rarity: 'easy',
+    classes: { server: DoubledForward },
+    setup: { nemesis: 'default', config: FENCED_MUTEX },
+  }),
+];

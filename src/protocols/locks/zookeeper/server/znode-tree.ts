@@ -1,0 +1,274 @@
+import type { Entry, Service } from '../../../consensus/raft/index.ts';
+import { parentOf, sequenceSuffix } from '../paths.ts';
+import type { Change, Operation, OperationResult, Stat, Status, Txn, TxnOutcome } from './txn.ts';
+import { Znode, newFields, type Fields, type Stamp } from './znode.ts';
+
+/** As in ZooKeeper: the epoch in the upper bits, a counter in the lower 32. */
+export function zxidOf(entry: Pick<Entry, 'term' | 'index'>): number {
+  return entry.term * 0x1_0000_0000 + entry.index;
+}
+
+/** The ways back from what a multi has done so far; null: nothing can fail after it. */
+type Undo = (() => void)[] | null;
+
+/** ZooKeeper's data: a tree of nodes and the sessions; a deterministic function of the transactions applied. */
+export class ZnodeTree implements Service<Txn, TxnOutcome> {
+  /** Session timeouts by session, µs. */
+  readonly sessions = new Map<number, number>();
+  /** Sum of a hash per node and session. 32 bit. */
+  hash = 0;
+  /** Where the counters that name sequential children begin. */
+  readonly #firstSequence: number;
+  readonly #nodes = new Map<string, Znode>();
+  readonly #ephemerals = new Map<number, Set<string>>();
+
+  constructor(firstSequence = 0) {
+    this.#firstSequence = firstSequence;
+    this.#add(new Znode('/', '/', newFields({ zxid: 0, timeMs: 0 }, null, 0, firstSequence)));
+  }
+
+  apply(txn: Txn, entry: Entry): TxnOutcome {
+    return this.applyAt(txn, { zxid: zxidOf(entry), timeMs: Math.floor(entry.timeUs / 1_000) });
+  }
+
+  applyAt(txn: Txn, stamp: Stamp): TxnOutcome {
+    switch (txn.op) {
+      case 'createSession':
+        this.sessions.set(stamp.zxid, txn.timeoutUs);
+        this.#mix(sessionHash(stamp.zxid));
+        return { ...NOTHING, value: stamp.zxid };
+      case 'closeSession':
+        return this.#closeSession(txn.session, stamp);
+      case 'sync':
+        return NOTHING;
+      case 'multi':
+        return this.#multi(txn.session, txn.ops, stamp);
+      case 'create':
+      case 'delete':
+      case 'setData':
+      case 'check':
+        return this.#single(txn.session, txn, stamp);
+    }
+  }
+
+  stat(path: string): Stat | null {
+    return this.#nodes.get(path)?.stat() ?? null;
+  }
+
+  /** The transaction that created a node; null: no such node. */
+  czxid(path: string): number | null {
+    return this.#nodes.get(path)?.czxid ?? null;
+  }
+
+  data(path: string): string | null {
+    return this.#nodes.get(path)?.data ?? null;
+  }
+
+  /** Names, without the path, in no order that anybody may rely on; null: no such node. */
+  children(path: string): readonly string[] | null {
+    const node = this.#nodes.get(path);
+    return node === undefined ? null : [...(node.children?.keys() ?? [])];
+  }
+
+  /** The nodes right below a path, by name; null: there are none. */
+  below(path: string): ReadonlyMap<string, Pick<Znode, 'name' | 'czxid'>> | null {
+    return this.#nodes.get(path)?.children ?? null;
+  }
+
+  ephemeralsOf(session: number): readonly string[] {
+    return [...(this.#ephemerals.get(session) ?? [])];
+  }
+
+  /** `create /lock/a`, `closeSession 7`. */
+  describe(txn: Txn): string {
+    if ('path' in txn) return `${txn.op} ${txn.path}`;
+    return txn.op === 'closeSession' ? `${txn.op} ${txn.session}` : txn.op;
+  }
+
+  save(): unknown[] {
+    const nodes = [...this.#nodes].map(([path, node]) => ['node', path, node.fields]);
+    return [...[...this.sessions].map((session) => ['session', ...session]), ...nodes];
+  }
+
+  restore(records: readonly unknown[]): void {
+    this.sessions.clear();
+    this.#nodes.clear();
+    this.#ephemerals.clear();
+    this.hash = 0;
+    for (const [kind, key, value] of records as readonly [string, unknown, unknown][]) {
+      if (kind === 'session') {
+        this.sessions.set(key as number, value as number);
+        this.#mix(sessionHash(key as number));
+        continue;
+      }
+      const path = key as string;
+      const node = new Znode(path, parentOf(path), value as Fields);
+      this.#add(node);
+      this.#own(path, this.ownerOf(node));
+    }
+    for (const node of this.#nodes.values()) if (node.path !== '/') this.#link(node);
+  }
+
+  /** A node out of a snapshot belongs to its session as before. */
+  protected ownerOf(node: Znode): number {
+    return node.ephemeralOwner;
+  }
+
+  #closeSession(session: number, stamp: Stamp): TxnOutcome {
+    if (!this.sessions.delete(session)) return refused('SessionExpired');
+    this.#mix(-sessionHash(session));
+    const owned = this.ephemeralsOf(session);
+    for (const path of owned) this.#remove(this.#nodes.get(path)!, stamp, null);
+    return { ...NOTHING, changes: owned.map((path) => ({ kind: 'deleted', path })) };
+  }
+
+  #single(session: number, operation: Operation, stamp: Stamp): TxnOutcome {
+    const changes: Change[] = [];
+    const { status, path, stat } = this.#perform(session, operation, stamp, changes, null);
+    return { status, value: path, stat, changes };
+  }
+
+  /** The first operation that fails takes back what those before it did. */
+  #multi(session: number, ops: readonly Operation[], stamp: Stamp): TxnOutcome {
+    const changes: Change[] = [];
+    const undo: Undo = [];
+    const results: OperationResult[] = [];
+    for (const [at, operation] of ops.entries()) {
+      const result = this.#perform(session, operation, stamp, changes, undo);
+      results.push(result);
+      if (result.status === 'ok') continue;
+      for (const back of undo.reverse()) back();
+      const value = ops.map((_, place) => {
+        if (place === at) return result;
+        return failed(place < at ? 'ok' : 'RuntimeInconsistency');
+      });
+      return { status: result.status, value, stat: null, changes: [] };
+    }
+    return { status: 'ok', value: results, stat: null, changes };
+  }
+
+  #perform(
+    session: number,
+    operation: Operation,
+    stamp: Stamp,
+    changes: Change[],
+    undo: Undo,
+  ): OperationResult {
+    if (!this.sessions.has(session)) return failed('SessionExpired');
+    if (operation.op === 'create') return this.#create(session, operation, stamp, changes, undo);
+    const { path, version } = operation;
+    const node = this.#nodes.get(path);
+    if (path === '/' && operation.op === 'delete') return failed('BadArguments');
+    if (node === undefined) return failed('NoNode');
+    if (version !== -1 && version !== node.version) return failed('BadVersion');
+    switch (operation.op) {
+      case 'check':
+        return { status: 'ok', path: null, stat: null };
+      case 'setData':
+        this.#change(node, node.withData(operation.data, stamp), undo);
+        changes.push({ kind: 'changed', path });
+        return { status: 'ok', path: null, stat: node.stat() };
+      case 'delete':
+        if (node.childCount > 0) return failed('NotEmpty');
+        this.#remove(node, stamp, undo);
+        changes.push({ kind: 'deleted', path });
+        return { status: 'ok', path: null, stat: null };
+    }
+  }
+
+  #create(
+    session: number,
+    operation: Operation & { op: 'create' },
+    stamp: Stamp,
+    changes: Change[],
+    undo: Undo,
+  ): OperationResult {
+    const { data, ephemeral, sequential } = operation;
+    if (operation.path === '/') return failed('NodeExists');
+    const parent = this.#nodes.get(parentOf(operation.path));
+    if (parent === undefined) return failed('NoNode');
+    const path = sequential ? operation.path + sequenceSuffix(parent.creates) : operation.path;
+    if (this.#nodes.has(path)) return failed('NodeExists');
+    if (parent.ephemeralOwner !== 0) return failed('NoChildrenForEphemerals');
+    const fields = newFields(stamp, data, ephemeral ? session : 0, this.#firstSequence);
+    const node = new Znode(path, parent.path, fields);
+    this.#change(parent, parent.withChild('created', stamp.zxid), undo);
+    this.#attach(node);
+    undo?.push(() => {
+      this.#detach(node);
+    });
+    changes.push({ kind: 'created', path });
+    return { status: 'ok', path, stat: node.stat() };
+  }
+
+  #remove(node: Znode, stamp: Stamp, undo: Undo): void {
+    const parent = this.#parentOf(node);
+    this.#change(parent, parent.withChild('deleted', stamp.zxid), undo);
+    this.#detach(node);
+    undo?.push(() => {
+      this.#attach(node);
+    });
+  }
+
+  /** Gives a node other fields, and keeps the hash. */
+  #change(node: Znode, fields: Fields, undo: Undo): void {
+    const before = node.fields;
+    this.#mix(-node.hash);
+    node.fields = fields;
+    this.#mix(node.hash);
+    undo?.push(() => {
+      this.#change(node, before, null);
+    });
+  }
+
+  #attach(node: Znode): void {
+    this.#add(node);
+    this.#link(node);
+    this.#own(node.path, node.ephemeralOwner);
+  }
+
+  #detach(node: Znode): void {
+    this.#nodes.delete(node.path);
+    this.#parentOf(node).children?.delete(node.name);
+    this.#ephemerals.get(node.ephemeralOwner)?.delete(node.path);
+    this.#mix(-node.hash);
+  }
+
+  #add(node: Znode): void {
+    this.#nodes.set(node.path, node);
+    this.#mix(node.hash);
+  }
+
+  #link(node: Znode): void {
+    (this.#parentOf(node).children ??= new Map()).set(node.name, node);
+  }
+
+  #parentOf({ folder }: Znode): Znode {
+    return this.#nodes.get(folder)!;
+  }
+
+  #own(path: string, session: number): void {
+    if (session === 0) return;
+    const owned = this.#ephemerals.get(session);
+    if (owned === undefined) this.#ephemerals.set(session, new Set([path]));
+    else owned.add(path);
+  }
+
+  #mix(change: number): void {
+    this.hash = (this.hash + change) | 0;
+  }
+}
+
+const NOTHING: TxnOutcome = { status: 'ok', value: null, stat: null, changes: [] };
+
+function refused(status: Status): TxnOutcome {
+  return { status, value: null, stat: null, changes: [] };
+}
+
+function failed(status: Status): OperationResult {
+  return { status, path: null, stat: null };
+}
+
+function sessionHash(session: number): number {
+  return Math.imul(session % 0x1_0000_0000, 0x9e3779b1);
+}

@@ -1,0 +1,58 @@
+import { toldResource, workerLane } from '../common/index.ts';
+import type { LaneValue } from '../../kit/lane.ts';
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { replicaLane } from '../../consensus/raft/index.ts';
+import { ZookeeperClient } from './client/client.ts';
+import { ZookeeperServer } from './server/server.ts';
+import type { ZnodeTree } from './server/znode-tree.ts';
+
+/** Servers with their epoch, log and lock queues, the resource, and clients that wait for or hold a lock. */
+export const { view, lane } = tellPrograms([
+  toldResource,
+  told(ZookeeperClient, {
+    lane: ({ session, worker }) => {
+      const state = workerLane(worker);
+      return { ...state, fields: { session: session.id, ...state.fields } };
+    },
+  }),
+  told(ZookeeperServer, {
+    role: ({ replica }) => replica.role,
+    rank: ({ replica }) => replica.currentTerm,
+    line: ({ replica: { role, currentTerm, lastApplied, tree } }) =>
+      `${role} e${currentTerm} applied ${lastApplied}, ${tree.sessions.size} sessions`,
+    lane: ({ replica }, nameOf) => {
+      const state = replicaLane(replica, replica.role, nameOf);
+      const { currentTerm, tree } = replica;
+      return {
+        ...state,
+        label: `e${currentTerm}`,
+        fields: {
+          ...state.fields,
+          sessions: [...tree.sessions.keys()],
+          queues: queuesOf(tree),
+        },
+      };
+    },
+  }),
+]);
+
+/** What waits for every lock, the holder first. */
+function queuesOf(tree: ZnodeTree): LaneValue {
+  const locks = tree.children('/lock') ?? [];
+  return Object.fromEntries(
+    [...locks]
+      .sort(inTextOrder)
+      .map((key) => [
+        key,
+        [...(tree.children(`/lock/${key}`) ?? [])].map(sequenceOf).sort(inTextOrder),
+      ]),
+  );
+}
+
+const inTextOrder = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+/** `0000000003` of a contender's name, and whose it is. */
+function sequenceOf(name: string): string {
+  const owner = /^[0-9a-f]+-(.+?)-\d+-\d+-lock-/.exec(name)?.[1] ?? '';
+  return `${name.slice(-10)} ${owner}`.trim();
+}

@@ -1,0 +1,274 @@
+import type { BugDefinition } from '../../kit/protocol.ts';
+import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { Fact, Publish } from './messages.ts';
+import { Database, type Row } from './database.ts';
+import { ClaimingNotifier } from './claiming-notifier.ts';
+import { CORRECT, type ServerClasses } from './node.ts';
+import { Notifier, type Notification } from './notifier.ts';
+import { Receiver } from './receiver.ts';
+
+class AcksBeforePersist extends Notifier {
+  protected override accept(publish: Publish): void {
+    const { key, version, effect } = publish;
+    this.transmit(this.roles.source, { type: 'PublishAck', key, version, effect });
+    super.accept(publish);
+  }
+}
+
+class GivesUpSilently extends Notifier {
+  protected override giveUp(row: Notification): void {
+    row.state = 'failed';
+  }
+}
+
+class NeverSelectedAgain extends Notifier {
+  protected override isDue(row: Notification): boolean {
+    return row.attempts === 0 && super.isDue(row);
+  }
+}
+
+class SilenceIsSuccess extends Notifier {
+  protected override called(row: Notification): void {
+    this.succeed(row);
+  }
+}
+
+class WallClockSchedule extends Notifier {
+  protected override clockUs(): number {
+    return this.env.wallUs();
+  }
+}
+
+class VolatileAttempts extends Notifier {
+  protected override countsAttempts(): number {
+    return 0;
+  }
+}
+
+class NoBackoff extends Notifier {
+  protected override pauseUs(): number {
+    return 0;
+  }
+}
+
+class OneAfterTheOther extends Notifier {
+  protected override isDue(row: Notification): boolean {
+    const first = [...this.table.values()].find(({ state }) => state === 'pending');
+    return row === first && super.isDue(row);
+  }
+}
+
+/** SELECT what is due, and nothing else: the attempt is counted with its result. */
+class SelectsWithoutClaim extends Database {
+  protected override take(row: Row): number {
+    return row.attempts + 1;
+  }
+  protected override accepts(row: Row, attempt: number): boolean {
+    row.attempts = Math.max(row.attempts, attempt);
+    return row.state === 'pending';
+  }
+}
+
+class WritesWithoutCompare extends Database {
+  protected override accepts(): boolean {
+    return true;
+  }
+}
+
+class BelievesItsClaim extends ClaimingNotifier {
+  protected override isHeld(): boolean {
+    return true;
+  }
+}
+
+class AppliesAnyVersion extends Receiver {
+  protected override isNews(fact: Fact): boolean {
+    return fact.version !== this.versions.get(fact.key);
+  }
+}
+
+class AppliesAgain extends Receiver {
+  protected override isNews(fact: Fact): boolean {
+    return fact.version >= (this.versions.get(fact.key) ?? 0);
+  }
+}
+
+class AcksBeforeCommit extends Receiver {
+  protected override beforeAck(then: () => void): void {
+    then();
+    super.beforeAck(() => undefined);
+  }
+}
+
+/** Whatever waits for its time is due at once. */
+const TOMORROW = ['1s', '2s', '3s'].map((at, index) => ({
+  id: `tomorrow${index + 1}`,
+  at,
+  kind: 'clock-step',
+  target: 'servers',
+  by: '1440m',
+}));
+
+/** Now and then somebody falls asleep when a row is claimed, for longer than most leases. */
+const SLEEPERS = [2, 5, 8, 11, 14, 17, 20, 23].map((nth) => ({
+  id: `sleeper${nth}`,
+  when: { mark: 'claimed', nth },
+  kind: 'pause',
+  target: 'random 1',
+  for: '700ms',
+  mayMiss: true,
+}));
+
+const planted: readonly PlantedBug<ServerClasses>[] = [
+  bug({
+    id: 'acks-before-persist',
+    mutation: 'The notifier acknowledges before its row is on disk.',
+    source: 'classic',
+    caughtBy: ['durable-before-talk', 'converges'],
+    needs: ['nothing; a crash makes it visible'],
+    rarity: 'easy',
+    classes: { notifier: AcksBeforePersist },
+  }),
+  bug({
+    id: 'gives-up-silently',
+    mutation: 'The end of the schedule leaves no record and no alarm.',
+    source: 'classic',
+    caughtBy: ['converges'],
+    needs: ['B away for longer than the schedule'],
+    rarity: 'easy',
+    classes: { notifier: GivesUpSilently },
+    setup: { config: { schedule: ['0s', '50ms'] } },
+  }),
+  bug({
+    id: 'never-selected-again',
+    mutation: 'The query for due rows misses those that were called once.',
+    source: 'RamaAditya49/titen#32',
+    caughtBy: ['none-held-up', 'converges'],
+    needs: ['one call that fails'],
+    rarity: 'easy',
+    classes: { notifier: NeverSelectedAgain },
+  }),
+  bug({
+    id: 'silence-is-success',
+    mutation: 'A call without an answer counts as delivered.',
+    source: 'classic',
+    caughtBy: ['success-is-acknowledged'],
+    needs: ['nothing'],
+    rarity: 'easy',
+    classes: { notifier: SilenceIsSuccess },
+  }),
+  bug({
+    id: 'wall-clock-schedule',
+    mutation: 'The schedule follows the wall clock.',
+    source: 'derived',
+    caughtBy: ['schedule-kept', 'none-held-up'],
+    needs: ['a clock step'],
+    rarity: 'easy',
+    classes: { notifier: WallClockSchedule },
+    setup: { faults: TOMORROW },
+  }),
+  bug({
+    id: 'volatile-attempts',
+    mutation: 'The count of attempts begins again with every restart.',
+    source: 'derived',
+    caughtBy: ['schedule-kept'],
+    needs: ['crashes while B is away'],
+    rarity: 'easy',
+    classes: { notifier: VolatileAttempts },
+    setup: { config: { schedule: ['0s', '50ms'] } },
+  }),
+  bug({
+    id: 'no-backoff',
+    mutation: 'All calls are made at once.',
+    source: 'classic',
+    caughtBy: ['schedule-kept'],
+    needs: ['a call that is not answered at once'],
+    rarity: 'easy',
+    classes: { notifier: NoBackoff },
+  }),
+  bug({
+    id: 'one-after-the-other',
+    mutation:
+      'A call waits until the one before it is answered or given up: one dead receiver holds up all.',
+    source: 'RamaAditya49/titen#32',
+    caughtBy: ['none-held-up'],
+    needs: ['a receiver that is away'],
+    rarity: 'easy',
+    classes: { notifier: OneAfterTheOther },
+  }),
+  bug({
+    id: 'old-version-overwrites',
+    mutation: 'B applies whatever comes last.',
+    source: 'classic',
+    caughtBy: ['never-back'],
+    needs: ['reordering'],
+    rarity: 'easy',
+    classes: { receiver: AppliesAnyVersion },
+  }),
+  bug({
+    id: 'applies-again',
+    mutation: 'B carries a repeated notification out again.',
+    source: 'classic',
+    caughtBy: ['effect-once', 'never-back'],
+    needs: ['a lost acknowledgement'],
+    rarity: 'easy',
+    classes: { receiver: AppliesAgain },
+  }),
+  bug({
+    id: 'acks-before-commit',
+    mutation: 'B acknowledges before its commit.',
+    source: 'classic',
+    caughtBy: ['durable-before-talk', 'converges'],
+    needs: ['nothing; a crash makes it visible'],
+    rarity: 'easy',
+    classes: { receiver: AcksBeforeCommit },
+  }),
+];
+
+/** Bugs of several notifiers before one database. */
+const plantedShared: readonly PlantedBug<ServerClasses>[] = [
+  bug({
+    id: 'no-claim',
+    mutation: 'Two notifiers read the same due row, and both make the call.',
+    source: 'classic',
+    caughtBy: ['one-sender-per-attempt', 'schedule-kept'],
+    needs: ['two notifiers'],
+    rarity: 'easy',
+    classes: { database: SelectsWithoutClaim },
+  }),
+  bug({
+    id: 'result-without-compare',
+    mutation:
+      'A notifier that was away for longer than its lease writes its result over what another one has written.',
+    source: 'a row lease without its fencing',
+    caughtBy: ['success-is-final'],
+    needs: ['a notifier that hears nothing and is away beyond its lease'],
+    rarity: 'medium',
+    classes: { database: WritesWithoutCompare },
+  }),
+  bug({
+    id: 'lease-not-looked-at',
+    mutation: 'A notifier calls for a claim without asking whether it is still its own.',
+    source: 'Kleppmann 2016, How to do distributed locking',
+    caughtBy: ['one-sender-per-attempt', 'schedule-kept'],
+    needs: ['a notifier that is away between its claim and its call'],
+    rarity: 'medium',
+    classes: { claimingNotifier: BelievesItsClaim },
+    setup: { faults: SLEEPERS },
+  }),
+];
+
+/**
+ * The zoo: each bug a small override of one rule of the correct code. Two more are configurations, which people choose: `publish:
+ * afterCommit` (scenario notify-dual-write-gap) and `storage: memory` (notify-memory-queue-loses).
+ */
+export const ownTableBugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
+export const sharedTableBugs: readonly BugDefinition[] = plantedShared.map(
+  ({ definition }) => definition,
+);
+export const bugs: readonly BugDefinition[] = [...ownTableBugs, ...sharedTableBugs];
+
+/** The classes to run: the correct ones, or those with the bug planted. */
+export function classesFor(id: string | null): ServerClasses {
+  return classesWith('notification', [...planted, ...plantedShared], CORRECT, id);
+}

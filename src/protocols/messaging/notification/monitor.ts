@@ -1,0 +1,275 @@
+import type { NodeId } from '../../../sim/engine/env.ts';
+import { fact as say, type Sentence } from '../../../checker/verdict/fact.ts';
+import { addsUp } from '../../transactions/common/audit-watch.ts';
+import { addTo, type Kind, type Sums } from '../../transactions/common/bank.ts';
+import {
+  AUDITS,
+  FORCED_WRITES,
+  MESSAGES,
+  TORN_AUDITS,
+  figuresOf,
+  figureTable,
+} from '../../kit/figures.ts';
+import { broken, Judge } from '../../kit/judge.ts';
+import type {
+  Figure,
+  FigureDefinition,
+  InvariantViolation,
+  ReportViolation,
+} from '../../kit/protocol.ts';
+import { Spans } from '../../transactions/common/spans.ts';
+import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
+import { CallWatch } from './call-watch.ts';
+import type { NotificationConfig } from './config.ts';
+import type { Fact, NotificationMessage } from './messages.ts';
+import { nameOf } from './messages.ts';
+import type { NotificationObserver } from './observer.ts';
+import { rolesOf } from './roles.ts';
+import type { ReceiverRecord, SourceRecord, TableRecord } from './records.ts';
+
+const FIGURES = {
+  messages: MESSAGES,
+  'forced-writes': FORCED_WRITES,
+  calls: ['count', 'calls of the receiver'],
+  'peak-calls': ['count', 'calls under way at once, at most'],
+  'results-refused': ['count', 'results that came from an attempt that had lost its claim'],
+  'window-max': ['us', 'the longest time from the commit of the one until the other knew'],
+  alarms: ['count', 'how often a person was called'],
+  'never-told': [
+    'count',
+    'changes that the receiver does not know at the end, and nobody was called',
+  ],
+  audits: AUDITS,
+  'torn-audits': TORN_AUDITS,
+} as const;
+
+export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
+
+/** Judges the invariants at every event, from what the nodes say, and from the disks. */
+export class NotificationMonitor implements NotificationObserver {
+  readonly #servers: readonly NodeId[];
+  readonly #config: NotificationConfig;
+  readonly #judge: Judge;
+  readonly #nowUs: () => number;
+  readonly #watch: CallWatch;
+  readonly #facts = new Map<string, number>();
+  /** Which version of a key its receiver has. */
+  readonly #applied = new Map<string, number>();
+  /** Facts that A knows now and that change something at B, by name. */
+  readonly #known = new Map<string, Fact>();
+  readonly #drifts = new Map<NodeId, ReadonlyMap<string, number>>();
+  /** From A's commit until B knows. */
+  readonly #window = new Spans();
+  #audits = 0;
+  #torn = 0;
+  #messages = 0;
+  #alarms = 0;
+  #refused = 0;
+  readonly #source: ShadowLog<SourceRecord>;
+  readonly #table: ShadowLog<TableRecord>;
+  readonly #receivers = new Map<NodeId, ShadowLog<ReceiverRecord>>();
+  /** Keys are each receiver's own: what another one has stays. */
+  readonly #keys = new Map<NodeId, Set<string>>();
+
+  constructor(
+    servers: readonly NodeId[],
+    config: NotificationConfig,
+    namer: (id: NodeId) => string,
+    report: ReportViolation,
+    nowUs: () => number,
+  ) {
+    this.#servers = servers;
+    this.#config = config;
+    this.#judge = new Judge(report, namer);
+    this.#nowUs = nowUs;
+    this.#source = new ShadowLog<SourceRecord>(nameOfRecord, {
+      onAppended: (record) => {
+        this.#knows(record);
+      },
+      onDurable: (record) => {
+        const { kind, key, version } = record;
+        if (kind !== 'fact') return;
+        this.#facts.set(key, Math.max(version, this.#facts.get(key) ?? 0));
+        if (version > (this.#applied.get(key) ?? 0))
+          this.#window.begin(nameOf(record), this.#nowUs());
+      },
+      onRecovered: (records) => {
+        this.#known.clear();
+        for (const record of records) this.#knows(record);
+      },
+    });
+    this.#table = new ShadowLog<TableRecord>(nameOfRecord, {
+      onAppended: (record) => {
+        this.#watch.written(record);
+      },
+      onRecovered: (records) => {
+        this.#watch.recovered(records);
+      },
+    });
+    this.#watch = new CallWatch(config, this.#judge, servers, this.#table);
+    for (const receiver of rolesOf(config, servers).receivers)
+      this.#receivers.set(receiver, this.#logOf(receiver));
+  }
+
+  #logOf(receiver: NodeId): ShadowLog<ReceiverRecord> {
+    const own = new Set<string>();
+    this.#keys.set(receiver, own);
+    return new ShadowLog<ReceiverRecord>(nameOfRecord, {
+      onAppended: ({ key, version }) => {
+        own.add(key);
+        this.#apply(key, version);
+      },
+      onRecovered: (records) => {
+        for (const key of own) this.#applied.delete(key);
+        for (const { key, version } of records) this.#applied.set(key, version);
+      },
+    });
+  }
+
+  #knows(record: SourceRecord): void {
+    if (record.kind === 'fact' && record.effect.length > 0) this.#known.set(nameOf(record), record);
+  }
+
+  sourceLog(): ShadowLog<SourceRecord> {
+    return this.#source;
+  }
+  tableLog(): ShadowLog<TableRecord> {
+    return this.#table;
+  }
+  receiverLog(receiver: NodeId): ShadowLog<ReceiverRecord> {
+    return this.#receivers.get(receiver)!;
+  }
+
+  #apply(key: string, version: number): void {
+    const before = this.#applied.get(key) ?? 0;
+    if (version < before)
+      this.#violated('never-back', say`B had ${key} at v${before} and went back to v${version}.`);
+    if (version === before)
+      this.#violated('effect-once', say`B applied ${key} v${version} a second time.`);
+    this.#applied.set(key, version);
+    for (let told = before + 1; told <= version; told += 1)
+      this.#window.end(nameOf({ key, version: told }), this.#nowUs());
+  }
+
+  /** What A has given, B has, or will have when it is told. */
+  amounts(node: NodeId, drift: ReadonlyMap<string, number>): void {
+    this.#drifts.set(node, drift);
+    if (this.#drifts.size <= this.#receivers.size) return;
+    const sums: Sums = { money: 0, goods: 0 };
+    const add = (delta: number, account: string): void => {
+      addTo(sums, account, delta);
+    };
+    for (const one of this.#drifts.values()) if (one.size > 0) one.forEach(add);
+    if (this.#known.size > 0) this.#addUntold(sums);
+    if (sums.money !== 0) this.#unbalanced('money', sums.money);
+    if (sums.goods !== 0) this.#unbalanced('goods', sums.goods);
+  }
+
+  #addUntold(sums: Sums): void {
+    for (const { key, version, effect } of this.#known.values())
+      if ((this.#applied.get(key) ?? 0) < version)
+        for (const { account, delta } of effect) addTo(sums, account, delta);
+  }
+
+  #unbalanced(kind: Kind, surplus: number): void {
+    this.#violated(
+      'conservation',
+      say`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}.`,
+    );
+  }
+
+  audited(amounts: Readonly<Record<string, number>>): void {
+    this.#audits += 1;
+    if (!addsUp(amounts, this.#config.balance, this.#config.stock)) this.#torn += 1;
+  }
+
+  sending(from: NodeId, message: NotificationMessage): void {
+    this.#messages += 1;
+    const { type } = message;
+    if (type === 'Publish')
+      this.#needs(this.#source.isDurable('fact', nameOf(message)), message, 'committed-facts-only');
+    else if (type === 'PublishAck' && this.#config.storage !== 'memory')
+      this.#needs(
+        this.#table.isDurable('pending', nameOf(message)),
+        message,
+        'durable-before-talk',
+      );
+    else if (type === 'CallAck') {
+      this.#watch.acked(message);
+      this.#needs(this.#hasApplied(from, message), message, 'durable-before-talk');
+    } else if (type === 'Call') this.#watch.called(from, message, this.#nowUs());
+    else if (type === 'Settled' && !message.written) this.#refused += 1;
+  }
+
+  /** This version or a later one is on the receiver's disk. */
+  #hasApplied(receiver: NodeId, { key, version: first }: Fact): boolean {
+    const log = this.#receivers.get(receiver)!;
+    const last = this.#applied.get(key) ?? 0;
+    for (let version = first; version <= last; version += 1)
+      if (log.isDurable('applied', nameOf({ key, version }))) return true;
+    return false;
+  }
+
+  attended(clockUs: number): void {
+    this.#watch.attended(clockUs);
+  }
+
+  #needs(durable: boolean, message: Fact & { readonly type: string }, invariant: string): void {
+    if (!durable)
+      this.#violated(
+        invariant,
+        say`${message.type} of ${nameOf(message)} leaves, and it is not on its sender's disk.`,
+      );
+  }
+
+  succeeded(fact: Fact): void {
+    this.#watch.succeeded(fact);
+  }
+
+  alarmed(fact: Fact): void {
+    this.#alarms += 1;
+    this.#watch.alarmed(fact);
+    // Given up: a person takes over, unless somebody compares the books.
+    if (this.#config.reconcileEveryUs === 0) this.#window.forget((name) => name === nameOf(fact));
+  }
+
+  #violated(invariant: string, sentence: Sentence): void {
+    this.#judge.violated(invariant, this.#servers, sentence);
+  }
+
+  figures(): readonly Figure[] {
+    const logs = [this.#source, this.#table, ...this.#receivers.values()];
+    return figuresOf(FIGURES, {
+      messages: this.#messages,
+      'forced-writes': logs.reduce((sum, { forces }) => sum + forces, 0),
+      calls: this.#watch.calls,
+      'peak-calls': this.#watch.peak,
+      'results-refused': this.#refused,
+      'window-max': this.#window.measure(this.#nowUs()).maxUs,
+      alarms: this.#alarms,
+      'never-told': this.unfinished().length,
+      audits: this.#audits,
+      'torn-audits': this.#torn,
+    });
+  }
+
+  /** Facts that B does not know and nobody was alarmed about. */
+  unfinished(): readonly InvariantViolation[] {
+    const untold: InvariantViolation[] = [];
+    this.#facts.forEach((version, key) => {
+      const applied = this.#applied.get(key) ?? 0;
+      if (applied >= version) return;
+      if (this.#config.reconcileEveryUs === 0 && this.#watch.isAlarmed({ key, version })) return;
+      const sentence = say`A has ${key} at v${version}, B at v${applied}, and nobody was told.`;
+      untold.push(broken('converges', this.#servers, sentence));
+    });
+    return untold;
+  }
+}
+
+/** Of other records nobody asks. */
+function nameOfRecord(record: SourceRecord | TableRecord | ReceiverRecord): RecordName | null {
+  const { kind } = record;
+  const isAsked = kind === 'fact' || kind === 'pending' || kind === 'success' || kind === 'applied';
+  return isAsked ? [kind, nameOf(record)] : null;
+}

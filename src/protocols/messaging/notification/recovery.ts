@@ -1,0 +1,20 @@
+import type { Surroundings, Wait } from '../../kit/protocol.ts';
+import { repetitions, wait } from '../../kit/waits.ts';
+import type { NotificationConfig } from './config.ts';
+
+/** A notification goes through its whole schedule, until B has answered or a person is told. */
+export function recovery(config: NotificationConfig, around: Surroundings): readonly Wait[] {
+  const { scheduleUs, jitter, clockDrift } = config;
+  const calls = scheduleUs.length;
+  const pausesUs = scheduleUs.reduce((sum, pauseUs) => sum + pauseUs, 0);
+  const shared = config.storage === 'shared';
+  return [
+    wait('schedule', Math.ceil(pausesUs * (1 + jitter) * (1 + clockDrift))),
+    wait('callTimeout', config.callTimeoutUs, calls + 1),
+    wait('pollEvery', config.pollEveryUs, calls + 1),
+    wait('claimLease', shared ? config.claimLeaseUs : 0, 2),
+    wait('republish', config.republishUs, 1 + repetitions(around)),
+    wait('reconcileEvery', config.reconcileEveryUs, 1 + repetitions(around)),
+    wait('attemptTimeout', config.attemptTimeoutUs, repetitions(around)),
+  ];
+}

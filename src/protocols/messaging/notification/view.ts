@@ -1,0 +1,82 @@
+import type { LaneState } from '../../kit/lane.ts';
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { ClaimingNotifier } from './claiming-notifier.ts';
+import { Database, type Row } from './database.ts';
+import { nameOf } from './messages.ts';
+import { Notifier, type Notification } from './notifier.ts';
+import { Receiver } from './receiver.ts';
+import { Source } from './source.ts';
+
+/** What the source and the receivers know, what is still to be told, and who is about to tell it. */
+export const { view, lane } = tellPrograms([
+  told(Notifier, {
+    role: 'notifier',
+    line: ({ table }) => `notifier with ${table.size} rows`,
+    lane: ({ table }) => tableState('notifier', table),
+  }),
+  told(Database, {
+    role: 'database',
+    line: ({ table }) => {
+      const rows = [...table].map(([row, { state, attempts }]) => `${row} ${state} #${attempts}`);
+      return `database with ${rows.join(', ') || 'nothing'}`;
+    },
+    lane: ({ table }) => tableState('database', table),
+  }),
+  told(ClaimingNotifier, {
+    role: 'notifier',
+    line: ({ calls }) => `notifier with ${calls.size} calls`,
+    lane: callsState,
+  }),
+  told(Source, {
+    role: 'source',
+    line: ({ facts }) => `source with ${[...facts.values()].map(nameOf).join(', ') || 'nothing'}`,
+    lane: ({ facts }) => ({
+      tone: 'rest',
+      role: 'source',
+      label: [...facts.values()].map(nameOf).join(' '),
+      fields: Object.fromEntries([...facts.values()].map((fact) => [nameOf(fact), fact.key])),
+    }),
+  }),
+  told(Receiver, {
+    role: 'receiver',
+    line: (receiver) => `receiver with ${heardBy(receiver).join(', ') || 'nothing'}`,
+    lane: (receiver) => ({
+      tone: 'rest',
+      role: 'receiver',
+      label: heardBy(receiver).join(' '),
+      fields: Object.fromEntries(receiver.versions),
+    }),
+  }),
+]);
+
+function heardBy({ versions }: Receiver): string[] {
+  return [...versions].map(([key, version]) => nameOf({ key, version }));
+}
+
+/** What is still to be told stands in the lane; each row's attempts and state among its fields. */
+function tableState(
+  name: 'notifier' | 'database',
+  table: ReadonlyMap<string, Row | Notification>,
+): LaneState {
+  const rows = [...table];
+  const pending = rows.filter(([, { state }]) => state === 'pending');
+  return {
+    tone: pending.length > 0 ? 'lead' : 'rest',
+    role: name === 'notifier' && pending.length > 0 ? 'notifying' : name,
+    label: pending.map(([row]) => row).join(' '),
+    fields: {
+      table: Object.fromEntries(rows.map(([row, { attempts }]) => [row, attempts])),
+      state: Object.fromEntries(rows.map(([row, { state }]) => [row, state])),
+    },
+  };
+}
+
+function callsState({ calls }: ClaimingNotifier): LaneState {
+  const claims = [...calls];
+  return {
+    tone: claims.length > 0 ? 'lead' : 'rest',
+    role: claims.length > 0 ? 'notifying' : 'notifier',
+    label: claims.map(([row, { attempt }]) => `${row} #${attempt}`).join(' '),
+    fields: { calls: Object.fromEntries(claims.map(([row, { attempt }]) => [row, attempt])) },
+  };
+}

@@ -1,0 +1,270 @@
+import type { Message, NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
+import { exclude, listOf, ofNode } from '../../../../sim/engine/short-lists.ts';
+import { waitingKey } from './broker-state.ts';
+import { deliveriesFor } from '../deliveries.ts';
+import { HalfStore } from './half-store.ts';
+import { Membership } from './membership.ts';
+import type { AckOffset, Delivery, Pull, PullReply, SendBack, ToBroker } from '../messages.ts';
+import type { Content } from '../records.ts';
+import { groupOf, type Roles } from '../roles.ts';
+import type { MessagingConfig } from '../config.ts';
+import type { MessagingObserver } from '../observer.ts';
+
+const REVERSE_AGAIN_US = 200_000;
+
+/** A process that pulls. */
+interface Reader {
+  readonly node: NodeId;
+  readonly group: number;
+  readonly holdTimer: string;
+  /** Its latest. */
+  pull: Pull;
+}
+
+/** The broker: half messages, queues that consumer groups pull from, a retry table and dead letters for each group. */
+export class Broker extends HalfStore {
+  protected readonly roles: Roles;
+  #members: readonly Membership[] = [];
+  #asked = 0;
+  /** Of each queue, how much is safe and may be read. */
+  #readable: number[] = [];
+  readonly #readers: Reader[] = [];
+  /** Those whose pulls wait for messages. */
+  #held: Reader[] = [];
+  /** Places that were sent back in this life, by group: a repeated `SendBack` changes nothing. */
+  readonly #sentBack = new Set<string>();
+
+  constructor(
+    env: NodeEnv,
+    config: MessagingConfig,
+    roles: Roles,
+    observer: MessagingObserver | null,
+  ) {
+    super(env, config, roles.replica, observer);
+    this.roles = roles;
+  }
+
+  protected override serve(): void {
+    super.serve();
+    const { queues, groups, memberTimeoutUs } = this.config;
+    this.#members = listOf(groups, () => new Membership(queues + 1, memberTimeoutUs));
+    this.#readable = this.state.queues.map(({ length }) => length);
+    this.#held = [];
+    this.#sentBack.clear();
+    for (const [group, { waiting }] of this.state.groups.entries())
+      for (const { content, attempt } of waiting.values()) this.#pause(group, content.key, attempt);
+    for (const content of this.state.toReverse.values()) this.#askToReverse(content);
+  }
+
+  protected override handle(from: NodeId, received: Message): void {
+    const message = received as ToBroker;
+    switch (message.type) {
+      case 'SendHalf':
+        this.storeHalf(from, message);
+        break;
+      case 'Send':
+        this.#store(from, message.content);
+        break;
+      case 'EndTx':
+        this.endTx(message);
+        break;
+      case 'Pull':
+        this.#pull(from, message);
+        break;
+      case 'AckOffset':
+        this.#acknowledged(from, message);
+        break;
+      case 'SendBack':
+        this.#sendBack(from, message);
+        break;
+      case 'Reversed':
+        if (this.state.toReverse.has(message.key))
+          this.write({ kind: 'reversed', key: message.key });
+        break;
+    }
+  }
+
+  protected override timeout(purpose: string, subject: string): void {
+    if (purpose === 'hold') this.#holdEnds(Number(subject));
+    else if (purpose === 'retry') this.#tryAgain(subject);
+    else if (purpose === 'reverse') {
+      const content = this.state.toReverse.get(subject);
+      if (content !== undefined) this.#askToReverse(content);
+    } else super.timeout(purpose, subject);
+  }
+
+  protected override checkTarget({ producer }: Content): NodeId {
+    const { instances } = this.roles;
+    this.#asked += 1;
+    return instances[this.#asked % instances.length] ?? producer;
+  }
+
+  #store(from: NodeId, content: Content): void {
+    const { key } = content;
+    const answer = (): void => {
+      this.transmit(from, { type: 'SendReply', key });
+    };
+    if (this.state.known.has(key)) this.safe(answer);
+    else this.put(content, null, answer);
+  }
+
+  protected override put(content: Content, half: string | null, safe: () => void): void {
+    this.write({ kind: 'message', content, half });
+    const queue = this.state.queueOf(content.shardKey);
+    const count = this.state.queues[queue]!.length;
+    this.safe(() => {
+      this.#readable[queue] = Math.max(this.#readable[queue]!, count);
+      safe();
+      this.#serveHeld();
+    });
+  }
+
+  /** Long polling: an answer at once when there is something to say, else when there is, or when the hold is over. */
+  #pull(from: NodeId, pull: Pull): void {
+    const reader = ofNode(this.#readers, from) ?? this.#newReader(from, pull);
+    reader.pull = pull;
+    const { group } = reader;
+    const isOfThisLife = pull.epoch === this.epoch;
+    const holds: number[] = [];
+    if (isOfThisLife)
+      for (const { queue, done } of pull.positions) {
+        holds.push(queue);
+        this.#finished(group, queue, done);
+      }
+    const members = this.#members[group]!;
+    members.heard(from, holds, this.env.monotonicUs());
+    const share = members.queuesOf(from, this.config.ordered);
+    if (!isOfThisLife || !areEqual(share, holds)) this.#assign(reader, share);
+    else if (!this.#deliver(reader)) {
+      if (!this.#held.includes(reader)) this.#held.push(reader);
+      this.env.setTimer(reader.holdTimer, this.config.pullHoldUs);
+    }
+  }
+
+  #newReader(node: NodeId, pull: Pull): Reader {
+    const reader = { node, group: groupOf(this.roles, node), holdTimer: `hold:${node}`, pull };
+    this.#readers.push(reader);
+    return reader;
+  }
+
+  #answer(reader: Reader, assigned: PullReply['assigned'], deliveries: readonly Delivery[]): void {
+    exclude(this.#held, reader);
+    const { number } = reader.pull;
+    this.transmit(reader.node, {
+      type: 'PullReply',
+      number,
+      epoch: this.epoch,
+      assigned,
+      deliveries,
+    });
+  }
+
+  #assign(reader: Reader, queues: readonly number[]): void {
+    const assigned = queues.map((queue) => ({
+      queue,
+      offset: this.startOffset(reader.group, queue),
+    }));
+    this.#answer(reader, assigned, []);
+  }
+
+  /** A new owner begins where the group has finished, not where the last owner was. */
+  protected startOffset(group: number, queue: number): number {
+    return this.state.groups[group]!.offsets[queue]!;
+  }
+
+  #deliver(reader: Reader): boolean {
+    const { group, pull } = reader;
+    const deliveries = deliveriesFor(this.state, group, pull.positions, pull.room, this.#readable);
+    if (deliveries.length === 0) return false;
+    for (const delivery of deliveries) this.given(group, delivery);
+    this.env.cancelTimer(reader.holdTimer);
+    this.#answer(reader, null, deliveries);
+    return true;
+  }
+
+  /** A consumer gets this message. What counts is what it reports as finished. */
+  protected given(group: number, { queue, offset, content }: Delivery): void {
+    this.env.log(() => `group ${group} gets ${content.key}, queue ${queue} at ${offset}`);
+  }
+
+  #serveHeld(): void {
+    // Who is served leaves the list.
+    for (let at = 0; at < this.#held.length;) if (!this.#deliver(this.#held[at]!)) at += 1;
+  }
+
+  #holdEnds(node: NodeId): void {
+    const reader = ofNode(this.#held, node);
+    if (reader !== undefined) this.#answer(reader, null, []);
+  }
+
+  #acknowledged(from: NodeId, { epoch, queue, offset }: AckOffset): void {
+    if (epoch === this.epoch) this.#finished(groupOf(this.roles, from), queue, offset);
+  }
+
+  /** Offsets go forward only, whoever reports them. */
+  #finished(group: number, queue: number, offset: number): void {
+    if (offset <= this.state.groups[group]!.offsets[queue]!) return;
+    if (offset <= this.state.queue(group, queue).length)
+      this.write({ kind: 'offset', group, queue, offset });
+  }
+
+  /** Step 5: again by the retry table, or given up, which is reversed or handed to a person. */
+  #sendBack(from: NodeId, { epoch, queue, offset, result }: SendBack): void {
+    const group = groupOf(this.roles, from);
+    const queued = this.state.queue(group, queue)[offset];
+    if (epoch !== this.epoch || queued === undefined) return;
+    const place = `${group}/${queue}/${offset}`;
+    if (!this.#sentBack.has(place)) {
+      this.#sentBack.add(place);
+      const { content, attempt } = queued;
+      if (result === 'failed' && attempt <= this.config.retryTableUs.length) {
+        this.write({ kind: 'waiting', group, attempt: attempt + 1, content });
+        this.#pause(group, content.key, attempt + 1);
+      } else if (group === 0 && this.config.onDead === 'reverse') this.#toReverse(group, content);
+      else this.dead(group, content, result === 'failed' ? 'no redelivery is left' : 'refused');
+    }
+    this.safe(() => {
+      this.transmit(from, { type: 'SendBackReply', epoch, queue, offset });
+    });
+  }
+
+  /** The pause before the `attempt`-th delivery. */
+  protected pauseUs(attempt: number): number {
+    return this.config.retryTableUs[attempt - 2]!;
+  }
+
+  #pause(group: number, key: string, attempt: number): void {
+    this.env.setTimer(`retry:${group}/${waitingKey(key, attempt)}`, this.pauseUs(attempt));
+  }
+
+  #tryAgain(subject: string): void {
+    const slash = subject.indexOf('/');
+    const group = Number(subject.slice(0, slash));
+    const queued = this.state.groups[group]!.waiting.get(subject.slice(slash + 1));
+    if (queued === undefined) return;
+    this.write({ kind: 'again', group, content: queued.content, attempt: queued.attempt });
+    this.#serveHeld();
+  }
+
+  protected dead(group: number, content: Content, reason: string): void {
+    this.write({ kind: 'dead', group, content });
+    this.alarm(content.key, reason);
+  }
+
+  #toReverse(group: number, content: Content): void {
+    this.write({ kind: 'toReverse', group, content });
+    this.safe(() => {
+      this.#askToReverse(content);
+    });
+  }
+
+  #askToReverse(content: Content): void {
+    const { key } = content;
+    this.transmit(this.checkTarget(content), { type: 'Reverse', key });
+    this.env.setTimer(`reverse:${key}`, REVERSE_AGAIN_US);
+  }
+}
+
+function areEqual(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((queue, at) => queue === b[at]);
+}

@@ -1,0 +1,56 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import { ofNode, removeAt } from '../../../../sim/engine/short-lists.ts';
+
+interface Member {
+  readonly node: NodeId;
+  heardUs: number;
+  holds: readonly number[];
+}
+
+/** The processes of one consumer group, and which queue belongs to which of them. Volatile: after a restart they come again. */
+export class Membership {
+  readonly #queueCount: number;
+  readonly #memberUs: number;
+  /** In the order of their nodes. */
+  readonly #members: Member[] = [];
+
+  /** `memberUs`: a process that is silent for longer is a member no more. */
+  constructor(queueCount: number, memberUs: number) {
+    this.#queueCount = queueCount;
+    this.#memberUs = memberUs;
+  }
+
+  /** `holds`: the queues that `node` takes for its own. */
+  heard(node: NodeId, holds: readonly number[], nowUs: number): void {
+    const members = this.#members;
+    const member = ofNode(members, node) ?? this.#join(node, holds, nowUs);
+    member.heardUs = nowUs;
+    member.holds = holds;
+    for (let at = members.length - 1; at >= 0; at -= 1)
+      if (nowUs - members[at]!.heardUs > this.#memberUs) removeAt(members, at);
+  }
+
+  #join(node: NodeId, holds: readonly number[], heardUs: number): Member {
+    const member = { node, heardUs, holds };
+    this.#members.push(member);
+    this.#members.sort((a, b) => a.node - b.node);
+    return member;
+  }
+
+  /** Its even share of the queues; `letGo`: only those that no other member still holds. */
+  queuesOf(node: NodeId, letGo: boolean): readonly number[] {
+    const members = this.#members;
+    const share: number[] = [];
+    for (let queue = 0; queue < this.#queueCount; queue += 1)
+      if (
+        members[queue % members.length]?.node === node &&
+        !(letGo && this.#heldByOther(queue, node))
+      )
+        share.push(queue);
+    return share;
+  }
+
+  #heldByOther(queue: number, node: NodeId): boolean {
+    return this.#members.some((other) => other.node !== node && other.holds.includes(queue));
+  }
+}

@@ -1,0 +1,83 @@
+import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import { Broker } from '../broker/broker.ts';
+import type { Delivery } from '../messages.ts';
+import type { ServerClasses } from '../node.ts';
+
+class SilentDeadLetters extends Broker {
+  protected override alarm(): void {
+    // Nobody looks into the dead letter queue.
+  }
+}
+
+class AnswersBeforeFlush extends Broker {
+  protected override safe(then: () => void): void {
+    then();
+    this.log.force(() => undefined);
+  }
+}
+
+class XorBackoff extends Broker {
+  protected override pauseUs(attempt: number): number {
+    // `2 ^ n` is no power here.
+    return this.config.retryTableUs[(attempt - 2) ^ 2] ?? super.pauseUs(attempt);
+  }
+}
+
+class TakesOverWhereTheOtherWas extends Broker {
+  readonly #given = new Map<string, number>();
+
+  protected override given(group: number, { queue, offset }: Delivery): void {
+    this.#given.set(`${group}/${queue}`, offset + 1);
+  }
+  protected override startOffset(group: number, queue: number): number {
+    return this.#given.get(`${group}/${queue}`) ?? super.startOffset(group, queue);
+  }
+}
+
+const TALK = 'durable-before-talk';
+
+/** Bugs of the broker with messages: flush, redelivery, queues that change hands, dead letters. */
+export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
+  bug({
+    id: 'silent-dead-letters',
+    mutation: 'Dead letters raise no alarm.',
+    source: 'classic',
+    caughtBy: ['consumed-in-the-end', 'no-loss'],
+    needs: ['a poison message'],
+    rarity: 'easy',
+    classes: { broker: SilentDeadLetters },
+    setup: { config: { onDead: 'alarm', retryTable: ['20ms', '50ms'] } },
+  }),
+  bug({
+    id: 'answers-before-flush',
+    mutation: 'The broker answers before the disk although synchronous flush was asked for.',
+    source: 'RocketMQ ASYNC_FLUSH',
+    caughtBy: [TALK],
+    needs: ['nothing; power loss makes it visible'],
+    rarity: 'easy',
+    classes: { broker: AnswersBeforeFlush },
+  }),
+  bug({
+    id: 'xor-backoff',
+    mutation: 'The pause before a redelivery is computed with an exclusive or in place of a power.',
+    source: 'RocketMQ TransactionalMessageServiceImpl',
+    caughtBy: ['retry-spacing'],
+    needs: ['a message that fails three times'],
+    rarity: 'easy',
+    classes: { broker: XorBackoff },
+  }),
+  bug({
+    id: 'takes-over-where-the-other-was',
+    mutation:
+      'A queue that goes to another process is continued behind what the last owner was given, finished or not.',
+    source: 'rebalance overlap',
+    caughtBy: ['consumed-in-the-end', 'queue-order', 'offset-behind-work'],
+    needs: ['a process of B that is paused, or lost, with messages in its hands'],
+    rarity: 'medium',
+    classes: { broker: TakesOverWhereTheOtherWas },
+    setup: {
+      serverNames: ['a', 'mq', 'b', 'w1', 'w2'],
+      config: { workers: 2, ordered: true, memberTimeout: '1100ms', retryTable: ['20ms', '50ms'] },
+    },
+  }),
+];

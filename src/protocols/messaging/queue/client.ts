@@ -1,0 +1,106 @@
+import type { CallResult, NodeId, Task } from '../../../sim/engine/env.ts';
+import { askAgain } from '../../kit/ask-again.ts';
+import { auditedAccounts, type Change, changesOf, kindOf } from '../../transactions/common/bank.ts';
+import type {
+  ClientContext,
+  ClientProgram,
+  OperationRequest,
+  Outcome,
+} from '../../kit/protocol.ts';
+import type { MessagingConfig } from './config.ts';
+import type { Read, ReadReply, Transfer, TransferReply } from './messages.ts';
+import type { MessagingObserver } from './observer.ts';
+import { rolesOf } from './roles.ts';
+
+const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
+
+/**
+ * A client of one service A: `transfer` from one of A's accounts to one of B's (`value`: `{to, amount}`), `order` pays at A and
+ * takes a piece out of the store of B (`value`: `{price}`), `read` at A, `audit` at both, one account after the other.
+ */
+export class MessagingClient implements ClientProgram {
+  readonly #context: ClientContext<MessagingConfig, MessagingObserver>;
+  /** The database of service A, which answers reads. */
+  readonly #a: NodeId;
+  /** Who runs transfers of service A. */
+  readonly #instances: readonly NodeId[];
+  readonly #b: NodeId;
+
+  constructor(context: ClientContext<MessagingConfig, MessagingObserver>) {
+    this.#context = context;
+    const { producers, instances, consumers } = rolesOf(context.config, context.servers);
+    // Clients follow the servers in the topology: each keeps to one service.
+    this.#a = producers[context.env.id % producers.length]!;
+    this.#instances = instances.length > 0 ? instances : [this.#a];
+    this.#b = consumers[0]!;
+  }
+
+  perform({ f, key, value }: OperationRequest, token: number): void {
+    const { env } = this.#context;
+    const account = key ?? 'x';
+    if (f === 'read') env.spawn(this.#read(account, token));
+    else if (f === 'audit') env.spawn(this.#audit(auditedAccounts(account, value), token));
+    else env.spawn(this.#transfer(f, account, value, token));
+  }
+
+  #ask(side: NodeId, account: string): Task<CallResult<ReadReply>> {
+    const { env, config } = this.#context;
+    const request: Read = { type: 'Read', account };
+    return askAgain<ReadReply>(env, side, request, config);
+  }
+
+  *#read(account: string, token: number): Task {
+    const result = yield* this.#ask(this.#a, account);
+    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_ANSWER;
+    this.#context.complete(token, outcome);
+  }
+
+  *#audit(accounts: readonly string[], token: number): Task {
+    const amounts: Record<string, number> = {};
+    for (const side of [this.#a, this.#b])
+      for (const account of accounts) {
+        const result = yield* this.#ask(side, account);
+        if (!result.ok) {
+          this.#context.complete(token, NO_ANSWER);
+          return;
+        }
+        amounts[side === this.#a ? account : `${account} at B`] = result.message.amount;
+      }
+    this.#context.monitor?.audited(amounts);
+    this.#context.complete(token, { type: 'ok', value: amounts });
+  }
+
+  *#transfer(f: string, account: string, value: unknown, token: number): Task {
+    const { env, config, monitor } = this.#context;
+    const changes = changesOf(f, account, value, true);
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.#context.complete(token, { type: 'fail', error });
+      return;
+    }
+    const request = transferOf(f, `${env.name}/${token}`, changes);
+    const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
+    for (let attempt = env.id; env.monotonicUs() < giveUpUs; attempt += 1) {
+      // An instance that is silent may be down: the next one is asked, with the same key.
+      const instance = this.#instances[attempt % this.#instances.length]!;
+      const result = yield* env.call<TransferReply>(instance, request, config.attemptTimeoutUs);
+      if (!result.ok) continue;
+      const { ok, reason } = result.message;
+      if (!ok) monitor?.refused(request.key);
+      this.#context.complete(token, ok ? { type: 'ok', value } : { type: 'fail', error: reason });
+      return;
+    }
+    this.#context.complete(token, NO_ANSWER);
+  }
+}
+
+/** Money is with A; what a transfer credits, and goods, are with B. */
+function transferOf(f: string, key: string, changes: readonly Change[]): Transfer {
+  const debit: Change[] = [];
+  const credit: Change[] = [];
+  for (const change of changes) {
+    const isAtB = f === 'transfer' ? change.delta > 0 : kindOf(change.account) === 'goods';
+    (isAtB ? credit : debit).push(change);
+  }
+  return { type: 'Transfer', key, debit, credit };
+}

@@ -1,0 +1,25 @@
+import type { BrokerState } from './broker/broker-state.ts';
+import type { Delivery, Position } from './messages.ts';
+
+/**
+ * What a consumer of `group` gets next: at most `room` messages from where it stands. `readable`: how much of each queue it
+ * may see; all of those that are left out.
+ */
+export function deliveriesFor(
+  state: BrokerState,
+  group: number,
+  positions: readonly Position[],
+  room: number,
+  readable: readonly number[] = [],
+): readonly Delivery[] {
+  const found: Delivery[] = [];
+  for (const { queue, next } of positions) {
+    const messages = state.queue(group, queue);
+    const end = queue < readable.length ? readable[queue]! : messages.length;
+    for (let offset = next; offset < end && found.length < room; offset += 1) {
+      const { content, attempt } = messages[offset]!;
+      found.push({ queue, offset, content, attempt });
+    }
+  }
+  return found;
+}

@@ -1,0 +1,271 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import { fact } from '../../../../checker/verdict/fact.ts';
+import { addsUp } from '../../../transactions/common/audit-watch.ts';
+import {
+  AUDITS,
+  FORCED_WRITES,
+  MESSAGES,
+  TORN_AUDITS,
+  figuresOf,
+  figureTable,
+} from '../../../kit/figures.ts';
+import { Judge } from '../../../kit/judge.ts';
+import type {
+  Figure,
+  FigureDefinition,
+  InvariantViolation,
+  ReportViolation,
+} from '../../../kit/protocol.ts';
+import { type RecordName, ShadowLog } from '../../../kit/shadow-log.ts';
+import type { MessagingConfig } from '../config.ts';
+import { DeliveryWatch } from './delivery-watch.ts';
+import { HalfWatch } from './half-watch.ts';
+import type { Delivery, MessagingMessage, Pull, Result } from '../messages.ts';
+import { MoneyWatch } from './money-watch.ts';
+import type { Drift, MessagingObserver } from '../observer.ts';
+import type { BrokerRecord, ConsumerRecord, Entry, ProducerRecord } from '../records.ts';
+import { OutboxWatch } from './outbox-watch.ts';
+import { groupOf, type Roles, rolesOf, serviceOf } from '../roles.ts';
+import { TalkWatch } from './talk-watch.ts';
+
+const FIGURES = {
+  messages: MESSAGES,
+  'forced-writes': FORCED_WRITES,
+  'window-max': ['us', 'the longest time from the commit of the one to the effect at the other'],
+  audits: AUDITS,
+  'torn-audits': TORN_AUDITS,
+  alarms: ['count', 'how often a person was called'],
+  checks: ['count', 'how often the broker asked what became of a half message'],
+  redeliveries: ['count', 'messages that were delivered again'],
+  'open-halves-max': ['count', 'half messages that waited for their decision at once, at most'],
+  'refused-without-replica': ['count', 'messages refused because no copy could be made'],
+} as const;
+
+export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
+
+/** Judges the invariants at every event, from what the nodes say, and from the disks. */
+export class MessagingMonitor implements MessagingObserver {
+  readonly logs = new Map<string, { readonly records: number; readonly forces: number }>();
+  readonly #config: MessagingConfig;
+  readonly #roles: Roles;
+  readonly #judge: Judge;
+  readonly #money: MoneyWatch;
+  readonly #halves: HalfWatch;
+  readonly #deliveries: DeliveryWatch;
+  readonly #talk: TalkWatch;
+  readonly #outbox: OutboxWatch | null;
+  readonly #producers = new Map<NodeId, ShadowLog<ProducerRecord>>();
+  readonly #consumers = new Map<NodeId, ShadowLog<ConsumerRecord>>();
+  #broker: ShadowLog<Entry> | null = null;
+  #replica: ShadowLog<Entry> | null = null;
+  readonly #replicaHas = new Set<string>();
+  #messages = 0;
+  #audits = 0;
+  #torn = 0;
+  #alarms = 0;
+  #withoutReplica = 0;
+
+  constructor(
+    servers: readonly NodeId[],
+    config: MessagingConfig,
+    nameOf: (id: NodeId) => string,
+    report: ReportViolation,
+    nowUs: () => number,
+  ) {
+    this.#config = config;
+    this.#roles = rolesOf(config, servers);
+    this.#judge = new Judge(report, nameOf);
+    this.#money = new MoneyWatch(this.#judge, servers, this.#roles, nowUs);
+    const ended = (group: number, key: string): boolean => {
+      const log = this.#consumers.get(this.#roles.consumers[group]!);
+      return log?.isDurable('credited', key) === true || log?.isDurable('refused', key) === true;
+    };
+    this.#deliveries = new DeliveryWatch(config, this.#judge, this.#roles.broker, ended, nowUs);
+    this.#halves = new HalfWatch(
+      this.#judge,
+      this.#roles.broker,
+      config,
+      () => this.#deliveries.state,
+    );
+    this.#outbox =
+      config.mode === 'outbox' ? new OutboxWatch(this.#judge, this.#roles.broker) : null;
+    this.#talk = new TalkWatch(this.#judge, config, {
+      producer: (node, kind, key) =>
+        this.#producers.get(serviceOf(this.#roles, node))?.isDurable(kind, key) === true,
+      broker: (kind, key) => this.#broker?.isDurable(kind, key) === true,
+      // With asynchronous flush the replica answers before its disk.
+      replica: (kind, key) =>
+        this.#replica?.isDurable(kind, key) === true ||
+        (config.flush === 'async' && this.#replicaHas.has(`${kind}:${key}`)),
+      consumer: (node, kind, key) => this.#consumers.get(node)?.isDurable(kind, key) === true,
+    });
+  }
+
+  /** From A's commit to B's effect, in µs, the longest. */
+  get windowMaxUs(): number {
+    return this.#money.windowMaxUs;
+  }
+
+  producerLog(node: NodeId): ShadowLog<ProducerRecord> {
+    const known = this.#producers.get(node);
+    if (known !== undefined) return known;
+    const log = new ShadowLog<ProducerRecord>(keyedName, {
+      onAppended: (record) => {
+        this.#money.producerDid(node, record);
+        if (record.kind === 'debit') this.#outbox?.committed(record.key);
+      },
+      onDurable: ({ kind, key }) => {
+        if (kind === 'debit') this.#money.debitDurable(key);
+      },
+      onRecovered: (records) => {
+        this.#money.producerRecovered(node, records);
+      },
+    });
+    this.#producers.set(node, log);
+    this.logs.set(`producer ${node}`, log);
+    return log;
+  }
+
+  brokerLog(): ShadowLog<Entry> {
+    this.#broker ??= new ShadowLog<Entry>(entryName, {
+      onAppended: ({ record }) => {
+        this.#brokerDid(record);
+      },
+      onRecovered: (entries) => {
+        this.#outbox?.recovered(entries);
+        this.#deliveries.brokerRecovered(entries);
+      },
+    });
+    this.logs.set('broker', this.#broker);
+    return this.#broker;
+  }
+
+  #brokerDid(record: BrokerRecord): void {
+    if (record.kind === 'message') {
+      const { key, producer } = record.content;
+      if (this.#producers.get(producer)?.isDurable('debit', key) !== true)
+        this.#judge.violated(
+          'no-phantom',
+          [producer, this.#roles.broker],
+          fact`${key} is visible to B, and A has not committed its local transaction.`,
+        );
+      this.#outbox?.arrived(record.content);
+    }
+    this.#halves.did(record);
+    this.#deliveries.brokerDid(record);
+  }
+
+  replicaLog(): ShadowLog<Entry> {
+    this.#replica ??= new ShadowLog<Entry>(entryName, {
+      onAppended: (entry) => {
+        const name = this.#config.flush === 'async' ? entryName(entry) : null;
+        if (name !== null) this.#replicaHas.add(name.join(':'));
+      },
+    });
+    this.logs.set('replica', this.#replica);
+    return this.#replica;
+  }
+
+  consumerLog(node: NodeId): ShadowLog<ConsumerRecord> {
+    const known = this.#consumers.get(node);
+    if (known !== undefined) return known;
+    const group = groupOf(this.#roles, node);
+    const log = new ShadowLog<ConsumerRecord>(keyedName, {
+      onAppended: ({ kind, key }) => {
+        if (kind !== 'credited') return;
+        this.#money.credited(group, key);
+        this.#deliveries.credited(node, group, key);
+      },
+      onRecovered: (records) => {
+        const keys = records.filter(({ kind }) => kind === 'credited').map(({ key }) => key);
+        this.#money.consumerRecovered(group, keys);
+        this.#deliveries.databaseRecovered(group, keys, node);
+      },
+    });
+    this.#consumers.set(node, log);
+    this.logs.set(`consumer ${node}`, log);
+    return log;
+  }
+
+  sending(from: NodeId, to: NodeId, message: MessagingMessage): void {
+    this.#messages += 1;
+    this.#talk.sending(from, message);
+    const roles = this.#roles;
+    const { type } = message;
+    if (type === 'Pull') {
+      if (to === roles.broker) this.#pulls(from, message);
+    } else if (type === 'PullReply') {
+      if (from === roles.broker) this.#deliveries.lives(message.epoch);
+    } else if (type === 'AckOffset')
+      this.#deliveries.finished(
+        from,
+        groupOf(roles, from),
+        message.epoch,
+        message.queue,
+        message.offset,
+      );
+    else if (type === 'SendBack') this.#deliveries.sentBack(from, groupOf(roles, from), message);
+    else if (type === 'CheckTx') this.#halves.checking(message.half);
+    else if (type === 'SendHalfReply' && message.status === 'replica-away')
+      this.#withoutReplica += 1;
+  }
+
+  #pulls(from: NodeId, { epoch, positions }: Pull): void {
+    const group = groupOf(this.#roles, from);
+    for (const { queue, done } of positions)
+      this.#deliveries.finished(from, group, epoch, queue, done);
+  }
+
+  applied(node: NodeId, delivery: Delivery, result: Result): void {
+    this.#talk.applied(node, delivery, result);
+    this.#deliveries.applied(groupOf(this.#roles, node), delivery, result);
+  }
+
+  alarmed(key: string): void {
+    this.#alarms += 1;
+    this.#money.alarmed(key);
+  }
+
+  refused(key: string): void {
+    this.#money.refused(key);
+  }
+
+  audited(amounts: Readonly<Record<string, number>>): void {
+    this.#audits += 1;
+    if (!addsUp(amounts, this.#config.balance, this.#config.stock)) this.#torn += 1;
+  }
+
+  amounts(node: NodeId, drift: Drift): void {
+    this.#money.amounts(node, drift);
+  }
+
+  figures(): readonly Figure[] {
+    return figuresOf(FIGURES, {
+      messages: this.#messages,
+      'forced-writes': [...this.logs.values()].reduce((sum, { forces }) => sum + forces, 0),
+      'window-max': this.windowMaxUs,
+      audits: this.#audits,
+      'torn-audits': this.#torn,
+      alarms: this.#alarms,
+      checks: this.#halves.checks,
+      redeliveries: this.#deliveries.redeliveries,
+      'open-halves-max': this.#halves.openMax,
+      'refused-without-replica': this.#withoutReplica,
+    });
+  }
+
+  unfinished(): readonly InvariantViolation[] {
+    const lost = this.#config.mode === 'outbox' ? 'every-row-sent' : 'no-loss';
+    return this.#money.unfinished(lost, this.#deliveries.state.known);
+  }
+}
+
+function keyedName(record: ProducerRecord | ConsumerRecord): RecordName {
+  return [record.kind, record.kind === 'receipt' ? record.id : record.key];
+}
+
+/** Of other records nobody asks. */
+function entryName({ record }: Entry): RecordName | null {
+  if (record.kind === 'half') return [record.kind, record.half];
+  return record.kind === 'message' ? [record.kind, record.content.key] : null;
+}

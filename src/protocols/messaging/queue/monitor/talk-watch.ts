@@ -1,0 +1,72 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import { fact, type Fact } from '../../../../checker/verdict/fact.ts';
+import type { Judge } from '../../../kit/judge.ts';
+import type { MessagingConfig } from '../config.ts';
+import type { Delivery, MessagingMessage, Result } from '../messages.ts';
+
+/** What is on the disks, asked by the names of records. */
+export interface Disks {
+  producer(node: NodeId, kind: string, key: string): boolean;
+  broker(kind: string, key: string): boolean;
+  replica(kind: string, key: string): boolean;
+  consumer(node: NodeId, kind: string, key: string): boolean;
+}
+
+/** Durable before talk: judged at the very message. */
+export class TalkWatch {
+  readonly #judge: Judge;
+  readonly #config: MessagingConfig;
+  readonly #disks: Disks;
+
+  constructor(judge: Judge, config: MessagingConfig, disks: Disks) {
+    this.#judge = judge;
+    this.#config = config;
+    this.#disks = disks;
+  }
+
+  sending(from: NodeId, message: MessagingMessage): void {
+    const { type } = message;
+    if (type === 'EndTx' && message.verdict === 'commit')
+      this.#producer(from, type, 'debit', message.key);
+    else if (type === 'Reversed') this.#producer(from, type, 'reversed', message.key);
+    else if (type === 'Receipt') {
+      if (!this.#disks.consumer(from, 'credited', message.key))
+        this.#violated(from, fact`sends ${type} ${message.key}`);
+    } else if (type === 'ReceiptReply') this.#producer(from, type, 'receipt', message.id);
+    else if (type === 'SendReply') this.#broker(from, type, 'message', message.key);
+    else if (type === 'SendHalfReply' && message.status === 'stored')
+      this.#broker(from, type, 'half', message.half);
+  }
+
+  /** The database says that a message is done, or given up. */
+  applied(node: NodeId, { content: { key } }: Delivery, result: Result): void {
+    if (result === 'failed') return;
+    const kind = result === 'done' ? 'credited' : 'refused';
+    if (!this.#disks.consumer(node, kind, key))
+      this.#violated(node, fact`answers ${`${kind}:${key}`}`);
+  }
+
+  #producer(from: NodeId, type: string, kind: string, key: string): void {
+    if (!this.#disks.producer(from, kind, key))
+      this.#violated(from, fact`sends ${type} ${`${kind}:${key}`}`);
+  }
+
+  #broker(from: NodeId, type: string, kind: string, key: string): void {
+    if (this.#config.flush === 'sync' && !this.#disks.broker(kind, key))
+      this.#violated(from, fact`sends ${type} ${`${kind}:${key}`}`);
+    if (this.#config.replication === 'sync' && !this.#disks.replica(kind, key))
+      this.#judge.violated(
+        'durable-before-talk',
+        [from],
+        fact`${this.#judge.name(from)} sends ${type} ${`${kind}:${key}`}, and its replica does not have that.`,
+      );
+  }
+
+  #violated(from: NodeId, what: Fact): void {
+    this.#judge.violated(
+      'durable-before-talk',
+      [from],
+      fact`${this.#judge.name(from)} ${what}, and that is not on its disk.`,
+    );
+  }
+}

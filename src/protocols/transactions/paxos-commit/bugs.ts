@@ -1,0 +1,116 @@
+import type { BugDefinition } from '../../kit/protocol.ts';
+import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { Transaction } from '../two-phase/index.ts';
+import { Acceptor } from './acceptor.ts';
+import type { BallotRace } from './ballot-race.ts';
+import { Member } from './member.ts';
+import type { Votes } from './messages.ts';
+import type { ServerClasses } from './node.ts';
+import { PaxosParticipant } from './participant.ts';
+
+class FreeChoice extends Member {
+  protected override choose(race: BallotRace): Votes {
+    return race.participants.map((node) => [node, 'no'] as const);
+  }
+}
+
+class MinorityChooses extends Member {
+  protected override quorum(): number {
+    return 1;
+  }
+}
+
+class AbortsAlone extends Member {
+  protected override votesOverdue(transaction: Transaction): void {
+    this.decide(transaction, 'abort', 'votes are missing');
+  }
+}
+
+class PromiseNotForced extends Member {
+  protected override beforePromise(then: () => void): void {
+    then();
+  }
+}
+
+class Unpromising extends Acceptor {
+  override mayAccept(): boolean {
+    return true;
+  }
+  override promised(): number {
+    return 0;
+  }
+}
+
+class AcceptsBelowPromise extends Member {
+  protected override createAcceptor(): Acceptor {
+    return new Unpromising();
+  }
+}
+
+const planted: readonly PlantedBug<ServerClasses>[] = [
+  bug({
+    id: 'free-choice',
+    mutation: 'A new leader proposes abort although its promises show an accepted yes.',
+    source: 'Gray & Lamport 2006, §4',
+    caughtBy: ['stability', 'agreement', 'promise-kept'],
+    needs: ['a leader that stops after acceptors have accepted'],
+    rarity: 'medium',
+    classes: { member: FreeChoice },
+  }),
+  bug({
+    id: 'minority-chooses',
+    mutation: 'One acceptor is enough to decide.',
+    source: 'Gray & Lamport 2006, §3',
+    caughtBy: ['chosen-before-told'],
+    needs: ['faults: 1 or more'],
+    rarity: 'easy',
+    classes: { member: MinorityChooses },
+  }),
+  bug({
+    id: 'aborts-alone',
+    mutation: 'The leader aborts when votes are missing, without a ballot.',
+    source: 'Gray & Lamport 2006, §4.2',
+    caughtBy: ['chosen-before-told', 'stability'],
+    needs: ['a slow or dead manager'],
+    rarity: 'easy',
+    classes: { member: AbortsAlone },
+  }),
+  bug({
+    id: 'promise-not-forced',
+    mutation: 'An acceptor promises before its disk has it.',
+    source: 'Gray & Lamport 2006, §3; Lamport 1998',
+    caughtBy: ['durable-before-talk'],
+    needs: ['a ballot after the first; power loss makes it visible'],
+    rarity: 'easy',
+    classes: { member: PromiseNotForced },
+  }),
+  bug({
+    id: 'ballot-zero-for-ever',
+    mutation:
+      'A member numbers its ballots without regard to what it has promised, and accepts below its promise.',
+    source: 'two coordinators without an epoch',
+    caughtBy: [
+      'stability',
+      'agreement',
+      'chosen-before-told',
+      'durable-before-talk',
+      'termination',
+    ],
+    needs: ['two leaders at once'],
+    rarity: 'medium',
+    classes: { member: AcceptsBelowPromise },
+  }),
+];
+
+/** The zoo: each bug a small override of one rule of the correct code. */
+export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
+
+/** The classes to run: the correct ones, or those with the bug planted. */
+export function classesFor(id: string | null): ServerClasses {
+  return classesWith(
+    'paxos-commit',
+    planted,
+    { member: Member, participant: PaxosParticipant },
+    id,
+  );
+}

@@ -1,0 +1,83 @@
+import type { Message, NodeId } from '../../../sim/engine/env.ts';
+import { include } from '../../../sim/engine/short-lists.ts';
+import { fact } from '../../../checker/verdict/fact.ts';
+import {
+  CommitMonitor,
+  type CoordinatorRecord,
+  type Decision,
+  type Ghost,
+  type Outcome,
+  type Prepare,
+  subjectOf,
+} from '../two-phase/index.ts';
+import type { ReportViolation } from '../../kit/protocol.ts';
+import { groupSize, type PaxosConfig } from './config.ts';
+import { countOf, type PaxosMessage } from './messages.ts';
+
+/** Judges what two-phase commit's monitor judges; a decision is what F+1 acceptors have on disk at one ballot. */
+export class PaxosMonitor extends CommitMonitor {
+  readonly #group: ReadonlySet<NodeId>;
+  readonly #quorum: number;
+  /** Transactions whose votes were asked for. */
+  readonly #asked = new Set<string>();
+  readonly #accepted = new Map<string, NodeId[]>();
+
+  constructor(
+    servers: readonly NodeId[],
+    config: PaxosConfig,
+    nameOf: (id: NodeId) => string,
+    report: ReportViolation,
+    nowUs: () => number,
+  ) {
+    super(servers, config, nameOf, report, nowUs);
+    this.#group = new Set(servers.slice(0, groupSize(config)));
+    this.#quorum = config.faults + 1;
+  }
+
+  protected override coordinatorRecordDurable(node: NodeId, record: CoordinatorRecord): void {
+    if (record.kind !== 'accepted') return;
+    const { gid, ballot, votes } = record;
+    const subject = subjectOf(gid, ballot);
+    const nodes = this.#accepted.get(subject) ?? [];
+    include(nodes, node);
+    this.#accepted.set(subject, nodes);
+    if (nodes.length === this.#quorum)
+      this.decision(gid, countOf(votes, 'no') > 0 ? 'abort' : 'commit');
+  }
+
+  protected override isParticipant(node: NodeId): boolean {
+    return !this.#group.has(node);
+  }
+
+  override decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void {
+    const ghost = this.ghosts.get(gid);
+    if (ghost === undefined || outcome === 'commit' || !this.#asked.has(gid))
+      super.decided(node, gid, outcome, reason);
+    else if (ghost.hasVote('no')) this.decision(gid, 'abort');
+    else this.#mustBeChosen(node, ghost, 'abort');
+  }
+
+  override sending(from: NodeId, to: NodeId, message: Message): void {
+    super.sending(from, to, message);
+    const said = message as PaxosMessage | Prepare;
+    const { type } = said;
+    if (type === 'Prepare') this.#asked.add(said.gid);
+    else if (type === 'Phase1b') this.talk.ballotMustBeDurable(from, said, 'promised');
+    else if (type === 'Accepted') this.talk.ballotMustBeDurable(from, said, 'accepted');
+  }
+
+  /** What a member tells is chosen, or follows from a no. */
+  protected override decisionBacked(from: NodeId, { gid, outcome }: Decision): void {
+    const ghost = this.ghosts.get(gid);
+    if (ghost !== undefined) this.#mustBeChosen(from, ghost, outcome);
+  }
+
+  #mustBeChosen(node: NodeId, { gid, decision }: Ghost, outcome: Outcome): void {
+    if (decision === outcome) return;
+    this.judge.violated(
+      'chosen-before-told',
+      [node],
+      fact`${this.judge.name(node)} ends ${gid} with ${outcome}, and no ${this.#quorum} acceptors have that on disk at one ballot.`,
+    );
+  }
+}

@@ -1,0 +1,13 @@
+import { decisionWaits } from '../two-phase/index.ts';
+import type { Surroundings, Wait } from '../../kit/protocol.ts';
+import { wait } from '../../kit/waits.ts';
+import { groupSize, type PaxosConfig } from './config.ts';
+
+/** A prepared manager asks the group, whose members take its transaction over in turn. */
+export function recovery(config: PaxosConfig, around: Surroundings): readonly Wait[] {
+  return [
+    ...decisionWaits(config, around),
+    wait('inquiryTimeout', config.inquiryTimeoutUs, 2),
+    wait('takeoverTimeout', config.takeoverTimeoutUs, 2 * groupSize(config)),
+  ];
+}

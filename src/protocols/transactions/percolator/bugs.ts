@@ -1,0 +1,183 @@
+import type { Task } from '../../../sim/engine/env.ts';
+import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { BugDefinition } from '../../kit/protocol.ts';
+import type { Lock } from './messages.ts';
+import type { Parts } from './node.ts';
+import { Oracle } from './oracle.ts';
+import { type Clocks, Store } from './store.ts';
+import { type End, Transaction } from './transaction.ts';
+
+class RollbackRecordUnprotected extends Store {
+  protected override isRolledBack(): boolean {
+    // The record has been collapsed into a later one: a late request of the first phase finds nothing.
+    return false;
+  }
+}
+
+class LocksAgainAfterCommit extends Store {
+  protected override isCommitted(): boolean {
+    return false;
+  }
+  protected override conflicts(commitTs: number, startTs: number): boolean {
+    // Its own version is no conflict.
+    return super.conflicts(commitTs, startTs) && !this.#isOwn(commitTs, startTs);
+  }
+  #isOwn(commitTs: number, startTs: number): boolean {
+    return [...this.rows.byName.values()].some(({ versions }) =>
+      versions.some((version) => version.commitTs === commitTs && version.startTs === startTs),
+    );
+  }
+  protected override commitTsOf(row: string, startTs: number): number {
+    // There is a lock, so there was no commit yet.
+    return this.rows.row(row).lock?.startTs === startTs ? 0 : super.commitTsOf(row, startTs);
+  }
+}
+
+class TimeToLiveByTheAsker extends Store {
+  protected override expired({ wallUs }: Lock, { askerWallUs }: Clocks): boolean {
+    return askerWallUs - wallUs >= this.config.ttlUs;
+  }
+}
+
+class ReadsThroughLocks extends Store {
+  protected override blocks(): boolean {
+    return false;
+  }
+}
+
+class NoConflicts extends Store {
+  protected override conflicts(): boolean {
+    return false;
+  }
+}
+
+class OracleForgets extends Oracle {
+  protected override afterRestart(reservedTs: number): number {
+    // As many as were reserved are left, it thinks.
+    return Math.max(0, reservedTs - 100);
+  }
+}
+
+class SecondariesFirst extends Transaction {
+  protected override *commit(locks: readonly Lock[], commitTs: number): Task<End> {
+    for (const lock of locks.slice(1)) yield* this.commitRow(lock, commitTs);
+    return yield* super.commit(locks, commitTs);
+  }
+}
+
+class RollsBackWithoutThePrimary extends Transaction {
+  protected override *resolveLock(lock: Lock): Task<boolean> {
+    // The lock looks old: it is taken off where it is met.
+    return yield* super.resolveLock({ ...lock, primary: lock.row });
+  }
+}
+
+const planted: readonly PlantedBug<Parts>[] = [
+  bug({
+    id: 'rollback-record-unprotected',
+    mutation:
+      'A rollback leaves no record that a late request of the first phase must find: it locks the row again.',
+    source: 'tikv/tikv#7364, #16620',
+    caughtBy: ['one-outcome', 'resolved-in-the-end', 'conservation'],
+    needs: [
+      'a delayed request of the first phase, and others that have ended the transaction meanwhile',
+    ],
+    rarity: 'hard',
+    classes: { store: RollbackRecordUnprotected },
+    setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
+  }),
+  bug({
+    id: 'locks-again-after-commit',
+    mutation:
+      'A late copy of a request of the first phase locks a row whose transaction is committed.',
+    source: 'pingcap/tidb#43540',
+    caughtBy: ['one-outcome', 'conservation', 'first-committer-wins'],
+    needs: ['a duplicate that is late'],
+    rarity: 'hard',
+    classes: { store: LocksAgainAfterCommit },
+    setup: {
+      config: { ttl: '60ms', attemptTimeout: '40ms' },
+      faults: [
+        {
+          id: 'late',
+          at: '1ms',
+          for: '3s',
+          kind: 'messages',
+          from: 'clients',
+          to: 'servers',
+          types: ['Prewrite'],
+          duplicate: '50%',
+          delay: ['0ms', '150ms'],
+        },
+      ],
+    },
+  }),
+  bug({
+    id: 'time-to-live-by-the-asker',
+    mutation:
+      'Whether a lock is too old is told by two wall clocks: of the client that wrote it, and of the one that asks.',
+    source: 'Peng & Dabek 2010, §2.2',
+    caughtBy: ['live-lock-kept'],
+    needs: ['clients whose clocks disagree, and two transactions on one row'],
+    rarity: 'medium',
+    classes: { store: TimeToLiveByTheAsker },
+    setup: { faults: [{ id: 'ahead', at: '1ms', kind: 'clock-step', target: 'c1', by: '5s' }] },
+  }),
+  bug({
+    id: 'reads-through-locks',
+    mutation:
+      'A reader takes the last version while a transaction that may have committed before it holds the lock.',
+    source: 'Peng & Dabek 2010, §2.2: Get waits for locks in [0, start]',
+    caughtBy: ['audits-add-up', 'first-committer-wins', 'conservation'],
+    needs: ['an audit while a transfer commits'],
+    rarity: 'easy',
+    classes: { store: ReadsThroughLocks },
+  }),
+  bug({
+    id: 'no-conflicts',
+    mutation: 'The first phase does not look for versions that are newer than the snapshot.',
+    source: 'Peng & Dabek 2010, §2.2: abort on writes after our start timestamp',
+    caughtBy: ['first-committer-wins', 'conservation', 'audits-add-up'],
+    needs: ['two transactions on one row'],
+    rarity: 'easy',
+    classes: { store: NoConflicts },
+  }),
+  bug({
+    id: 'oracle-forgets',
+    mutation: 'After a restart the oracle goes on below what it had reserved.',
+    source: 'Peng & Dabek 2010, §2.3',
+    caughtBy: ['timestamps-grow'],
+    needs: ['a crash of the oracle'],
+    rarity: 'easy',
+    classes: { oracle: OracleForgets },
+  }),
+  bug({
+    id: 'secondaries-first',
+    mutation: 'Secondary rows are committed before the primary.',
+    source: 'Peng & Dabek 2010, §2.2: commit the primary first',
+    caughtBy: ['one-outcome', 'conservation'],
+    needs: ['a transaction that others end between its rows'],
+    rarity: 'medium',
+    classes: { transaction: SecondariesFirst },
+    setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
+  }),
+  bug({
+    id: 'rolls-back-without-the-primary',
+    mutation: 'Whoever meets an old lock decides by that lock, not by the primary.',
+    source: 'Peng & Dabek 2010, §2.2: cleanup is performed on the primary',
+    caughtBy: ['one-outcome'],
+    needs: ['a client that dies, or is slow, between its rows'],
+    rarity: 'medium',
+    classes: { transaction: RollsBackWithoutThePrimary },
+    setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
+  }),
+];
+
+/** The zoo: each bug a small override of one rule of the correct code. */
+export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
+
+/** The classes to run: the correct ones, or those with the bug planted. */
+export function classesFor(id: string | null): Parts {
+  const correct: Parts = { oracle: Oracle, store: Store, transaction: Transaction };
+  return classesWith('percolator', planted, correct, id);
+}

@@ -1,0 +1,63 @@
+import type { Task } from '../../../sim/engine/env.ts';
+import { auditedAccounts, changesOf } from '../common/bank.ts';
+import type {
+  ClientContext,
+  ClientProgram,
+  OperationRequest,
+  Outcome,
+} from '../../kit/protocol.ts';
+import type { PercolatorConfig } from './config.ts';
+import type { PercolatorObserver } from './observer.ts';
+import type { End, Transaction } from './transaction.ts';
+
+/** A client that runs its own transactions: `transfer`, `order`, and as of one timestamp each, `read` and `audit`. */
+export class PercolatorClient implements ClientProgram {
+  readonly #context: ClientContext<PercolatorConfig, PercolatorObserver>;
+  readonly #kind: typeof Transaction;
+
+  constructor(
+    context: ClientContext<PercolatorConfig, PercolatorObserver>,
+    kind: typeof Transaction,
+  ) {
+    this.#context = context;
+    this.#kind = kind;
+  }
+
+  perform({ f, key, value }: OperationRequest, token: number): void {
+    const { env, config, servers } = this.#context;
+    const account = key ?? 'x';
+    const transaction = new this.#kind(env, config, servers);
+    if (f === 'read' || f === 'audit') {
+      const rows = f === 'audit' ? auditedAccounts(account, value) : [account];
+      env.spawn(this.#read(transaction, rows, f === 'audit', token));
+    } else env.spawn(this.#change(transaction, f, account, value, token));
+  }
+
+  *#read(transaction: Transaction, rows: readonly string[], audit: boolean, token: number): Task {
+    const amounts = yield* transaction.read(rows);
+    if (amounts === null) {
+      this.#context.complete(token, { type: 'info', error: 'no answer' });
+      return;
+    }
+    if (audit) this.#context.monitor?.audited(amounts);
+    this.#context.complete(token, { type: 'ok', value: audit ? amounts : amounts[rows[0]!] });
+  }
+
+  *#change(transaction: Transaction, f: string, key: string, value: unknown, token: number): Task {
+    const changes = changesOf(f, key, value);
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.#context.complete(token, { type: 'fail', error });
+      return;
+    }
+    this.#context.monitor?.changing(changes);
+    const end = yield* transaction.change(changes);
+    this.#context.complete(token, outcomeOf(end, value));
+  }
+}
+
+function outcomeOf(end: End, value: unknown): Outcome {
+  if (end === 'committed') return { type: 'ok', value };
+  if (end === 'unknown') return { type: 'info', error: 'no answer to the commit' };
+  return { type: 'fail', error: end === 'refused' ? 'no cover' : 'conflicts, or no answer' };
+}

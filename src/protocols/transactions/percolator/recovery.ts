@@ -1,0 +1,14 @@
+import type { Surroundings, Wait } from '../../kit/protocol.ts';
+import { leasesLost, wait } from '../../kit/waits.ts';
+import type { PercolatorConfig } from './config.ts';
+
+/** A client that was at work may go on to the end of its time; what it leaves locked is found and ended by its stores. */
+export function recovery(config: PercolatorConfig, around: Surroundings): readonly Wait[] {
+  const rounds = 1 + leasesLost(around, 2, config.attemptTimeoutUs);
+  return [
+    wait('operationTimeout', config.operationTimeoutUs),
+    wait('ttl', config.ttlUs),
+    wait('sweepEvery', config.sweepEveryUs, rounds),
+    wait('attemptTimeout', config.attemptTimeoutUs, 2),
+  ];
+}

@@ -1,0 +1,40 @@
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { Oracle } from './oracle.ts';
+import { Store } from './store.ts';
+
+/** The oracle's last timestamp, a store's rows and locks. */
+export const { view, lane } = tellPrograms([
+  told(Oracle, {
+    role: 'oracle',
+    line: ({ last }) => `oracle at ${last}`,
+    lane: ({ last }) => ({ tone: 'rest', role: 'oracle', label: String(last), fields: {} }),
+  }),
+  told(Store, {
+    role: 'store',
+    line: (store) => `store with ${store.rows.byName.size} rows, ${locksOf(store).length} locked`,
+    lane: (store) => {
+      const locks = locksOf(store);
+      return {
+        tone: locks.length > 0 ? 'bound' : 'rest',
+        role: locks.length > 0 ? 'locked' : 'store',
+        label: locks.join(' '),
+        fields: {
+          rows: Object.fromEntries(
+            [...store.rows.byName].map(([row, { versions }]) => [
+              row,
+              versions.at(-1)?.value ?? null,
+            ]),
+          ),
+          locks,
+        },
+      };
+    },
+  }),
+]);
+
+/** `x@17`: a row and the transaction that has locked it. */
+function locksOf({ rows }: Store): string[] {
+  return [...rows.byName].flatMap(([row, { lock }]) =>
+    lock === null ? [] : [`${row}@${lock.startTs}`],
+  );
+}

@@ -1,0 +1,171 @@
+import type { Change } from '../common/bank.ts';
+import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { BugDefinition } from '../../kit/protocol.ts';
+import { AtCoordinator } from './at-coordinator.ts';
+import { type Saga, SagaCoordinator } from './coordinator.ts';
+import type { ServerClasses } from './node.ts';
+import type { Step } from './records.ts';
+import { SagaService } from './service.ts';
+import { StepBook } from './step-book.ts';
+
+class SilenceIsRefusal extends SagaCoordinator {
+  protected override unanswered(saga: Saga): void {
+    if (saga.failed === null) {
+      // Somebody must take back what may have been done: the step that is silent, too.
+      saga.at += 1;
+      this.fail(saga);
+    } else super.unanswered(saga);
+  }
+}
+
+class CreditsFirst extends SagaCoordinator {
+  protected override order(changes: readonly Change[]): readonly Step[] {
+    return [
+      ...this.stepsOf(changes.filter(({ delta }) => delta >= 0)),
+      ...this.stepsOf(changes.filter(({ delta }) => delta < 0)),
+    ];
+  }
+}
+
+class ActsBeforeLog extends SagaCoordinator {
+  protected override afterBegin(then: () => void): void {
+    then();
+    super.afterBegin(() => undefined);
+  }
+}
+
+class GivesUp extends SagaCoordinator {
+  protected override unanswered(saga: Saga): void {
+    if (saga.attempts < 1) super.unanswered(saga);
+  }
+}
+
+class Unfenced extends StepBook {
+  protected override fencesRepeats(): boolean {
+    return false;
+  }
+}
+
+class NoFence extends SagaService {
+  protected override createBook(): StepBook {
+    return new Unfenced(this.config.balance, this.config.stock);
+  }
+}
+
+class AnswersBeforeDisk extends SagaService {
+  protected override beforeAnswer(then: () => void): void {
+    then();
+    super.beforeAnswer(() => undefined);
+  }
+}
+
+class RetriesWithoutItsName extends AtCoordinator {
+  protected override conflict(saga: Saga): boolean {
+    // The retry begins a local transaction that knows nothing of the global one: no lock is asked for.
+    const tried = this.tries.has(saga.gid);
+    super.conflict(saga);
+    return tried;
+  }
+}
+
+class UndoesBySeconds extends AtCoordinator {
+  protected override stepAt({ at, failed }: Saga): number {
+    // ORDER BY gmt_create DESC: what happened in the same second comes in the order of insertion.
+    return failed === null ? at : failed - 1 - at;
+  }
+}
+
+const planted: readonly PlantedBug<ServerClasses>[] = [
+  bug({
+    id: 'silence-is-refusal',
+    mutation:
+      'An action that is not answered in time is taken back while it may still be under way.',
+    source: 'compensation overlaps the action',
+    caughtBy: ['compensation-order'],
+    needs: ['a slow or lost action'],
+    rarity: 'easy',
+    classes: { coordinator: SilenceIsRefusal },
+  }),
+  bug({
+    id: 'credits-first',
+    mutation:
+      'What can be refused comes last: what was given is spent before it can be taken back.',
+    source: 'Garcia-Molina & Salem 1987, §6: compensatable before retriable',
+    caughtBy: ['conservation'],
+    needs: ['a refused debit after a credit that others have used'],
+    rarity: 'medium',
+    classes: { coordinator: CreditsFirst },
+    setup: { config: { balance: 12 } },
+  }),
+  bug({
+    id: 'acts-before-log',
+    mutation: 'Actions leave before the saga is on disk.',
+    source: 'classic',
+    caughtBy: ['began-first'],
+    needs: ['nothing; a crash makes it visible'],
+    rarity: 'easy',
+    classes: { coordinator: ActsBeforeLog },
+  }),
+  bug({
+    id: 'gives-up',
+    mutation: 'A step is repeated once and dropped in silence.',
+    source: 'Hmily retryMax',
+    caughtBy: ['every-saga-ends'],
+    needs: ['a long outage'],
+    rarity: 'easy',
+    classes: { coordinator: GivesUp },
+  }),
+  bug({
+    id: 'no-fence',
+    mutation: 'Repeated actions and compensations take effect again.',
+    source: 'classic',
+    caughtBy: ['idempotence', 'conservation'],
+    needs: ['a lost or repeated message'],
+    rarity: 'easy',
+    classes: { service: NoFence },
+  }),
+  bug({
+    id: 'answers-before-disk',
+    mutation: 'A service answers before its local transaction is on disk.',
+    source: 'Gray 1978',
+    caughtBy: ['durable-before-talk'],
+    needs: ['nothing; power loss makes it visible'],
+    rarity: 'easy',
+    classes: { service: AnswersBeforeDisk },
+  }),
+  bug({
+    id: 'retries-without-its-name',
+    mutation:
+      'A statement that is repeated after a lock conflict is no longer part of the global transaction.',
+    source: 'seata/seata#3387, #3518',
+    caughtBy: ['no-dirty-write', 'undo-finds-its-image'],
+    needs: ['AT mode; two transactions on one row'],
+    rarity: 'easy',
+    classes: { atCoordinator: RetriesWithoutItsName },
+    setup: { config: { undo: 'image', fee: 1, balance: 1000 } },
+  }),
+  bug({
+    id: 'undoes-by-seconds',
+    mutation:
+      'Undo logs are sorted by a time in whole seconds: two of one row are undone in the wrong order.',
+    source: 'seata/seata#5666',
+    caughtBy: ['compensation-order', 'undo-finds-its-image'],
+    needs: ['AT mode; two statements on one row, and a third that fails'],
+    rarity: 'easy',
+    classes: { atCoordinator: UndoesBySeconds },
+    setup: { config: { undo: 'image', fee: 1, stock: 3 } },
+  }),
+];
+
+/** The zoo: each bug a small override of one rule of the correct code. */
+export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
+
+/** The classes to run: the correct ones, or those with the bug planted. */
+export function classesFor(id: string | null): ServerClasses {
+  return classesWith(
+    'saga',
+    planted,
+    { coordinator: SagaCoordinator, atCoordinator: AtCoordinator, service: SagaService },
+    id,
+  );
+}

@@ -1,0 +1,243 @@
+import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
+import { mapped } from '../../../sim/engine/mapped.ts';
+import { exclude } from '../../../sim/engine/short-lists.ts';
+import { type Share, sharesOf } from '../common/bank.ts';
+import { LoggedNode } from '../../kit/logged-node.ts';
+import { RequestDesk } from '../common/request-desk.ts';
+import type { TccConfig } from './config.ts';
+import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
+import type { TccObserver } from './observer.ts';
+import type { CoordinatorRecord, TccOutcome } from './records.ts';
+
+/** A global transaction that is not done. */
+export interface Global {
+  readonly gid: string;
+  readonly request: string;
+  readonly work: ReadonlyMap<NodeId, Share['changes']>;
+  /** The keys of `work`. */
+  readonly services: readonly NodeId[];
+  /** Leaves `trying` once, by {@link TccCoordinator.decide}. */
+  status: 'registering' | 'trying' | TccOutcome;
+  /** The decision is on disk. */
+  settled: boolean;
+  readonly tried: NodeId[];
+  pending: NodeId[];
+  attempts: number;
+  retryUs: number;
+  readonly tryTimer: string;
+  readonly secondTimer: string;
+}
+
+/**
+ * The TCC coordinator: branches are registered on disk before the first Try, the durable status leaves `trying` once, and
+ * the second phase is repeated for ever.
+ */
+export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
+  protected readonly config: TccConfig;
+  protected readonly services: readonly NodeId[];
+  protected readonly observer: TccObserver | null;
+  readonly globals = new Map<string, Global>();
+  readonly #desk: RequestDesk<TccOutcome>;
+
+  constructor(
+    env: NodeEnv,
+    config: TccConfig,
+    services: readonly NodeId[],
+    observer: TccObserver | null,
+  ) {
+    super(env, observer?.coordinatorLog(env.id) ?? null);
+    this.config = config;
+    this.services = services;
+    this.observer = observer;
+    this.#desk = new RequestDesk(env);
+  }
+
+  protected override replay(records: readonly CoordinatorRecord[]): void {
+    this.globals.clear();
+    this.#desk.clear();
+    for (const record of records) {
+      const { kind, gid } = record;
+      const global = this.globals.get(gid);
+      if (kind === 'registered') {
+        const work = mapped(record.work, ([node, changes]): Share => ({ node, changes }));
+        this.globals.set(gid, this.#global(gid, record.request, work, 'trying'));
+        this.#desk.reopen(record.request);
+      } else if (kind === 'done') this.globals.delete(gid);
+      else if (global !== undefined) {
+        global.status = kind;
+        global.settled = true;
+        this.#desk.decided(global.request, kind);
+      }
+    }
+  }
+
+  #global(
+    gid: string,
+    request: string,
+    shares: readonly Share[],
+    status: Global['status'],
+  ): Global {
+    const work = new Map<NodeId, Share['changes']>();
+    for (const { node, changes } of shares) work.set(node, changes);
+    const services = mapped(shares, ({ node }) => node);
+    return {
+      gid,
+      request,
+      work,
+      services,
+      status,
+      settled: false,
+      tried: [],
+      pending: services.slice(),
+      attempts: 0,
+      retryUs: this.config.retryUs,
+      tryTimer: `try:${gid}`,
+      secondTimer: `second:${gid}`,
+    };
+  }
+
+  protected override resume(): void {
+    for (const global of this.globals.values())
+      if (global.settled) this.second(global);
+      else this.recoverTrying(global);
+  }
+
+  /** Nobody can say any more what the tries came to. */
+  protected recoverTrying(global: Global): void {
+    this.decide(global, 'cancel', 'the coordinator restarted');
+  }
+
+  protected override receive(from: NodeId, received: Message, replyTo: number): void {
+    const message = received as ToCoordinator;
+    switch (message.type) {
+      case 'Begin':
+        this.#begin(from, message, replyTo);
+        break;
+      case 'TryReply':
+        this.#tried(from, message);
+        break;
+      case 'ConfirmReply':
+      case 'CancelReply':
+        if (message.ok) this.#ended(from, message.gid, message.type);
+        break;
+    }
+  }
+
+  protected override timeout(purpose: string, gid: string): void {
+    const global = this.globals.get(gid);
+    if (global === undefined) return;
+    if (purpose === 'try') this.triesOverdue(global);
+    else if (purpose === 'second' && global.settled) this.second(global);
+  }
+
+  #begin(from: NodeId, { request, changes }: Begin, replyTo: number): void {
+    const gid = this.#desk.take(from, request, replyTo);
+    if (gid === null) return;
+    const work = sharesOf(changes, this.services);
+    const global = this.#global(gid, request, work, 'registering');
+    this.globals.set(gid, global);
+    this.observer?.began(gid, request, work);
+    const branches = mapped(work, (share) => [share.node, share.changes] as const);
+    this.log.append({ kind: 'registered', gid, request, work: branches });
+    this.afterRegistration(() => {
+      this.#first(global);
+    });
+  }
+
+  #first(global: Global): void {
+    const { gid, work, services } = global;
+    global.status = 'trying';
+    this.env.mark('trying', { gid });
+    for (const service of services)
+      this.transmit(service, { type: 'Try', gid, changes: work.get(service)! });
+    this.env.setTimer(global.tryTimer, this.config.tryTimeoutUs);
+  }
+
+  /** A branch that a crash makes us forget could never be cancelled. */
+  protected afterRegistration(then: () => void): void {
+    this.log.force(then);
+  }
+
+  #tried(from: NodeId, { gid, ok }: TryReply): void {
+    const global = this.globals.get(gid);
+    // Who was never registered has no say.
+    if (global?.status !== 'trying' || !global.work.has(from)) return;
+    if (!ok) {
+      this.decide(global, 'cancel', `${this.env.nameOf(from)} could not reserve`);
+      return;
+    }
+    if (!global.tried.includes(from)) global.tried.push(from);
+    if (global.tried.length === global.services.length) this.decide(global, 'confirm', '');
+  }
+
+  /** Silence may mean anything; a cancel is right in every case. */
+  protected triesOverdue(global: Global): void {
+    this.decide(global, 'cancel', 'a try is overdue');
+  }
+
+  /** The one compare-and-set on the status: whoever comes second finds it decided. */
+  protected decide(global: Global, outcome: TccOutcome, reason: string): void {
+    if (global.status !== 'trying') return;
+    this.settle(global, outcome, reason);
+  }
+
+  protected settle(global: Global, outcome: TccOutcome, reason: string): void {
+    const { gid } = global;
+    global.status = outcome;
+    global.pending = outcome === 'cancel' ? this.toCancel(global) : global.services.slice();
+    this.env.cancelTimer(global.tryTimer);
+    this.log.append({ kind: outcome, gid });
+    this.log.force(() => {
+      global.settled = true;
+      this.#desk.decided(global.request, outcome);
+      this.env.mark('decided', { gid, outcome });
+      this.#desk.answer(gid, global.request, outcome, reason);
+      this.second(global);
+    });
+  }
+
+  /** Every registered branch, in reverse order: one whose answer was lost may have reserved. */
+  protected toCancel(global: Global): NodeId[] {
+    return global.services.toReversed();
+  }
+
+  protected second(global: Global): void {
+    const { gid, work, pending } = global;
+    const type = global.status === 'confirm' ? 'Confirm' : 'Cancel';
+    for (const service of pending)
+      this.transmit(service, { type, gid, changes: work.get(service)! });
+    if (pending.length === 0) {
+      this.#finish(global);
+      return;
+    }
+    global.attempts += 1;
+    if (global.attempts === this.config.alertAfter + 1)
+      this.env.mark('alert', { gid, reason: `${type} is not answered` });
+    if (this.goesOn(global)) this.env.setTimer(global.secondTimer, global.retryUs);
+    global.retryUs = Math.min(2 * global.retryUs, this.config.retryMaxUs);
+  }
+
+  /** The second phase never gives up. */
+  protected goesOn({ attempts }: Global): boolean {
+    return attempts < Infinity;
+  }
+
+  #ended(from: NodeId, gid: string, type: 'ConfirmReply' | 'CancelReply'): void {
+    const global = this.globals.get(gid);
+    if (global?.settled !== true || (type === 'ConfirmReply') !== (global.status === 'confirm'))
+      return;
+    exclude(global.pending, from);
+    if (global.pending.length === 0) this.#finish(global);
+  }
+
+  #finish({ gid, secondTimer }: Global): void {
+    this.globals.delete(gid);
+    this.env.cancelTimer(secondTimer);
+    this.log.append({ kind: 'done', gid });
+  }
+
+  protected transmit(to: NodeId, message: TccMessage): void {
+    this.observer?.sending(this.env.id, to, message);
+    this.env.send(to, message);
+  }
+}

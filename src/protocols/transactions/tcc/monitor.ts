@@ -1,0 +1,403 @@
+import type { NodeId } from '../../../sim/engine/env.ts';
+import { exclude, ofNode } from '../../../sim/engine/short-lists.ts';
+import { fact } from '../../../checker/verdict/fact.ts';
+import { AuditWatch } from '../common/audit-watch.ts';
+import { type Kind, type Share, type Sums, sumsOf } from '../common/bank.ts';
+import {
+  AUDITS,
+  FORCED_WRITES,
+  MESSAGES,
+  TORN_AUDITS,
+  figuresOf,
+  figureTable,
+} from '../../kit/figures.ts';
+import { broken, Judge } from '../../kit/judge.ts';
+import type {
+  Figure,
+  FigureDefinition,
+  InvariantViolation,
+  ReportViolation,
+} from '../../kit/protocol.ts';
+import { Spans } from '../common/spans.ts';
+import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
+import type { TccConfig } from './config.ts';
+import type { TccMessage, Try } from './messages.ts';
+import type { TccObserver } from './observer.ts';
+import type { CoordinatorRecord, FenceState, ServiceRecord, TccOutcome } from './records.ts';
+import type { Effect, ReservationBook } from './reservation-book.ts';
+
+/** How often each effect has happened at one service. */
+interface BranchGhost extends Record<Effect, number> {
+  readonly node: NodeId;
+  /** A cancel has been carried out, with or without effect. */
+  cancelled: boolean;
+  /** The name of its reservation's span. */
+  readonly span: string;
+}
+
+/** What a service was asked to do. */
+interface Work {
+  readonly node: NodeId;
+  /** What its Confirm moves. */
+  readonly moves: Readonly<Sums>;
+}
+
+interface Ghost {
+  readonly gid: string;
+  readonly work: readonly Work[];
+  decision: TccOutcome | null;
+  /** Who has said that it has reserved. */
+  readonly tried: NodeId[];
+  readonly branches: BranchGhost[];
+}
+
+interface Books {
+  readonly node: NodeId;
+  book: ReservationBook;
+  /** What it held more than at the beginning, when it was last looked at; null: it has changed since. */
+  drift: Readonly<Sums> | null;
+}
+
+const EFFECT_OF: Readonly<Record<FenceState, Effect | null>> = {
+  tried: 'reserve',
+  confirmed: 'confirm',
+  cancelled: 'release',
+  suspended: null,
+};
+
+const FIGURES = {
+  messages: MESSAGES,
+  'forced-writes': FORCED_WRITES,
+  'reserved-mean': ['us', 'how long an amount was reserved, on average'],
+  'reserved-max': ['us', 'how long an amount was reserved at most'],
+  audits: AUDITS,
+  'torn-audits': TORN_AUDITS,
+} as const;
+
+export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
+
+/** Judges the invariants at every event, from what the nodes say and do. */
+export class TccMonitor implements TccObserver {
+  readonly messages = new Map<string, number>();
+  readonly logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
+  readonly #coordinator: NodeId;
+  readonly #judge: Judge;
+  readonly #nowUs: () => number;
+  readonly #audits: AuditWatch;
+  /** From a branch's reservation until it is spent or given back. */
+  readonly #reserved = new Spans();
+  readonly #ghosts = new Map<string, Ghost>();
+  /** Those that are not done. */
+  readonly #open = new Set<Ghost>();
+  /** Of these, the confirmed ones. */
+  readonly #confirming: Ghost[] = [];
+  readonly #books: Books[] = [];
+
+  constructor(
+    servers: readonly NodeId[],
+    config: TccConfig,
+    nameOf: (id: NodeId) => string,
+    report: ReportViolation,
+    nowUs: () => number,
+  ) {
+    this.#coordinator = servers[0]!;
+    this.#judge = new Judge(report, nameOf);
+    this.#nowUs = nowUs;
+    this.#audits = new AuditWatch(config.balance, config.stock);
+  }
+
+  coordinatorLog(node: NodeId): ShadowLog<CoordinatorRecord> {
+    const known = this.logs.get(node) as ShadowLog<CoordinatorRecord> | undefined;
+    if (known !== undefined) return known;
+    const log = new ShadowLog<CoordinatorRecord>(nameOfRecord, {
+      onDurable: ({ kind, gid }) => {
+        if (kind === 'confirm' || kind === 'cancel') this.#decided(gid, kind);
+        else if (kind === 'done') this.#done(gid);
+      },
+      onAppended: ({ kind, gid }) => {
+        if (kind === 'done') this.#done(gid);
+      },
+    });
+    this.logs.set(node, log);
+    return log;
+  }
+
+  serviceLog(node: NodeId): ShadowLog<ServiceRecord> {
+    const known = this.logs.get(node) as ShadowLog<ServiceRecord> | undefined;
+    if (known !== undefined) return known;
+    const log = new ShadowLog<ServiceRecord>(nameOfRecord, {
+      onAppended: ({ kind, gid }) => {
+        if (kind === 'cancelled' || kind === 'suspended')
+          branchOf(this.#ghosts.get(gid), node, gid).cancelled = true;
+      },
+      onRecovered: (records) => {
+        this.#recount(node, records);
+      },
+    });
+    this.logs.set(node, log);
+    return log;
+  }
+
+  /** What a crash has undone has not happened. */
+  #recount(node: NodeId, records: readonly ServiceRecord[]): void {
+    for (const { branches } of this.#ghosts.values()) exclude(branches, ofNode(branches, node));
+    for (const { kind, gid } of records) {
+      const branch = branchOf(this.#ghosts.get(gid), node, gid);
+      const effect = EFFECT_OF[kind];
+      if (effect !== null) branch[effect] += 1;
+      branch.cancelled ||= kind === 'cancelled' || kind === 'suspended';
+    }
+  }
+
+  began(gid: string, _request: string, shares: readonly Share[]): void {
+    const work: Work[] = [];
+    for (const { node, changes } of shares) {
+      work.push({ node, moves: sumsOf(changes) });
+      this.#audits.touches(changes);
+    }
+    const ghost: Ghost = { gid, work, decision: null, tried: [], branches: [] };
+    this.#ghosts.set(gid, ghost);
+    this.#open.add(ghost);
+  }
+
+  audited(amounts: Readonly<Record<string, number>>): void {
+    this.#audits.audited(amounts);
+  }
+
+  #done(gid: string): void {
+    const ghost = this.#ghosts.get(gid);
+    if (ghost !== undefined && this.#open.delete(ghost)) exclude(this.#confirming, ghost);
+  }
+
+  #decided(gid: string, outcome: TccOutcome): void {
+    const ghost = this.#ghosts.get(gid);
+    if (ghost === undefined || ghost.decision === outcome) return;
+    if (ghost.decision !== null)
+      this.#judge.violated(
+        'decision-once',
+        [this.#coordinator],
+        fact`${gid} was decided ${ghost.decision} and is now decided ${outcome}.`,
+      );
+    if (outcome === 'confirm' && !ghost.work.every(({ node }) => ghost.tried.includes(node)))
+      this.#confirmedEarly(ghost);
+    ghost.decision = outcome;
+    if (outcome === 'confirm' && this.#open.has(ghost)) this.#confirming.push(ghost);
+    else exclude(this.#confirming, ghost);
+  }
+
+  #confirmedEarly({ gid, work, tried }: Ghost): void {
+    const missing = work.map(({ node }) => node).filter((node) => !tried.includes(node));
+    this.#judge.violated(
+      'decision-once',
+      [this.#coordinator, ...missing],
+      fact`${gid} is confirmed, and ${missing.map((node) => this.#judge.name(node)).join(', ')} never said that it had reserved.`,
+    );
+  }
+
+  sending(from: NodeId, _to: NodeId, message: TccMessage): void {
+    const { type } = message;
+    this.messages.set(type, (this.messages.get(type) ?? 0) + 1);
+    const missing = missingFor(message, this.logs.get(from)!);
+    if (missing !== null)
+      this.#judge.violated(
+        type === 'Try' ? 'registered-first' : 'durable-before-talk',
+        [from],
+        fact`${this.#judge.name(from)} sends ${type} of ${(message as Try).gid}, and ${missing} is not on its disk.`,
+      );
+    if (type === 'TryReply' && message.ok) this.#tried(from, message.gid);
+  }
+
+  #tried(node: NodeId, gid: string): void {
+    const tried = this.#ghosts.get(gid)?.tried;
+    if (tried?.includes(node) === false) tried.push(node);
+  }
+
+  effect(node: NodeId, gid: string, effect: Effect): void {
+    ofNode(this.#books, node)!.drift = null;
+    const ghost = this.#ghosts.get(gid);
+    const branch = branchOf(ghost, node, gid);
+    const times = (branch[effect] += 1);
+    if (times > 1)
+      this.#judge.violated(
+        'idempotence',
+        [node],
+        fact`${this.#where(node, gid)}: ${effect} took effect ${times} times.`,
+      );
+    if (effect === 'reserve') {
+      this.#reserved.begin(branch.span, this.#nowUs());
+      if (branch.cancelled)
+        this.#judge.violated(
+          'no-suspension',
+          [node],
+          fact`${this.#where(node, gid)}: a late Try reserved after the Cancel; nobody will release it.`,
+        );
+      return;
+    }
+    this.#reserved.end(branch.span, this.#nowUs());
+    if (branch.reserve === 0)
+      this.#judge.violated(
+        'no-empty-effect',
+        [node],
+        fact`${this.#where(node, gid)}: ${effect} without a reservation.`,
+      );
+    if (ghost !== undefined) this.#oneOutcome(ghost, node, effect);
+  }
+
+  #where(node: NodeId, gid: string): string {
+    return `${gid} at ${this.#judge.name(node)}`;
+  }
+
+  #oneOutcome({ gid, branches }: Ghost, node: NodeId, effect: 'confirm' | 'release'): void {
+    const other = effect === 'confirm' ? 'release' : 'confirm';
+    const branch = branches.find((one) => one[other] > 0);
+    if (branch !== undefined)
+      this.#judge.violated(
+        'one-outcome',
+        [node, branch.node],
+        fact`${gid}: ${effect} at ${this.#judge.name(node)}, and ${other} at ${this.#judge.name(branch.node)}.`,
+      );
+  }
+
+  stepped(node: NodeId): void {
+    this.#weigh(node);
+  }
+
+  recovered(node: NodeId, book: ReservationBook): void {
+    const known = ofNode(this.#books, node);
+    if (known === undefined) this.#books.push({ node, book, drift: null });
+    else {
+      known.book = book;
+      known.drift = null;
+    }
+    this.#weigh(node);
+  }
+
+  /** Available and reserved, with what confirmed transactions have still to move, are constant. */
+  #weigh(seenAt: NodeId): void {
+    let money = 0;
+    let goods = 0;
+    for (const books of this.#books) {
+      books.drift ??= this.#driftOf(books.book);
+      money += books.drift.money;
+      goods += books.drift.goods;
+    }
+    for (const { gid, work } of this.#confirming)
+      for (const { node, moves } of work)
+        if (this.#isReserved(node, gid)) {
+          money += moves.money;
+          goods += moves.goods;
+        }
+    if (money !== 0) this.#unbalanced('money', money, seenAt);
+    if (goods !== 0) this.#unbalanced('goods', goods, seenAt);
+  }
+
+  #unbalanced(kind: Kind, surplus: number, seenAt: NodeId): void {
+    this.#judge.violated(
+      'conservation',
+      [],
+      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}, seen at ${this.#judge.name(seenAt)}.`,
+    );
+  }
+
+  #driftOf(book: ReservationBook): Sums {
+    book.available.forEach((amount, account) => {
+      if (amount < 0)
+        this.#judge.violated('conservation', [], fact`${account} is overdrawn: ${amount}.`);
+    });
+    return book.drift();
+  }
+
+  #isReserved(node: NodeId, gid: string): boolean {
+    return ofNode(this.#books, node)?.book.frozen.has(gid) === true;
+  }
+
+  figures(): readonly Figure[] {
+    const messages = [...this.messages.values()].reduce((sum, sent) => sum + sent, 0);
+    const reserved = this.#reserved.measure(this.#nowUs(), (key) => {
+      const [node, gid] = key.split(' ') as [string, string];
+      return this.#isReserved(Number(node), gid);
+    });
+    return figuresOf(FIGURES, {
+      messages,
+      'forced-writes': [...this.logs.values()].reduce((sum, log) => sum + log.forces, 0),
+      'reserved-mean': reserved.meanUs,
+      'reserved-max': reserved.maxUs,
+      audits: this.#audits.audits,
+      'torn-audits': this.#audits.torn,
+    });
+  }
+
+  /** Transactions that have not ended, and amounts still reserved. */
+  unfinished(): readonly InvariantViolation[] {
+    const found: InvariantViolation[] = [];
+    for (const ghost of this.#open)
+      if (ghost.decision !== null || ghost.tried.length > 0) {
+        found.push(this.#notEnded(ghost));
+        break;
+      }
+    for (const books of this.#books)
+      if (books.book.frozen.size > 0) found.push(this.#stillKept(books));
+    return found;
+  }
+
+  #notEnded({ gid, decision }: Ghost): InvariantViolation {
+    return broken(
+      'every-transaction-ends',
+      [this.#coordinator],
+      fact`${gid} has not ended: ${decision === null ? 'never decided' : `decided ${decision}, not carried out everywhere`}.`,
+    );
+  }
+
+  #stillKept({ node, book }: Books): InvariantViolation {
+    return broken(
+      'no-lost-reservation',
+      [node],
+      fact`${this.#judge.name(node)} still keeps what ${[...book.frozen.keys()].join(', ')} reserved.`,
+    );
+  }
+}
+
+/** Nobody asks whether a transaction is done on disk. */
+function nameOfRecord({ kind, gid }: CoordinatorRecord | ServiceRecord): RecordName | null {
+  return kind === 'done' ? null : [kind, gid];
+}
+
+/** Of a transaction that never began, nothing is kept. */
+function branchOf(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGhost {
+  const known = ghost && ofNode(ghost.branches, node);
+  if (known !== undefined) return known;
+  const span = `${node} ${gid}`;
+  const branch = { node, reserve: 0, confirm: 0, release: 0, cancelled: false, span };
+  ghost?.branches.push(branch);
+  return branch;
+}
+
+/** What must be on the sender's disk before this message leaves, and is not; null: nothing. */
+function missingFor(
+  message: TccMessage,
+  log: Pick<ShadowLog<unknown>, 'isDurable'>,
+): string | null {
+  switch (message.type) {
+    case 'Try':
+      return log.isDurable('registered', message.gid) ? null : 'the registration';
+    case 'Confirm':
+      return log.isDurable('confirm', message.gid) ? null : 'the decision';
+    case 'Cancel':
+      return log.isDurable('cancel', message.gid) ? null : 'the decision';
+    case 'TryReply':
+      return !message.ok || log.isDurable('tried', message.gid) ? null : 'the reservation';
+    case 'ConfirmReply':
+      return !message.ok || log.isDurable('confirmed', message.gid) ? null : 'the effect';
+    case 'CancelReply':
+      return !message.ok ||
+        log.isDurable('cancelled', message.gid) ||
+        log.isDurable('suspended', message.gid)
+        ? null
+        : 'the cancellation';
+    case 'Begin':
+    case 'BeginReply':
+    case 'Read':
+    case 'ReadReply':
+      return null;
+  }
+}

@@ -1,0 +1,45 @@
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { TccCoordinator } from './coordinator.ts';
+import { Service } from './service.ts';
+
+/** The coordinator with its open transactions, services with what they have reserved. */
+export const { view, lane } = tellPrograms([
+  told(TccCoordinator, {
+    role: 'coordinator',
+    line: ({ globals }) => `coordinator of ${globals.size} open transactions`,
+    lane: ({ globals }, nameOf) => {
+      const open = [...globals.values()];
+      const decided = open.some(({ status }) => status === 'confirm' || status === 'cancel');
+      return {
+        tone: decided ? 'lead' : open.length > 0 ? 'bid' : 'rest',
+        role: decided ? 'confirming or cancelling' : open.length > 0 ? 'trying' : 'coordinator',
+        label: open.map(({ gid, status }) => `${gid} ${status}`).join(', '),
+        fields: Object.fromEntries(
+          open.map(({ gid, status, settled, tried, pending }) => [
+            gid,
+            { status, settled, tried: tried.map(nameOf), pending: pending.map(nameOf) },
+          ]),
+        ),
+      };
+    },
+  }),
+  told(Service, {
+    role: 'service',
+    line: ({ book }) => `service with ${book.frozen.size} reservations`,
+    lane: ({ book: { available, frozen, fence } }) => ({
+      tone: frozen.size > 0 ? 'bound' : 'rest',
+      role: frozen.size > 0 ? 'with reservations' : 'service',
+      label: [...frozen.keys()].join(', '),
+      fields: {
+        available: Object.fromEntries(available),
+        frozen: Object.fromEntries(
+          [...frozen].map(([gid, changes]) => [
+            gid,
+            changes.map(({ account, delta }) => `${account} ${delta}`),
+          ]),
+        ),
+        fence: Object.fromEntries(fence),
+      },
+    }),
+  }),
+]);

@@ -1,0 +1,102 @@
+import type { Transaction } from '../two-phase/index.ts';
+import type { BugDefinition } from '../../kit/protocol.ts';
+import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import { ThreePhaseCoordinator } from './coordinator.ts';
+import type { ServerClasses } from './node.ts';
+import { ThreePhaseParticipant } from './participant.ts';
+import type { Poll, Standing, Verdict } from './termination.ts';
+
+class SkipsPreCommit extends ThreePhaseCoordinator {
+  protected override allVoted(transaction: Transaction): void {
+    this.decide(transaction, 'commit', '');
+  }
+}
+
+class OldCoordinatorAborts extends ThreePhaseCoordinator {
+  protected override resume(): void {
+    // Two-phase commit's rule: what has no decision record is aborted.
+    for (const transaction of [...this.transactions.values()])
+      if (transaction.logged) this.announce(transaction);
+      else this.decide(transaction, 'abort', 'there is no decision record');
+  }
+}
+
+class PreCommitNotForced extends ThreePhaseParticipant {
+  protected override beforePreCommitAck(then: () => void): void {
+    then();
+  }
+}
+
+class DecidesByOwnState extends ThreePhaseParticipant {
+  protected override verdictOf(_poll: Poll, own: Standing): Verdict {
+    return own === 'preCommitted' ? 'commit' : 'abort';
+  }
+}
+
+class RecoveredDecides extends ThreePhaseParticipant {
+  protected override verdictOf(poll: Poll, own: Standing): Verdict {
+    return super.verdictOf(poll, own, false);
+  }
+}
+
+const planted: readonly PlantedBug<ServerClasses>[] = [
+  bug({
+    id: 'skips-pre-commit',
+    mutation: 'The coordinator commits when all have voted; nobody is pre-committed.',
+    source: 'Skeen 1981',
+    caughtBy: ['agreement'],
+    needs: ['coordinator crash'],
+    rarity: 'medium',
+    classes: { coordinator: SkipsPreCommit },
+  }),
+  bug({
+    id: 'old-coordinator-aborts',
+    mutation:
+      'A restarted coordinator aborts what it has no decision for, though the others have committed.',
+    source: 'classic',
+    caughtBy: ['agreement'],
+    needs: ['coordinator crash after a pre-commit, and recovery'],
+    rarity: 'medium',
+    classes: { coordinator: OldCoordinatorAborts },
+  }),
+  bug({
+    id: 'pre-commit-not-forced',
+    mutation: 'A participant acknowledges the pre-commit before it is on disk.',
+    source: 'Skeen 1981',
+    caughtBy: ['durable-before-talk'],
+    needs: ['nothing; a crash makes it visible'],
+    rarity: 'easy',
+    classes: { participant: PreCommitNotForced },
+  }),
+  bug({
+    id: 'decides-by-own-state',
+    mutation: 'Who times out commits if it is pre-committed, aborts if not, and asks nobody.',
+    source: 'timeout transitions alone; Skeen & Stonebraker 1983',
+    caughtBy: ['agreement'],
+    needs: ['coordinator crash amid its pre-commits'],
+    rarity: 'medium',
+    classes: { participant: DecidesByOwnState },
+  }),
+  bug({
+    id: 'recovered-decides',
+    mutation: 'A participant that was dead decides as if it had been there.',
+    source: 'Bernstein, Hadzilacos & Goodman 1987, §7.5',
+    caughtBy: ['agreement'],
+    needs: ['total failure, and recovery one by one'],
+    rarity: 'hard',
+    classes: { participant: RecoveredDecides },
+  }),
+];
+
+/** The zoo: each bug a small override of one rule of the correct code. */
+export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
+
+/** The classes to run: the correct ones, or those with the bug planted. */
+export function classesFor(id: string | null): ServerClasses {
+  return classesWith(
+    'three-phase',
+    planted,
+    { coordinator: ThreePhaseCoordinator, participant: ThreePhaseParticipant },
+    id,
+  );
+}

@@ -1,0 +1,13 @@
+import { decisionWaits } from '../two-phase/index.ts';
+import type { Surroundings, Wait } from '../../kit/protocol.ts';
+import { wait } from '../../kit/waits.ts';
+import type { ThreePhaseConfig } from './config.ts';
+
+/** Participants without a coordinator end its transactions, asking each other in turn. */
+export function recovery(config: ThreePhaseConfig, around: Surroundings): readonly Wait[] {
+  return [
+    ...decisionWaits(config, around),
+    wait('terminationTimeout', config.terminationTimeoutUs, 2),
+    wait('pollTimeout', config.pollTimeoutUs, 2 * around.servers),
+  ];
+}

@@ -1,0 +1,20 @@
+import { Coordinator, COORDINATOR, PARTICIPANT } from '../two-phase/index.ts';
+import { tellPrograms, told } from '../../kit/program-view.ts';
+import { ThreePhaseParticipant } from './participant.ts';
+
+/** As two-phase commit, and who has been told in advance that all have voted yes. */
+export const { view, lane } = tellPrograms([
+  told(Coordinator, COORDINATOR),
+  told(ThreePhaseParticipant, {
+    ...PARTICIPANT,
+    lane: (program, nameOf) => {
+      const state = PARTICIPANT.lane(program, nameOf);
+      const open = [...program.preCommitted].filter((gid) => program.manager.branches.has(gid));
+      return {
+        ...state,
+        role: open.length > 0 ? 'pre-committed' : state.role,
+        fields: { ...state.fields, preCommitted: open },
+      };
+    },
+  }),
+]);

@@ -1,0 +1,61 @@
+import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { BugDefinition } from '../../kit/protocol.ts';
+import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
+import { participantBugs } from './bugs/participant-bugs.ts';
+import { CommitClient } from './client.ts';
+import { Coordinator } from './coordinator.ts';
+import type { CommitClasses } from './node.ts';
+import { Participant } from './participant.ts';
+
+class NewRequestEachTime extends CommitClient {
+  #attempts = 0;
+  protected override requestName(token: number): string {
+    this.#attempts += 1;
+    return `${super.requestName(token)}#${this.#attempts}`;
+  }
+}
+
+class PatientCoordinator extends Coordinator {
+  protected override timeout(purpose: string, gid: string): void {
+    if (purpose !== 'work') super.timeout(purpose, gid);
+  }
+}
+
+class PatientParticipant extends Participant {
+  protected override timeout(purpose: string, gid: string): void {
+    if (purpose !== 'lock' && purpose !== 'idle') super.timeout(purpose, gid);
+  }
+}
+
+const planted: readonly PlantedBug<CommitClasses>[] = [
+  ...coordinatorBugs,
+  ...participantBugs,
+  bug({
+    id: 'new-request-each-time',
+    mutation: 'A client that repeats a request gives it a new name.',
+    source: 'classic',
+    caughtBy: ['once-per-request'],
+    needs: ['a lost answer'],
+    rarity: 'easy',
+    classes: { client: NewRequestEachTime },
+  }),
+  bug({
+    id: 'waits-for-ever',
+    mutation:
+      'Nobody limits the wait for a row: two transfers wait for each other across managers, where neither sees the circle.',
+    source: 'classic',
+    caughtBy: ['liveness'],
+    needs: ['transfers in both directions between two accounts'],
+    rarity: 'easy',
+    classes: { coordinator: PatientCoordinator, participant: PatientParticipant },
+  }),
+];
+
+/** The zoo: each bug a small override of one rule of the correct code. */
+export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
+
+/** The classes to run: the correct ones, or those with the bug planted. */
+export function classesFor(id: string | null): CommitClasses {
+  const correct = { coordinator: Coordinator, participant: Participant, client: CommitClient };
+  return classesWith('commit', planted, correct, id);
+}

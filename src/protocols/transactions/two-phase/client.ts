@@ -1,0 +1,85 @@
+import type { NodeId, Task } from '../../../sim/engine/env.ts';
+import { askAgain } from '../../kit/ask-again.ts';
+import type {
+  ClientContext,
+  ClientProgram,
+  OperationRequest,
+  Outcome,
+} from '../../kit/protocol.ts';
+import { auditedAccounts, changesOf, ownerOf } from '../common/bank.ts';
+import type { CommitConfig } from './config.ts';
+import type { Begin, BeginReply, Read, ReadReply } from './messages.ts';
+
+/**
+ * A client of the bank. `transfer` and `order` are asked of the coordinator with one request id until it answers;
+ * `read` asks the row's owner; `audit` reads several accounts in one transaction (`value`: their names).
+ */
+export class CommitClient implements ClientProgram {
+  protected readonly context: ClientContext<CommitConfig>;
+  #coordinator: NodeId | null = null;
+
+  constructor(context: ClientContext<CommitConfig>) {
+    this.context = context;
+  }
+
+  perform(operation: OperationRequest, token: number): void {
+    const { f, value } = operation;
+    const key = operation.key ?? 'x';
+    const task = f === 'read' ? this.#read(key, token) : this.#transact(f, key, value, token);
+    this.context.env.spawn(task);
+  }
+
+  *#read(account: string, token: number): Task {
+    const { env, config } = this.context;
+    const owner = ownerOf(account, this.managers());
+    const request: Read = { type: 'Read', account };
+    const result = yield* askAgain<ReadReply>(env, owner, request, config);
+    const outcome: Outcome = result.ok
+      ? { type: 'ok', value: result.message.amount }
+      : { type: 'info', error: 'no answer' };
+    this.context.complete(token, outcome);
+  }
+
+  *#transact(f: string, key: string, value: unknown, token: number): Task {
+    const { env, config } = this.context;
+    const reads = f === 'audit' ? auditedAccounts(key, value) : [];
+    const changes = f === 'audit' ? [] : changesOf(f, key, value);
+    if (changes === null) {
+      const error = `${f} of ${JSON.stringify(value)} is no such thing`;
+      this.context.complete(token, { type: 'fail', error });
+      return;
+    }
+    const coordinator = (this.#coordinator ??= this.coordinator());
+    const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
+    let reply: BeginReply | null = null;
+    while (reply === null && env.monotonicUs() < giveUpUs) {
+      const begin: Begin = { type: 'Begin', request: this.requestName(token), changes, reads };
+      const result = yield* env.call<BeginReply>(coordinator, begin, config.attemptTimeoutUs);
+      if (result.ok) reply = result.message;
+    }
+    this.context.complete(token, outcomeOf(reply, f, value));
+  }
+
+  /** One for each client: a request that is asked again finds who knows it. */
+  protected coordinator(): NodeId {
+    const { env, config, servers } = this.context;
+    return ownerOf(env.name, servers.slice(0, config.coordinators));
+  }
+
+  /** Who owns rows: everyone but the coordinators. */
+  protected managers(): readonly NodeId[] {
+    const { config, servers } = this.context;
+    return servers.slice(config.coordinators);
+  }
+
+  /** The same for every attempt: a lost answer must not become a second effect. */
+  protected requestName(token: number): string {
+    return `${this.context.env.name}/${token}`;
+  }
+}
+
+function outcomeOf(reply: BeginReply | null, f: string, value: unknown): Outcome {
+  if (reply === null) return { type: 'info', error: 'no answer' };
+  if (reply.outcome === 'abort') return { type: 'fail', error: reply.reason };
+  return { type: 'ok', value: f === 'audit' ? reply.amounts : value };
+}

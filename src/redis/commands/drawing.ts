@@ -1,0 +1,35 @@
+import { NOT_INTEGER } from '../errors.ts';
+import { integerOf } from '../integers.ts';
+import type { KeyAccess } from '../key-access.ts';
+import { error } from '../reply.ts';
+import type { ErrorReply } from '../reply.ts';
+
+/** Redis' bound where the same may come twice. */
+const MOST = 1n << 62n;
+
+/** `count` different ones, or with a negative count as many that may repeat. */
+export function draw<T>(
+  items: readonly T[],
+  text: string,
+  { below }: KeyAccess,
+): readonly T[] | ErrorReply {
+  const count = integerOf(text);
+  if (count === null) return NOT_INTEGER;
+  if (count < -MOST) return error('ERR value is out of range');
+  if (count < 0n)
+    return Array.from(
+      { length: items.length === 0 ? 0 : -Number(count) },
+      () => items[below(items.length)]!,
+    );
+  return drawDifferent(items, Number(count), below);
+}
+
+export function drawDifferent<T>(
+  items: readonly T[],
+  count: number,
+  below: KeyAccess['below'],
+): readonly T[] {
+  if (count >= items.length) return items;
+  const left = [...items];
+  return Array.from({ length: count }, () => left.splice(below(left.length), 1)[0]!);
+}

@@ -1,0 +1,95 @@
+import { scan } from './cursor.ts';
+import { SYNTAX } from '../errors.ts';
+import { globExpression } from '../glob.ts';
+import type { KeyAccess, Verb } from '../key-access.ts';
+import { NIL, OK, error } from '../reply.ts';
+import type { StoredValue, Value } from '../value.ts';
+import { reads, writes } from './verb.ts';
+
+/** The verbs on keys of any type, and those on none. */
+export const keyspaceVerbs: Readonly<Record<string, Verb>> = {
+  PING: { arity: [0, 1], needsFile: true, run: ([text]) => text ?? { simple: 'PONG' } },
+  TIME: {
+    arity: [0, 0],
+    needsFile: false,
+    run: (_, { nowMs }) => [String(Math.floor(nowMs / 1000)), String((nowMs % 1000) * 1000)],
+  },
+  EXISTS: {
+    arity: [1, Infinity],
+    needsFile: false,
+    peeks: true,
+    run: (names, keys) => names.filter((key) => keys.get(key) !== undefined).length,
+  },
+  DEL: { arity: [1, Infinity], needsFile: true, run: del },
+  /** It differs from DEL in when the memory is free. */
+  UNLINK: { arity: [1, Infinity], needsFile: true, run: del },
+  FLUSHDB: { arity: [0, Infinity], needsFile: true, run: flushall },
+  DBSIZE: reads(0, (_, keys) => keys.names().length),
+  KEYS: reads(1, ([pattern], keys) => {
+    const expression = globExpression(pattern!);
+    return keys.names().filter((name) => expression.test(name));
+  }),
+  SCAN: reads(
+    1,
+    (words, keys) =>
+      scan(
+        words,
+        keys.names(),
+        (name) => [name],
+        (name) => typeName(keys.get(name)),
+      ),
+    Infinity,
+  ),
+  RANDOMKEY: reads(0, (_, keys) => {
+    const names = keys.names();
+    return names.length === 0 ? NIL : names[keys.below(names.length)]!;
+  }),
+  TYPE: reads(1, ([key], keys) => ({ simple: typeName(keys.get(key!)) })),
+  TOUCH: reads(
+    1,
+    (names, keys) => names.filter((key) => keys.get(key) !== undefined).length,
+    Infinity,
+  ),
+  RENAME: writes(2, ([from, to], keys) => {
+    const stored = keys.live(from!);
+    if (stored === undefined) return NO_SUCH_KEY;
+    if (from !== to) rename(from!, to!, stored, keys);
+    return OK;
+  }),
+  RENAMENX: writes(2, ([from, to], keys) => {
+    const stored = keys.live(from!);
+    if (stored === undefined) return NO_SUCH_KEY;
+    if (keys.live(to!) !== undefined) return 0;
+    rename(from!, to!, stored, keys);
+    return 1;
+  }),
+  FLUSHALL: { arity: [0, Infinity], needsFile: true, run: flushall },
+};
+
+const NO_SUCH_KEY = error('ERR no such key');
+
+function rename(from: string, to: string, stored: StoredValue, keys: KeyAccess): void {
+  keys.put(from, null);
+  keys.store(to, stored.value, stored.deadlineMs);
+}
+
+function typeName(value: Value | undefined): string {
+  if (value === undefined) return 'none';
+  if (typeof value === 'string') return 'string';
+  return value.kind === 'sorted-set' ? 'zset' : value.kind;
+}
+
+function del(names: readonly string[], keys: KeyAccess): number {
+  return names.filter((key) => {
+    const isThere = keys.get(key) !== undefined;
+    if (isThere) keys.put(key, null);
+    return isThere;
+  }).length;
+}
+
+function flushall(options: readonly string[], keys: KeyAccess) {
+  const known = options.every((option) => ['ASYNC', 'SYNC'].includes(option.toUpperCase()));
+  if (!known || options.length > 1) return SYNTAX;
+  keys.flush();
+  return OK;
+}

@@ -1,0 +1,72 @@
+import { integerOf } from '../integers.ts';
+import { error } from '../reply.ts';
+import type { StreamEntry, StreamId } from '../value.ts';
+
+export const INVALID_ID = error('ERR Invalid stream ID specified as stream command argument');
+export const FIRST: StreamId = [0, 0];
+/** The greatest one. */
+export const LAST: StreamId = [18_446_744_073_709_551_616, 18_446_744_073_709_551_616];
+
+export function idText([ms, seq]: StreamId): string {
+  return `${BigInt(ms)}-${BigInt(seq)}`;
+}
+
+export function compareIds([msOfA, seqOfA]: StreamId, [msOfB, seqOfB]: StreamId): number {
+  return msOfA - msOfB || seqOfA - seqOfB;
+}
+
+export function idAfter([ms, seq]: StreamId): StreamId {
+  return [ms, seq + 1];
+}
+
+/** `<ms>-<seq>`, or `<ms>` with this number after it. Null: it is none. */
+export function idOf(text: string, missingSeq = 0): StreamId | null {
+  const [ms, seq, ...more] = text.split('-');
+  const parts = [partOf(ms!), seq === undefined ? missingSeq : partOf(seq)];
+  return more.length > 0 || parts.includes(null) ? null : (parts as unknown as StreamId);
+}
+
+function partOf(text: string): number | null {
+  if (!/^\d{1,20}$/.test(text)) return null;
+  const value = BigInt(text);
+  return value < 1n << 64n ? Number(value) : null;
+}
+
+/** Where a range begins or ends: `-`, `+`, an id, or one after `(`, which is not in it. */
+export function boundOf(text: string, end: 'from' | 'to'): StreamId | null {
+  if (text === '-') return FIRST;
+  if (text === '+') return LAST;
+  const isOpen = text.startsWith('(');
+  const id = idOf(isOpen ? text.slice(1) : text, end === 'from' ? 0 : LAST[1]);
+  if (id === null || !isOpen) return id;
+  if (end === 'from') return idAfter(id);
+  return id[1] > 0 ? [id[0], id[1] - 1] : [id[0] - 1, LAST[1]];
+}
+
+/** The place of the first entry that is not before this id. */
+export function placeOf(items: readonly { readonly id: StreamId }[], id: StreamId): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (compareIds(items[middle]!.id, id) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function between<T extends { readonly id: StreamId }>(
+  items: readonly T[],
+  from: StreamId,
+  to: StreamId,
+): readonly T[] {
+  return items.slice(placeOf(items, from), placeOf(items, idAfter(to)));
+}
+
+export function entryReply({ id, words }: StreamEntry): readonly [string, readonly string[]] {
+  return [idText(id), words];
+}
+
+export function countOf(text: string): number | null {
+  const count = integerOf(text);
+  return count === null ? null : Math.max(0, Number(count));
+}

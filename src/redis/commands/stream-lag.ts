@@ -1,0 +1,40 @@
+import { FIRST, compareIds } from './stream-ids.ts';
+import type { StreamGroup, StreamId, StreamValue } from '../value.ts';
+
+/** How many entries of all that there ever were come up to this id; null: deleted ones make it unknown. */
+function countUpTo({ entries, last, added, deleted }: StreamValue, id: StreamId): number | null {
+  if (added === 0) return 0;
+  const toLast = compareIds(id, last);
+  if (entries.length === 0 && toLast <= 0) return added;
+  if (compareIds(id, FIRST) !== 0 && compareIds(id, deleted) < 0) return null;
+  if (toLast === 0) return added;
+  const first = entries[0]?.id;
+  if (toLast > 0 || first === undefined || compareIds(deleted, first) >= 0) return null;
+  const toFirst = compareIds(id, first);
+  if (toFirst > 0) return null;
+  return added - entries.length + (toFirst === 0 ? 1 : 0);
+}
+
+/** Whether one was deleted from this id on. */
+function hasHoleAfter({ entries, deleted }: StreamValue, id: StreamId): boolean {
+  return entries.length > 0 && compareIds(deleted, FIRST) > 0 && compareIds(id, deleted) <= 0;
+}
+
+/** A group's `entries-read` after it was given these. */
+export function readAfter(
+  stream: StreamValue,
+  { read }: StreamGroup,
+  given: readonly { readonly id: StreamId }[],
+): number | null {
+  let count = read;
+  for (const { id } of given)
+    count = count !== null && !hasHoleAfter(stream, id) ? count + 1 : countUpTo(stream, id);
+  return count;
+}
+
+/** How many entries a group has still to come; null: nobody knows. */
+export function lagOf(stream: StreamValue, { read, last }: StreamGroup): number | null {
+  if (stream.added === 0) return 0;
+  const count = read !== null && !hasHoleAfter(stream, last) ? read : countUpTo(stream, last);
+  return count === null ? null : stream.added - count;
+}

@@ -1,0 +1,188 @@
+import { NOT_INTEGER, SYNTAX, WRONG_TYPE } from '../errors.ts';
+import type { KeyAccess, Verb } from '../key-access.ts';
+import { NIL, error } from '../reply.ts';
+import type { ErrorReply, Reply } from '../reply.ts';
+import {
+  INVALID_ID,
+  LAST,
+  between,
+  countOf,
+  entryReply,
+  idAfter,
+  idOf,
+  idText,
+} from './stream-ids.ts';
+import { groupOf, seenBy, withGroup } from './stream-groups.ts';
+import { readAfter } from './stream-lag.ts';
+import { streamOf } from './streams.ts';
+import type { PendingEntry, StreamGroup, StreamId, StreamValue } from '../value.ts';
+import { reads, writes } from './verb.ts';
+
+/** What XREAD and XREADGROUP are given. */
+export interface StreamRequest {
+  readonly count: number;
+  /** How long to wait, ms; 0 for ever, null not at all. */
+  readonly blockMs: number | null;
+  readonly group: readonly [name: string, consumer: string] | null;
+  readonly acknowledges: boolean;
+  readonly streams: readonly (readonly [key: string, id: string])[];
+}
+
+/** These never wait: a server that can lets them ask again. */
+export const streamReadingVerbs: Readonly<Record<string, Verb>> = {
+  XREAD: reads(
+    3,
+    (words, keys) => {
+      const request = streamRequest('xread', words);
+      if ('error' in request) return request;
+      return readAll(request, (key, id) => readNew(keys, key, id, request.count));
+    },
+    Infinity,
+  ),
+  XREADGROUP: writes(
+    6,
+    (words, keys) => {
+      const request = streamRequest('xreadgroup', words);
+      if ('error' in request) return request;
+      return readAll(request, (key, id) => readAsGroup(keys, key, id, request));
+    },
+    Infinity,
+  ),
+};
+
+export function streamRequest(verb: string, words: readonly string[]): StreamRequest | ErrorReply {
+  const isGroup = verb === 'xreadgroup';
+  let request: StreamRequest = {
+    ...{ count: Infinity, blockMs: null, group: null, acknowledges: false, streams: [] },
+  };
+  for (let at = 0; at < words.length; at += 1) {
+    const word = words[at]!.toUpperCase();
+    const value = words[at + 1];
+    if (word === 'STREAMS') {
+      const rest = words.slice(at + 1);
+      const half = rest.length / 2;
+      if (half === 0 || !Number.isInteger(half))
+        return error(
+          `ERR Unbalanced '${verb}' list of streams: for each stream key an ID or '${isGroup ? '>' : '$'}' must be specified.`,
+        );
+      const streams = rest.slice(0, half).map((key, place) => [key, rest[half + place]!] as const);
+      if (isGroup && request.group === null)
+        return error('ERR Missing GROUP option for XREADGROUP');
+      return { ...request, streams };
+    }
+    if (word === 'NOACK' && isGroup) {
+      request = { ...request, acknowledges: true };
+      continue;
+    }
+    if (value === undefined) return SYNTAX;
+    if (word === 'GROUP' && isGroup && at + 2 < words.length) {
+      request = { ...request, group: [value, words[at + 2]!] };
+      at += 2;
+      continue;
+    }
+    const number = countOf(value);
+    if (word === 'COUNT') {
+      if (number === null) return NOT_INTEGER;
+      request = { ...request, count: number || Infinity };
+    } else if (word === 'BLOCK') {
+      if (number === null) return error('ERR timeout is not an integer or out of range');
+      if (value.startsWith('-')) return error('ERR timeout is negative');
+      request = { ...request, blockMs: number };
+    } else return SYNTAX;
+    at += 1;
+  }
+  return SYNTAX;
+}
+
+/** Streams that have nothing are left out, and nil when none has. */
+function readAll(
+  { streams }: StreamRequest,
+  read: (key: string, id: string) => readonly Reply[] | ErrorReply | null,
+): Reply {
+  const found: Reply[] = [];
+  for (const [key, id] of streams) {
+    const entries = read(key, id);
+    if (entries === null) continue;
+    if ('error' in entries) return entries;
+    found.push([key, entries]);
+  }
+  return found.length === 0 ? NIL : found;
+}
+
+function readNew(
+  keys: KeyAccess,
+  key: string,
+  word: string,
+  count: number,
+): readonly Reply[] | ErrorReply | null {
+  const stream = streamOf(keys, key);
+  if (stream === null) return WRONG_TYPE;
+  if (word === '>')
+    return error(
+      'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
+    );
+  const after = word === '$' ? null : idOf(word);
+  if (after === null && word !== '$') return INVALID_ID;
+  if (stream === undefined || after === null) return null;
+  const entries = between(stream.entries, idAfter(after), LAST).slice(0, count);
+  return entries.length === 0 ? null : entries.map(entryReply);
+}
+
+function readAsGroup(
+  keys: KeyAccess,
+  key: string,
+  word: string,
+  { group: names, count, acknowledges }: StreamRequest,
+): readonly Reply[] | ErrorReply | null {
+  const [name, consumer] = names!;
+  const stream = streamOf(keys, key);
+  if (stream === null) return WRONG_TYPE;
+  const group = groupOf(stream, name);
+  if (stream === undefined || group === undefined)
+    return error(
+      `NOGROUP No such key '${key}' or consumer group '${name}' in XREADGROUP with GROUP option`,
+    );
+  if (word === '$')
+    return error(
+      'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
+    );
+  const after = word === '>' ? null : idOf(word);
+  if (after === null && word !== '>') return INVALID_ID;
+  const known = seenBy(group, consumer, keys.nowMs);
+  if (after !== null) {
+    keys.put(key, withGroup(stream, known));
+    return history(stream, known, consumer, after, count);
+  }
+  const entries = between(stream.entries, idAfter(group.last), LAST).slice(0, count);
+  if (entries.length === 0) {
+    if (known.consumers.length !== group.consumers.length) keys.put(key, withGroup(stream, known));
+    return null;
+  }
+  const given: readonly PendingEntry[] = entries.map(({ id }) => {
+    return { id, consumer, deliveredMs: keys.nowMs, deliveries: 1 };
+  });
+  keys.put(
+    key,
+    withGroup(stream, {
+      ...known,
+      last: entries.at(-1)!.id,
+      read: readAfter(stream, group, entries),
+      pending: acknowledges ? known.pending : [...known.pending, ...given],
+    }),
+  );
+  return entries.map(entryReply);
+}
+
+/** What a consumer has and did not acknowledge; entries that were deleted meanwhile have no words. */
+function history(
+  { entries }: StreamValue,
+  { pending }: StreamGroup,
+  consumer: string,
+  after: StreamId,
+  count: number,
+): readonly Reply[] {
+  return between(pending, idAfter(after), LAST)
+    .filter((entry) => entry.consumer === consumer)
+    .slice(0, count)
+    .map(({ id }) => [idText(id), between(entries, id, id)[0]?.words ?? NIL]);
+}

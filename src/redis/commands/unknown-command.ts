@@ -1,0 +1,43 @@
+import { notModelled } from '../errors.ts';
+import { error } from '../reply.ts';
+import type { ErrorReply } from '../reply.ts';
+import { byteLength, firstBytes } from '../../util/utf8.ts';
+
+/** The commands of Redis 7.0.15 (COMMAND LIST) that the simulated server does not have. */
+const NOT_MODELLED = new Set(
+  (
+    'acl asking auth bgrewriteaof bgsave bitcount bitfield bitfield_ro bitop bitpos blmove blmpop ' +
+    'blpop brpop brpoplpush bzmpop bzpopmax bzpopmin client cluster command config copy debug ' +
+    'discard dump echo eval_ro evalsha_ro exec failover fcall fcall_ro function geoadd geodist ' +
+    'geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch ' +
+    'geosearchstore hello info lastsave latency lcs lolwut memory migrate module monitor move multi ' +
+    'object pfadd pfcount pfdebug pfmerge pfselftest psubscribe psync pubsub punsubscribe quit ' +
+    'readonly readwrite replconf replicaof reset restore restore-asking role save select shutdown ' +
+    'slaveof slowlog sort sort_ro spublish ssubscribe subscribe sunsubscribe swapdb sync unsubscribe ' +
+    'unwatch wait watch zintercard'
+  ).split(' '),
+);
+
+/** How much of a name, and of all arguments together, Redis repeats in its error, in bytes. */
+const MOST_BYTES = 128;
+
+/** The error for a verb that the simulated server does not have; Redis' own when Redis does not have it either. */
+export function unknownCommand(verb: string, args: readonly string[]): ErrorReply {
+  if (NOT_MODELLED.has(verb.toLowerCase())) return notModelled(verb.toUpperCase());
+  let shown = '';
+  for (const arg of args) {
+    const left = MOST_BYTES - byteLength(shown);
+    if (left <= 0) break;
+    shown += `'${firstBytes(untilNul(arg), left)}' `;
+  }
+  const name = firstBytes(untilNul(verb), MOST_BYTES);
+  // A line break would end the reply.
+  return error(
+    `ERR unknown command '${name}', with args beginning with: ${shown}`.replace(/[\r\n]/g, ' '),
+  );
+}
+
+/** C's text ends there. */
+function untilNul(text: string): string {
+  return text.split('\0', 1)[0]!;
+}

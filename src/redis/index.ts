@@ -1,0 +1,38 @@
+/** The simulated Redis server, for protocols that stand on it. */
+export { RedisNode } from './node.ts';
+export type { RedisOptions } from './node.ts';
+export { EVICTION_POLICIES } from './eviction.ts';
+export type { SavePoint } from './persistence/snapshots.ts';
+export { isNeighbours } from './neighbour.ts';
+export type { AofMode } from './persistence/append-only-file.ts';
+export type { Copy, RedisObserver } from './observer.ts';
+export type { Published, RedisReply, RedisRequest } from './messages.ts';
+export { releaseChannel, turnChannel } from './channels.ts';
+export { redisMessageTypes } from './messages.ts';
+export { isNoScript, isOk } from './reply.ts';
+export type { Reply } from './reply.ts';
+export { RedisStore, STORE_COMMANDS } from './store.ts';
+export type { Effect } from './store.ts';
+export type { Call } from './scripts/scripts.ts';
+export { evaluation, NO_SCRIPT } from './scripts/script-commands.ts';
+export type { ScriptCommands, Evaluation } from './scripts/script-commands.ts';
+export { AppendOnlyFile } from './persistence/append-only-file.ts';
+export { Snapshots } from './persistence/snapshots.ts';
+export {
+  FILE_FAILING,
+  NOT_INTEGER,
+  SNAPSHOT_FAILING,
+  SYNTAX,
+  findNotModelled,
+  notModelled,
+  wrongArity,
+} from './errors.ts';
+export { error, isError, NIL, OK } from './reply.ts';
+export type { ErrorReply } from './reply.ts';
+export { streamRequest } from './commands/stream-reading.ts';
+export { idText } from './commands/stream-ids.ts';
+export { integerReply, integerOf } from './integers.ts';
+export { floatText, strtod } from './floats.ts';
+export type { StoredValue } from './value.ts';
+export { shown } from './value.ts';
+export { globs } from './glob.ts';

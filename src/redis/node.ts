@@ -1,0 +1,302 @@
+import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../sim/engine/env.ts';
+import { AppendOnlyFile } from './persistence/append-only-file.ts';
+import type { AofMode } from './persistence/append-only-file.ts';
+import { FILE_FAILING, SNAPSHOT_FAILING } from './errors.ts';
+import { Memory } from './eviction.ts';
+import type { MemoryOptions } from './eviction.ts';
+import type { Published, RedisReply, RedisRequest, Replicate } from './messages.ts';
+import type { Copy, RedisObserver } from './observer.ts';
+import { Neighbour, isNeighbours } from './neighbour.ts';
+import type { NeighbourOptions } from './neighbour.ts';
+import { error } from './reply.ts';
+import { Replication } from './persistence/replication.ts';
+import type { ReplicationOptions } from './persistence/replication.ts';
+import { Snapshots } from './persistence/snapshots.ts';
+import type { SnapshotOptions } from './persistence/snapshots.ts';
+import { RedisStore } from './store.ts';
+import type { Effect } from './store.ts';
+import { Subscriptions } from './subscriptions.ts';
+import { listItems } from './value.ts';
+import type { StoredValue } from './value.ts';
+
+export interface RedisOptions {
+  readonly aof: AofMode;
+  /** What a server without an append-only file keeps. One with such a file makes no snapshots here. */
+  readonly snapshots: SnapshotOptions;
+  readonly memory: MemoryOptions;
+  /** Another application's use of the same server; null: there is none. */
+  readonly neighbour: NeighbourOptions | null;
+  /** How long a restarted server stays silent, µs. */
+  readonly restartDelayUs: number;
+  /** Null: an independent server. */
+  readonly replication: ReplicationOptions | null;
+  /** Time between rounds of the active expiry cycle, µs; Redis' `hz 10` makes it 100,000. */
+  readonly activeExpiryUs: number;
+  /** What judges time to live. Redis has only `wall`; `monotonic` is for the contrast. */
+  readonly expiryClock: 'wall' | 'monotonic';
+}
+
+const EXPIRY_TIMER = 'active-expiry';
+const OPEN_TIMER = 'open';
+const READ_ONLY = error("READONLY You can't write against a read only replica.");
+
+/** One Redis server. Time to live is judged on its wall clock, which may jump; that is Redis' own choice. What it promises is in the protected methods. */
+export class RedisNode implements NodeProgram {
+  readonly store: RedisStore;
+  readonly replication: Replication | null;
+  readonly #env: NodeEnv;
+  readonly #options: RedisOptions;
+  readonly #observer: RedisObserver | null;
+  readonly #aof: AppendOnlyFile;
+  /** Null: there is an append-only file. */
+  readonly #snapshots: Snapshots | null;
+  readonly #memory: Memory;
+  readonly #neighbour: Neighbour | null;
+  #open = false;
+  #client: NodeId | null = null;
+  /** What the command being carried out has changed so far; null between commands. */
+  #effects: Effect[] | null = null;
+  readonly #subscriptions = new Subscriptions();
+  /** What the command being carried out has published so far. */
+  #published: { readonly to: NodeId; readonly message: Published }[] = [];
+  /** When the active cycle last removed all that was overdue; null: it has not run. */
+  #cycleUs: number | null = null;
+
+  constructor(env: NodeEnv, options: RedisOptions, observer: RedisObserver | null) {
+    this.#env = env;
+    this.#options = options;
+    this.#observer = observer;
+    this.#aof = new AppendOnlyFile(env, options.aof);
+    this.store = new RedisStore(
+      (effect, before) => {
+        this.#changed(effect, before);
+      },
+      (channel, text) => this.#publish(channel, text),
+      {
+        refusal: () => {
+          if (this.#aof.refuses) return FILE_FAILING;
+          return this.#snapshots?.refuses === true ? SNAPSHOT_FAILING : null;
+        },
+        makeRoom: () => this.#memory.makeRoom(),
+        used: (key) => {
+          this.#memory.used(key);
+        },
+      },
+    );
+    const { store } = this;
+    this.#snapshots =
+      options.aof === 'off' ? new Snapshots(env, options.snapshots, () => store.entries()) : null;
+    this.#memory = new Memory(options.memory, {
+      entries: () => store.entries(),
+      stored: (key) => store.stored(key),
+      evict: (key) => {
+        if (!isNeighbours(key)) env.mark('evicted', { key });
+        store.evict(key);
+      },
+      nowMs: () => this.#nowMs(),
+      random: env.random('eviction'),
+    });
+    this.#neighbour = options.neighbour === null ? null : new Neighbour(env, options.neighbour);
+    this.replication =
+      options.replication === null ? null : new Replication(env, options.replication, this.store);
+  }
+
+  onStart(): void {
+    for (const effect of this.recovered()) this.store.apply(effect);
+    this.#memory.replaced();
+    this.#neighbour?.start();
+    const silenceUs = this.#env.incarnation > 1 ? this.silenceUs() : 0;
+    if (silenceUs > 0) this.#env.setTimer(OPEN_TIMER, silenceUs);
+    else this.#begin();
+    this.#env.setTimer(EXPIRY_TIMER, this.#options.activeExpiryUs);
+    this.replication?.start();
+  }
+
+  onMessage(from: NodeId, message: Message, replyTo: number): void {
+    if (message.type === 'Replicate') this.#takeOver(message as Replicate);
+    else if (this.#open) {
+      const { command } = message as RedisRequest;
+      const reply = this.role === 'replica' ? READ_ONLY : this.#carryOut(command, from);
+      this.whenSafe(() => {
+        this.#observer?.answered(this.#env.id, command, reply);
+        this.#env.reply(from, replyTo, { type: 'RedisReply', reply });
+      });
+    }
+  }
+
+  #takeOver(message: Replicate): void {
+    this.#aof.write(this.replication?.receive(message) ?? []);
+    this.#memory.replaced();
+    for (const { channel, text } of message.published) this.#tell(channel, text);
+    this.#tellListeners();
+    // Nobody waits for an answer, and `always` forces it all the same.
+    this.#aof.whenSafe(() => undefined);
+    for (const [key] of this.store.entries()) this.#tellStored(key, null);
+  }
+
+  #carryOut(command: readonly string[], from: NodeId): RedisReply['reply'] {
+    this.#client = from;
+    this.#observer?.asked(this.#env.id, command, from);
+    this.#effects = [];
+    const reply =
+      this.#subscriptions.execute(command, from) ?? this.store.execute(command, this.#nowMs());
+    this.#aof.write(this.#effects);
+    this.#effects = null;
+    this.#client = null;
+    this.#tellListeners();
+    return reply;
+  }
+
+  onTimer(name: string): void {
+    if (name === OPEN_TIMER) this.#begin();
+    else if (name === EXPIRY_TIMER) {
+      if (this.role !== 'replica') this.expireOverdue();
+      this.#snapshots?.onRound();
+      this.#env.setTimer(EXPIRY_TIMER, this.#options.activeExpiryUs);
+    } else if (this.#neighbour?.isTimer(name) === true) this.#serveNeighbour();
+    else if (!this.#aof.onTimer(name) && this.#snapshots?.onTimer(name) !== true)
+      this.replication?.onTimer(name);
+  }
+
+  onSynced(token: number, failure: DiskError | null): void {
+    if (this.#snapshots === null) this.#aof.onSynced(token, failure);
+    // It could not save, and goes on.
+    else if (this.#snapshots.onSynced(token, failure)) this.#open = true;
+  }
+
+  /** SHUTDOWN, or SIGTERM: it answers nobody any more, saves what it would keep, and ends. */
+  onStop(): void {
+    this.#open = false;
+    this.replication?.handOver();
+    const end = (): void => {
+      this.#env.exit('asked to end');
+    };
+    if (this.#snapshots === null) this.#aof.close(end);
+    else this.#snapshots.close(end);
+  }
+
+  get role(): 'starting' | 'primary' | 'replica' {
+    if (!this.#open) return 'starting';
+    return this.replication?.isReplica === true ? 'replica' : 'primary';
+  }
+
+  /** From here on it answers; until then it could give nothing away, whatever it has forgotten. */
+  #begin(): void {
+    this.#open = true;
+    this.#observer?.started(this.#env.id, (key) => this.#look(key));
+    for (const [key] of this.store.entries()) this.#tellStored(key, null);
+  }
+
+  /** A round of the active cycle: what is overdue goes, whether or not anybody asks for it. */
+  protected expireOverdue(): void {
+    this.store.expire(this.#nowMs());
+    this.#cycleUs = this.#env.monotonicUs();
+  }
+
+  /** What the disk gave back, oldest first. */
+  protected recovered(): readonly Effect[] {
+    return this.#snapshots === null ? this.#aof.load() : this.#snapshots.load();
+  }
+
+  /** How long a restarted server answers nobody, µs. */
+  protected silenceUs(): number {
+    return this.#options.restartDelayUs;
+  }
+
+  /** Answers when the append-only file has what the answer promises. */
+  protected whenSafe(answer: () => void): void {
+    this.#aof.whenSafe(answer);
+  }
+
+  /** Its commands come over a connection of its own, which is no part of the simulated network. */
+  #serveNeighbour(): void {
+    if (this.role === 'primary') {
+      this.#effects = [];
+      this.store.execute(this.#neighbour!.command(), this.#nowMs());
+      this.#aof.write(this.#effects);
+      this.#effects = null;
+      this.#aof.whenSafe(() => undefined);
+    }
+    this.#neighbour!.start();
+  }
+
+  #publish(channel: string, text: string): number {
+    this.replication?.published({ type: 'Published', channel, text });
+    return this.#tell(channel, text);
+  }
+
+  /** Those who listen here, and how many they are. */
+  #tell(channel: string, text: string): number {
+    const listeners = this.#subscriptions.listenersOf(channel);
+    const message: Published = { type: 'Published', channel, text };
+    this.#published.push(...listeners.map((to) => ({ to, message })));
+    return listeners.length;
+  }
+
+  /** With the answers, no earlier: Redis writes to no client before the append-only file is as safe as it must be. */
+  #tellListeners(): void {
+    if (this.#published.length === 0) return;
+    const published = this.#published;
+    this.#published = [];
+    this.whenSafe(() => {
+      for (const { to, message } of published) this.#env.send(to, message);
+    });
+  }
+
+  #nowMs(): number {
+    const { expiryClock } = this.#options;
+    return Math.floor(
+      (expiryClock === 'wall' ? this.#env.wallUs() : this.#env.monotonicUs()) / 1_000,
+    );
+  }
+
+  /** A key cannot be overdue for longer than this, however far its clock has jumped. */
+  #sinceCycleMs(): number {
+    return this.#cycleUs === null ? Infinity : (this.#env.monotonicUs() - this.#cycleUs) / 1_000;
+  }
+
+  #look(key: string): Copy | null {
+    const stored = this.store.stored(key);
+    if (stored === undefined) return null;
+    const { value, deadlineMs } = stored;
+    if (typeof value !== 'string') return null;
+    if (deadlineMs === null) return { value, remainingMs: null };
+    return { value, remainingMs: Math.max(deadlineMs - this.#nowMs(), -this.#sinceCycleMs()) };
+  }
+
+  #changed(effect: Effect, before: StoredValue | undefined): void {
+    const isCommand = effect.op === 'set' || (effect.why !== 'expired' && effect.why !== 'evicted');
+    this.#snapshots?.changed(effect, before);
+    this.#memory.changed(effect.key, before?.value, effect.op === 'set' ? effect.value : undefined);
+    // An expiry is no part of the command that notices it, and an eviction none of the one that it makes room for.
+    if (this.#effects === null || !isCommand) this.#aof.write([effect]);
+    else this.#effects.push(effect);
+    this.replication?.changed();
+    if (this.#observer === null || isNeighbours(effect.key)) return;
+    const { id } = this.#env;
+    this.#tellQueue(effect);
+    if (
+      typeof before?.value === 'string' &&
+      (effect.op === 'del' || before.value !== effect.value)
+    ) {
+      const overdueMs =
+        before.deadlineMs === null
+          ? 0
+          : Math.min(this.#nowMs() - before.deadlineMs, this.#sinceCycleMs());
+      const why = effect.op === 'del' ? effect.why : 'overwritten';
+      const by = why === 'evicted' ? null : this.#client;
+      this.#observer.removed(id, effect.key, before.value, why, by, overdueMs);
+    }
+    if (effect.op === 'set') this.#tellStored(effect.key, this.#client);
+  }
+
+  #tellQueue(effect: Effect): void {
+    const items = effect.op === 'del' ? [] : listItems(effect.value);
+    if (items !== null) this.#observer?.queued(this.#env.id, effect.key, items);
+  }
+
+  #tellStored(key: string, by: NodeId | null): void {
+    const copy = this.#observer === null || isNeighbours(key) ? null : this.#look(key);
+    if (copy !== null) this.#observer!.stored(this.#env.id, key, copy, by);
+  }
+}

@@ -1,0 +1,172 @@
+import type { DiskError, NodeEnv } from '../../sim/engine/env.ts';
+import type { Effect } from '../store.ts';
+import { listItems } from '../value.ts';
+import type { StoredValue, Value } from '../value.ts';
+
+/** Redis' `save`: a snapshot is made when more than so many seconds have passed since the last and so much has changed. */
+export interface SavePoint {
+  readonly afterS: number;
+  readonly changes: number;
+}
+
+export interface SnapshotOptions {
+  /** None: nothing is ever saved. */
+  readonly points: readonly SavePoint[];
+  /** How long the background process writes before it forces its file to disk, µs. */
+  readonly writeUs: number;
+}
+
+type Entries = readonly (readonly [key: string, stored: StoredValue, database?: number])[];
+
+const FILE = 'dump.rdb';
+const NEW_FILE = 'temp.rdb';
+const WRITTEN_TIMER = 'snapshot-written';
+/** Redis' CONFIG_BGSAVE_RETRY_DELAY, s. */
+const RETRY_AFTER_S = 5;
+
+interface Save {
+  readonly entries: Entries;
+  /** What had changed when it began. */
+  readonly changes: number;
+  /** The sync that is awaited; null: it is still being written. */
+  token: number | null;
+  /** Whether it has its name, and only the folder is not on the disk yet. */
+  isNamed: boolean;
+  /** The server ends with it; null: it goes on meanwhile. */
+  readonly thenEnd: (() => void) | null;
+}
+
+/**
+ * Redis' snapshots (RDB), all that a server without an append-only file keeps: made in the background at the save points, and
+ * on a planned stop before it ends. A restart finds the last whole one. After one that failed no write is accepted until one
+ * succeeds (`stop-writes-on-bgsave-error`), and a server that cannot save does not end. The rules are those of `serverCron`,
+ * `rdbSave` and `finishShutdown` in Redis 7.0; a process that is killed takes its background process with it here.
+ */
+export class Snapshots {
+  readonly #env: NodeEnv;
+  readonly #options: SnapshotOptions;
+  readonly #entries: () => Entries;
+  /** Redis' `dirty`: changes since the last snapshot. */
+  changes = 0;
+  #lastSavedS: number;
+  #lastTriedS = 0;
+  #save: Save | null = null;
+  #nextToken = 1;
+  /** The last one failed. */
+  refuses = false;
+
+  constructor(env: NodeEnv, options: SnapshotOptions, entries: () => Entries) {
+    this.#env = env;
+    this.#options = options;
+    this.#entries = entries;
+    this.#lastSavedS = this.#nowS();
+  }
+
+  load(): readonly Effect[] {
+    const [entries = []] = this.#env.disk.read(FILE) as readonly Entries[];
+    return entries.map(([key, { value, deadlineMs }, database]) => ({
+      ...{ op: 'set', key, value, deadlineMs },
+      ...(database === undefined ? {} : { database }),
+    }));
+  }
+
+  changed(effect: Effect, before: StoredValue | undefined): void {
+    this.changes += changesOf(effect, before);
+  }
+
+  /** A round of Redis' `serverCron`. */
+  onRound(): void {
+    if (this.#save !== null) return;
+    const nowS = this.#nowS();
+    const isDue = this.#options.points.some(
+      ({ afterS, changes }) => this.changes >= changes && nowS - this.#lastSavedS > afterS,
+    );
+    const mayTry = !this.refuses || nowS - this.#lastTriedS > RETRY_AFTER_S;
+    if (isDue && mayTry) this.#begin(null);
+  }
+
+  /** Saves once more and calls `end`; where nothing is ever saved, at once. */
+  close(end: () => void): void {
+    this.#env.cancelTimer(WRITTEN_TIMER);
+    if (this.#options.points.length === 0) end();
+    else this.#begin(end);
+  }
+
+  onTimer(name: string): boolean {
+    if (name !== WRITTEN_TIMER) return false;
+    this.#write();
+    return true;
+  }
+
+  /** True: a planned stop has failed, and the server goes on. */
+  onSynced(token: number, error: DiskError | null): boolean {
+    const save = this.#save;
+    if (save?.token !== token) return false;
+    if (error === null && !save.isNamed) {
+      this.#env.disk.put(FILE, save.entries);
+      this.#env.disk.remove(NEW_FILE);
+      save.isNamed = true;
+      this.#sync(save);
+      return false;
+    }
+    this.#save = null;
+    this.refuses = error !== null;
+    if (error !== null) return save.thenEnd !== null;
+    this.changes -= save.changes;
+    this.#lastSavedS = this.#nowS();
+    save.thenEnd?.();
+    return false;
+  }
+
+  #begin(thenEnd: Save['thenEnd']): void {
+    this.#lastTriedS = this.#nowS();
+    const entries = this.#entries();
+    this.#save = { entries, changes: this.changes, token: null, isNamed: false, thenEnd };
+    this.#env.setTimer(WRITTEN_TIMER, this.#options.writeUs);
+  }
+
+  #write(): void {
+    if (this.#save === null) return;
+    this.#env.disk.put(NEW_FILE, this.#save.entries);
+    this.#sync(this.#save);
+  }
+
+  #sync(save: Save): void {
+    save.token = this.#nextToken;
+    this.#nextToken += 1;
+    this.#env.disk.sync(save.token);
+  }
+
+  /** Redis' `unixtime`: whole seconds of the wall clock. */
+  #nowS(): number {
+    return Math.floor(this.#env.wallUs() / 1_000_000);
+  }
+}
+
+/** How much Redis counts as changed. Nobody has asked for an expiry or an eviction. */
+export function changesOf(effect: Effect, before: StoredValue | undefined): number {
+  if (effect.op === 'set') return changesBetween(before?.value, effect.value);
+  return effect.why === 'expired' || effect.why === 'evicted' ? 0 : 1;
+}
+
+/** Each item of a list, and each member, field and entry, counts by itself. */
+function changesBetween(before: Value | undefined, after: Value): number {
+  if (typeof after === 'string') return 1;
+  if (after.kind === 'list') {
+    const had = before === undefined ? 0 : (listItems(before)?.length ?? 0);
+    return Math.max(1, Math.abs(after.items.length - had));
+  }
+  if (after.kind === 'stream') return 1;
+  const earlier = partsOf(before);
+  const next = partsOf(after);
+  const changed = [...next].filter(([part, value]) => earlier.get(part) !== value).length;
+  const gone = [...earlier.keys()].filter((part) => !next.has(part)).length;
+  return Math.max(1, changed + gone);
+}
+
+function partsOf(value: Value | undefined): ReadonlyMap<string, unknown> {
+  if (typeof value !== 'object') return new Map();
+  if (value.kind === 'sorted-set') return new Map(value.members);
+  if (value.kind === 'hash') return new Map(value.fields);
+  return new Map(value.kind === 'set' ? value.members.map((member) => [member, true]) : []);
+}

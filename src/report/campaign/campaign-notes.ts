@@ -1,0 +1,24 @@
+import type { CampaignResult } from '../../search/campaign/campaign.ts';
+
+/** Returns the caveats that concern the campaign itself, as opposed to its runs. */
+export function listCampaignCaveats({
+  replacedWorkers = 0,
+  hasUnknownInputs = false,
+}: CampaignResult): string[] {
+  return [
+    ...(replacedWorkers > 0 ? [describeReplacedWorkers(replacedWorkers)] : []),
+    ...(hasUnknownInputs
+      ? [
+          'Some results come from an earlier version of splitbrain, which did not record the code that ran. If the code has changed since, run these seeds again.',
+        ]
+      : []),
+  ];
+}
+
+export function describeReplacedWorkers(count: number): string {
+  const replaced =
+    count === 1
+      ? '1 worker was replaced because it'
+      : `${count} workers were replaced because they`;
+  return `${replaced} ran out of heap memory. The results so far were kept.`;
+}

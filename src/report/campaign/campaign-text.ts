@@ -1,0 +1,245 @@
+import type { CampaignComparison } from '../../search/campaign/compare.ts';
+import type { CampaignResult } from '../../search/campaign/campaign.ts';
+import type { Subject } from '../../search/documents/document.ts';
+import { bucketsOf, type Bucket } from '../../search/campaign/tally.ts';
+import { judgeCampaign, markCounts, outcomeCounts } from '../../search/campaign/verdict.ts';
+import { COVERAGE, NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import { formatRequestCounts } from '../../scenario/checks/services/service-summary.ts';
+import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-watch.ts';
+import { listCampaignCaveats } from './campaign-notes.ts';
+import { figureTallyLines } from './figure-tally-lines.ts';
+import { formatDuration, paint, verdictSign, wrap, type Style } from '../text/format.ts';
+import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
+import { projectPath, protocolOption, scenarioWord, type PathStyle } from '../reproduce.ts';
+import { shellWord } from '../reproduce-words.ts';
+import { SHORT_HASH_DIGITS } from '../short-hash.ts';
+
+const WIDTH = 100;
+
+/** A campaign's end for people; the last line is always `N passed, N failed, N inconclusive`. */
+export function campaignText(
+  result: CampaignResult,
+  style: Style,
+  requireCoverage: boolean,
+  comparison: CampaignComparison | null = null,
+  hasState = true,
+): string[] {
+  const { tally } = result;
+  const judgement = judgeCampaign(result, requireCoverage);
+  const lines: string[] = [];
+  for (const bucket of bucketsOf(tally)) lines.push(...bucketText(result, bucket, style), '');
+  lines.push(...tallyText(result, style));
+  if (comparison !== null) lines.push(...comparisonText(comparison));
+  if (judgement.missed.length > 0) {
+    lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
+    for (const goal of judgement.missed) lines.push(`    ${goal}`);
+  }
+  lines.push(...knownText(result));
+  const notes = [...listCampaignNotes(tally), ...listCampaignCaveats(result)];
+  if (notes.length > 0) lines.push('', ...formatNotes(notes, style));
+  if (judgement.reasons.length > 0) {
+    lines.push('');
+    for (const reason of judgement.reasons)
+      lines.push(...wrap(`  ${signOf(judgement.verdict, style)} ${reason}`, WIDTH, '      '));
+  }
+  const more = result.tally.divergenceCount - result.tally.divergences.length;
+  if (more > 0) lines.push(`    and ${more} more runs that differ when run again`);
+  if (result.ended !== 'complete') lines.push('', `  ${endText(result, hasState)}`);
+  lines.push('', campaignSummary(result));
+  return lines;
+}
+
+export function campaignSummary(result: Pick<CampaignResult, 'tally' | 'subjects'>): string {
+  const { tally } = result;
+  const errors = tally.errorCount === 0 ? '' : `, ${tally.errorCount} not judged`;
+  const { passed, failed, inconclusive } = outcomeCounts(result);
+  return `${passed} passed, ${failed} failed, ${inconclusive} inconclusive${errors}`;
+}
+
+function signOf(verdict: string, style: Style): string {
+  if (verdict === 'nondeterministic') return '! NON-DETERMINISTIC ';
+  return verdict === 'violated'
+    ? verdictSign(style, 'violated')
+    : verdictSign(style, 'inconclusive');
+}
+
+function endText(result: CampaignResult, hasState: boolean): string {
+  const done = `${result.seedsDone} of ${result.seedsAsked === Infinity ? 'endless' : String(result.seedsAsked)} seeds`;
+  if (result.ended === 'time') return `The time is up after ${done}.`;
+  if (result.ended === 'state-file')
+    return `Stopped after ${done}: the state file cannot be written (${result.stateError ?? ''}). Free some space, name another with --state, or go without: --no-state.`;
+  return `Interrupted after ${done}${hasState ? '; --resume goes on from here' : ''}.`;
+}
+
+function bucketText(result: CampaignResult, bucket: Bucket, style: Style): string[] {
+  const head = `${verdictSign(style, 'violated')} ${bucket.scenario}: ${bucket.signature}`;
+  const facts = `${bucket.count} of ${result.tally.runs} runs   shortest: seed ${bucket.seed}, ${bucket.events} events, trace ${bucket.hash.slice(0, 8)}`;
+  return [
+    paint(style, 'red', head),
+    paint(style, 'dim', `    ${facts}`),
+    ...wrap(`  ${bucket.sentence}`, WIDTH, '    ').map((line) => `  ${line}`),
+    `    Reproduce   ${reproduceBucket(result, bucket)}`,
+    `    Smaller     ${shrinkCommand(result, bucket)}`,
+  ];
+}
+
+/** The run of a bucket again; `written` says how paths are written. */
+export function reproduceBucket(
+  result: CampaignResult,
+  bucket: Bucket,
+  written: PathStyle = projectPath,
+): string {
+  return `npx splitbrain replay ${wordsOf(result, bucket, written)} --expect ${bucket.hash.slice(0, SHORT_HASH_DIGITS)}`;
+}
+
+function shrinkCommand(result: CampaignResult, bucket: Bucket): string {
+  return `npx splitbrain shrink ${wordsOf(result, bucket, projectPath)}`;
+}
+
+function wordsOf(
+  { plan, subjects }: CampaignResult,
+  { scenario, seed }: Bucket,
+  written: PathStyle,
+): string {
+  const subject = subjects.find(({ document }) => document.name === scenario);
+  const { word, option } = namesOf(scenario, subject, written);
+  const flags = [
+    ...(plan.swarm ? ['--swarm'] : []),
+    ...(plan.strategy === 'random' ? [] : ['--strategy', plan.strategy]),
+  ];
+  return [shellWord(word), '--seed', shellWord(seed), ...flags].join(' ') + option;
+}
+
+/** How a command names a scenario, and what it needs besides: with a space before it, or empty. */
+function namesOf(
+  scenario: string,
+  subject: Subject | undefined,
+  written: PathStyle,
+): { readonly word: string; readonly option: string } {
+  const file = subject?.file ?? null;
+  const protocol = subject?.document.protocol ?? '';
+  if (subject?.recorded !== undefined) {
+    // Where the campaign ran is another place: its own words hold there, and in every checkout of that project.
+    const { word, protocol: own } = subject.recorded;
+    return { word, option: own?.file === undefined ? '' : ` --protocol ${shellWord(own.file)}` };
+  }
+  return {
+    word: scenarioWord(scenario, file, written),
+    option: protocolOption(protocol, file, written),
+  };
+}
+
+function tallyText(result: CampaignResult, style: Style): string[] {
+  const { tally, elapsedMs, workers } = result;
+  const rate = (result.seedsDone - result.resumed) / (elapsedMs / 1_000);
+  const lines = [
+    `  ${tally.runs} runs in ${(elapsedMs / 1_000).toFixed(1)} s (${rate.toFixed(1)} seeds/s, ${workers} ${workers === 1 ? 'worker' : 'workers'})   ` +
+      `${formatDuration(tally.virtualUs)} virtual   ${tally.events} events   ${tally.verified} runs repeated, ${tally.divergenceCount} differ`,
+  ];
+  const pairs = Object.keys(tally.pairs).length;
+  lines.push(
+    `  last new behaviour ${(result.sinceNewMs / 1_000).toFixed(1)} s before the end (${pairs} pairs of marks, faults with an effect, outcomes and verdicts seen in one run)`,
+    ...propertyTable(result),
+  );
+  const requests = tally.requests === undefined ? '' : formatRequestCounts(tally.requests);
+  if (requests !== '') lines.push('', `  responses      ${requests}`);
+  const operations = Object.entries(tally.operations);
+  if (operations.length > 0) {
+    lines.push('', '  operations     ok       fail     unknown  ok during faults');
+    for (const [f, { ok, fail, info, okDuringFaults }] of operations)
+      lines.push(`    ${columns([f, ok, fail, info, okDuringFaults], [12, 8, 8, 8, 8])}`);
+  }
+  const faults = Object.entries(tally.faults).sort(([a], [b]) => (a < b ? -1 : 1));
+  if (faults.length > 0) {
+    const width = Math.max(12, ...faults.map(([kind]) => kind.length));
+    lines.push('', `  ${'faults'.padEnd(width + 2)} drawn    began    acted    effect`);
+    for (const [kind, { drawn, began, bit, effect }] of faults) {
+      const note = bit === 0 ? paint(style, 'yellow', '  <- never had an effect') : '';
+      lines.push(`    ${columns([kind, drawn, began, bit, effect], [width, 8, 8, 8, 0])}${note}`);
+    }
+  }
+  const marks = markCounts(result);
+  if (marks.length > 0)
+    lines.push('', `  marks          ${marks.map(([mark, runs]) => `${mark} ${runs}`).join(', ')}`);
+  lines.push(...figureTallyLines(result));
+  return lines;
+}
+
+/** A row for each property that did not hold everywhere, and one for all the others. */
+function propertyTable({ tally, subjects }: CampaignResult): string[] {
+  const rows = Object.entries(tally.verdicts);
+  if (rows.length === 0) return [];
+  const never = rows.filter(([, { notJudged = 0 }]) => notJudged === tally.runs);
+  const isPlain = ([, verdicts]: (typeof rows)[number]): boolean =>
+    Object.keys(verdicts).every((verdict) => verdict === 'holds');
+  const told = rows.filter((row) => !isPlain(row) && !never.includes(row));
+  const nameOf = ([name]: (typeof rows)[number]): string =>
+    subjects.length === 1 ? name.slice(name.indexOf('/') + 1) : name;
+  const names = told.map(nameOf);
+  const others = rows.length - told.length - never.length;
+  const width = Math.max(12, ...names.map((name) => name.length));
+  const excused = told.some(([, { notJudged = 0 }]) => notJudged > 0);
+  const head = columns(
+    ['held', 'violated', 'inconclusive', 'vacuous', ...(excused ? ['not judged'] : [])],
+    [8, 8, 12, 8, 0],
+  );
+  const lines = ['', `  ${'properties'.padEnd(width + 2)} ${head}`];
+  for (const [index, [, verdicts]] of told.entries()) {
+    const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0, notJudged = 0 } = verdicts;
+    const cells = [names[index]!, holds - notJudged, violated, inconclusive, vacuous];
+    if (excused) cells.push(notJudged);
+    lines.push(`    ${columns(cells, [width, 8, 8, 12, 8, 0])}`);
+  }
+  if (others > 0)
+    lines.push(`    ${others} ${told.length > 0 ? 'others' : 'properties'} held in every run`);
+  if (Object.keys(tally.operations).length === 0 && isOnlyServices(rows.map(nameOf)))
+    lines.push('    answers were not judged: clients `record` nothing');
+  if (never.length > 0)
+    lines.push(
+      ...wrap(
+        `${never.map(nameOf).join(', ')}: not judged in any run; \`splitbrain run --verbose\` says why`,
+        WIDTH - 4,
+        '  ',
+      ).map((line) => `    ${line}`),
+    );
+  return lines;
+}
+
+/** Services without a rule or a model: only what any service must do is looked for. */
+function isOnlyServices(properties: readonly string[]): boolean {
+  const known = [NO_EXCEPTIONS, COVERAGE, ...SERVICE_INVARIANTS.map(({ name }) => name)];
+  return properties.length === known.length && known.every((name) => properties.includes(name));
+}
+
+function comparisonText({ appeared, ongoing, gone }: CampaignComparison): string[] {
+  const kinds = (names: readonly string[], word: string): string[] =>
+    names.map((name) => `    ${word.padEnd(8)} ${name}`);
+  const all = [...kinds(appeared, 'new'), ...kinds(ongoing, 'ongoing'), ...kinds(gone, 'gone')];
+  return all.length === 0 ? [] : ['', '  against the previous campaign', ...all];
+}
+
+/** What the corpus expects, and whether it was seen: that a seed did not show it does not say that it is mended. */
+function knownText({ tally, plan: { known = [] } }: CampaignResult): string[] {
+  if (known.length === 0) return [];
+  const seen = bucketsOf({ buckets: tally.known ?? {} });
+  const unseen = known.filter(({ signature }) => seen.every((one) => one.signature !== signature));
+  return [
+    '',
+    '  known failures, which fail no run',
+    ...seen.map(
+      ({ scenario, signature, count, seed }) =>
+        `    ${scenario}: ${signature}   ${count} of ${tally.runs} runs, as seed ${seed}`,
+    ),
+    ...unseen.map(
+      ({ signature }) =>
+        `    ${signature}   in no run: \`splitbrain corpus verify\` says whether it is mended`,
+    ),
+  ];
+}
+
+function columns(cells: readonly (string | number)[], widths: readonly number[]): string {
+  return cells
+    .map((cell, index) => String(cell).padEnd(widths[index] ?? 0))
+    .join(' ')
+    .trimEnd();
+}

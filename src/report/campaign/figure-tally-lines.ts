@@ -1,0 +1,82 @@
+import type { CampaignResult } from '../../search/campaign/campaign.ts';
+import { valueWithin, type FigureTally } from '../../search/campaign/figure-tally.ts';
+import { figureText } from '../../scenario/metrics/figure-text.ts';
+import { figureTableOf } from '../../scenario/metrics/run-figures.ts';
+import { wrap } from '../text/format.ts';
+
+const WIDTH = 100;
+const HEAD = ['figures', 'median', '99% within', 'worst', 'seed'] as const;
+
+interface SummedFigure {
+  readonly scenario: string;
+  readonly name: string;
+  readonly unit: FigureTally['unit'];
+  /** Runs in which it had a value. */
+  readonly runs: number;
+  readonly median: number;
+  /** 99 of 100 runs were so good or better. */
+  readonly p99: number;
+  readonly worst: number;
+  /** Of the worst run. */
+  readonly seed: string;
+}
+
+/** What the runs of a campaign measured, as data; without counts of which neither more nor less is better. */
+export function summedFigures({ tally, subjects }: CampaignResult): SummedFigure[] {
+  const { figures = {} } = tally;
+  return subjects.flatMap(({ document, protocols }) => {
+    const protocol = protocols[document.protocol];
+    return (protocol === undefined ? [] : figureTableOf(protocol)).flatMap(({ name, better }) => {
+      const figure = figures[`${document.name}/${name}`];
+      if (figure === undefined || better === 'neither') return [];
+      const lowIsBad = better === 'high';
+      const { value: worst, seed } = lowIsBad ? figure.lowest : figure.highest;
+      return {
+        scenario: document.name,
+        name,
+        unit: figure.unit,
+        runs: figure.runs,
+        median: valueWithin(figure, 50, lowIsBad),
+        p99: valueWithin(figure, 99, lowIsBad),
+        worst,
+        seed,
+      };
+    });
+  });
+}
+
+/** The same as a table; empty when nobody asked. */
+export function figureTallyLines(result: CampaignResult): string[] {
+  const all = summedFigures(result);
+  if (all.length === 0) return [];
+  const nameOf = ({ scenario, name }: SummedFigure): string =>
+    result.subjects.length === 1 ? name : `${scenario}/${name}`;
+  const isZero = ({ median, worst }: SummedFigure): boolean => median === 0 && worst === 0;
+  const zeros = all.filter(isZero).map(nameOf);
+  const rows = all
+    .filter((figure) => !isZero(figure))
+    .map((figure) => {
+      const { unit, runs, median, p99, worst, seed } = figure;
+      const values = [median, p99, worst].map((value) => figureText({ name: '', unit, value }));
+      // Most runs have no partition, say.
+      const note = runs === result.tally.runs ? '' : `   (measured in ${runs} runs)`;
+      return [nameOf(figure), ...values, seed + note];
+    });
+  const widths = HEAD.map((head, column) =>
+    Math.max(head.length, ...rows.map((row) => (column === 4 ? 0 : row[column]!.length))),
+  );
+  const line = (cells: readonly string[]): string =>
+    cells
+      .map((cell, column) => cell.padEnd(widths[column]!))
+      .join('  ')
+      .trimEnd();
+  const [first, ...others] = HEAD;
+  return [
+    '',
+    `  ${line([first.padEnd(widths[0]! + 2), ...others])}`,
+    ...rows.map((row) => `    ${line(row)}`),
+    ...(zeros.length === 0
+      ? []
+      : wrap(`0 in every run: ${zeros.join(', ')}`, WIDTH - 4, '  ').map((text) => `    ${text}`)),
+  ];
+}

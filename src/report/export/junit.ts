@@ -1,0 +1,100 @@
+import type { CampaignResult } from '../../search/campaign/campaign.ts';
+import { bucketsOf, type VerdictCounts } from '../../search/campaign/tally.ts';
+import { judgeCampaign } from '../../search/campaign/verdict.ts';
+import { reproduceBucket } from '../campaign/campaign-text.ts';
+import { listCampaignNotes } from '../text/note-lines.ts';
+import { sharedPath } from '../reproduce.ts';
+
+/**
+ * JUnit XML: a suite for each scenario, a case for each property (never one for each seed: 100,000 cases end every CI
+ * page), and one case for determinism and coverage of the whole campaign.
+ */
+export function junitXml(result: CampaignResult, requireCoverage: boolean): string {
+  const { tally, header, elapsedMs } = result;
+  const suites = header.scenarios.map((scenario) => suiteXml(result, scenario));
+  const { own } = judgeCampaign(result, requireCoverage);
+  const bad = own.length > 0;
+  const notes = listCampaignNotes(tally).map((note) => `Note: ${note}`);
+  suites.push(
+    `  <testsuite name="campaign" tests="1" failures="${bad ? 1 : 0}" errors="0" skipped="0" time="0.000">\n` +
+      `    <testcase classname="campaign" name="deterministic, judged and covered" time="0.000">` +
+      (bad
+        ? `\n      <failure message="${attribute(own[0]!)}">${text(own.join('\n'))}</failure>\n    `
+        : '') +
+      '</testcase>\n' +
+      (notes.length === 0 ? '' : `    <system-out>${text(notes.join('\n'))}</system-out>\n`) +
+      '  </testsuite>',
+  );
+  return (
+    `<?xml version="1.0" encoding="UTF-8"?>\n` +
+    `<testsuites name="splitbrain fuzz" time="${seconds(elapsedMs)}">\n` +
+    `  <!-- ${tally.runs} runs of seeds ${comment(header.seeds)} -->\n` +
+    `${suites.join('\n')}\n</testsuites>\n`
+  );
+}
+
+function suiteXml(result: CampaignResult, scenario: string): string {
+  const { tally, header, elapsedMs } = result;
+  const properties = Object.entries(tally.verdicts).filter(([name]) =>
+    name.startsWith(`${scenario}/`),
+  );
+  const buckets = bucketsOf(tally).filter((bucket) => bucket.scenario === scenario);
+  // Every scenario has the same seeds, and one run is judged by all properties: the time is shared out evenly.
+  const suiteMs = elapsedMs / header.scenarios.length;
+  const caseTime = seconds(suiteMs / Math.max(1, properties.length));
+  let skipped = 0;
+  const cases = properties.map(([name, verdicts]) => {
+    const property = name.slice(scenario.length + 1);
+    const failed = buckets.filter((bucket) => bucket.property === property);
+    const open = `    <testcase classname="${attribute(scenario)}" name="${attribute(property)}" time="${caseTime}">`;
+    if (failed.length > 0) {
+      const body = failed
+        .map(
+          (bucket) =>
+            `${bucket.signature}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${reproduceBucket(result, bucket, sharedPath)}`,
+        )
+        .join('\n\n');
+      return `${open}\n      <failure message="${attribute(failed[0]!.sentence)}">${text(body)}</failure>\n    </testcase>`;
+    }
+    const why = whySkipped(verdicts);
+    if (why === null) return `${open}</testcase>`;
+    skipped += 1;
+    return `${open}\n      <skipped message="${why}"/>\n    </testcase>`;
+  });
+  const failures = new Set(buckets.map(({ property }) => property)).size;
+  return (
+    `  <testsuite name="${attribute(scenario)}" tests="${cases.length}" failures="${failures}" errors="0" skipped="${skipped}" time="${seconds(suiteMs)}">\n` +
+    `    <properties>\n      <property name="seeds" value="${attribute(header.seeds)}"/>\n` +
+    `      <property name="runs" value="${tally.runs}"/>\n    </properties>\n` +
+    `${cases.join('\n')}\n  </testsuite>`
+  );
+}
+
+/** Null: some run judged the property. */
+function whySkipped(verdicts: VerdictCounts): string | null {
+  const { holds = 0, notJudged = 0, violated = 0, inconclusive = 0 } = verdicts;
+  if (holds === notJudged && notJudged > 0) return 'not judged in any run';
+  if (holds + violated > 0) return null;
+  return inconclusive > 0 ? 'no run came to a verdict' : 'never put to the test';
+}
+
+function seconds(ms: number): string {
+  return (ms / 1_000).toFixed(3);
+}
+
+/** Text content; characters that XML 1.0 forbids even escaped are replaced. */
+function text(raw: string): string {
+  return raw
+    .replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '?')
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;');
+}
+
+function attribute(raw: string): string {
+  return text(raw).replaceAll('"', '&quot;').replaceAll('\n', ' ');
+}
+
+function comment(raw: string): string {
+  return text(raw).replaceAll('--', '- -');
+}

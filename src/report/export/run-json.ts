@@ -1,0 +1,54 @@
+import { verdictWord, type RunResult } from '../../scenario/run/run-result.ts';
+import { summarizeServices } from '../../scenario/checks/services/service-summary.ts';
+import { evidence } from '../text/evidence-lines.ts';
+import { projectPath, reproduceCommand } from '../reproduce.ts';
+
+/** One run as data, the shape of docs/output.md and more. Seeds and hashes are strings. */
+export function runJson(
+  result: RunResult,
+  reproduce: string = reproduceCommand(result, [], projectPath),
+): Record<string, unknown> {
+  const services = summarizeServices(result.world.simulation);
+  return {
+    scenario: result.scenario.name,
+    seed: result.seed,
+    hash: result.hash,
+    events: result.events,
+    virtualUs: result.virtualUs,
+    properties: result.properties.map((property) => ({
+      name: property.name,
+      // What nobody asked for keeps the `holds` that programs expect of it; `judged` tells it apart.
+      verdict: property.procedure === 'none' ? verdictWord(property) : property.verdict,
+      judged: property.notJudged === undefined,
+      ...(property.notJudged === undefined ? {} : { notJudged: property.notJudged }),
+      declared: property.declared,
+      ...(property.anomaly === undefined ? {} : { anomaly: property.anomaly }),
+      ...(property.reasons === undefined ? {} : { reasons: property.reasons }),
+      ...(property.sentence === '' ? {} : { sentence: property.sentence }),
+      ...(property.because.length === 0 ? {} : { because: property.because }),
+      ...(property.nodes === undefined ? {} : { nodes: property.nodes }),
+      ...(property.operations.length === 0 ? {} : { operations: property.operations }),
+      ...(property.event === null ? {} : { event: property.event }),
+      procedure: property.procedure,
+    })),
+    evidence: evidence(result),
+    figures: Object.fromEntries(result.figures.map(({ name, value }) => [name, value])),
+    operations: Object.fromEntries(result.operations),
+    ...(services === null ? {} : { services }),
+    messages: result.messages,
+    faults: result.faults,
+    ...(result.core === null ? {} : { core: result.core }),
+    exceptions: result.failures.map(({ node, event, timeUs, error }) => ({
+      node:
+        result.scenario.servers[node] ??
+        result.scenario.clients[node - result.scenario.servers.length],
+      event,
+      timeUs,
+      message: error.message,
+      stack: error.stack,
+    })),
+    unsupported: result.unsupported,
+    notes: result.notes,
+    reproduce,
+  };
+}

@@ -1,0 +1,38 @@
+import * as Kind from '../../../sim/engine/event-kind.ts';
+import { QUIET_HEIGHT } from '../layout/lanes.ts';
+import { rowX, type Scene } from './scene.ts';
+
+/** Room for a count of four digits. */
+const CELL = 44;
+
+/** Repeated messages that have no arrows: how many, stretch by stretch, in a row below the lanes. */
+export function drawQuietBand(context: CanvasRenderingContext2D, scene: Scene): void {
+  const { layout, left, width, palette, repeated, model, firstRow, endRow } = scene;
+  if (layout.quietTop === null || repeated === null) return;
+  const cells = Math.max(1, Math.floor(width / CELL));
+  const cell = width / cells;
+  const counts = new Uint32Array(cells);
+  for (let row = firstRow; row < endRow; row += 1)
+    if (repeated[row] === 1 && model.data.rows.kind[row] === Kind.SEND)
+      counts[Math.min(cells - 1, Math.max(0, Math.floor((rowX(scene, row) - left) / cell)))]! += 1;
+  const most = Math.max(1, ...counts);
+  const middle = layout.quietTop + QUIET_HEIGHT / 2 + 0.5;
+  context.save();
+  context.font = '10.5px system-ui, sans-serif';
+  context.textBaseline = 'middle';
+  context.textAlign = 'right';
+  context.fillStyle = palette.faint;
+  context.fillText('repeats', left - 8, middle);
+  context.textAlign = 'center';
+  for (const [index, count] of counts.entries()) {
+    if (count === 0) continue;
+    const x = left + index * cell;
+    context.fillStyle = palette.message;
+    context.globalAlpha = 0.08 + 0.17 * (count / most);
+    context.fillRect(x, layout.quietTop + 2, cell - 1, QUIET_HEIGHT - 4);
+    context.globalAlpha = 1;
+    context.fillStyle = palette.text;
+    context.fillText(String(count), x + cell / 2, middle);
+  }
+  context.restore();
+}

@@ -1,0 +1,223 @@
+import * as Kind from '../../../sim/engine/event-kind.ts';
+import type { RequestSide } from '../../../scenario/metrics/by-operation.ts';
+import type { Ending } from '../../../scenario/metrics/request.ts';
+import type { FigureSeries } from '../../../protocols/kit/protocol.ts';
+import type { OperationData } from '../../html/report-data.ts';
+import { findPeaks } from '../../text/series-peaks.ts';
+import type { RunModel } from './run-model.ts';
+
+/** Numbers of a run over time, one a bin. `null`: nothing to say about that bin. */
+export interface Metrics {
+  /** The middle of each bin, seconds. */
+  readonly times: readonly number[];
+  readonly binUs: number;
+  /** Operations that ended in the bin, a second. */
+  readonly ok: readonly number[];
+  readonly fail: readonly number[];
+  readonly unknown: readonly number[];
+  /** Of the operations that ended in the bin, milliseconds. */
+  readonly p50: readonly (number | null)[];
+  readonly p95: readonly (number | null)[];
+  readonly p99: readonly (number | null)[];
+  readonly max: readonly (number | null)[];
+  /** The age of the oldest value that a read which ended in the bin returned, milliseconds. */
+  readonly staleness: readonly (number | null)[];
+  /** Requests asked while the servers were divided, a second, by the side that they went to; null: there were none. */
+  readonly larger: SideRequests | null;
+  readonly smaller: SideRequests | null;
+  /** What the protocol measured of its nodes. */
+  readonly series: readonly MeasuredSeries[];
+  /** Messages under way at the bin's end. */
+  readonly inFlight: readonly number[];
+  /** How many nodes are leaders, how many hold a lock: each role that decides for others, by itself. */
+  readonly deciding: readonly { readonly role: string; readonly values: readonly number[] }[];
+  /** Stretches in which somebody asked and nobody was answered well, µs. */
+  readonly unavailable: readonly (readonly [fromUs: number, toUs: number])[];
+}
+
+export type SideRequests = Readonly<Record<Ending, number[]>>;
+
+export interface MeasuredSeries {
+  /** With the unit. */
+  readonly name: string;
+  readonly nodes: readonly { readonly name: string; readonly values: readonly (number | null)[] }[];
+}
+
+/** The run in equal stretches of time. */
+class Bins {
+  readonly count: number;
+  readonly us: number;
+
+  /** Few operations are easier to see in few bins. */
+  constructor(endUs: number, operations: number) {
+    this.count = Math.min(120, Math.max(30, Math.ceil(operations / 2)));
+    this.us = Math.max(1, endUs / this.count);
+  }
+
+  of(us: number): number {
+    return Math.min(this.count - 1, Math.max(0, Math.floor(us / this.us)));
+  }
+
+  each<T>(value: (bin: number) => T): T[] {
+    return Array.from({ length: this.count }, (_, bin) => value(bin));
+  }
+
+  zeros(): number[] {
+    return this.each(() => 0);
+  }
+
+  /** What one more is, a second. */
+  get rate(): number {
+    return 1_000_000 / this.us;
+  }
+}
+
+export function metricsOf(model: RunModel): Metrics {
+  const { operations } = model.data.head;
+  const bins = new Bins(model.endUs, operations.length);
+  const counts = { ok: bins.zeros(), fail: bins.zeros(), info: bins.zeros() };
+  const latencies: number[][] = bins.each(() => []);
+  for (const { status, invokeUs, completeUs } of operations) {
+    if (invokeUs === null) continue;
+    const endUs = completeUs ?? invokeUs;
+    counts[status][bins.of(endUs)]! += bins.rate;
+    if (completeUs !== null && status !== 'info')
+      latencies[bins.of(endUs)]!.push((completeUs - invokeUs) / 1_000);
+  }
+  for (const list of latencies) list.sort((a, b) => a - b);
+  const quantile = (part: number): (number | null)[] =>
+    latencies.map((list) =>
+      list.length === 0 ? null : list[Math.min(list.length - 1, Math.floor(list.length * part))]!,
+    );
+  return {
+    times: bins.each((bin) => ((bin + 0.5) * bins.us) / 1_000_000),
+    binUs: bins.us,
+    ok: counts.ok,
+    fail: counts.fail,
+    unknown: counts.info,
+    p50: quantile(0.5),
+    p95: quantile(0.95),
+    p99: quantile(0.99),
+    max: quantile(1),
+    staleness: stalenessBy(operations, bins),
+    larger: requestsOfSide(operations, 'larger', bins),
+    smaller: requestsOfSide(operations, 'smaller', bins),
+    series: (model.data.head.series ?? []).map((one) => valuesOf(one, bins, model.names)),
+    ...gauges(model, bins),
+    unavailable: unavailableOf(operations, model.endUs),
+  };
+}
+
+function stalenessBy(operations: readonly OperationData[], bins: Bins): (number | null)[] {
+  const oldest = bins.each((): number | null => null);
+  for (const { staleUs, completeUs } of operations) {
+    if (staleUs === undefined) continue;
+    const bin = bins.of(completeUs ?? 0);
+    oldest[bin] = Math.max(oldest[bin] ?? 0, staleUs / 1_000);
+  }
+  return oldest;
+}
+
+/** By what became of them while the partition lasted, at the time at which they were asked. Null: nobody asked this side. */
+function requestsOfSide(
+  operations: readonly OperationData[],
+  side: RequestSide,
+  bins: Bins,
+): SideRequests | null {
+  const counts: SideRequests = {
+    answered: bins.zeros(),
+    refused: bins.zeros(),
+    unanswered: bins.zeros(),
+  };
+  const asked = operations.filter(({ divided }) => divided?.side === side);
+  for (const { divided, invokeUs } of asked)
+    counts[divided!.ending][bins.of(invokeUs!)]! += bins.rate;
+  return asked.length === 0 ? null : counts;
+}
+
+/** The highest value in each bin, node by node; null before the first. */
+function valuesOf(
+  { name, unit, nodes }: FigureSeries,
+  bins: Bins,
+  names: readonly string[],
+): MeasuredSeries {
+  const scale = unit === 'us' ? 1_000 : 1;
+  return {
+    name: unit === 'us' ? `${name}, ms` : unit === 'percent' ? `${name}, %` : name,
+    nodes: nodes.map(({ node, points }) => {
+      const firstBin = points.length === 0 ? bins.count : bins.of(points[0]![0]);
+      const values = findPeaks([{ node, points }], bins.us, bins.count).map((peak, bin) =>
+        bin < firstBin ? null : peak / scale,
+      );
+      return { name: names[node] ?? String(node), values };
+    }),
+  };
+}
+
+function gauges(
+  model: RunModel,
+  bins: Bins,
+): { inFlight: number[]; deciding: Metrics['deciding'] } {
+  const { rows, states, head } = model.data;
+  const inFlight = bins.zeros();
+  let flying = 0;
+  for (let row = 0, filled = -1; row <= model.count; row += 1) {
+    const bin = row < model.count ? bins.of(rows.timeUs[row]!) : bins.count;
+    while (filled < bin - 1) inFlight[(filled += 1)] = flying;
+    const kind = rows.kind[row];
+    if (kind === Kind.SEND || kind === Kind.DUPLICATE) flying += 1;
+    else if (kind === Kind.DELIVER || kind === Kind.DROP) flying -= 1;
+  }
+  const roles = head.looks.filter(({ tone }) => tone === 'lead').map(({ role }) => role);
+  const deciding = [...new Set(roles)].map((role) => ({ role, values: bins.zeros() }));
+  const roleOf = model.names.map(() => '');
+  for (let change = 0, filled = -1; change <= states.row.length; change += 1) {
+    const bin =
+      change < states.row.length ? bins.of(rows.timeUs[states.row[change]!]!) : bins.count;
+    while (filled < bin - 1) {
+      filled += 1;
+      for (const { role, values } of deciding)
+        values[filled] = roleOf.filter((own) => own === role).length;
+    }
+    if (change >= states.row.length) break;
+    const { tone, role } = head.looks[states.look[change]!]!;
+    roleOf[states.node[change]!] = tone === 'lead' ? role : '';
+  }
+  return { inFlight, deciding };
+}
+
+/** From the first request that waits while nothing succeeds, if that lasts, to the next success. */
+export function unavailableOf(
+  operations: readonly OperationData[],
+  endUs: number,
+): (readonly [number, number])[] {
+  const successes = operations
+    .filter(({ status, completeUs }) => status === 'ok' && completeUs !== null)
+    .map(({ completeUs }) => completeUs!)
+    .sort((a, b) => a - b);
+  const gaps: (readonly [number, number])[] = [];
+  const usual = usualGap(successes);
+  const asked = operations
+    .filter(({ invokeUs }) => invokeUs !== null)
+    .sort((a, b) => a.invokeUs! - b.invokeUs!);
+  let next = 0;
+  let waitsUntil = -Infinity;
+  for (let at = -1; at < successes.length; at += 1) {
+    const fromUs = successes[at] ?? 0;
+    const toUs = successes[at + 1] ?? endUs;
+    for (; next < asked.length && asked[next]!.invokeUs! <= fromUs; next += 1)
+      waitsUntil = Math.max(waitsUntil, asked[next]!.completeUs ?? Infinity);
+    const start = waitsUntil > fromUs ? fromUs : (asked[next]?.invokeUs ?? Infinity);
+    if (start >= toUs) continue;
+    if (toUs - start > usual * 8 && toUs - start > endUs / 100) gaps.push([start, toUs]);
+  }
+  return gaps;
+}
+
+function usualGap(sorted: readonly number[]): number {
+  const gaps = sorted
+    .slice(1)
+    .map((us, index) => us - sorted[index]!)
+    .sort((a, b) => a - b);
+  return gaps[Math.floor(gaps.length / 2)] ?? 0;
+}

@@ -1,0 +1,106 @@
+import * as Kind from '../../../sim/engine/event-kind.ts';
+import type { FaultData } from '../../html/report-data.ts';
+import type { FaultBegun } from '../../../sim/faults/fault.ts';
+import { definitionOf } from '../../../sim/faults/fault-kinds.ts';
+import { mayHaveTaken, type LostMessage } from '../../../sim/faults/lost-message.ts';
+import { cone, PAST, whyChain } from './causality.ts';
+import type { RunModel } from './run-model.ts';
+
+/**
+ * Guesses which fault is most closely related to a row. This is for navigation and must never be presented as a cause.
+ * Prefers the fault at which the row's chain of events starts, then faults on the node that served the client, then later
+ * faults. Returns null if no fault had an effect yet.
+ */
+export function guessRelatedFault(model: RunModel, row: number): FaultData | null {
+  const { faults } = model.data.head;
+  const first = whyChain(model, row).at(-1);
+  const cause = faults.find(({ startRow }) => startRow === first);
+  if (cause !== undefined) return takenDownBy(faults, cause);
+  const began = faults.filter(
+    ({ startRow, effect }) => startRow >= 0 && startRow <= row && effect > 0,
+  );
+  if (began.length === 0) return null;
+  const near = nodesNear(model, row);
+  const score = ({ targets, endRow, startRow }: FaultData): number => {
+    const about = targets.some((node) => near.direct.has(node))
+      ? 2
+      : targets.some((node) => near.past.has(node))
+        ? 1
+        : 0;
+    const lasts = endRow < 0 || endRow >= near.firstRow ? 1 : 0;
+    return (about * 2 + lasts) * model.count + startRow;
+  };
+  return began.reduce((best, fault) => (score(fault) > score(best) ? fault : best));
+}
+
+/** Of a crash that met a server which was down already, the one that took it down. */
+function takenDownBy(faults: readonly FaultData[], crash: FaultData): FaultData {
+  if (crash.effect > 0 || definitionOf(crash.kind).takesDown !== true) return crash;
+  const before = faults.findLast(
+    ({ kind, targets, effect, startRow, endRow }) =>
+      effect > 0 &&
+      definitionOf(kind).takesDown === true &&
+      targets.some((node) => crash.targets.includes(node)) &&
+      startRow <= crash.startRow &&
+      (endRow < 0 || endRow >= crash.startRow),
+  );
+  return before ?? crash;
+}
+
+interface Near {
+  /** The row's own node, and who spoke to it last. */
+  readonly direct: ReadonlySet<number>;
+  readonly past: ReadonlySet<number>;
+  /** Where the operation that ends at the row began; else the row. */
+  readonly firstRow: number;
+}
+
+function nodesNear(model: RunModel, row: number): Near {
+  const { kind, node, peer } = model.data.rows;
+  const operation = model.operation(model.operationOfRow[row]!);
+  const firstRow = operation === undefined ? row : operation.invokeRow;
+  const direct = new Set<number>();
+  const past = new Set<number>();
+  const actor = model.actorOf(row);
+  const isServer = (id: number): boolean => model.data.head.nodes[id]?.kind === 'server';
+  if (isServer(actor)) direct.add(actor);
+  // Whoever the client heard from last while it waited has served it.
+  for (let at = row; at >= firstRow && at >= 0 && direct.size === 0; at -= 1)
+    if (kind[at] === Kind.DELIVER && node[at] === actor && isServer(peer[at]!))
+      direct.add(peer[at]!);
+  const grade = cone(model, row);
+  for (let at = firstRow; at <= row; at += 1)
+    if (grade[at] === PAST && node[at]! >= 0) past.add(node[at]!);
+  return { direct, past, firstRow };
+}
+
+/** The fault that stopped a message: the last that began of those whose cut or rule lies between these nodes. */
+export function faultOfLoss(model: RunModel, row: number): FaultData | null {
+  const { kind, node, peer, a } = model.data.rows;
+  if (kind[row] !== Kind.DROP) return null;
+  const lost = {
+    from: node[row]!,
+    to: peer[row]!,
+    type: (model.payload(row) as { readonly type: string }).type,
+    reason: Kind.DROP_REASONS[a[row]!] ?? '',
+  };
+  const active = model.data.head.faults.filter(
+    (fault) =>
+      fault.startRow >= 0 &&
+      fault.startRow <= row &&
+      (fault.endRow < 0 || fault.endRow >= row) &&
+      stops(model, fault, lost),
+  );
+  return active.at(-1) ?? null;
+}
+
+function stops(
+  model: RunModel,
+  { kind, targets, links, startRow }: FaultData,
+  lost: LostMessage,
+): boolean {
+  if (lost.reason === 'node down')
+    return definitionOf(kind).takesDown === true && targets.includes(lost.to);
+  const { fault } = model.payload(startRow) as Pick<FaultBegun, 'fault'>;
+  return mayHaveTaken(fault.action, links, lost);
+}

@@ -1,0 +1,112 @@
+import type { RunHead } from '../../html/report-data.ts';
+import type { Store } from '../app/store.ts';
+import { headlineOf } from '../model/headline.ts';
+import { getCause } from '../model/stated-cause.ts';
+import { byId, h, replace, visible } from './dom.ts';
+
+/**
+ * What the command line prints of the run, byte for byte: the element's text is that text. Operations and events that it
+ * names are links to the picture. `difference`: what two runs differ in, which comes first then.
+ */
+export function mountStory(store: Store, difference?: string): void {
+  const element = byId('story-text');
+  let shown: unknown = null;
+  store.listen(() => {
+    // A live report replaces the run under the same index.
+    if (store.current === shown) return;
+    shown = store.current;
+    const { head } = store.current.model.data;
+    replace(element, ...head.text.flatMap((line, index) => lineNodes(store, head, line, index)));
+    mountHeadline(store, head, difference);
+  });
+}
+
+/** The sentence, and below it how it comes about: the scenario's own words. */
+function mountHeadline(store: Store, head: RunHead, difference?: string): void {
+  const { mood, sentence } = headlineOf(head);
+  const headline = byId('headline');
+  headline.className = mood;
+  headline.textContent = visible(difference ?? sentence);
+  // Below the difference of two runs, it would read as the cause of that difference.
+  const cause = difference === undefined ? getCause(head) : null;
+  byId('cause').hidden = cause === null;
+  byId('cause').textContent = visible(cause?.sentence ?? '');
+  const claim = byId('claim');
+  claim.hidden = head.claim === '';
+  replace(
+    claim,
+    visible(head.claim),
+    head.source === '' ? null : h('span', { class: 'source' }, ` Source: ${visible(head.source)}`),
+  );
+  mountMoments(store, head);
+  // Without a claim, and without a run to rely on, the text is the explanation.
+  const { outcome } = head;
+  (byId('findings') as HTMLDetailsElement).open = head.claim === '' || outcome !== 'passed';
+}
+
+/** The moments that the picture has flags for, under the same numbers. */
+function mountMoments(store: Store, { moments = [] }: RunHead): void {
+  const list = byId('moments');
+  list.hidden = moments.length === 0;
+  replace(
+    list,
+    ...moments.map(({ row, timeUs, text }) =>
+      h(
+        'li',
+        {},
+        h(
+          'button',
+          {
+            type: 'button',
+            onclick: () => {
+              store.moveTo(row, -1);
+            },
+          },
+          h('span', { class: 'time' }, `${(timeUs / 1_000_000).toFixed(3)} s`),
+          ` ${visible(text)}`,
+        ),
+      ),
+    ),
+  );
+}
+
+function lineNodes(store: Store, head: RunHead, line: string, index: number): (Node | string)[] {
+  const name = lineClass(head, line, index);
+  const parts = line.split(/((?:^|(?<=[\s(]))#\d+\b)/);
+  const children = parts.map((part) =>
+    /^#\d+$/.test(part) && Number(part.slice(1)) < head.operations.length
+      ? operationLink(store, part)
+      : part,
+  );
+  const end = index + 1 < head.text.length ? '\n' : '';
+  return [h('span', { class: name }, ...children), end];
+}
+
+function lineClass(head: RunHead, line: string, index: number): string {
+  if (/^! [A-Z]{3}/.test(line)) return 'headline bad';
+  if (index === 0 || /^[✓✗?] /.test(line)) return `headline ${headlineOf(head).mood}`;
+  if (/^ {4}#\d/.test(line)) return 'operation';
+  if (/^ {4}-/.test(line)) return 'because';
+  if (/^ {2}Reproduce /.test(line)) return 'reproduce';
+  return /^ {2}\S/.test(line) && !line.endsWith(':') ? 'sentence' : 'plain';
+}
+
+function operationLink(store: Store, text: string): HTMLElement {
+  const index = Number(text.slice(1));
+  return h(
+    'a',
+    {
+      href: `#op=${index}`,
+      class: 'operation-link',
+      onclick: (event: Event) => {
+        event.preventDefault();
+        const operation = store.current.model.operation(index);
+        if (operation === undefined) return;
+        const row = operation.completeRow >= 0 ? operation.completeRow : operation.invokeRow;
+        if (row >= 0) store.moveTo(row, index);
+        else store.set({ operation: index });
+      },
+    },
+    text,
+  );
+}

@@ -1,0 +1,73 @@
+import type { Figure } from '../../protocols/kit/protocol.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { grouped, type Style } from './format.ts';
+import { shortTime } from './measure-lines.ts';
+import { findPeaks } from './series-peaks.ts';
+
+const CELLS = 40;
+const SECOND_US = 1_000_000;
+const BARS = '▁▂▃▄▅▆▇█';
+const ASCII_BARS = '_.:-=+*#';
+
+interface Chart {
+  readonly name: string;
+  readonly unit: Figure['unit'];
+  /** Of each cell, from the start of the run to its end. */
+  readonly values: readonly number[];
+}
+
+/**
+ * How a run went from start to end, a small chart for each line. Only where users come by themselves: clients that wait for answers
+ * ask as often as they are answered.
+ */
+export function chartLines(result: RunResult, style: Style): string[] {
+  if (result.scenario.workload?.arrivals === undefined || result.virtualUs === 0) return [];
+  const charts = [...requestCharts(result), ...seriesCharts(result)].filter(({ values }) =>
+    values.some((value) => value > 0),
+  );
+  const width = Math.max(...charts.map(({ name }) => name.length));
+  return charts.map((chart) => `    ${chart.name.padEnd(width)}  ${chartText(chart, style)}`);
+}
+
+function chartText({ unit, values }: Chart, { ascii }: Style): string {
+  const bars = ascii ? ASCII_BARS : BARS;
+  const most = Math.max(...values);
+  const drawn = values.map((value) =>
+    value === 0 ? ' ' : bars[Math.min(7, Math.floor((8 * value) / most))]!,
+  );
+  const text = unit === 'us' ? shortTime(most) : grouped(Math.round(most));
+  return `${drawn.join('')}  at most ${text}`;
+}
+
+function requestCharts({ history, virtualUs }: RunResult): Chart[] {
+  const cellUs = virtualUs / CELLS;
+  const asked = new Array<number>(CELLS).fill(0);
+  const answered = new Array<number>(CELLS).fill(0);
+  const tookUs = Array.from({ length: CELLS }, (): number[] => []);
+  const cellOf = (timeUs: number): number => Math.min(CELLS - 1, Math.floor(timeUs / cellUs));
+  for (const { status, invokeTimeUs, completeTimeUs } of history.operations()) {
+    asked[cellOf(invokeTimeUs)]! += SECOND_US / cellUs;
+    if (status !== 'ok') continue;
+    answered[cellOf(completeTimeUs)]! += SECOND_US / cellUs;
+    tookUs[cellOf(invokeTimeUs)]!.push(completeTimeUs - invokeTimeUs);
+  }
+  return [
+    { name: 'asked a second', unit: 'count', values: asked },
+    { name: 'answered a second', unit: 'count', values: answered },
+    { name: '99% answered within', unit: 'us', values: tookUs.map(slowest) },
+  ];
+}
+
+/** But one of a hundred. */
+function slowest(tookUs: number[]): number {
+  tookUs.sort((a, b) => a - b);
+  return tookUs[Math.ceil(0.99 * tookUs.length) - 1] ?? 0;
+}
+
+function seriesCharts({ world, virtualUs }: RunResult): Chart[] {
+  return world.series().map(({ name, unit, nodes }) => ({
+    name,
+    unit,
+    values: findPeaks(nodes, virtualUs / CELLS, CELLS),
+  }));
+}

@@ -1,0 +1,139 @@
+import { outcomeText, requestText } from '../../history/formats/operation-text.ts';
+import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
+import type { Message } from '../../sim/engine/env.ts';
+import * as Kind from '../../sim/engine/event-kind.ts';
+import type { TraceRow } from '../../sim/engine/trace.ts';
+import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
+import { describeFaultBegun } from './describe-fault.ts';
+import { formatDuration } from './format.ts';
+import { lineText, segmentText } from './segment-text.ts';
+
+/** What a row alone does not know; every part may be missing. */
+export interface RowContext {
+  /** Payload fields in full, however long. */
+  readonly whole?: boolean;
+  /** The faults that took a lost message: `cut`. */
+  readonly lostTo?: (row: TraceRow) => string;
+  /** How a node's clock stands after a change: `5s ahead`. */
+  readonly clock?: (row: TraceRow) => string;
+}
+
+/** Marks that name what a node did; all others name what it has become. */
+const DONE: ReadonlySet<string> = new Set(
+  'acquired claimed committed decided discarded downgraded ended evicted lost prewritten released reread'.split(
+    ' ',
+  ),
+);
+
+/** What a row says, in words; two spaces before what happened inside an event. */
+export function describeRow(
+  row: TraceRow,
+  names: readonly string[],
+  context: RowContext = {},
+): string {
+  const whole = context.whole ?? false;
+  const node = names[row.node] ?? '';
+  const peer = names[row.peer] ?? '';
+  switch (row.kind) {
+    case Kind.START:
+      return `${node} starts${row.a > 1 ? ` again (incarnation ${row.a})` : ''}`;
+    case Kind.DELIVER:
+      return `${node} gets ${messageText(row.payload, whole)} from ${peer}`;
+    case Kind.SEND:
+      return `  ${node} sends ${messageText(row.payload, whole)} to ${peer}${lineText(row.payload)}`;
+    case Kind.DROP:
+      return `  lost (${Kind.DROP_REASONS[row.a] ?? '?'}${commaBefore(context.lostTo?.(row))}): ${messageText(row.payload, whole)} from ${node} to ${peer}`;
+    case Kind.DUPLICATE:
+      return `  duplicated: ${messageText(row.payload, whole)} from ${node} to ${peer}`;
+    case Kind.TIMER:
+      return `${node} timer ${String(row.payload)}`;
+    case Kind.WAKE:
+      return `${node} task ${row.a} goes on`;
+    case Kind.SYNCED:
+      return `${node} disk sync ${row.a} ${row.payload === null ? 'done' : 'FAILED'}`;
+    case Kind.CONTROL:
+      return row.payload === 'heal' ? 'all faults are healed' : String(row.payload);
+    case Kind.MARK: {
+      const { name, detail } = row.payload as { name: string; detail: Record<string, unknown> };
+      return `  ${node} ${DONE.has(name) ? 'has' : 'is'} ${name}${fieldsText(detail, whole)}`;
+    }
+    case Kind.PRINT:
+      return `  ${node} prints: ${String(row.payload)}`;
+    case Kind.FILE_CHANGE:
+      return `  ${node} files: ${String(row.payload)}`;
+    case Kind.FILE:
+    case Kind.SOCKET:
+      return `${node} goes on after ${String(row.payload)}`;
+    case Kind.TCP_TIMER:
+      return `${node} looks after a silent connection`;
+    case Kind.BUSY:
+      return `${node} was busy for ${formatDuration(row.a)}`;
+    case Kind.CRASH:
+      return `  ${node} goes down (${String(row.payload)})`;
+    case Kind.POWER_LOSS:
+      if (row.a === Kind.DISK_RESTORED) return `  ${node} has its disk of an earlier time back`;
+      return `  ${node} loses ${row.a < 0 ? 'its whole disk' : `${row.a} unsynced writes`}`;
+    case Kind.PAUSE:
+      return `  ${node} is paused`;
+    case Kind.RESUME:
+      return `  ${node} goes on (${row.a} events waited)`;
+    case Kind.CLOCK:
+      return `  ${node}'s clock changes${commaBefore(context.clock?.(row))}`;
+    case Kind.FAULT_START:
+      return `  fault begins: ${describeFaultBegun(row.payload as FaultBegun)}`;
+    case Kind.FAULT_END:
+      return `  fault ends: ${(row.payload as Fault).id}`;
+    case Kind.INVOKE:
+      return `  ${node} asks: ${operationText(row.payload as OperationRequest)}`;
+    case Kind.COMPLETE: {
+      const { operation, outcome } = row.payload as {
+        operation: OperationRequest;
+        outcome: Outcome;
+      };
+      return `  ${node} learns: ${operationText(operation)} ${learnedText(operation, outcome)}`;
+    }
+    default:
+      return Kind.KIND_NAMES[row.kind] ?? `kind ${row.kind}`;
+  }
+}
+
+/** What a client asked, as its row keeps it. */
+export function operationText({ f, key, value }: OperationRequest): string {
+  return requestText({ f, key, input: value });
+}
+
+/** What the client learned. */
+export function learnedText(
+  { f, key, value }: OperationRequest,
+  { type, value: output, error }: Outcome,
+): string {
+  return outcomeText({ f, key, input: value, status: type, output, error: error ?? null });
+}
+
+function commaBefore(text: string | undefined): string {
+  return text === undefined || text === '' ? '' : `, ${text}`;
+}
+
+/** `AppendEntries term=2 entries=[3]`. */
+function messageText(payload: unknown, whole = false): string {
+  if (payload === undefined) return 'a message';
+  const segment = whole ? null : segmentText(payload);
+  if (segment !== null) return segment;
+  const { type, ...fields } = payload as Message & Record<string, unknown>;
+  return `${type}${fieldsText(fields, whole)}`;
+}
+
+const MAX_FIELD_CHARACTERS = 40;
+
+function fieldsText(fields: Readonly<Record<string, unknown>>, whole: boolean): string {
+  const said = Object.entries(fields).filter(([, value]) => value !== undefined);
+  const parts = said.map(([name, value]) => {
+    if (whole) return `${name}=${JSON.stringify(value)}`;
+    const text =
+      Array.isArray(value) && value.some((item) => typeof item === 'object')
+        ? `[${value.length}]`
+        : JSON.stringify(value);
+    return `${name}=${text.length > MAX_FIELD_CHARACTERS ? `${text.slice(0, MAX_FIELD_CHARACTERS - 3)}...` : text}`;
+  });
+  return parts.length === 0 ? '' : ` ${parts.join(' ')}`;
+}

@@ -1,0 +1,94 @@
+import { visible } from '../../util/text/visible.ts';
+import { formatDuration } from '../../scenario/spec/units.ts';
+
+/** Characters and colours for one output stream; `NO_COLOR`, TTY and `--ascii` decide (reference: no-color.org). */
+export interface Style {
+  readonly color: boolean;
+  readonly ascii: boolean;
+  /** Columns of the terminal; without one, texts have a width of their own. */
+  readonly width?: number;
+}
+
+/** Longer lines are hard to read, however wide a terminal is. */
+const MAX_WIDTH = 140;
+/** Narrower than this, a line would hold no sentence. */
+const MIN_WIDTH = 40;
+
+/** Columns of a text for people. */
+export function textWidth({ width }: Style, usual: number): number {
+  return width === undefined ? usual : Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, width));
+}
+
+export const PLAIN: Style = { color: false, ascii: false };
+
+const CODES = { red: 31, green: 32, yellow: 33, dim: 2, bold: 1, cyan: 36 } as const;
+
+/** Colours `text`; colour never carries meaning alone. */
+export function paint(style: Style, color: keyof typeof CODES, text: string): string {
+  return style.color ? `\u001b[${CODES[color]}m${text}\u001b[0m` : text;
+}
+
+const VERDICT_SIGNS: Readonly<Record<string, readonly [sign: string, ascii: string]>> = {
+  holds: ['✓', 'ok'],
+  violated: ['✗', 'X'],
+  inconclusive: ['?', '?'],
+  vacuous: ['∅', '0'],
+  'not judged': ['–', '-'],
+};
+
+export function verdictSign(style: Style, verdict: string): string {
+  const [sign, ascii] = VERDICT_SIGNS[verdict] ?? ['!', '!'];
+  return style.ascii ? ascii : sign;
+}
+
+export { formatDuration, visible };
+
+/** At most `width` characters; what is cut off is marked. */
+export function clip(text: string, width: number, { ascii }: Pick<Style, 'ascii'>): string {
+  if (text.length <= width) return text;
+  const mark = ascii ? '...' : '…';
+  return text.slice(0, Math.max(0, width - mark.length)) + mark;
+}
+
+/** `12,345`: the same on every machine. */
+export function grouped(count: number): string {
+  return String(count).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
+}
+
+/** `1 row`, `2,000 rows`. */
+export function counted(count: number, one: string, many = `${one}s`): string {
+  return `${grouped(count)} ${count === 1 ? one : many}`;
+}
+
+/** What stands side by side, in as many lines as it takes; none of them breaks. */
+export function wrapEntries(entries: readonly string[], width: number): string[] {
+  const lines: string[] = [];
+  for (const entry of entries) {
+    const longer = lines.length === 0 ? entry : `${lines.at(-1)!}   ${entry}`;
+    if (lines.length > 0 && longer.length > width) lines.push(entry);
+    else lines.splice(-1, 1, longer);
+  }
+  return lines;
+}
+
+/** Text behind a label: broken at spaces, all lines begin below its first word. */
+export function wrapBeside(label: string, text: string, width: number): string[] {
+  const [first = '', ...rest] = wrap(text, width - label.length, '');
+  return [label + first, ...rest.map((line) => ' '.repeat(label.length) + line)].map((line) =>
+    line.trimEnd(),
+  );
+}
+
+/** Breaks text at spaces into lines of at most `width`; continuation lines get `indent`. */
+export function wrap(text: string, width: number, indent: string): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(' ')) {
+    if (line !== '' && line.length + 1 + word.length > width) {
+      lines.push(line);
+      line = indent + word;
+    } else line = line === '' ? word : `${line} ${word}`;
+  }
+  lines.push(line);
+  return lines;
+}

@@ -1,0 +1,89 @@
+import type { StoreFigureName } from '../../scenario/metrics/store-figure-table.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { formatDuration, grouped, wrap } from './format.ts';
+
+const WIDTH = 80;
+/** Fewer answers say nothing of what is usual. */
+const FEWEST_ANSWERS = 20;
+/** So many times the usual wait: longer than a slow answer. */
+const MANY_TIMES = 10;
+
+const SIDES = ['larger', 'smaller'] as const;
+
+type Values = Readonly<Partial<Record<StoreFigureName, number>>>;
+
+/**
+ * What was measured of a store, in words, a line each: only what says something. `latencies`: also how long answers took, which
+ * explains no failure.
+ */
+export function measureLines({ figures }: RunResult, latencies: boolean): string[] {
+  const values: Values = Object.fromEntries(figures.map(({ name, value }) => [name, value]));
+  const rows = [
+    ['reads that were stale', staleText(values)],
+    ['requests answered', answeredText(values)],
+    ['  partition: larger side', sideText(values, 'larger')],
+    ['  partition: smaller side', sideText(values, 'smaller')],
+    ['reads took', latencies ? latencyText(values, 'read') : ''],
+    ['writes took', latencies ? latencyText(values, 'write') : ''],
+  ].filter(([, text]) => text !== '');
+  const width = Math.max(...rows.map(([label]) => label!.length));
+  return rows.flatMap(([label, text]) =>
+    wrap(text!, WIDTH - width - 6, '').map(
+      (part, at) => `    ${(at === 0 ? label! : '').padEnd(width)}  ${part}`,
+    ),
+  );
+}
+
+/** `12 of 340, at most 410 ms old, 3 versions behind`. */
+function staleText(values: Values): string {
+  const { reads = 0, 'stale-reads': stale = 0 } = values;
+  if (stale === 0) return '';
+  const behind = values['versions-behind-max']!;
+  const versions = behind === 1 ? '1 version' : `${grouped(behind)} versions`;
+  return `${ofAll(stale, reads)}, at most ${shortTime(values['staleness-max']!)} old, ${versions} behind`;
+}
+
+/** `412 of 430; for 1.2 s nobody was served`. */
+function answeredText(values: Values): string {
+  const { requests = 0, answered = 0, 'outage-max': outageUs = 0 } = values;
+  const isDivided = SIDES.some((side) => values[`${side}-side-requests`] !== undefined);
+  if (answered === requests && !isLong(outageUs, values) && !isDivided) return '';
+  return servedText(answered, requests, outageUs, values);
+}
+
+/** The same of one side of a partition. */
+function sideText(values: Values, side: (typeof SIDES)[number]): string {
+  const asked = values[`${side}-side-requests`];
+  if (asked === undefined) return '';
+  const outageUs = values[`${side}-side-outage-max`]!;
+  return servedText(values[`${side}-side-answered`]!, asked, outageUs, values);
+}
+
+function servedText(answered: number, asked: number, outageUs: number, values: Values): string {
+  const outage = isLong(outageUs, values) ? `; for ${shortTime(outageUs)} nobody was served` : '';
+  return `${ofAll(answered, asked)}${outage}`;
+}
+
+function isLong(outageUs: number, values: Values): boolean {
+  const medians = [values['read-latency-median'] ?? 0, values['write-latency-median'] ?? 0];
+  return outageUs > MANY_TIMES * Math.max(...medians);
+}
+
+/** `median 25 ms, 99% within 469 ms`. */
+function latencyText(values: Values, kind: 'read' | 'write'): string {
+  const median = values[`${kind}-latency-median`];
+  if (median === undefined || (values.answered ?? 0) < FEWEST_ANSWERS) return '';
+  const most = values[`${kind}-latency-p99`]!;
+  return median === most
+    ? shortTime(median)
+    : `median ${shortTime(median)}, 99% within ${shortTime(most)}`;
+}
+
+const ofAll = (some: number, all: number): string => `${grouped(some)} of ${grouped(all)}`;
+
+/** Three digits are enough to compare by. */
+export function shortTime(us: number): string {
+  const unit = us >= 1_000_000 ? 10_000 : us >= 100_000 ? 1_000 : us >= 10_000 ? 100 : 10;
+  const rounded = us < 1_000 ? us : Math.round(us / unit) * unit;
+  return rounded >= 1_000_000 ? `${rounded / 1_000_000} s` : formatDuration(rounded);
+}

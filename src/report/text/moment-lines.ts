@@ -1,0 +1,18 @@
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { clip, textWidth, visible, type Style } from './format.ts';
+
+const WIDTH = 100;
+const MOST = 6;
+
+/** What a scenario is about, as it happened, a line each. `all`: none is left out. */
+export function momentLines({ world }: RunResult, style: Style, all: boolean): string[] {
+  const { moments } = world.required;
+  const shown = moments.slice(0, all ? Infinity : MOST);
+  const times = shown.map(({ timeUs }) => `${(timeUs / 1_000_000).toFixed(3)} s`);
+  const width = Math.max(0, ...times.map((time) => time.length));
+  const lines = shown.map(({ text }, at) =>
+    clip(`    ${times[at]!.padStart(width)}  ${visible(text)}`, textWidth(style, WIDTH), style),
+  );
+  const left = moments.length - shown.length;
+  return left === 0 ? lines : [...lines, `    (and ${left} more: --verbose shows them)`];
+}

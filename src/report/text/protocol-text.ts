@@ -1,0 +1,62 @@
+import { meaningOf } from '../../protocols/kit/config/config-table.ts';
+import { modelNameOf, type Figure, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
+import { figureTableOf } from '../../scenario/metrics/run-figures.ts';
+import { wrap } from './format.ts';
+
+const WIDTH = 80;
+const LABELS = 17;
+
+/** What a scenario can say of a protocol, for `list --protocols`: each config key as a file would have its preset. */
+export function protocolText(protocol: ProtocolDefinition): readonly string[] {
+  const { name, operations, marks, messageTypes, configTable, configKeys, product } = protocol;
+  const model = modelNameOf(protocol);
+  return [
+    `${name}   ${model === null ? 'judged by its invariants' : `judged as ${model}`}`,
+    ...(product === undefined
+      ? []
+      : [...labelled('stands for', product.says), ...labelled('has not', product.lacks)]),
+    ...labelled('operations', operations.join(', ')),
+    ...labelled('marks', marks.join(', ')),
+    ...labelled('message types', messageTypes.join(', ')),
+    ...labelled('config', 'key: default (what one may write)'),
+    ...(configTable === undefined
+      ? Object.entries(configKeys).flatMap(([key, meaning]) => entry(key, meaning))
+      : Object.entries(configTable).flatMap(([key, row]) =>
+          entry(`${key}: ${row.preset} (${row.type})`, meaningOf(row)),
+        )),
+    ...figureRows(protocol),
+  ];
+}
+
+/** What a run measures and `require: figures:` can bound. */
+function figureRows(protocol: ProtocolDefinition): readonly string[] {
+  const table = figureTableOf(protocol);
+  if (table.length === 0) return [];
+  return [
+    ...labelled(
+      'figures',
+      'what runs measure: `run -v` prints them, `require: figures:` bounds them',
+    ),
+    ...table.flatMap(({ name, unit, sentence }) =>
+      entry(`${name} (${figureUnit(unit)})`, sentence),
+    ),
+  ];
+}
+
+/** As people write it. */
+export function figureUnit(unit: Figure['unit']): string {
+  return unit === 'us' ? 'duration' : unit;
+}
+
+function labelled(label: string, text: string): readonly string[] {
+  return wrap(text, WIDTH - LABELS, '').map(
+    (line, at) => `${at === 0 ? `  ${label}`.padEnd(LABELS) : ' '.repeat(LABELS)}${line}`,
+  );
+}
+
+function entry(head: string, text: string): readonly string[] {
+  return [
+    ...wrap(head, WIDTH - 4, '  ').map((line) => `    ${line}`),
+    ...wrap(text, WIDTH - 8, '').map((line) => `        ${line}`),
+  ];
+}

@@ -1,0 +1,64 @@
+import { Segment } from '../../sim/tcp/segment.ts';
+import { spokenIn } from '../../sim/tcp/spoken.ts';
+
+const SIGNALS: Readonly<Record<string, string>> = {
+  'tcp-syn': 'asks for a connection',
+  'tcp-syn-ack': 'takes the connection',
+  'tcp-ack': 'has it',
+  'tcp-fin': 'has said all',
+  'tcp-rst': 'resets the connection',
+};
+const LONGEST_WORDS = 100;
+
+/** With the body where it is data. */
+function protocolWords(text: string): string | null {
+  const spoken = spokenIn(text);
+  if (spoken === null) return null;
+  return /^[{[]/.test(spoken.body) ? `${spoken.words} ${spoken.body}` : spoken.words;
+}
+
+/** A segment as a report's file keeps it: its words, made where its bytes still were. */
+interface ToldSegment {
+  readonly said: string;
+  readonly line: string | null;
+}
+
+function isTold(payload: unknown): payload is ToldSegment {
+  return typeof payload === 'object' && payload !== null && 'said' in payload && 'line' in payload;
+}
+
+/** What a report's file keeps of a payload. */
+export function toldPayload(payload: unknown): unknown {
+  if (!(payload instanceof Segment)) return payload;
+  const { type, connection, sequence, acknowledged, length, line } = payload;
+  const said = segmentText(payload)!;
+  return { type, connection, sequence, acknowledged, length, line, said };
+}
+
+/** A TCP segment in the words of what it carries; null: the payload is none. */
+export function segmentText(payload: unknown): string | null {
+  if (isTold(payload)) return payload.said;
+  if (!(payload instanceof Segment)) return null;
+  const { type, bytes, length, fromClient, fromPort, toPort } = payload;
+  const port = `:${fromClient ? toPort : fromPort}`;
+  if (length === 0) return `${type} ${port} (${SIGNALS[type] ?? 'nothing'})`;
+  const text = Buffer.from(bytes).toString();
+  const words = protocolWords(text) ?? `${length} bytes`;
+  const line = words.replaceAll(/\s+/g, ' ');
+  return `${port} ${line.length > LONGEST_WORDS ? `${line.slice(0, LONGEST_WORDS)}...` : line}`;
+}
+
+/** ` (server.js:12)`: where people's own code sent it. */
+export function lineText(payload: unknown): string {
+  const line = payload instanceof Segment || isTold(payload) ? payload.line : null;
+  return line === null ? '' : ` (${line})`;
+}
+
+/** Whether it begins a message in a protocol that is known here. */
+export function speaks(payload: unknown): boolean {
+  return (
+    payload instanceof Segment &&
+    payload.length > 0 &&
+    protocolWords(Buffer.from(payload.bytes).toString()) !== null
+  );
+}

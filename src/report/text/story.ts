@@ -1,0 +1,104 @@
+import { quorumCoreText } from '../../scenario/compile/quorum-core.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import * as Kind from '../../sim/engine/event-kind.ts';
+import type { Trace, TraceRow } from '../../sim/engine/trace.ts';
+import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
+import { describeFault, describeFaultBegun } from './describe-fault.ts';
+import { counted, grouped, textWidth, wrapBeside, type Style } from './format.ts';
+import { speaks } from './segment-text.ts';
+import { describeRow } from './describe-row.ts';
+
+const STORY_KINDS: ReadonlySet<number> = new Set([
+  Kind.MARK,
+  Kind.PRINT,
+  Kind.CRASH,
+  Kind.POWER_LOSS,
+  Kind.PAUSE,
+  Kind.RESUME,
+  Kind.FAULT_START,
+  Kind.FAULT_END,
+  Kind.INVOKE,
+  Kind.COMPLETE,
+]);
+
+/** What clients ask and learn in a row is told up to here; what is between its first and last lines is counted. */
+const MOST_IN_A_ROW = 24;
+const FIRST_AND_LAST = 3;
+
+/**
+ * What `run -v` tells: faults, changes of role, crashes and what clients asked and learned; messages left out. A service under load
+ * answers thousands of requests: between two other events only the first and the last are told.
+ */
+export function* story(
+  result: RunResult,
+  style: Style,
+  mostInARow = MOST_IN_A_ROW,
+): Generator<string> {
+  const names = [...result.scenario.servers, ...result.scenario.clients];
+  const width = style.width === undefined ? Infinity : textWidth(style, 0);
+  const healed =
+    result.core === null
+      ? 'all faults are healed'
+      : `healed: ${quorumCoreText(result.core, result.scenario.servers)}`;
+  for (const fault of result.scenario.faults)
+    yield* wrapBeside('  planned     ', describeFault(fault), width);
+  const folded = foldedRows(result.trace, mostInARow);
+  let [asked, answered] = [0, 0];
+  for (let index = 0; index < result.trace.keptRows(); index += 1) {
+    const row = result.trace.row(index);
+    if (folded.has(index)) {
+      if (row.kind === Kind.INVOKE) asked += 1;
+      else answered += 1;
+      continue;
+    }
+    if (!belongsToStory(row)) continue;
+    if (asked + answered > 0)
+      yield `         ...  clients ask ${grouped(asked)} times more, and get ${counted(answered, 'answer')}`;
+    [asked, answered] = [0, 0];
+    const time = `${(row.timeUs / 1_000_000).toFixed(3)} s`;
+    yield* wrapBeside(`  ${time.padStart(10)}  `, tell(row, names, healed), width);
+  }
+}
+
+/** Of what clients ask and learn in a long row, all but the first and the last: that is counted. */
+export function foldedRows(trace: Trace, mostInARow = MOST_IN_A_ROW): ReadonlySet<number> {
+  const folded = new Set<number>();
+  let inARow: number[] = [];
+  const end = (): void => {
+    if (inARow.length > mostInARow)
+      for (const index of inARow.slice(FIRST_AND_LAST, -FIRST_AND_LAST)) folded.add(index);
+    inARow = [];
+  };
+  for (let index = 0; index < trace.keptRows(); index += 1) {
+    const row = trace.row(index);
+    if (row.kind === Kind.INVOKE || row.kind === Kind.COMPLETE) inARow.push(index);
+    else if (belongsToStory(row)) end();
+  }
+  end();
+  return folded;
+}
+
+/** Whether a row is more than the traffic of a healthy run. */
+export function belongsToStory(row: TraceRow): boolean {
+  return STORY_KINDS.has(row.kind) || isRestart(row) || isHeal(row) || isSpoken(row);
+}
+
+/** A request or an answer of a service. */
+function isSpoken({ kind, payload }: TraceRow): boolean {
+  return kind === Kind.SEND && speaks(payload);
+}
+
+function isRestart(row: TraceRow): boolean {
+  return row.kind === Kind.START && row.a > 1;
+}
+
+function isHeal(row: TraceRow): boolean {
+  return row.kind === Kind.CONTROL && row.payload === 'heal';
+}
+
+function tell(row: TraceRow, names: readonly string[], healed: string): string {
+  if (isHeal(row)) return `--- ${healed} ---`;
+  if (row.kind === Kind.FAULT_START) return `*** ${describeFaultBegun(row.payload as FaultBegun)}`;
+  if (row.kind === Kind.FAULT_END) return `*** ${(row.payload as Fault).id} ends`;
+  return describeRow(row, names).trim();
+}

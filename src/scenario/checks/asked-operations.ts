@@ -1,0 +1,35 @@
+import { OK, type History } from '../../history/history.ts';
+import { CLIENT_CRASHED } from '../run/client-driver.ts';
+
+/** Of one operation: how often clients asked for it before the heal, and how often it was done in the end. */
+export interface AskedCount {
+  asked: number;
+  done: number;
+  /** Of those asked for: ended by the death of their own client. */
+  cut: number;
+}
+
+/**
+ * What clients asked for of their own accord, by operation: the reads of the liveness phase are left out, which every run
+ * has. A compare-and-set that found another value was done, too.
+ */
+export function askedOperations(
+  { columns, length }: History,
+  healUs: number,
+): ReadonlyMap<string, AskedCount> {
+  const counts = new Map<string, AskedCount>();
+  for (let index = 0; index < length; index += 1) {
+    if (columns.invokeTimeUs[index]! >= healUs) continue;
+    const f = columns.functions[columns.f[index]!]!;
+    let count = counts.get(f);
+    if (count === undefined) {
+      count = { asked: 0, done: 0, cut: 0 };
+      counts.set(f, count);
+    }
+    count.asked += 1;
+    const error = columns.errors[columns.error[index]!];
+    if (columns.status[index] === OK || error === 'compare') count.done += 1;
+    else if (error === CLIENT_CRASHED) count.cut += 1;
+  }
+  return counts;
+}

@@ -1,0 +1,33 @@
+import type { Exchange } from '../../services/wire/exchanges/exchange.ts';
+
+const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];
+const READ_METHODS = ['GET', 'HEAD'];
+const HEALTH_CHECK =
+  /(?:^|\/)_*(?:health(?:z|-?check)?|read(?:y|yz|iness)|live(?:z|ness)?|ping)(?:\/\w*)?$|^\/(?:status|metrics|up)\/?$|^\/grpc\.health\./i;
+const LOGIN = /\/(?:log-?in|sign[-_]?in|oauth2?\/token|auth\/token)\/?$/i;
+
+/** A gRPC call is always a POST, so its method does not say whether it writes. */
+export function isWrite({ method, grpcStatus }: Exchange): boolean {
+  return WRITE_METHODS.includes(method) && grpcStatus === undefined;
+}
+
+export function isRead({ method }: Exchange): boolean {
+  return READ_METHODS.includes(method);
+}
+
+/** Health checks and logins prepare a test. Their success does not show that anything was tested. */
+export function isPreparation(request: Exchange): boolean {
+  const path = stripQuery(request.path);
+  return HEALTH_CHECK.test(path) || LOGIN.test(path);
+}
+
+export function isSuccess(
+  { status, grpcStatus = 0 }: Exchange,
+  expected: readonly number[],
+): boolean {
+  return status !== null && grpcStatus === 0 && (status < 400 || expected.includes(status));
+}
+
+export function stripQuery(path: string): string {
+  return path.replace(/[?#].*/s, '');
+}

@@ -1,0 +1,52 @@
+import { because, fact, tell } from '../../../checker/verdict/fact.ts';
+import { propertyOf } from '../judgement.ts';
+import type { PropertyResult, RunResult } from '../../run/run-result.ts';
+import { findFinalExit, ServiceActivity, type NodeExit } from './service-activity.ts';
+import { SERVICES_RETURN } from './service-watch.ts';
+import type { World } from '../../run/world.ts';
+
+// A worker has no port that shows whether it came back. If it exits after a restart, it has either
+// failed to recover or it is a script that has finished. Only a run without faults tells which.
+
+/** Lists the services that a fault took down and that exited after their restart. */
+export function listExitsAfterRestart({ world, properties, failures }: RunResult): NodeExit[] {
+  const activity = ServiceActivity.find(world.simulation);
+  const property = properties.find(({ name }) => name === SERVICES_RETURN);
+  if (activity === null || property?.verdict !== 'holds' || property.notJudged !== undefined)
+    return [];
+  const exits = activity.listExits(activity.services);
+  return exits.filter(
+    (exit) =>
+      exit.isFinal &&
+      exit.incarnation > 1 &&
+      exits.every((other) => other === exit || other.node !== exit.node) &&
+      failures.every(({ node }) => world.simulation.nameOf(node) !== exit.node),
+  );
+}
+
+/** Returns the violation of `services-return` if one of these services survives the run without faults. */
+export function judgeExitsAfterRestart(
+  exits: readonly NodeExit[],
+  { simulation, scenario }: World,
+): PropertyResult | null {
+  if (simulation.nowUs < scenario.durationUs) return null;
+  const survivors = [...ServiceActivity.find(simulation)!.services.values()]
+    .filter((service) => findFinalExit(service) === undefined)
+    .map(({ machine }) => machine.host.name);
+  const exit = exits.find(({ node }) => survivors.includes(node));
+  if (exit === undefined) return null;
+  const { node, code, event } = exit;
+  const anomaly = fact`${node} did not come back: it exited with code ${code} after its restart`;
+  const proof = because('without faults', fact`Without faults, ${node} runs until the end.`);
+  return propertyOf(
+    SERVICES_RETURN,
+    {
+      verdict: 'violated',
+      ...tell({ ...anomaly, kind: SERVICES_RETURN }, [proof]),
+      nodes: [node],
+      event,
+      procedure: 'run without faults',
+    },
+    scenario.declared[SERVICES_RETURN],
+  );
+}

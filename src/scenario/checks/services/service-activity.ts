@@ -1,0 +1,113 @@
+import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/node-activity.ts';
+import type { Simulation } from '../../../sim/engine/simulation.ts';
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import type { Exchange } from '../../../services/wire/exchanges/exchange.ts';
+
+/** Facts about the services of a simulation that are known before it runs. */
+export interface ServiceSetup {
+  readonly hasClients: boolean;
+  /** Names of the `http({ ... })` mocks. */
+  readonly mocks: readonly string[];
+  /** Statuses of 400 and above that count as success. */
+  readonly expectedStatuses: readonly number[];
+}
+
+export type Request = Exchange & { readonly peer: number };
+
+/** The requests and connections of some nodes. */
+export interface Traffic {
+  readonly requests: readonly Request[];
+  /** Requests that are known although their connection failed. */
+  readonly unsent: readonly Request[];
+  readonly failedConnections: readonly { from: number; peer: number; port: number }[];
+  /** Connections that carried data in a protocol other than HTTP. */
+  readonly otherConnections: number;
+  readonly unknownHosts: readonly string[];
+}
+
+export interface NodeExit extends ProcessExitRecord {
+  readonly node: string;
+  /** The node is still down. */
+  readonly isFinal: boolean;
+}
+
+const runs = new WeakMap<Simulation, ServiceActivity>();
+
+/** The activity of the services and clients of one run. It is recorded with or without a monitor. */
+export class ServiceActivity {
+  readonly simulation: Simulation;
+  readonly tcp: SimulatedTcp;
+  readonly setup: ServiceSetup;
+  /** The user's own programs, by node. */
+  readonly services = new Map<number, NodeActivity>();
+  readonly clients = new Map<number, NodeActivity>();
+
+  private constructor(tcp: SimulatedTcp, setup: ServiceSetup) {
+    this.simulation = tcp.simulation;
+    this.tcp = tcp;
+    this.setup = setup;
+  }
+
+  /** Returns null for a run without services and their clients. */
+  static find(simulation: Simulation): ServiceActivity | null {
+    return runs.get(simulation) ?? null;
+  }
+
+  /** Call it before the node's process starts. */
+  static register(
+    tcp: SimulatedTcp,
+    node: NodeActivity,
+    role: 'client' | 'service',
+    setup: ServiceSetup,
+  ): void {
+    const { simulation, id } = node.machine.host;
+    const run = runs.get(simulation) ?? new ServiceActivity(tcp, setup);
+    runs.set(simulation, run);
+    (role === 'client' ? run.clients : run.services).set(id, node);
+    node.observe(role, role === 'client' || !setup.hasClients);
+  }
+
+  /** The traffic of the clients. Without clients, that of the services. */
+  collectTraffic(isIncluded: (peer: number, from: number) => boolean = () => true): Traffic {
+    const senders = [...(this.setup.hasClients ? this.clients : this.services)];
+    const connections = senders.flatMap(([from, { connections }]) =>
+      connections.filter(({ end }) => isIncluded(end.peer, from)),
+    );
+    return {
+      requests: connections.flatMap(({ end: { peer }, exchanges }) =>
+        exchanges.map((exchange) => ({ peer, ...exchange })),
+      ),
+      unsent: senders.flatMap(([from, { unsent }]) =>
+        unsent.filter(({ peer }) => isIncluded(peer, from)),
+      ),
+      failedConnections: senders.flatMap(([from, { connections }]) =>
+        connections
+          .filter(({ isOpen, end }) => !isOpen && isIncluded(end.peer, from))
+          .map(({ end }) => ({ from, peer: end.peer, port: end.route.toPort })),
+      ),
+      otherConnections: connections.filter(({ isOtherProtocol }) => isOtherProtocol).length,
+      unknownHosts: [...this.clients.values()].flatMap(({ unknownHosts }) => [...unknownHosts]),
+    };
+  }
+
+  listUnfinishedClients(): string[] {
+    return [...this.clients.values()]
+      .filter((client) => !client.hasFinished && findFinalExit(client) === undefined)
+      .map(({ machine }) => machine.host.name);
+  }
+
+  listExits(nodes: ReadonlyMap<number, NodeActivity>): NodeExit[] {
+    return [...nodes.values()].flatMap((activity) =>
+      activity.exits.map((exit) => ({
+        node: activity.machine.host.name,
+        isFinal: exit === findFinalExit(activity),
+        ...exit,
+      })),
+    );
+  }
+}
+
+/** The exit of the node's last process. Undefined if that is running or was killed. */
+export function findFinalExit({ exits, machine }: NodeActivity): ProcessExitRecord | undefined {
+  return exits.find(({ incarnation }) => incarnation === machine.host.incarnation);
+}

@@ -1,0 +1,166 @@
+import { READS } from '../../../checker/recognition/independent-keys.ts';
+import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
+import type { Judgement } from '../judgement.ts';
+import { adviseOnFailedRequests } from './request-advice.ts';
+import { isPreparation, isRead, isSuccess, isWrite, stripQuery } from '../request-kinds.ts';
+import { findFinalExit, ServiceActivity, type Request, type Traffic } from './service-activity.ts';
+import { quoteLogLine } from './service-notes.ts';
+import { countRequests, formatRequestCounts } from './service-summary.ts';
+import type { World } from '../../run/world.ts';
+
+/** One thing that a run of services has to achieve before its pass means anything. */
+export interface CoverageCheck {
+  readonly name: 'requests' | 'writes' | 'reads' | 'services';
+  /** Null: the run achieved it. */
+  readonly gap: { readonly reason: string; readonly advice: readonly string[] } | null;
+}
+
+const NOT_FOUND = [404, 410];
+
+/** Returns the checks that apply to the run, the most fundamental first. Null: it has no services. */
+export function checkServiceCoverage(world: World): CoverageCheck[] | null {
+  const activity = ServiceActivity.find(world.simulation);
+  if (activity === null) return null;
+  const toServices = collectServiceTraffic(activity);
+  if (!activity.setup.hasClients)
+    return [...checkExits(activity), ...checkRequests(world, activity, toServices)];
+  const reachesServices = hasAttempts(toServices);
+  const traffic = reachesServices ? toServices : activity.collectTraffic();
+  return [
+    ...(reachesServices ? [] : checkExits(activity)),
+    ...checkRequests(world, activity, traffic),
+    ...checkWrites(world, activity, traffic),
+    ...checkReads(world, activity, traffic),
+  ];
+}
+
+/** A client that calls `process.exit(1)` may be reporting a failed check. Null if none did. */
+export function judgeClientExits({ simulation }: World): Judgement | null {
+  const activity = ServiceActivity.find(simulation);
+  const exit = activity?.listExits(activity.clients).find(({ code }) => code !== 0);
+  if (exit === undefined) return null;
+  return {
+    verdict: 'inconclusive',
+    sentence: `${exit.node} exited with code ${exit.code}.${quoteLogLine(exit.lastLogLine)}`,
+    because: ['To report a failed check, throw an error from the client.'],
+  };
+}
+
+/** A response from a mock or a database does not show that the user's own service works. */
+function collectServiceTraffic(activity: ServiceActivity): Traffic {
+  const { services, clients, setup, simulation } = activity;
+  if (!setup.hasClients)
+    return activity.collectTraffic((peer, from) => peer !== from && services.has(peer));
+  // Any other server that speaks HTTP is a gateway in front of the services.
+  const gateways = new Set(
+    activity
+      .collectTraffic((peer) => !setup.mocks.includes(simulation.nameOf(peer)))
+      .requests.map(({ peer }) => peer),
+  );
+  return activity.collectTraffic(
+    (peer) => services.has(peer) || clients.has(peer) || gateways.has(peer),
+  );
+}
+
+function hasAttempts(traffic: Traffic): boolean {
+  const { requests, failedConnections, otherConnections, unknownHosts } = traffic;
+  return requests.length + failedConnections.length + otherConnections + unknownHosts.length > 0;
+}
+
+/** Without requests, only the exit code shows that a worker or a script did not do its job. */
+function checkExits({ services }: ServiceActivity): CoverageCheck[] {
+  const all = [...services.values()];
+  const hasFailed = (node: NodeActivity): boolean => (findFinalExit(node)?.code ?? 0) !== 0;
+  const getService = ({ machine }: NodeActivity): string => machine.host.name.replace(/\d+$/, '');
+  const dead = all.find((node) =>
+    all.every((other) => getService(other) !== getService(node) || hasFailed(other)),
+  );
+  if (dead === undefined) return [{ name: 'services', gap: null }];
+  const { name } = dead.machine.host;
+  const reason = `${name} exited with code ${findFinalExit(dead)!.code}, so it was not tested.`;
+  const advice = [`Check why ${name} exits. A service gets only the variables under its \`env\`.`];
+  return [{ name: 'services', gap: { reason, advice } }];
+}
+
+function checkRequests(world: World, activity: ServiceActivity, traffic: Traffic): CoverageCheck[] {
+  if (!hasAttempts(traffic)) return checkIdleClients(world, activity);
+  const succeeds = (request: Request): boolean =>
+    isSuccess(request, activity.setup.expectedStatuses);
+  const requests = selectTestRequests(traffic);
+  if (requests.some(succeeds) || traffic.otherConnections > 0)
+    return [{ name: 'requests', gap: null }];
+  const subject = traffic.requests.some(succeeds)
+    ? 'apart from health checks and logins, no request'
+    : 'no request';
+  const failed = { ...traffic, requests: requests.filter((one) => !traffic.unsent.includes(one)) };
+  const counts = formatRequestCounts(countRequests(failed));
+  const reason = `${subject} succeeded${counts === '' ? '' : ` (${counts})`}, so nothing was tested.`;
+  const advice = adviseOnFailedRequests(world, activity, failed);
+  return [{ name: 'requests', gap: { reason, advice } }];
+}
+
+/** Clients that finish without a request may check something else. Those that are cut off do not. */
+function checkIdleClients({ history }: World, activity: ServiceActivity): CoverageCheck[] {
+  const unfinished = activity.listUnfinishedClients().length;
+  if (unfinished === 0 || unfinished < activity.clients.size || history.length > 0) return [];
+  const reason = 'the run ended before any client sent a request, so nothing was tested.';
+  const advice = ['Increase `duration`, or shorten what the clients wait for.'];
+  return [{ name: 'requests', gap: { reason, advice } }];
+}
+
+function checkWrites(world: World, activity: ServiceActivity, traffic: Traffic): CoverageCheck[] {
+  const writes = selectTestRequests(traffic).filter(isWrite);
+  if (writes.length === 0) return [];
+  const areInterrupted =
+    writes.every((write) => write.status === null && !traffic.unsent.includes(write)) &&
+    mayBeAimedAt(world, writes.length);
+  if (areInterrupted || writes.some((write) => isSuccess(write, activity.setup.expectedStatuses)))
+    return [{ name: 'writes', gap: null }];
+  return [{ name: 'writes', gap: describeGap(world, activity, traffic, 'write', writes) }];
+}
+
+/**
+ * Whether the scenario's own faults can account for this many writes of unknown outcome. A scenario
+ * that kills a service during its only write, and then reads, tests exactly that outcome.
+ */
+export function mayBeAimedAt({ scenario, faults, drivers }: World, writes: number): boolean {
+  if (scenario.nemesis !== null) return false;
+  return writes <= faults.reports().filter(({ effect }) => effect > 0).length * drivers.length;
+}
+
+function checkReads(world: World, activity: ServiceActivity, traffic: Traffic): CoverageCheck[] {
+  const requests = selectTestRequests(traffic);
+  const reads = requests.filter(isRead);
+  if (reads.length === 0) return [];
+  // "Not found" is a result, not a failure, after a deletion or if the client records it as one.
+  const expectsAbsence =
+    requests.some((request) => request.method === 'DELETE' && isSuccess(request, [])) ||
+    READS.some((name) => (world.operations.get(name)?.ok ?? 0) > 0);
+  const expected = [...activity.setup.expectedStatuses, ...(expectsAbsence ? NOT_FOUND : [])];
+  if (reads.some((read) => isSuccess(read, expected))) return [{ name: 'reads', gap: null }];
+  return [{ name: 'reads', gap: describeGap(world, activity, traffic, 'read', reads) }];
+}
+
+function selectTestRequests({ requests, unsent }: Traffic): Request[] {
+  const all = [...requests, ...unsent];
+  const tests = all.filter((request) => !isPreparation(request));
+  return tests.length > 0 ? tests : all;
+}
+
+function describeGap(
+  world: World,
+  activity: ServiceActivity,
+  traffic: Traffic,
+  noun: 'read' | 'write',
+  requests: readonly Request[],
+): CoverageCheck['gap'] {
+  const counts = formatRequestCounts(countRequests({ requests, failedConnections: [] }));
+  const { method, path } = requests[0]!;
+  const failedConnections = traffic.failedConnections.filter(({ peer }) =>
+    requests.some((request) => request.peer === peer && request.status === null),
+  );
+  return {
+    reason: `no ${noun} succeeded (${counts}). The first was ${method} ${stripQuery(path)}.`,
+    advice: adviseOnFailedRequests(world, activity, { ...traffic, requests, failedConnections }),
+  };
+}

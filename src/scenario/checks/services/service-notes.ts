@@ -1,0 +1,97 @@
+import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
+import type { RunNote } from '../../../sim/engine/limits.ts';
+import type { RunResult } from '../../run/run-result.ts';
+import { ServiceActivity } from './service-activity.ts';
+import type { World } from '../../run/world.ts';
+
+const UNFINISHED_CLIENTS = 'unfinished-clients';
+const MAX_NAMED_CLIENTS = 8;
+const MAX_LOG_LINE_LENGTH = 200;
+
+/** The notes contain no times or counts, so that a campaign can add up equal ones. */
+export function listServiceNotes({ simulation, scenario }: World): RunNote[] {
+  const activity = ServiceActivity.find(simulation);
+  if (activity === null) return [];
+  // A run that stopped early cuts off every client.
+  const isComplete = simulation.nowUs >= scenario.durationUs;
+  return [
+    ...listExitNotes(activity),
+    ...[...activity.services.values()].flatMap((node) => listLocalhostNotes(activity, node)),
+    ...listUnknownHostNotes(activity),
+    ...(isComplete ? listUnfinishedNotes(activity) : []),
+  ];
+}
+
+function listExitNotes(activity: ServiceActivity): RunNote[] {
+  const [crash] = activity.simulation.failures;
+  // The report of `no-exceptions` says more about the first crash.
+  const exits = activity.listExits(activity.services).filter(({ event }) => event !== crash?.event);
+  const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
+  return [...lastExits.values()].map(({ node, code, isFinal, lastLogLine }) => ({
+    kind: 'service-exited',
+    message: `${node} exited with code ${code}${isFinal ? ' and was not restarted' : ''}.${quoteLogLine(lastLogLine)}`,
+  }));
+}
+
+/** A sentence with a leading space, or nothing if the service logged nothing. */
+export function quoteLogLine(line: string | null): string {
+  if (line === null) return '';
+  const isLong = line.length > MAX_LOG_LINE_LENGTH;
+  return ` Last log line: ${isLong ? `${line.slice(0, MAX_LOG_LINE_LENGTH)}...` : line}`;
+}
+
+/** A URL copied from a developer's .env file points at the service's own machine. */
+function listLocalhostNotes({ simulation, tcp }: ServiceActivity, node: NodeActivity): RunNote[] {
+  const { host } = node.machine;
+  const local = node.connections.filter(({ end }) => end.peer === host.id);
+  const reached = new Set(local.filter(({ isOpen }) => isOpen).map(({ end }) => end.route.toPort));
+  const missed = new Set(local.map(({ end }) => end.route.toPort));
+  return [...missed]
+    .filter((port) => !reached.has(port) && !node.machine.ports.includes(port))
+    .map((port) => {
+      const tried = `${host.name} tried to connect to localhost:${port}, but each service has its own localhost.`;
+      const owner = simulation.hosts
+        .map(({ id }) => tcp.machineOf(id))
+        .find(({ ports }) => ports.includes(port));
+      if (owner === undefined) {
+        const fix = 'Add the server under `services` and use its name as the host.';
+        return { kind: 'localhost-url', message: `${tried} ${fix}` };
+      }
+      const { name } = owner.host;
+      const unused = owner.acceptedConnections === 0 ? `, and nothing connected to ${name}` : '';
+      const fix = `${name} listens on that port${unused}. Use ${name}:${port} instead.`;
+      return { kind: 'localhost-url', message: `${tried} ${fix}` };
+    });
+}
+
+function listUnknownHostNotes({ clients }: ServiceActivity): RunNote[] {
+  return [...clients.values()].flatMap(({ unknownHosts }) =>
+    [...unknownHosts].map((host) => ({
+      kind: 'unknown-host',
+      message: `A client tried to reach ${host}, which is not part of the simulation.`,
+    })),
+  );
+}
+
+function listUnfinishedNotes(activity: ServiceActivity): RunNote[] {
+  const names = activity.listUnfinishedClients();
+  if (names.length === 0) return [];
+  const more = names.length - MAX_NAMED_CLIENTS;
+  const clients =
+    names.slice(0, MAX_NAMED_CLIENTS).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  return [createUnfinishedNote(clients)];
+}
+
+function createUnfinishedNote(clients: string): RunNote {
+  const message = `${clients} did not finish. If a check was still to come, increase \`duration\`.`;
+  return { kind: UNFINISHED_CLIENTS, message };
+}
+
+/** A run's notes with one note for each unfinished client, because their set differs by seed. */
+export function listNotesForSum({ notes, world }: RunResult): RunNote[] {
+  return notes.flatMap((note) =>
+    note.kind === UNFINISHED_CLIENTS
+      ? ServiceActivity.find(world.simulation)!.listUnfinishedClients().map(createUnfinishedNote)
+      : [note],
+  );
+}

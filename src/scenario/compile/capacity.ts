@@ -1,0 +1,100 @@
+import { suggest } from '../../util/nearest.ts';
+import { isWordOf, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
+import type { Capacity, ServiceTime } from '../../sim/capacity/capacity.ts';
+import type { CapacityEntry, ServiceEntry, StationEntry } from '../spec/capacity-schema.ts';
+import { compileLatency } from './network.ts';
+import type { Problems } from '../spec/problems.ts';
+import type { Path } from '../spec/source-map.ts';
+import { parseDurationUs } from '../spec/units.ts';
+
+/** The `capacity:` section, by node: of all servers, and of the nodes that it names. */
+export function compileCapacity(
+  { nodes: named = {}, ...common }: CapacityEntry,
+  {
+    servers,
+    clients,
+  }: { readonly servers: readonly string[]; readonly clients: readonly string[] },
+  protocol: ProtocolDefinition,
+  problems: Problems,
+): Readonly<Record<string, Capacity>> {
+  const known = [...servers, ...clients];
+  const compiler = new StationCompiler(protocol, problems);
+  const shared = compiler.station(common, ['capacity']);
+  const isForServers = common.service !== undefined || common.messages !== undefined;
+  const [first] = Object.keys(common);
+  if (first !== undefined && !isForServers && Object.keys(named).length === 0)
+    problems.add(
+      ['capacity'],
+      'messages take no time, so that nothing ever waits',
+      'add how long one takes: `service: 1ms`',
+      first,
+    );
+  const capacities = new Map<string, Capacity>();
+  if (isForServers) for (const name of servers) capacities.set(name, { service: null, ...shared });
+  for (const [name, own] of Object.entries(named)) {
+    if (!known.includes(name))
+      problems.add(
+        ['capacity', 'nodes'],
+        `no node is called "${name}"`,
+        suggest(name, known),
+        name,
+      );
+    if (own === 'none') capacities.delete(name);
+    else {
+      const station = compiler.station(own, ['capacity', 'nodes', name]);
+      capacities.set(name, { service: null, ...shared, ...station });
+    }
+  }
+  return Object.fromEntries(capacities);
+}
+
+class StationCompiler {
+  readonly #protocol: ProtocolDefinition;
+  readonly #problems: Problems;
+
+  constructor(protocol: ProtocolDefinition, problems: Problems) {
+    this.#protocol = protocol;
+    this.#problems = problems;
+  }
+
+  /** What is said of a station, and nothing else. */
+  station(entry: StationEntry, path: Path): Partial<Capacity> {
+    const { service, messages, maxWait, ...same } = entry;
+    return {
+      ...(same as Partial<Capacity>),
+      ...(service === undefined ? {} : { service: this.#service(service, [...path, 'service']) }),
+      ...(messages === undefined
+        ? {}
+        : { messages: this.#messages(messages, [...path, 'messages']) }),
+      ...(maxWait === undefined ? {} : { maxWaitUs: parseDurationUs(maxWait) }),
+    };
+  }
+
+  #messages(
+    entries: Readonly<Record<string, ServiceEntry>>,
+    path: Path,
+  ): NonNullable<Capacity['messages']> {
+    const { name, messageTypes } = this.#protocol;
+    return Object.fromEntries(
+      Object.entries(entries).map(([type, time]) => {
+        if (!isWordOf(messageTypes, type))
+          this.#problems.add(
+            path,
+            `${name} knows no message "${type}"`,
+            suggest(type, messageTypes),
+            type,
+          );
+        return [type, this.#service(time, [...path, type])];
+      }),
+    );
+  }
+
+  #service(entry: ServiceEntry, path: Path): ServiceTime | null {
+    if (entry === 'none') return null;
+    if (typeof entry === 'object' && 'list' in entry)
+      return { kind: 'list', us: entry.list.map(parseDurationUs) };
+    return compileLatency(entry, (message) => {
+      this.#problems.add(path, message, 'write the smaller one first');
+    });
+  }
+}

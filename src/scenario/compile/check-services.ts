@@ -1,0 +1,94 @@
+import { checkKeys, describeValue, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
+import type { ClientFile, Service, ServiceOptions } from '../spec/services.ts';
+
+/** The size of the largest scenario. */
+export const MAX_SERVERS = 64;
+export const MAX_CLIENTS = 512;
+
+export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions> = {
+  services: true,
+  nodes: true,
+  client: true,
+  clients: true,
+  expectedStatuses: true,
+};
+const SERVICE_KEYS: KeySet<Service> = { entry: true, replicas: true, env: true, argv: true };
+const CLIENT_FILE_KEYS: KeySet<ClientFile> = { entry: true, count: true };
+
+/**
+ * Rejects services and clients that would otherwise be ignored, in whole or in part.
+ * @throws TypeError
+ */
+export function checkServices({
+  services = {},
+  nodes = {},
+  client,
+  clients,
+}: ServiceOptions): void {
+  for (const [name, source] of Object.entries(services)) {
+    if (Object.hasOwn(nodes, name))
+      throw new TypeError(`"${name}" is in both services and nodes: rename one of them`);
+    if (typeof source !== 'function' && !Array.isArray(source))
+      checkService(`services.${name}`, source as Service);
+  }
+  if (typeof clients === 'number') {
+    checkCount('clients', clients, 0);
+    if (client === undefined && clients > 0)
+      throw new TypeError(
+        `clients: ${clients} clients have nothing to run: add a \`client\` function, or write clients: { entry, count }`,
+      );
+  } else if (clients !== undefined && !Array.isArray(clients)) {
+    checkKeys('clients', clients, CLIENT_FILE_KEYS);
+    const { entry, count = 1 } = clients as ClientFile;
+    checkEntry('clients', entry);
+    checkCount('clients.count', count, 0);
+    if (client !== undefined)
+      throw new TypeError(
+        '`client` and `clients.entry` both define the clients: remove one of them',
+      );
+  }
+}
+
+/**
+ * Rejects a simulation that is too large for a scenario, before its nodes are created.
+ * @throws RangeError
+ */
+export function checkSize({ services = {}, clients }: ServiceOptions): void {
+  const count = typeof clients === 'object' && 'entry' in clients ? clients.count : clients;
+  if (typeof count === 'number' && count > MAX_CLIENTS)
+    throw new RangeError(`clients: expected at most ${MAX_CLIENTS} clients, got ${count}`);
+  for (const [name, source] of Object.entries(services))
+    if ('replicas' in source && source.replicas > MAX_SERVERS)
+      throw new RangeError(
+        `services.${name}.replicas: expected at most ${MAX_SERVERS} replicas, got ${source.replicas}`,
+      );
+}
+
+function checkService(where: string, service: Service): void {
+  checkKeys(where, service, SERVICE_KEYS);
+  const { entry, replicas = 1, env = {}, argv = [] } = service;
+  checkEntry(where, entry);
+  checkCount(`${where}.replicas`, replicas, 1);
+  if (!Array.isArray(argv))
+    throw new TypeError(`${where}.argv: expected an array of strings, got ${describeValue(argv)}`);
+  const [unsupported] = findUnsupportedVariables(env);
+  if (unsupported !== undefined)
+    throw new TypeError(
+      `${where}.env.${unsupported.variable}: ${unsupported.message}. ${unsupported.fix}`,
+    );
+}
+
+function checkEntry(where: string, entry: unknown): void {
+  if (typeof entry !== 'string' && !(entry instanceof URL))
+    throw new TypeError(
+      `${where}.entry: expected a path or a file URL, got ${describeValue(entry)}`,
+    );
+}
+
+function checkCount(where: string, count: number, min: number): void {
+  if (!Number.isInteger(count) || count < min)
+    throw new TypeError(
+      `${where}: expected a whole number of ${min} or more, got ${describeValue(count)}`,
+    );
+}

@@ -1,0 +1,47 @@
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import { RandomStream } from '../../sim/engine/random.ts';
+import type { Fault } from '../../sim/faults/fault.ts';
+import { NEMESIS_KINDS, type NemesisKind } from '../../sim/faults/nemesis-profile.ts';
+import { drawSchedule } from '../../sim/faults/nemesis.ts';
+import { findMissingTopology } from '../../sim/faults/required-topology.ts';
+import type { Scenario } from '../scenario.ts';
+
+/** The scenario's own faults, and those that its nemesis draws from the seed. */
+export function withDrawnFaults(scenario: Scenario, simulation: Simulation): readonly Fault[] {
+  const { faults: given, nemesis, durationUs } = scenario;
+  if (nemesis === null) return given;
+  // Not one of the run's streams: a run given this very schedule must have the same hash as the run that drew it.
+  const stream = new RandomStream(simulation.streams.seed, 'faults/nemesis/schedule');
+  const { profile, fromUs, untilUs = Infinity } = nemesis;
+  const omitted = omitImpossibleKinds(scenario, nemesis, simulation);
+  const drawn = drawSchedule(profile, fromUs, Math.min(untilUs, durationUs), stream, omitted);
+  if (given.length === 0) return drawn;
+  const taken = new Set(given.map((fault) => fault.id));
+  return [
+    ...given,
+    ...drawn.map((fault) => (taken.has(fault.id) ? { ...fault, id: `drawn-${fault.id}` } : fault)),
+  ];
+}
+
+/** Returns the kinds to leave out because they cannot act on the topology, and notes those that the user will miss. */
+function omitImpossibleKinds(
+  { servers, clients, protocol, config }: Scenario,
+  { profile, hasOwnWeights }: NonNullable<Scenario['nemesis']>,
+  { limits }: Simulation,
+): readonly NemesisKind[] {
+  const linked = servers.length + (protocol.asksItself === true ? clients.length : 0);
+  const isIndependent = protocol.hasIndependentServers?.(config) ?? false;
+  const size = { servers: servers.length, linked, isIndependent };
+  const kinds = NEMESIS_KINDS.filter((kind) => (profile.weights[kind] ?? 0) > 0);
+  const impossible = kinds.filter((kind) => findMissingTopology(kind, size) !== null);
+  const hasNoOther = impossible.length === kinds.length;
+  if (impossible.length > 0 && (hasNoOther || hasOwnWeights === true)) {
+    const needs = impossible.map((kind) => `${kind} needs ${findMissingTopology(kind, size)!}`);
+    limits.note({
+      kind: 'fault-cannot-act',
+      message: `${hasNoOther ? 'No fault of the nemesis can act on this topology' : 'Faults that cannot act on the topology were not drawn'}: ${needs.join(', ')}.`,
+    });
+  }
+  // An empty schedule would meet every coverage goal, although no fault was tested.
+  return hasNoOther ? [] : impossible;
+}

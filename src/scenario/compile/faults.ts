@@ -1,0 +1,103 @@
+import type { Fault, FaultAction, FaultEnd } from '../../sim/faults/fault.ts';
+import { definitionOf } from '../../sim/faults/fault-kinds.ts';
+import type { MomentCompiler } from './moment.ts';
+import { readValue } from '../spec/read-values.ts';
+import type { Names } from '../spec/names.ts';
+import type { Problems } from '../spec/problems.ts';
+import type { FaultEntry } from '../spec/schema.ts';
+import type { Path } from '../spec/source-map.ts';
+import { parseDurationUs } from '../spec/units.ts';
+
+const COMMON_KEYS = new Set(['id', 'at', 'when', 'after', 'for', 'until', 'kind', 'mayMiss']);
+
+/** Turns the `faults:` section into data, reporting what cannot be. */
+export class FaultCompiler {
+  readonly #names: Names;
+  readonly #problems: Problems;
+  readonly #moments: MomentCompiler;
+
+  constructor(names: Names, problems: Problems, moments: MomentCompiler) {
+    this.#names = names;
+    this.#problems = problems;
+    this.#moments = moments;
+  }
+
+  fault(entry: FaultEntry, path: Path): Fault {
+    this.#checkKeys(entry, path);
+    if (entry.for !== undefined && entry.until !== undefined)
+      this.#problems.add(path, 'has both `for` and `until`', 'keep one of them', 'until');
+    const start = this.#moments.moment(entry, path, entry.id);
+    let end: FaultEnd = null;
+    if (entry.for !== undefined) end = { forUs: parseDurationUs(entry.for) };
+    else if (typeof entry.until === 'string')
+      end = { until: { atUs: parseDurationUs(entry.until) } };
+    else if (entry.until !== undefined)
+      end = { until: this.#moments.moment(entry.until, [...path, 'until'], entry.id) };
+    const fault = { id: entry.id, start, end, action: this.#action(entry, path) };
+    this.#checkLength(fault, path);
+    return fault;
+  }
+
+  #checkLength({ start, end, action }: Fault, path: Path): void {
+    if (end === null) return;
+    if ('forUs' in end) {
+      if (end.forUs === 0 && definitionOf(action.kind).atOnce !== true)
+        this.#problems.add(path, 'lasts no time, so it can do nothing', 'give it a length', 'for');
+    } else if ('atUs' in end.until && 'atUs' in start && end.until.atUs <= start.atUs)
+      this.#problems.add(
+        path,
+        'ends before it begins',
+        'write a later time; to give a length, use `for`',
+        'until',
+      );
+  }
+
+  #checkKeys(entry: FaultEntry, path: Path): void {
+    const { keys, oneOf, leastServers = 1 } = definitionOf(entry.kind);
+    const allowed = Object.keys(keys);
+    for (const key of Object.keys(entry))
+      if (!COMMON_KEYS.has(key) && !allowed.includes(key))
+        this.#problems.add(
+          path,
+          `a ${entry.kind} fault has no key "${key}"`,
+          allowed.length === 0 ? 'remove it' : `it takes: ${allowed.join(', ')}`,
+          key,
+        );
+    for (const [name, { fallback }] of Object.entries(keys))
+      if (fallback === undefined && !(name in entry))
+        this.#problems.add(path, `a ${entry.kind} fault needs "${name}"`, 'add this key', 'kind');
+    const { linked } = this.#names;
+    // One that may miss can be there for nothing: a nemesis draws such ones, and what it drew can be written out.
+    if (linked.length < leastServers && entry.mayMiss !== true)
+      this.#problems.add(
+        path,
+        `a ${entry.kind} partition needs at least ${leastServers} servers, and there are ${linked.length}`,
+        'raise topology.servers or choose another kind',
+        'kind',
+      );
+    if (oneOf !== undefined && !oneOf.some((key) => key in entry))
+      this.#problems.add(
+        path,
+        `a ${entry.kind} fault that does nothing`,
+        `add one of ${oneOf.join(', ')}`,
+        'kind',
+      );
+  }
+
+  /** Without a key that it needs, the action is never used: {@link #checkKeys} has reported it. */
+  #action(entry: FaultEntry, path: Path): FaultAction {
+    const beginsUs = entry.at === undefined ? this.#names.endUs : parseDurationUs(entry.at);
+    const written = entry as Readonly<Record<string, unknown>>;
+    const fields = Object.entries(definitionOf(entry.kind).keys).map(([name, key]) => {
+      const place = {
+        path: [...path, name],
+        names: this.#names,
+        problems: this.#problems,
+        beginsUs,
+      };
+      const value = written[name];
+      return [key.field, value === undefined ? key.fallback : readValue(key, value, place)];
+    });
+    return { kind: entry.kind, ...Object.fromEntries(fields) } as FaultAction;
+  }
+}

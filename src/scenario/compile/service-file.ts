@@ -1,0 +1,244 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, relative, resolve } from 'node:path';
+
+import { suggest } from '../../util/nearest.ts';
+import { SERVERS } from '../../services/servers/catalogue.ts';
+import { ROUTE } from '../../services/servers/http/routes.ts';
+import { MAX_SERVERS } from './check-services.ts';
+import { checkTranslated } from './compile.ts';
+import { simulation, type OwnSimulation } from '../spec/own-simulation.ts';
+import { OWN_WORDS, Problems } from '../spec/problems.ts';
+import { keysAt } from '../spec/schema-keys.ts';
+import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
+import { serverNamed, takenByClient, type Service } from '../spec/services.ts';
+import {
+  serviceSchema,
+  serviceSchemaWithFaultList,
+  type ServiceEntry,
+  type ServiceFile,
+} from '../spec/service-schema.ts';
+import { YamlSource, type Path } from '../spec/source-map.ts';
+import type { NodeBuilder } from './node-source.ts';
+
+const CLIENT_DECIDES = 'what is asked, and how often, is for the file under `clients` to say';
+
+/** What a file with services says in place of keys that scenario files have otherwise. */
+const INSTEAD: Readonly<Record<string, string>> = {
+  protocol: 'remove it: `services` says what runs',
+  topology: 'remove it: `services` and `clients` say who takes part',
+  config: 'write what a service is told into its `env` or `argv`',
+  capacity:
+    'let the service wait for as long as its work takes, or put a `gateway` with `atATime` before it',
+  workload: CLIENT_DECIDES,
+  script: CLIENT_DECIDES,
+  nemesis: 'write its value under `faults`',
+};
+
+/**
+ * A scenario file with services as what {@link simulation} makes. Its paths are relative to the file. `hasLines`: whether the file has this
+ * text as it is.
+ * @throws ScenarioError listing everything that is wrong, each with line and column.
+ */
+export function simulationOfFile(text: string, file: string, hasLines = true): OwnSimulation {
+  const source = new YamlSource(text, file);
+  const problems = new Problems(file, source, { hasLines });
+  const hasFaultList = isMapping(source.value) && Array.isArray(source.value['faults']);
+  const parsed = (hasFaultList ? serviceSchemaWithFaultList : serviceSchema).safeParse(
+    source.value,
+    OWN_WORDS,
+  );
+  if (!parsed.success) {
+    problems.addSchemaIssues(parsed.error.issues, (path) => keysAt(path, serviceSchema), INSTEAD);
+    problems.throwIfAny();
+    throw parsed.error;
+  }
+  const {
+    services,
+    clients,
+    faults,
+    model: named,
+    promises,
+    expectedStatuses,
+    ...said
+  } = parsed.data;
+  const { name, title, duration, liveness, network, disk, ties, seed, ...others } = said;
+  const reader = new ServiceReader(dirname(resolve(file)), problems);
+  const written = {
+    services: reader.services(services),
+    ...(clients === undefined
+      ? {}
+      : { clients: { ...clients, entry: reader.file(clients.entry, ['clients', 'entry']) } }),
+  };
+  const nodeCount = Object.values(services).reduce((sum, entry) => sum + countNodes(entry), 0);
+  if (nodeCount === 0 || nodeCount > MAX_SERVERS)
+    problems.add(
+      ['services'],
+      `expected 1 to ${MAX_SERVERS} services, counting each replica and member (got ${nodeCount})`,
+      nodeCount === 0 ? 'add one: api: { entry: ./server.js }' : 'lower `replicas` or `members`',
+    );
+  const taken =
+    clients === undefined ? undefined : takenByClient(Object.keys(services), clients.count ?? 1);
+  if (taken !== undefined)
+    problems.add(
+      ['services', taken],
+      `"${taken}" is the name of a client`,
+      'give the service another name',
+    );
+  problems.throwIfAny();
+  const model = named === 'none' ? null : named;
+  const known = { title, duration, liveness, network, disk, ties, seed, faults, model, promises };
+  const made = simulation({
+    name,
+    ...written,
+    ...withoutUndefined({ ...known, expectedStatuses }),
+  });
+  const protocol = { ...made.protocol, name: protocolNameOf(name, file) };
+  const scenario = {
+    ...made.scenario,
+    ...withoutUndefined(others),
+    protocol: protocol.name,
+  };
+  const untold = new Problems(file, source, { writtenAt, hasLines });
+  checkTranslated(scenario, protocol, untold);
+  untold.throwIfAny();
+  return { protocol, scenario };
+}
+
+function countNodes(entry: ServiceEntry): number {
+  if (typeof entry === 'string') return 1;
+  if (isProgram(entry)) return entry.replicas ?? 1;
+  const [{ members }] = Object.values(entry) as [{ readonly members?: unknown }];
+  return typeof members === 'number' ? members : 1;
+}
+
+/** Where the file says what stands at a path of the scenario that it is translated to. */
+function writtenAt([first, ...rest]: Path): Path {
+  if (first === 'nemesis') return ['faults', ...rest];
+  if (first === 'topology') return [rest[0] === 'clients' ? 'clients' : 'services'];
+  return first === undefined ? [] : [first, ...rest];
+}
+
+/** Of `shop.yaml` with some keys changed, as a file of its own: `shop-4bc32617`. */
+const CHANGED = /^(.+)-[\da-f]{8}\.ya?ml$/i;
+
+/** A changed copy is called as its scenario, but its protocol as the copy: a command may load both. */
+function protocolNameOf(name: string, file: string): string {
+  const copy = basename(file);
+  return CHANGED.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/i, '') : name;
+}
+
+/** A file with services as it has to be written in another folder: it finds there by their paths the same files. */
+export function movedServices(
+  document: Readonly<Record<string, unknown>>,
+  from: string,
+  to: string,
+): Record<string, unknown> {
+  const moved = (path: unknown): unknown =>
+    typeof path === 'string' && path !== '' ? relative(to, resolve(from, path)) : path;
+  const movedEntry = (written: unknown): unknown =>
+    isMapping(written) && 'entry' in written
+      ? { ...written, entry: moved(written['entry']) }
+      : written;
+  const movedServer = (written: unknown): unknown =>
+    !isMapping(written) || 'entry' in written
+      ? movedEntry(written)
+      : mapValues(written, (options, name) =>
+          isMapping(options)
+            ? mapValues(options, (value, key) => (isFile(name, key, value) ? moved(value) : value))
+            : options,
+        );
+  const { services, clients } = document;
+  return {
+    ...document,
+    ...(isMapping(services) ? { services: mapValues(services, movedServer) } : {}),
+    ...(clients === undefined ? {} : { clients: movedEntry(clients) }),
+  };
+}
+
+function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function mapValues(
+  values: Readonly<Record<string, unknown>>,
+  change: (value: unknown, key: string) => unknown,
+): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(values).map(([key, value]) => [key, change(value, key)] as const),
+  );
+}
+
+/** Whether an option of a server is the path of a file: SQL may also stand there itself. */
+function isFile(server: string, option: string, value: unknown): boolean {
+  return SERVERS[server]?.options[option] === 'sql' && /^\S+\.sql$/i.test(String(value));
+}
+
+function withoutUndefined<Values extends object>(values: Values): object {
+  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
+}
+
+/** What stands under `services`, with everything that cannot be. */
+class ServiceReader {
+  readonly #folder: string;
+  readonly #problems: Problems;
+
+  constructor(folder: string, problems: Problems) {
+    this.#folder = folder;
+    this.#problems = problems;
+  }
+
+  services(written: ServiceFile['services']): Record<string, Service | NodeBuilder> {
+    const read = Object.entries(written).map(
+      ([name, entry]) => [name, this.#service(entry, ['services', name])] as const,
+    );
+    return Object.fromEntries(read);
+  }
+
+  #service(written: ServiceEntry, path: Path): Service | NodeBuilder {
+    if (typeof written === 'string') return serverNamed(written, {});
+    if (isProgram(written)) {
+      const { entry, replicas, env = {}, argv } = written;
+      for (const { variable, message, fix } of findUnsupportedVariables(env))
+        this.#problems.add([...path, 'env'], message, fix, variable);
+      const texts = Object.entries(env).map(([key, value]) => [key, String(value)] as const);
+      return {
+        entry: this.file(entry, [...path, 'entry']),
+        env: Object.fromEntries(texts),
+        ...withoutUndefined({ replicas, argv }),
+      };
+    }
+    const [[name, options]] = Object.entries(written) as [[string, Record<string, unknown>]];
+    const known = Object.keys(SERVERS[name]!.options);
+    for (const key of Object.keys(options))
+      if (!known.includes(key) && !ROUTE.test(key))
+        this.#problems.add(
+          [...path, name],
+          `"${key}" is no option, and no route`,
+          `${suggest(key, known)}; a route is written as 'GET /users/:id'`,
+          key,
+        );
+    return serverNamed(name, this.#withFiles(name, options, path));
+  }
+
+  /** What stands in a file beside the scenario is found there. */
+  #withFiles(name: string, options: Readonly<Record<string, unknown>>, path: Path): object {
+    return mapValues(options, (value, key) =>
+      isFile(name, key, value) ? this.file(String(value), [...path, name, key]) : value,
+    );
+  }
+
+  file(entry: string, path: Path): string {
+    const file = resolve(this.#folder, entry);
+    if (!existsSync(file))
+      this.#problems.add(
+        path,
+        `there is no file ${file}`,
+        'write its path relative to this scenario file',
+      );
+    return file;
+  }
+}
+
+function isProgram(written: object): written is Extract<ServiceEntry, { readonly entry: string }> {
+  return 'entry' in written;
+}

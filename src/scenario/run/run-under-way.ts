@@ -1,0 +1,120 @@
+import { EndlessEventError } from '../../sim/engine/endless-event.ts';
+import { AmbientAccessError } from '../../sim/guard/guard.ts';
+import type { Trace } from '../../sim/engine/trace.ts';
+import { applyLimits } from '../checks/judge-limits.ts';
+import { judgeRun } from '../checks/judge.ts';
+import { LivenessPhase } from '../checks/liveness.ts';
+import { MeasuredRun } from '../metrics/run-figures.ts';
+import type { RunResult } from './run-result.ts';
+import type { RunOptions } from './run.ts';
+import type { Scenario } from '../scenario.ts';
+import { World } from './world.ts';
+
+/** One run of a scenario that can be carried on piece by piece. */
+export class RunUnderWay {
+  readonly #scenario: Scenario;
+  readonly #options: RunOptions;
+  readonly #world: World;
+  readonly #liveness: LivenessPhase | null;
+  readonly #maxEvents: number;
+  readonly #startMs = performance.now();
+
+  constructor(scenario: Scenario, options: RunOptions) {
+    this.#scenario = scenario;
+    this.#options = options;
+    const world = new World(scenario, {
+      seed: options.seed,
+      trace: options.trace ?? 'off',
+      invariants: options.invariants ?? true,
+      schedule: options.schedule ?? null,
+      freeze: options.freeze ?? false,
+      stopAtViolation: options.stopAtViolation ?? false,
+      verdictsOnly: options.verdictsOnly ?? false,
+    });
+    this.#world = world;
+    world.simulation.watchdog = scenario.protocol.watchdog?.() ?? null;
+    options.prepare?.(world);
+    this.#maxEvents = Math.min(scenario.maxEvents, options.untilEvent ?? Infinity);
+    this.#liveness =
+      scenario.livenessUs === null
+        ? null
+        : new LivenessPhase(world, scenario.livenessUs, scenario.idleUs);
+    world.simulation.control(scenario.durationUs, 'heal', () => {
+      this.#heal();
+    });
+  }
+
+  #heal(): void {
+    const world = this.#world;
+    if (!world.required.idle) world.noteStates();
+    world.heal();
+    world.stopWorkload();
+    if (this.#liveness === null) world.simulation.stop();
+    else this.#liveness.begin();
+  }
+
+  get world(): World {
+    return this.#world;
+  }
+
+  get trace(): Trace {
+    return this.#world.simulation.trace;
+  }
+
+  /** Goes on until this many events in all; true when the run has ended. */
+  advance(events: number): boolean {
+    const { simulation } = this.#world;
+    const maxEvents = Math.min(this.#maxEvents, events);
+    try {
+      simulation.run({ maxEvents });
+    } catch (error) {
+      throw located(error, this.#world, this.#options.seed);
+    }
+    return (
+      simulation.stopped ||
+      simulation.queue.size === 0 ||
+      simulation.trace.events >= this.#maxEvents
+    );
+  }
+
+  finish(): RunResult {
+    const world = this.#world;
+    const { simulation } = world;
+    const simulatedMs = performance.now();
+    world.end();
+    const ended = world.ended();
+    const truncated = simulation.trace.events >= this.#maxEvents;
+    const properties = judgeRun(world, ended.history, this.#liveness, truncated);
+    return Object.assign(new MeasuredRun(world, ended.history), {
+      scenario: this.#scenario,
+      seed: this.#options.seed,
+      ...ended,
+      checkpoints: simulation.trace.checkpoints(),
+      schedule: world.schedule,
+      core: world.core,
+      properties,
+      ...applyLimits(simulation.limits, ended, properties),
+      operations: world.operations,
+      messages: {
+        sent: world.network.sent,
+        delivered: world.network.delivered,
+        lost: world.network.lost,
+      },
+      world,
+      timings: {
+        simulateMs: simulatedMs - this.#startMs,
+        checkMs: performance.now() - simulatedMs,
+      },
+    });
+  }
+}
+
+/** Ambient access and an event without an end leave a run without a result: the message says where in which run. */
+function located(error: unknown, { scenario, simulation }: World, seed: string): unknown {
+  if (!(error instanceof AmbientAccessError || error instanceof EndlessEventError)) return error;
+  // Its text is made when it is first read, and has to be that of the old message.
+  const { message, stack = '' } = error;
+  error.message = `${message} Seen in ${scenario.name}, seed ${seed}, at event ${simulation.trace.events}.`;
+  error.stack = stack.replace(message, () => error.message);
+  return error;
+}

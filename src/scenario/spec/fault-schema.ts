@@ -1,0 +1,61 @@
+import type { z } from 'zod';
+
+import {
+  FAULT_DEFINITIONS,
+  type FAULT_KINDS,
+  type FaultKind,
+} from '../../sim/faults/fault-kinds.ts';
+import type { KeyValues } from '../../sim/faults/fault-keys.ts';
+import * as values from './schema-values.ts';
+
+/** How a scenario file writes what a key of a fault may hold. Keys of one name are written alike, whatever their kind. */
+const WRITTEN = {
+  target: values.target,
+  node: values.target,
+  'earlier time': values.target,
+  groups: values.groups,
+  links: values.links,
+  duration: values.duration,
+  change: values.signedDuration,
+  times: values.times,
+  chance: values.percent,
+  ppm: values.ppm,
+  latency: values.latency,
+  'message type': values.word,
+  'message types': values.words,
+  count: values.count,
+  factor: values.factor,
+  text: values.word,
+} satisfies Readonly<Record<keyof KeyValues, z.ZodType>>;
+
+/** What the file then has. */
+export type WrittenValues = { readonly [Type in keyof KeyValues]: z.infer<(typeof WRITTEN)[Type]> };
+
+type Kinds = typeof FAULT_KINDS;
+type KeyName = { [Kind in FaultKind]: keyof Kinds[Kind]['keys'] }[FaultKind];
+/** What a key of this name holds in the kinds that take it. */
+type TypeOf<Name> = {
+  [Kind in FaultKind]: Name extends keyof Kinds[Kind]['keys']
+    ? Extract<Kinds[Kind]['keys'][Name], { readonly type: unknown }>['type']
+    : never;
+}[FaultKind];
+type KeyShape = { [Name in KeyName]: z.ZodOptional<(typeof WRITTEN)[TypeOf<Name>]> };
+
+/** The keys of all kinds of fault, each with what it means to whom. */
+export function faultKeyShape(): KeyShape {
+  const shape: Record<string, z.ZodType> = {};
+  for (const [, { keys }] of FAULT_DEFINITIONS)
+    for (const [name, { type }] of Object.entries(keys))
+      shape[name] ??= WRITTEN[type].describe(describeKey(name, WRITTEN[type])).optional();
+  return shape as KeyShape;
+}
+
+function describeKey(name: string, written: z.ZodType): string {
+  const kindsOf = new Map<string, FaultKind[]>();
+  for (const [kind, { keys }] of FAULT_DEFINITIONS) {
+    const says = keys[name]?.says;
+    if (says !== undefined) kindsOf.set(says, [...(kindsOf.get(says) ?? []), kind]);
+  }
+  const meanings = [...kindsOf].map(([says, kinds]) => `${kinds.join(', ')}: ${says}`);
+  return [...meanings, written.description ?? ''].join('\n').trim();
+}

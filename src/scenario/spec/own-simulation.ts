@@ -1,0 +1,382 @@
+import type { ConsistencyLevel } from '../../checker/consistency/lattice/consistency.ts';
+import type { ModelName } from '../../checker/model-table.ts';
+import type { Model } from '../../checker/models/model.ts';
+import { defineProtocol } from '../../protocols/kit/define-protocol.ts';
+import type {
+  ClientContext,
+  InvariantViolation,
+  ProtocolDefinition,
+  ReportViolation,
+  ServerContext,
+} from '../../protocols/kit/protocol.ts';
+import type { NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
+import { checkKeys, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { checkSize, SERVICE_OPTION_KEYS } from '../compile/check-services.ts';
+import {
+  clientNamesOf,
+  nodeBuilders,
+  nodeNamesOf,
+  programsNamed,
+  type NodeSources,
+} from '../compile/node-source.ts';
+import { serversOf } from '../compile/nodes-scenario.ts';
+import type { FaultEntry, ScenarioFile } from './schema.ts';
+import {
+  SERVICE_INVARIANTS,
+  ServiceWatch,
+  type Watched,
+} from '../checks/services/service-watch.ts';
+import {
+  nodesOfServices,
+  kernelOf,
+  type ClientFile,
+  type NodesOfServices,
+  type ServiceOptions,
+  watchdogForServices,
+} from './services.ts';
+
+/** What rules see: the programs that run now, and the true time. */
+export interface RunningSimulation {
+  /** Virtual time in µs since the start, whatever the nodes' clocks say. */
+  readonly nowUs: number;
+  /** By name, in the order of the nodes. */
+  readonly running: ReadonlyMap<string, NodeProgram>;
+  /**
+   * The running programs of this name, or of this name and a number: `c` means c1, c2, ... Of a class that is the object with its fields,
+   * of a service its process, whose variables stay its own.
+   */
+  nodes<T extends NodeProgram = NodeProgram>(name: string): T[];
+}
+
+/** Whether something is so; a sentence says what is wrong. */
+export type Rule = (sim: RunningSimulation) => boolean | string;
+
+/**
+ * What must be so, by the sentences that say it. As a function it is called once for each run, and its rules may remember what
+ * they saw in that run: `() => { const seen = new Map(); return { 'no number is given twice': (sim) => ... }; }`.
+ */
+export type Rules = Readonly<Record<string, Rule>> | (() => Readonly<Record<string, Rule>>);
+
+/** What is wrong in the nodes of a bug, planted to see whether it would be found. */
+export interface PlantedNodes {
+  /** What they do wrong, one sentence. */
+  readonly mutation?: string;
+  /** In place of the nodes of these names; there are as many as without the bug, whatever a count says. */
+  readonly nodes: NodeSources;
+}
+
+/** A fault as in a scenario file. Without an `id` it is called f1, f2, ... by its position. */
+export type PlannedFault = Omit<FaultEntry, 'id'> & { readonly id?: string | undefined };
+
+type Said = 'title' | 'duration' | 'liveness' | 'network' | 'disk' | 'capacity' | 'ties' | 'seed';
+
+/** Nodes of one's own, and what must be so. `duration`, `network` and the like are written as in a scenario file. */
+export interface SimulationDefinition extends Partial<Pick<ScenarioFile, Said>>, ServiceOptions {
+  readonly name: string;
+  /** By name, clients last; `[Client, 2]` under `c` are the nodes c1 and c2. */
+  readonly nodes?: NodeSources;
+  /**
+   * Names of {@link nodes} that are clients: drawn faults spare them, except those of the profile `clients`. With `client`: how many
+   * run that, or a file that exports it.
+   */
+  readonly clients?: number | readonly string[] | ClientFile;
+  /** Faults drawn from each seed, as `nemesis:` in a scenario file: `'default'`, `{ weights }`; or a list of these, as `faults:` there. */
+  readonly faults?: ScenarioFile['nemesis'] | PlannedFault[];
+  /** Must hold after every event, from when all nodes have started. */
+  readonly always?: Rules;
+  /** Must be so at some time after the faults have ended; the run goes on for at most `liveness` (default 10 s) until it is. */
+  readonly eventually?: Rules;
+  /**
+   * The model that checks the recorded operations; `null`: none. By default it is inferred from the
+   * operations, except for `nodes` without services that have `always` or `eventually` rules.
+   */
+  readonly model?: ModelName | Model | null;
+  /** The consistency that clients are promised, by which the model judges them: `['sequential']`. Default: `linearizable`. */
+  readonly promises?: readonly ConsistencyLevel[];
+  readonly bugs?: Readonly<Record<string, PlantedNodes>>;
+}
+
+const DEFINITION_KEYS: KeySet<SimulationDefinition> = {
+  ...SERVICE_OPTION_KEYS,
+  ...{ name: true, title: true, duration: true, liveness: true, seed: true, ties: true },
+  ...{ network: true, disk: true, capacity: true, faults: true },
+  ...{ always: true, eventually: true, model: true, promises: true, bugs: true },
+};
+const BUG_KEYS: KeySet<PlantedNodes> = { mutation: true, nodes: true };
+const ADVICE = {
+  nemesis: 'write its value under `faults`',
+  seeds: 'pass --seeds to `splitbrain fuzz`',
+};
+
+/** A simulation that the command line can run, and everything that runs scenarios. */
+export interface OwnSimulation {
+  readonly protocol: ProtocolDefinition;
+  readonly scenario: ScenarioFile;
+}
+
+/**
+ * A simulation of one's own nodes, for a file that `splitbrain run` is given.
+ * @throws RangeError when clients are named that are no nodes, or stand before servers.
+ * @throws TypeError for an unknown option.
+ */
+export function simulation(written: SimulationDefinition): OwnSimulation {
+  checkKeys('simulation()', written, DEFINITION_KEYS, ADVICE);
+  checkSize(written);
+  const definition = { ...written, ...nodesOfServices(written) };
+  for (const [id, bug] of Object.entries(written.bugs ?? {})) {
+    checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
+    checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);
+  }
+  const { name, nodes, faults, title = name, duration = '5s', liveness = '10s' } = definition;
+  const names = Object.keys(nodeBuilders(nodes));
+  const clients = clientNamesOf(nodes, definition.clients);
+  const servers = serversOf(names, clients);
+  const { network, disk, capacity, ties, seed } = definition;
+  const planned = Array.isArray(faults)
+    ? { faults: assignIds(faults) }
+    : { nemesis: nemesisOfNodes(faults, written) };
+  const said = Object.entries({ network, disk, capacity, ties, seed, ...planned });
+  return {
+    protocol: { ...nodesProtocol(definition), withoutModel: () => chooseFallback(written) },
+    scenario: {
+      name,
+      title,
+      protocol: name,
+      topology: { servers, ...(clients.length === 0 ? {} : { clients }) },
+      duration,
+      liveness,
+      ...Object.fromEntries(said.filter(([, value]) => value !== undefined)),
+    },
+  };
+}
+
+/** Rules about one's own nodes often stand in for a model, because the nodes promise less than one. */
+function chooseFallback(written: SimulationDefinition): 'infer' | 'note' {
+  const { model, services, always, eventually } = written;
+  const hasRulesInstead = services === undefined && (always ?? eventually) !== undefined;
+  return model === null || hasRulesInstead ? 'note' : 'infer';
+}
+
+function assignIds(faults: readonly PlannedFault[]): FaultEntry[] {
+  const taken = new Set(faults.map(({ id }) => id));
+  return faults.map(({ id, ...fault }, index) => {
+    let number = index + 1;
+    while (id === undefined && taken.has(`f${number}`)) number += 1;
+    taken.add(id ?? `f${number}`);
+    return { id: id ?? `f${number}`, ...fault };
+  });
+}
+
+/**
+ * The default faults are those for nodes of any kind, not those that aim at the leader which every consensus protocol has; for services
+ * also those that come between two changes of files.
+ */
+export function nemesisOfNodes(
+  faults: ScenarioFile['nemesis'],
+  { services = {} }: ServiceOptions,
+): ScenarioFile['nemesis'] {
+  const entry = typeof faults === 'string' ? { profile: faults } : faults;
+  if (entry === undefined || (entry.profile ?? 'default') !== 'default') return faults;
+  const hasFiles = Object.values(services).some((source) => typeof source !== 'function');
+  return { ...entry, profile: hasFiles ? 'services' : 'nodes' };
+}
+
+/** What {@link simulation} makes of nodes and rules. */
+export function nodesProtocol(
+  definition: Pick<
+    SimulationDefinition,
+    'name' | 'always' | 'eventually' | 'bugs' | 'model' | 'promises'
+  > &
+    Pick<NodesOfServices, 'nodes'> &
+    Partial<NodesOfServices>,
+): ProtocolDefinition<unknown, RuleWatch> {
+  const {
+    name,
+    nodes,
+    always,
+    eventually,
+    bugs = {},
+    model = null,
+    promises,
+    watched,
+  } = definition;
+  const rules = [always, eventually].flatMap((some) => Object.keys(rulesOfRun(some)));
+  const correct = nodeBuilders(nodes);
+  const names = Object.keys(correct);
+  const clients = clientNamesOf(nodes, definition.clients ?? []);
+  const planted = new Map(
+    Object.entries(bugs).map(([id, bug]) => [id, nodeBuilders(withPlanted(nodes, bug))] as const),
+  );
+  // Where a run is made smaller, nodes may get other names: then their places tell who they are.
+  const programOf = ({
+    env,
+    servers,
+    bug,
+    monitor,
+    record,
+  }: ServerContext<unknown, RuleWatch> | ClientContext<unknown, RuleWatch>): NodeProgram => {
+    const place = (): string => clients[env.id - servers.length] ?? names[env.id]!;
+    const name = names.includes(env.name) ? env.name : place();
+    const builders = planted.get(bug ?? '') ?? correct;
+    const program = builders[name]!(env, record!);
+    monitor?.runs(env, name, program);
+    return program;
+  };
+  return defineProtocol<unknown, RuleWatch>({
+    name,
+    asksItself: true,
+    watchdog: watchdogForServices,
+    operations: [],
+    model,
+    ...(promises === undefined ? {} : { promises: () => promises }),
+    createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
+      new RuleWatch(definition, names, report, nowUs, watched),
+    createServer: programOf,
+    createClient: (context) => Object.assign(programOf(context), { perform: () => undefined }),
+    onEvent: (monitor) => {
+      monitor.check();
+    },
+    onPhase: (monitor, phase) => {
+      if (phase === 'healed') monitor.healed();
+    },
+    onNodeChange: (monitor, node, change) => {
+      if (change === 'crash') monitor.ends(node);
+    },
+    unfinished: (monitor) => monitor.unfinished(),
+    judgeEnd: (monitor) => monitor.services?.judgeEnd() ?? [],
+    figures: (monitor) => monitor.services?.figures() ?? [],
+    ...(watched === undefined ? {} : { asksForCauses: true }),
+    invariants: [
+      ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
+      ...(watched === undefined ? [] : SERVICE_INVARIANTS),
+    ],
+    fixedNodes: fixedNodes(nodes),
+    bugs: Object.entries(bugs).map(([id, { mutation = id }]) => ({
+      id,
+      mutation,
+      source: name,
+      caughtBy: [...rules, ...(model === null ? [] : ['linearizable'])],
+      needs: [],
+      rarity: 'medium',
+    })),
+  });
+}
+
+/**
+ * Nodes call each other by their numbers. So of nodes given with a count some may go, but for the first, where no node of a name
+ * of its own comes after them.
+ */
+function fixedNodes(nodes: NodeSources): string[] {
+  const entries = Object.entries(nodes);
+  const lastNamed = entries.findLastIndex(([, entry]) => typeof entry === 'function');
+  return entries.flatMap(([name, entry], index) => {
+    const all = nodeNamesOf({ [name]: entry });
+    return index <= lastNamed ? all : all.slice(0, 1);
+  });
+}
+
+/** The nodes with those of a bug in their places. */
+function withPlanted(nodes: NodeSources, { nodes: planted }: PlantedNodes): NodeSources {
+  return Object.fromEntries(
+    Object.entries(nodes).map(([name, entry]) => {
+      const given = planted[name];
+      if (given === undefined) return [name, entry];
+      const source = typeof given === 'function' ? given : given[0];
+      return [name, typeof entry === 'function' ? source : ([source, entry[1]] as const)];
+    }),
+  );
+}
+
+function rulesOfRun(rules: Rules = {}): Readonly<Record<string, Rule>> {
+  return typeof rules === 'function' ? rules() : rules;
+}
+
+/** Asks the rules of a simulation, in one run. */
+export class RuleWatch implements RunningSimulation {
+  /** The programs that run now, by name, in the order of the nodes. */
+  running: ReadonlyMap<string, NodeProgram> = new Map();
+  /** What services must do, whatever they are for; null: there are none. */
+  readonly services: ServiceWatch | null;
+  readonly #always: Readonly<Record<string, Rule>>;
+  readonly #eventually: Readonly<Record<string, Rule>>;
+  /** By name; null: it is down, undefined: it has not started yet. */
+  readonly #programs: Map<string, NodeProgram | null | undefined>;
+  readonly #nameOf = new Map<NodeId, string>();
+  readonly #report: ReportViolation;
+  readonly #nowUs: () => number;
+  #healedUs = -1;
+  /** Rules are asked when all have started. */
+  #allStarted = false;
+
+  constructor(
+    { always, eventually }: Pick<SimulationDefinition, 'always' | 'eventually'>,
+    names: readonly string[],
+    report: ReportViolation,
+    nowUs: () => number,
+    watched?: Watched,
+  ) {
+    this.services = watched === undefined ? null : new ServiceWatch(watched);
+    this.#always = rulesOfRun(always);
+    this.#eventually = rulesOfRun(eventually);
+    this.#programs = new Map(names.map((name) => [name, undefined]));
+    this.#report = report;
+    this.#nowUs = nowUs;
+  }
+
+  get nowUs(): number {
+    return this.#nowUs();
+  }
+
+  nodes<T extends NodeProgram = NodeProgram>(name: string): T[] {
+    return programsNamed<T>(this.running, name);
+  }
+
+  runs(env: NodeEnv, name: string, program: NodeProgram): void {
+    const { id, nodeCount } = env;
+    this.services?.runs(env, kernelOf(env));
+    this.#nameOf.set(id, name);
+    this.#change(name, program);
+    this.#allStarted = this.#nameOf.size === nodeCount;
+  }
+
+  ends(node: NodeId): void {
+    this.services?.ends(node);
+    const name = this.#nameOf.get(node);
+    if (name !== undefined) this.#change(name, null);
+  }
+
+  #change(name: string, program: NodeProgram | null): void {
+    this.#programs.set(name, program);
+    const running = [...this.#programs].filter(([, one]) => one !== null && one !== undefined);
+    this.running = new Map(running as [string, NodeProgram][]);
+  }
+
+  check(): void {
+    if (!this.#allStarted) return;
+    for (const violation of this.#broken(this.#always)) this.#report(violation);
+  }
+
+  healed(): void {
+    this.#healedUs = this.nowUs;
+  }
+
+  unfinished(): InvariantViolation[] {
+    const ofServices = this.services?.unfinished(this.#healedUs) ?? [];
+    if (Object.keys(this.#eventually).length === 0) return ofServices;
+    // Nodes that were down until the heal start at its very moment, after this question.
+    const starting = this.nowUs === this.#healedUs && this.running.size < this.#nameOf.size;
+    const broken = this.#broken(
+      starting ? { 'all nodes run': () => 'some are starting' } : this.#eventually,
+    );
+    return [...broken, ...ofServices];
+  }
+
+  #broken(rules: Readonly<Record<string, Rule>>): InvariantViolation[] {
+    return Object.entries(rules).flatMap(([invariant, rule]) => {
+      const answer = rule(this);
+      if (answer === true) return [];
+      const sentence = answer === false ? `${invariant} does not hold` : answer;
+      return [{ invariant, sentence, because: [], nodes: [] }];
+    });
+  }
+}

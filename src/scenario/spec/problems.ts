@@ -1,0 +1,244 @@
+import type { z } from 'zod';
+
+import { meantDuration } from '../../protocols/kit/config/duration-hint.ts';
+import { suggest } from '../../util/nearest.ts';
+import { plainName } from './plain-name.ts';
+import { ScenarioError, type ScenarioProblem } from './scenario-error.ts';
+import { DURATION, PERCENT, PLAIN_NAME, SIGNED_DURATION } from './schema-values.ts';
+import { pathText, type Path, type YamlSource } from './source-map.ts';
+
+/** How the places of a scenario are those of the file that people wrote. */
+export interface Places {
+  /** Where the file has what stands at a path of the scenario; default: there. */
+  readonly writtenAt?: (path: Path) => Path;
+  /** False: the text was made, and its lines say nothing. */
+  readonly hasLines?: boolean;
+}
+
+/** Collects what is wrong with one file, each with its place; everything is reported at once. */
+export class Problems {
+  readonly #file: string;
+  readonly #source: YamlSource;
+  readonly #places: Places;
+  readonly #found: ScenarioProblem[] = [];
+  /** What is worth saying of a file that can be run all the same. */
+  readonly warnings: ScenarioProblem[] = [];
+
+  constructor(file: string, source: YamlSource, places: Places = {}) {
+    this.#file = file;
+    this.#source = source;
+    this.#places = places;
+  }
+
+  add(path: Path, message: string, fix: string, key?: string): void {
+    this.#found.push(this.#problem(path, message, fix, key));
+  }
+
+  warn(path: Path, message: string, fix: string, key?: string): void {
+    this.warnings.push(this.#problem(path, message, fix, key));
+  }
+
+  #problem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {
+    const { writtenAt = (same: Path) => same, hasLines = true } = this.#places;
+    const written = writtenAt(path);
+    const place = hasLines ? this.#source.locate(written, key) : WHOLE_FILE;
+    const told = key === undefined ? written : [...written, key];
+    return { ...place, path: pathText(told), message, fix };
+  }
+
+  /** Takes over the complaints of the schema; `keysAt` lists the keys known at a path, `instead` what to do without a key that others have. */
+  addSchemaIssues(
+    issues: readonly z.core.$ZodIssue[],
+    keysAt: (path: Path) => readonly string[],
+    instead: Readonly<Record<string, string>> = {},
+  ): void {
+    for (const issue of issues.flatMap((one) => this.#meant(one))) {
+      const path = pathOf(issue);
+      if (issue.code === 'unrecognized_keys')
+        for (const key of issue.keys) {
+          const advice = path.length === 0 && Object.hasOwn(instead, key) ? instead[key]! : null;
+          if (advice === null) this.#addKeyIssue(path, key, keysAt(path));
+          else this.add(path, `a file with services has no "${key}"`, advice, key);
+        }
+      else if (issue.code === 'invalid_key')
+        // The path ends with the key itself: what is wrong is how it is written, not its value.
+        this.add(
+          path.slice(0, -1),
+          issue.issues[0]?.message ?? 'expected another key',
+          'rename this key',
+          String(path.at(-1)),
+        );
+      else this.#addValueIssue(issue, path);
+    }
+  }
+
+  /** Of a union the form that was meant, if it can be told: the only one whose keys are the ones written there. */
+  #meant(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
+    if (issue.code !== 'invalid_union') return [issue];
+    const forms = issue.errors.map((form) =>
+      form.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] })),
+    );
+    const depth = issue.path.length;
+    const meant = forms.filter((form) =>
+      form.every(
+        (inner) =>
+          inner.path.length > depth && valueAt(this.#source.value, pathOf(inner)) !== undefined,
+      ),
+    );
+    return meant.length === 1 ? meant[0]!.flatMap((inner) => this.#meant(inner)) : [issue];
+  }
+
+  #addKeyIssue(path: Path, key: string, known: readonly string[]): void {
+    // Known all the same: another form of this section has it, such as the `fault` of a trigger beside a `mark`.
+    if (known.includes(key))
+      this.add(
+        path,
+        `"${key}" does not go with the other keys here`,
+        'remove one or the other',
+        key,
+      );
+    else this.add(path, `unknown key "${key}"`, suggest(key, known), key);
+  }
+
+  #addValueIssue(issue: z.core.$ZodIssue, path: Path): void {
+    const value = valueAt(this.#source.value, path);
+    if (value === undefined) {
+      this.add(path, `missing: ${expectation(issue)}`, 'add this key');
+      return;
+    }
+    const written =
+      typeof value === 'number'
+        ? (this.#source.sourceText(path) ?? String(value))
+        : JSON.stringify(value);
+    const got = written.length > MAX_SHOWN ? `${written.slice(0, MAX_SHOWN - 3)}...` : written;
+    this.add(
+      path,
+      `${expectation(issue)} (got ${got})`,
+      fixFor(issue, value, written, this.#source.usualUnit(path)),
+    );
+  }
+
+  get any(): boolean {
+    return this.#found.length > 0;
+  }
+
+  throwIfAny(): void {
+    if (this.any) {
+      this.#found.sort((a, b) => a.line - b.line || a.column - b.column);
+      throw new ScenarioError(this.#file, this.#found);
+    }
+  }
+}
+
+const WHOLE_FILE = { line: 0, column: 0 };
+const MAX_SHOWN = 60;
+
+const TYPE_WORDS: Readonly<Record<string, string>> = {
+  string: 'text',
+  object: 'a mapping (key: value)',
+  record: 'a mapping (key: value)',
+  array: 'a list',
+  tuple: 'a list',
+  boolean: 'true or false',
+  number: 'a number',
+  int: 'a whole number',
+};
+
+/** What a schema expects that has no words of its own; for `safeParse`. */
+export const OWN_WORDS: z.core.ParseContext<z.core.$ZodIssue> = {
+  // To compile a parser for each kind of object takes longer than to check a file without.
+  jitless: true,
+  error(issue) {
+    if (issue.code === 'invalid_type')
+      return `expected ${TYPE_WORDS[issue.expected] ?? issue.expected}`;
+    return issue.code === 'too_small'
+      ? `expected at least ${String(issue.minimum)} of them`
+      : undefined;
+  },
+};
+
+function expectation(issue: z.core.$ZodIssue): string {
+  return issue.code === 'invalid_value'
+    ? `expected one of ${issue.values.join(', ')}`
+    : issue.message;
+}
+
+/** A name as it may be, out of one that may not. */
+function nameFix(written: string): string {
+  const name = plainName(written);
+  return name === '' ? 'write a name such as my-scenario' : `write ${name}`;
+}
+
+function fixFor(
+  issue: z.core.$ZodIssue,
+  value: unknown,
+  written: string,
+  usualUnit: string,
+): string {
+  if (value === null) return 'nothing is written here: write a value, or remove the key';
+  if (issue.code === 'invalid_value' && typeof value === 'string')
+    return suggest(value, issue.values.map(String));
+  const words = wordsIn(issue);
+  if (typeof value === 'string' && words.length > 0) return suggest(value, words);
+  if (typeof value !== 'object' && wantsDuration(issue))
+    return durationFix(value, issue.message === SIGNED_DURATION, usualUnit);
+  if (issue.message === PERCENT && typeof value === 'number')
+    return `write it with a percent sign, such as ${value > 0 && value < 1 ? trimmed(value * 100) : written}%`;
+  if (issue.code === 'invalid_type' && issue.expected === 'string' && typeof value === 'number')
+    return `write "${written}" in quotes`;
+  if (issue.message === PLAIN_NAME) return nameFix(written);
+  if (issue.code === 'too_big' && issue.origin === 'string')
+    return 'shorten it: what there is to tell goes into the title or the claim';
+  // The message has said it.
+  return '';
+}
+
+/** The words that may stand here, where a mapping may stand as well. */
+function wordsIn(issue: z.core.$ZodIssue): string[] {
+  if (issue.code !== 'invalid_union') return [];
+  const whole = issue.errors.flat().filter(({ path }) => path.length === 0);
+  return whole.flatMap((inner) =>
+    inner.code === 'invalid_value' ? inner.values.map(String) : wordsIn(inner),
+  );
+}
+
+/** Also where a mapping or a word may stand instead. */
+function wantsDuration(issue: z.core.$ZodIssue): boolean {
+  if (issue.code === 'invalid_union') {
+    const whole = issue.errors.flat().filter((inner) => inner.path.length === 0);
+    // Where one of the forms speaks for all of them, a plain number may be meant as such.
+    return !whole.some(({ message }) => message === issue.message) && whole.some(wantsDuration);
+  }
+  return issue.message === DURATION || issue.message === SIGNED_DURATION;
+}
+
+function durationFix(value: unknown, signed: boolean, usualUnit: string): string {
+  const isNegative = typeof value === 'number' ? value < 0 : String(value).startsWith('-');
+  if (isNegative && !signed) return 'durations here cannot be negative: write one of 0 or more';
+  const size = !isNegative ? value : typeof value === 'number' ? -value : String(value).slice(1);
+  const meant = meantDuration(typeof size === 'number' ? `${size}${usualUnit}` : size);
+  const sign = isNegative ? '-' : '';
+  if (meant !== null)
+    return `write ${typeof value === 'number' ? 'the unit: ' : ''}${sign}${meant}`;
+  if (typeof value === 'number') return 'write a number with its unit, such as 5s';
+  if (typeof value === 'string' && /\d/.test(value))
+    return 'the units are us, ms, s and m, right behind the number';
+  return 'write a duration';
+}
+
+function trimmed(value: number): string {
+  return String(Number(value.toPrecision(6)));
+}
+
+function pathOf(issue: z.core.$ZodIssue): Path {
+  return issue.path.filter((part) => typeof part !== 'symbol');
+}
+
+function valueAt(root: unknown, path: Path): unknown {
+  let value = root;
+  for (const part of path) {
+    if (typeof value !== 'object' || value === null) return undefined;
+    value = (value as Record<string | number, unknown>)[part];
+  }
+  return value;
+}

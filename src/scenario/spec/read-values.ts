@@ -1,0 +1,188 @@
+import { z } from 'zod';
+
+import type { FaultKey, KeyValues } from '../../sim/faults/fault-keys.ts';
+import { suggest } from '../../util/nearest.ts';
+import { isWordOf } from '../../protocols/kit/protocol.ts';
+import { compileLatency } from '../compile/network.ts';
+import { compileTarget } from '../compile/target.ts';
+import type { WrittenValues } from './fault-schema.ts';
+import type { Names } from './names.ts';
+import type { Problems } from './problems.ts';
+import type { Path } from './source-map.ts';
+import * as stored from './stored-values.ts';
+import { DURATION_PATTERN, parseDurationUs, parsePercentPpm } from './units.ts';
+
+/** Where in a scenario file a value of a fault stands. */
+export interface ValuePlace {
+  /** Of the value. */
+  readonly path: Path;
+  readonly names: Names;
+  readonly problems: Problems;
+  /** When the fault begins at the latest. */
+  readonly beginsUs: number;
+}
+
+/** A node's name inside a value, and where it stands there. */
+export interface NamedNode {
+  readonly name: string;
+  readonly path: Path;
+}
+
+interface Reader<Value, Written> {
+  /** Its form in `schedule.json`. */
+  readonly stored: z.ZodType;
+  /** What the file says, as data; what cannot be is reported. */
+  readonly read: (written: Written, place: ValuePlace) => Value;
+  readonly nodes?: (value: Value) => readonly NamedNode[];
+}
+
+/** How each type of value is read; `write-values.ts` has the way back. */
+const READERS: {
+  readonly [Type in keyof KeyValues]: Reader<KeyValues[Type], WrittenValues[Type]>;
+} = {
+  target: {
+    stored: stored.target,
+    read: (written, { path, names, problems }) =>
+      compileTarget(written, names, problems, path.slice(0, -1), path.at(-1)!),
+    nodes: (target) =>
+      target.kind === 'nodes'
+        ? target.names.map((name, at) => ({ name, path: ['names', at] }))
+        : [],
+  },
+  node: {
+    stored: z.string(),
+    read: readNode,
+    nodes: (name) => [{ name, path: [] }],
+  },
+  groups: {
+    stored: z.array(stored.names),
+    read: readGroups,
+    nodes: namesInLists,
+  },
+  links: {
+    stored: z.array(z.tuple([z.string(), z.string()])),
+    read: readLinks,
+    nodes: namesInLists,
+  },
+  duration: { stored: stored.us, read: parseDurationUs },
+  change: { stored: z.int(), read: parseDurationUs },
+  'earlier time': { stored: stored.us, read: readEarlierTime },
+  times: {
+    stored: z.array(stored.us),
+    read: (times) => times.map(parseDurationUs),
+  },
+  chance: { stored: stored.ppm, read: parsePercentPpm },
+  ppm: { stored: z.int(), read: (ppm) => ppm },
+  latency: {
+    stored: stored.latency.nullable(),
+    read: (latency, { path, problems }) =>
+      compileLatency(latency, (message) => {
+        problems.add(path, message, 'write the smaller one first');
+      }),
+  },
+  'message type': {
+    stored: z.string(),
+    read: (type, place) => readMessageType(type, place.path, place),
+  },
+  'message types': {
+    stored: stored.names.nullable(),
+    read: (types, place) =>
+      types.map((type, at) => readMessageType(type, [...place.path, at], place)),
+  },
+  count: { stored: stored.nth, read: (count) => count },
+  factor: { stored: z.int().min(2), read: (factor) => factor },
+  text: { stored: z.string(), read: (text) => text },
+};
+
+function readerOf({ type }: FaultKey): Reader<unknown, unknown> {
+  // Whoever asks passes a value of this very key.
+  return READERS[type] as Reader<unknown, unknown>;
+}
+
+export function storedForm(key: FaultKey): z.ZodType {
+  return readerOf(key).stored;
+}
+
+export function readValue(key: FaultKey, written: unknown, place: ValuePlace): unknown {
+  return readerOf(key).read(written, place);
+}
+
+export function nodesIn(key: FaultKey, value: unknown): readonly NamedNode[] {
+  return readerOf(key).nodes?.(value) ?? [];
+}
+
+function namesInLists(lists: readonly (readonly string[])[]): readonly NamedNode[] {
+  return lists.flatMap((list, at) =>
+    list.map((name, position) => ({ name, path: [at, position] })),
+  );
+}
+
+/** A message has one sender and one receiver. */
+function readNode(
+  written: string | readonly string[],
+  { path, names, problems }: ValuePlace,
+): string {
+  const known = [...names.servers, ...names.clients];
+  if (typeof written === 'string' && known.includes(written)) return written;
+  problems.add(path, `"${String(written)}" is not one node`, `write one of ${known.join(', ')}`);
+  return '';
+}
+
+function readGroups(groups: string[][], { path, names, problems }: ValuePlace): string[][] {
+  const seen = new Set<string>();
+  for (const [index, group] of groups.entries()) {
+    compileTarget(group, names, problems, path, index);
+    for (const [position, name] of group.entries()) {
+      if (seen.has(name))
+        problems.add(
+          [...path, index, position],
+          `"${name}" is in two groups`,
+          'keep it in one group (for overlapping reach use kind: links or bridge)',
+        );
+      seen.add(name);
+    }
+  }
+  return groups;
+}
+
+function readLinks(
+  links: [string, string][],
+  { path, names, problems }: ValuePlace,
+): [string, string][] {
+  for (const [index, pair] of links.entries()) {
+    compileTarget(pair, names, problems, path, index);
+    if (pair[0] === pair[1])
+      problems.add([...path, index], `a link from "${pair[0]}" to itself`, 'name two nodes');
+  }
+  return links;
+}
+
+/** A backup is older than the day it is needed. */
+function readEarlierTime(
+  written: string | readonly string[],
+  { path, problems, beginsUs }: ValuePlace,
+): number {
+  const refuse = (message: string, fix: string): void => {
+    problems.add(path.slice(0, -1), message, fix, String(path.at(-1)));
+  };
+  if (typeof written !== 'string' || !DURATION_PATTERN.test(written)) {
+    refuse(
+      `"${String(written)}" is no time: a disk is put back as it was at some time of the run`,
+      'write a time, such as to: 2s',
+    );
+    return 0;
+  }
+  const timeUs = parseDurationUs(written);
+  if (timeUs >= beginsUs)
+    refuse(
+      `there is no backup of ${written} yet when this begins`,
+      'write an earlier time, or begin later',
+    );
+  return timeUs;
+}
+
+function readMessageType(type: string, path: Path, { names, problems }: ValuePlace): string {
+  if (!isWordOf(names.messageTypes, type))
+    problems.add(path, `no message type "${type}"`, suggest(type, names.messageTypes));
+  return type;
+}

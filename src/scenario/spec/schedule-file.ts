@@ -1,0 +1,109 @@
+import { z } from 'zod';
+
+import type { Fault } from '../../sim/faults/fault.ts';
+import { definitionOf, FAULT_DEFINITIONS } from '../../sim/faults/fault-kinds.ts';
+import { suggest } from '../../util/nearest.ts';
+import { nodesIn, storedForm, type NamedNode } from './read-values.ts';
+import { OWN_WORDS, Problems } from './problems.ts';
+import type { Scenario } from '../scenario.ts';
+import { YamlSource } from './source-map.ts';
+import { nth, us } from './stored-values.ts';
+
+const trigger = z.discriminatedUnion('kind', [
+  z.strictObject({
+    kind: z.literal('mark'),
+    mark: z.string(),
+    node: z.string().nullable(),
+    where: z.record(z.string(), z.unknown()),
+    nth,
+  }),
+  z.strictObject({
+    kind: z.literal('message'),
+    type: z.string(),
+    from: z.string().nullable(),
+    to: z.string().nullable(),
+    on: z.enum(['sent', 'delivered']),
+    nth,
+  }),
+  z.strictObject({
+    kind: z.literal('request'),
+    request: z.string(),
+    from: z.string().nullable(),
+    to: z.string().nullable(),
+    on: z.enum(['sent', 'delivered', 'answered']),
+    nth,
+  }),
+  z.strictObject({ kind: z.literal('event'), event: z.int().positive() }),
+  z.strictObject({ kind: z.literal('fault'), id: z.string(), edge: z.enum(['start', 'end']) }),
+  z.strictObject({
+    kind: z.literal('operation'),
+    id: z.string(),
+    edge: z.enum(['invoke', 'complete']),
+  }),
+]);
+
+const moment = z.union(
+  [z.strictObject({ atUs: us }), z.strictObject({ when: trigger, delayUs: us })],
+  'expected a moment: {"atUs": ...} or {"when": {...}, "delayUs": ...}',
+);
+
+/** Each kind of fault with its fields. */
+const [first, ...others] = FAULT_DEFINITIONS.map(([kind, { keys }]) =>
+  z.strictObject({
+    kind: z.literal(kind),
+    ...Object.fromEntries(Object.values(keys).map((key) => [key.field, storedForm(key)])),
+  }),
+);
+const action = z.discriminatedUnion('kind', [first!, ...others]);
+
+const schedule = z.array(
+  z.strictObject({
+    id: z.string().min(1),
+    start: moment,
+    end: z
+      .union(
+        [z.strictObject({ forUs: us }), z.strictObject({ until: moment })],
+        'expected an end: {"forUs": ...}, {"until": {...}} or null',
+      )
+      .nullable(),
+    action,
+  }),
+  'expected a list of faults',
+);
+
+/**
+ * The faults of a `schedule.json`, which people edit: by hand, or to try a run without one of them.
+ * @throws ScenarioError listing everything that is wrong with it, each with line and column.
+ */
+export function parseSchedule(text: string, file: string, scenario: Scenario): readonly Fault[] {
+  const source = new YamlSource(text, file);
+  const problems = new Problems(file, source);
+  const parsed = schedule.safeParse(source.value, OWN_WORDS);
+  if (!parsed.success) problems.addSchemaIssues(parsed.error.issues, () => []);
+  problems.throwIfAny();
+  const faults = parsed.data as readonly Fault[];
+  const known = [...scenario.servers, ...scenario.clients];
+  const seen = new Set<string>();
+  for (const [index, fault] of faults.entries()) {
+    if (seen.has(fault.id))
+      problems.add([index, 'id'], `the id "${fault.id}" is used twice`, 'rename one');
+    seen.add(fault.id);
+    for (const { name, path } of namedNodes(fault))
+      if (!known.includes(name))
+        problems.add(
+          [index, 'action', ...path],
+          `no node is called "${name}"`,
+          suggest(name, known),
+        );
+  }
+  problems.throwIfAny();
+  return faults;
+}
+
+/** The nodes that a fault's action names, with the place of each name in it. */
+function namedNodes({ action }: Fault): NamedNode[] {
+  const fields = action as unknown as Readonly<Record<string, unknown>>;
+  return Object.values(definitionOf(action.kind).keys).flatMap((key) =>
+    nodesIn(key, fields[key.field]).map(({ name, path }) => ({ name, path: [key.field, ...path] })),
+  );
+}

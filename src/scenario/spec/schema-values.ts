@@ -1,0 +1,92 @@
+import { z } from 'zod';
+
+import { DURATION_PATTERN, LONGEST_US } from '../../protocols/kit/config/durations.ts';
+import { parseDurationUs, PERCENT_PATTERN, SIGNED_DURATION_PATTERN } from './units.ts';
+
+// The values that a scenario file is made of, as text that a person writes. What is exported in capitals is also the key
+// of a fix in `problems.ts`.
+
+export const DURATION = 'expected a duration with its unit, such as 500us, 150ms or 2s (0 or more)';
+export const SIGNED_DURATION = 'expected a duration with its unit, such as 150ms or -2s';
+const TOO_LONG = 'expected a duration of at most 500000m, about a year';
+export const PERCENT = 'expected a percentage, such as 5% or 0.1%';
+export const PLAIN_NAME = 'expected lower case letters, digits and -';
+const NAME = 'expected a name: a letter, then letters, digits, - or _';
+
+/** What is no duration at all has been told so already. */
+function isShort(text: string): boolean {
+  return !SIGNED_DURATION_PATTERN.test(text) || Math.abs(parseDurationUs(text)) <= LONGEST_US;
+}
+
+function isShare(text: string): boolean {
+  return !PERCENT_PATTERN.test(text) || Number(text.slice(0, -1)) <= 100;
+}
+
+export const duration = z
+  .string(DURATION)
+  .regex(DURATION_PATTERN, DURATION)
+  .refine(isShort, TOO_LONG)
+  .describe('a duration: 500us, 150ms, 2s, 1m');
+export const signedDuration = z
+  .string(SIGNED_DURATION)
+  .regex(SIGNED_DURATION_PATTERN, SIGNED_DURATION)
+  .refine(isShort, TOO_LONG)
+  .describe('a duration, either sign: -2s');
+export const durationRange = z
+  .tuple([duration, duration], 'expected a range of two durations: [shortest, longest]')
+  .describe('[shortest, longest]');
+export const percent = z
+  .string(PERCENT)
+  .regex(PERCENT_PATTERN, PERCENT)
+  .refine(isShare, 'expected a percentage of at most 100%')
+  .describe('a percentage: 5%');
+export const nodeName = z.string(NAME).regex(/^[A-Za-z][A-Za-z0-9_-]*$/, NAME);
+export const id = nodeName.describe('an id, unique among the faults and steps of this file');
+const COUNT = 'expected a whole number of 1 or more';
+export const count = z.int(COUNT).positive(COUNT);
+const WEIGHT = 'expected a weight: a whole number of 0 or more';
+export const weight = z.int(WEIGHT).nonnegative(WEIGHT);
+const PPM = 'expected parts per million: a whole number from -999999 to 1000000';
+export const ppm = z.int(PPM).min(-999_999, PPM).max(1_000_000, PPM);
+
+export const latency = z
+  .union(
+    [
+      duration,
+      durationRange,
+      z.strictObject({ exponential: z.strictObject({ min: duration.optional(), mean: duration }) }),
+      z.strictObject({
+        lognormal: z.strictObject({ median: duration, sigma: z.number().positive().max(5) }),
+      }),
+      z.strictObject({
+        bimodal: z.strictObject({
+          fast: z.union([duration, durationRange]),
+          slow: z.union([duration, durationRange]),
+          slowShare: percent,
+        }),
+      }),
+    ],
+    'expected a latency: a duration (5ms), a range ([1ms, 10ms]), or exponential, lognormal or bimodal',
+  )
+  .describe('constant (5ms), uniform ([1ms, 10ms]), exponential, lognormal or bimodal');
+
+export const target = z
+  .union(
+    [z.string(), z.array(nodeName).min(1)],
+    'expected a node, a list of nodes, or a word such as leader, followers, minority, random 2',
+  )
+  .describe(
+    'a node, a list of nodes, leader, follower, followers, servers, clients, minority, majority, random N, or random N clients',
+  );
+
+// What only faults are made of.
+const FACTOR = 'expected how many times slower: a whole number of 2 or more';
+export const factor = z.int(FACTOR).min(2, FACTOR);
+export const groups = z.array(z.array(nodeName).min(1)).min(2);
+export const links = z.array(z.tuple([nodeName, nodeName]));
+export const times = z.array(duration);
+export const word = z.string();
+export const words = z.array(word).min(1);
+
+export type LatencyEntry = z.infer<typeof latency>;
+export type TargetEntry = z.infer<typeof target>;

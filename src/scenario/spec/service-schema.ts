@@ -1,0 +1,126 @@
+import { z } from 'zod';
+
+import { CONSISTENCY_LEVELS } from '../../checker/consistency/lattice/consistency.ts';
+import { MODEL_TABLE } from '../../checker/model-table.ts';
+import { SERVERS, type OptionType } from '../../services/servers/catalogue.ts';
+import { MAX_CLIENTS, MAX_SERVERS } from '../compile/check-services.ts';
+import { nemesisEntry, scenarioSchema } from './schema.ts';
+import { count, nodeName } from './schema-values.ts';
+
+const SHARE = 'expected a share from 0 to 1, such as 0.1';
+const share = z.number(SHARE).min(0, SHARE).max(1, SHARE);
+const MILLISECONDS = 'expected milliseconds, or the least and the greatest: [5, 50]';
+const milliseconds = z.number(MILLISECONDS).nonnegative(MILLISECONDS);
+const TEXT = 'expected text';
+
+function countUpTo(max: number, what: string): z.ZodInt {
+  const expected = `expected a number of ${what} from 1 to ${max}`;
+  return z.int(expected).min(1, expected).max(max, expected);
+}
+
+const WRITTEN = {
+  text: z.string(TEXT),
+  count,
+  share,
+  sql: z.string(TEXT),
+  installed: z.union([z.boolean(), z.string()], 'expected true, or a folder of programs'),
+  times: z.union([milliseconds, z.tuple([milliseconds, milliseconds])], MILLISECONDS),
+} satisfies Readonly<Record<Exclude<OptionType, readonly string[]>, z.ZodType>>;
+
+const answer = z
+  .strictObject({
+    status: count.optional(),
+    headers: z.record(z.string(), z.string(TEXT)).optional(),
+    body: z.unknown().optional(),
+  })
+  .describe('what the request gets; default: status 200 and no body');
+
+function optionSchema(type: OptionType): z.ZodType {
+  return typeof type === 'string' ? WRITTEN[type] : z.enum(type);
+}
+
+const names = Object.keys(SERVERS);
+const SERVER = `expected { entry: ./server.js }, or a server: ${names.join(', ')}`;
+const servers = Object.entries(SERVERS).map(([name, { says, options, hasRoutes }]) => {
+  const shape = Object.fromEntries(
+    Object.entries(options).map(([key, type]) => [key, optionSchema(type).optional()] as const),
+  );
+  const settings = hasRoutes === true ? z.object(shape).catchall(answer) : z.strictObject(shape);
+  return z.strictObject({ [name]: settings.describe(says) });
+});
+
+const ENTRY = 'expected the path of a file, relative to this one';
+const entry = z.string(ENTRY).min(1, ENTRY);
+const environment = z.record(
+  z.string(),
+  z.union([z.string(), z.number(), z.boolean()], 'expected text'),
+);
+const program = z.strictObject({
+  entry: entry.describe('the file that `node` is given, relative to this one'),
+  replicas: countUpTo(MAX_SERVERS, 'replicas')
+    .describe('under `api` the nodes api1, api2, ...')
+    .optional(),
+  env: environment.describe('its environment variables; it has none of the host').optional(),
+  argv: z.array(z.string(TEXT)).optional(),
+});
+
+const service = z
+  .union([program, z.enum(names), ...servers], SERVER)
+  .describe(
+    [
+      'a program of your own, or a server',
+      ...Object.entries(SERVERS).map(([name, { says }]) => `${name}: ${says}`),
+    ].join('\n'),
+  );
+
+const LEVELS = `expected a list of consistency levels, such as [sequential], of: ${CONSISTENCY_LEVELS.join(', ')}`;
+
+const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
+const FAULTS = 'expected default, another profile, { weights: ... }, or a list of faults';
+const { title, duration, faults, ...known } = scenarioSchema.shape;
+const faultList = z
+  .array(faults.unwrap().element.partial({ id: true }))
+  .describe('what breaks, and when');
+const { name, claim, source, tags, seed, network, disk, clocks, ties } = known;
+const { liveness, maxEvents, require, properties } = known;
+
+/** The shape of a scenario file with services: the keys of `simulation()`, and else those of every scenario file. */
+export const serviceSchema = z
+  .strictObject({
+    name,
+    title: title.optional(),
+    ...{ claim, source, tags, seed },
+    services: z.record(nodeName, service).describe('by the names under which they find each other'),
+    clients: z
+      .strictObject({
+        entry: entry.describe('a file that exports `client`, relative to this one'),
+        count: countUpTo(MAX_CLIENTS, 'clients').describe('how many clients; default 1').optional(),
+      })
+      .describe('who asks the services')
+      .optional(),
+    model: z
+      .enum([...MODEL_TABLE.map(({ name }) => name), 'none'])
+      .describe('checks the recorded operations; default: inferred from them')
+      .optional(),
+    expectedStatuses: z
+      .array(z.int(STATUSES).min(400, STATUSES).max(599, STATUSES), STATUSES)
+      .describe('HTTP statuses of 400 and above that count as success')
+      .optional(),
+    promises: z
+      .array(z.enum(CONSISTENCY_LEVELS), LEVELS)
+      .describe('the consistency that clients are promised; default: [linearizable]')
+      .optional(),
+    faults: z
+      .union([nemesisEntry, faultList], FAULTS)
+      .describe('drawn from each seed (`default`), or these')
+      .optional(),
+    ...{ duration: duration.optional(), liveness, network, disk, clocks, ties, maxEvents },
+    ...{ require, properties },
+  })
+  .describe('A splitbrain scenario with services');
+
+/** For a file whose `faults` is a list: errors then name the key of the fault that is wrong. */
+export const serviceSchemaWithFaultList = serviceSchema.extend({ faults: faultList });
+
+export type ServiceFile = z.infer<typeof serviceSchema>;
+export type ServiceEntry = z.infer<typeof service>;

@@ -1,0 +1,78 @@
+import type { Fault, FaultAction, Moment, Trigger } from '../../sim/faults/fault.ts';
+import { definitionOf } from '../../sim/faults/fault-kinds.ts';
+import type { FaultEntry, MomentEntry } from './schema.ts';
+import { writeDuration } from './units.ts';
+import { writeValue } from './write-values.ts';
+
+/** A fault as a scenario file writes it: the compiler reads back the very same fault. */
+export function faultEntry(fault: Fault): FaultEntry {
+  const end =
+    fault.end === null
+      ? {}
+      : 'forUs' in fault.end
+        ? { for: writeDuration(fault.end.forUs) }
+        : { until: untilEntry(fault.end.until) };
+  return { id: fault.id, ...momentEntry(fault.start), ...actionEntry(fault.action), ...end };
+}
+
+function untilEntry(moment: Moment): string | MomentEntry {
+  return 'atUs' in moment ? writeDuration(moment.atUs) : momentEntry(moment);
+}
+
+function momentEntry(moment: Moment): MomentEntry {
+  if ('atUs' in moment) return { at: writeDuration(moment.atUs) };
+  const after = moment.delayUs === 0 ? {} : { after: writeDuration(moment.delayUs) };
+  return { when: triggerEntry(moment.when), ...after };
+}
+
+function triggerEntry(trigger: Trigger): NonNullable<MomentEntry['when']> {
+  const nth = (count: number): { nth?: number } => (count === 1 ? {} : { nth: count });
+  const named = <K extends string>(key: K, name: string | null): Partial<Record<K, string>> =>
+    name === null ? {} : ({ [key]: name } as Record<K, string>);
+  switch (trigger.kind) {
+    case 'mark': {
+      const where = trigger.where as Record<string, string | number | boolean>;
+      return {
+        mark: trigger.mark,
+        ...named('node', trigger.node),
+        ...(Object.keys(where).length === 0 ? {} : { where }),
+        ...nth(trigger.nth),
+      };
+    }
+    case 'message':
+      return {
+        message: trigger.type,
+        ...named('from', trigger.from),
+        ...named('to', trigger.to),
+        ...(trigger.on === 'sent' ? {} : { on: trigger.on }),
+        ...nth(trigger.nth),
+      };
+    case 'request':
+      return {
+        request: trigger.request,
+        ...named('from', trigger.from),
+        ...named('to', trigger.to),
+        ...(trigger.on === 'delivered' ? {} : { on: trigger.on }),
+        ...nth(trigger.nth),
+      };
+    case 'event':
+      return { event: trigger.event };
+    case 'fault':
+      return { fault: trigger.id, is: trigger.edge === 'start' ? 'started' : 'ended' };
+    case 'operation':
+      return {
+        operation: trigger.id,
+        is: trigger.edge === 'invoke' ? 'invoked' : 'completed',
+        ...nth(trigger.nth ?? 1),
+      };
+  }
+}
+
+function actionEntry(action: FaultAction): Omit<FaultEntry, 'id'> {
+  const fields = action as unknown as Readonly<Record<string, unknown>>;
+  const written = Object.entries(definitionOf(action.kind).keys).flatMap(([name, key]) => {
+    const value = writeValue(key, fields[key.field]);
+    return value === undefined ? [] : [[name, value] as const];
+  });
+  return { kind: action.kind, ...Object.fromEntries(written) };
+}

@@ -1,0 +1,177 @@
+import type { Capacity, ServiceTime } from '../../sim/capacity/capacity.ts';
+import type { FaultKey, KeyValues } from '../../sim/faults/fault-keys.ts';
+import type { TargetSelector } from '../../sim/faults/fault.ts';
+import type { LatencyModel } from '../../sim/network/latency.ts';
+import type { LinkProfile } from '../../sim/network/link.ts';
+import type { DiskOptions } from '../../sim/storage/disk-array.ts';
+import type { CapacityEntry, ServiceEntry } from './capacity-schema.ts';
+import type { WrittenValues } from './fault-schema.ts';
+import type { LinkEntry, ScenarioFile } from './schema.ts';
+import type { LatencyEntry, TargetEntry } from './schema-values.ts';
+import { writeDuration, writePercent } from './units.ts';
+
+interface Form<Value, Written> {
+  /** As a scenario file has it; `read-values.ts` reads it back. */
+  readonly write: (value: NonNullable<Value>) => Written;
+  /** For sentences; absent: as it is written. */
+  readonly tell?: (value: Value) => string;
+}
+
+/** How each type of value is written and told. */
+const FORMS: { readonly [Type in keyof KeyValues]: Form<KeyValues[Type], WrittenValues[Type]> } = {
+  target: { write: targetEntry, tell: (target) => [targetEntry(target)].flat().join(', ') },
+  node: { write: itself },
+  groups: {
+    write: (groups) => groups.map((group) => [...group]),
+    tell: (groups) => groups.map((group) => `{${group.join(' ')}}`).join(' | '),
+  },
+  links: {
+    write: (links) => links.map(([a, b]) => [a, b]),
+    tell: (links) => links.map(([a, b]) => `${a}-${b}`).join(' '),
+  },
+  duration: { write: writeDuration },
+  change: { write: writeDuration },
+  'earlier time': { write: writeDuration },
+  times: {
+    write: (times) => times.map(writeDuration),
+    tell: (times) => times.map(writeDuration).join(', '),
+  },
+  chance: { write: writePercent },
+  ppm: { write: itself },
+  latency: { write: latencyEntry, tell: () => '' },
+  'message type': { write: itself },
+  'message types': {
+    write: (types) => [...types],
+    tell: (types) => types?.join(', ') ?? 'all messages',
+  },
+  count: { write: itself },
+  factor: { write: itself },
+  text: { write: itself },
+};
+
+function itself<Value>(value: Value): Value {
+  return value;
+}
+
+function formOf({ type }: FaultKey): Form<unknown, unknown> {
+  // Whoever asks passes a value of this very key.
+  return FORMS[type] as Form<unknown, unknown>;
+}
+
+/** Undefined: the file need not say it. Whom a fault is about it says always. */
+export function writeValue(key: FaultKey, value: unknown): unknown {
+  const goesWithoutSaying = value === key.fallback && key.type !== 'target';
+  return goesWithoutSaying ? undefined : formOf(key).write(value!);
+}
+
+export function tellValue(key: FaultKey, value: unknown): string {
+  const { tell, write } = formOf(key);
+  return tell === undefined ? String(write(value!)) : tell(value);
+}
+
+/** A target as a scenario file writes it. */
+export function targetEntry(target: TargetSelector): TargetEntry {
+  switch (target.kind) {
+    case 'nodes':
+      return target.names.length === 1 ? target.names[0]! : [...target.names];
+    case 'role':
+      return target.role;
+    case 'random':
+      return `random ${target.count}`;
+    case 'random-clients':
+      return `random ${target.count} ${target.count === 1 ? 'client' : 'clients'}`;
+    case 'followers':
+    case 'minority':
+    case 'majority':
+    case 'servers':
+    case 'clients':
+      return target.kind;
+  }
+}
+
+/** A link as the `network:` section writes it; the compiler reads back the very same link. */
+export function linkEntry(link: LinkProfile): LinkEntry {
+  const { burst, latency, lossPpm, duplicatePpm, reorderPpm, reorderByUs, fifo } = link;
+  const { bytesPerSecond, queueLimitBytes } = link;
+  return said({
+    latency: latencyEntry(latency),
+    loss: percentEntry(lossPpm),
+    burst: burst && {
+      enter: writePercent(burst.enterPpm),
+      exit: writePercent(burst.exitPpm),
+      loss: writePercent(burst.lossPpm),
+    },
+    duplicate: percentEntry(duplicatePpm),
+    reorder: percentEntry(reorderPpm),
+    reorderBy: reorderByUs === undefined ? undefined : writeDuration(reorderByUs),
+    fifo,
+    bytesPerSecond,
+    queueBytes: queueLimitBytes,
+  });
+}
+
+/** A disk as the `disk:` section writes it. */
+export function diskEntry(disk: DiskOptions): NonNullable<ScenarioFile['disk']> {
+  const { syncLatency, unsynced, tornPpm } = disk;
+  return said({ sync: latencyEntry(syncLatency), unsynced, torn: percentEntry(tornPpm) });
+}
+
+/** What nodes can do, as the `capacity:` section writes it. */
+export function capacityEntry(capacities: Readonly<Record<string, Capacity>>): CapacityEntry {
+  const nodes = Object.entries(capacities).map(([name, one]) => {
+    const { slots, service, messages, queue, discipline, maxWaitUs } = one;
+    const byType = Object.entries(messages ?? {}).map(([type, time]) => [type, serviceEntry(time)]);
+    const station = said({
+      slots,
+      service: serviceEntry(service),
+      messages: messages && (Object.fromEntries(byType) as Record<string, ServiceEntry>),
+      queue: queue === Infinity ? undefined : queue,
+      discipline,
+      maxWait: maxWaitUs === undefined ? undefined : writeDuration(maxWaitUs),
+    });
+    return [name, station] as const;
+  });
+  return { nodes: Object.fromEntries(nodes) };
+}
+
+function serviceEntry(time: ServiceTime | null): ServiceEntry {
+  if (time === null) return 'none';
+  return time.kind === 'list' ? { list: time.us.map(writeDuration) } : latencyEntry(time);
+}
+
+function percentEntry(ppm: number | undefined): string | undefined {
+  return ppm === undefined ? undefined : writePercent(ppm);
+}
+
+/** Without what nobody said. */
+function said<Entry extends object>(entry: Entry): Entry {
+  return Object.fromEntries(
+    Object.entries(entry).filter(([, value]) => value !== undefined),
+  ) as Entry;
+}
+
+function latencyEntry(model: LatencyModel): LatencyEntry {
+  switch (model.kind) {
+    case 'constant':
+      return writeDuration(model.us);
+    case 'uniform':
+      return [writeDuration(model.minUs), writeDuration(model.maxUs)];
+    case 'exponential':
+      return {
+        exponential: { min: writeDuration(model.minUs), mean: writeDuration(model.meanUs) },
+      };
+    case 'lognormal':
+      return {
+        lognormal: { median: writeDuration(model.medianUs), sigma: model.sigmaPpm / 1_000_000 },
+      };
+    case 'bimodal':
+      return {
+        bimodal: {
+          // A file can nest only constants and ranges here, so nothing else was ever read.
+          fast: latencyEntry(model.fast) as string | [string, string],
+          slow: latencyEntry(model.slow) as string | [string, string],
+          slowShare: writePercent(model.slowPpm),
+        },
+      };
+  }
+}

@@ -1,0 +1,115 @@
+import { isConsistencyLevel } from '../../checker/consistency/lattice/consistency.ts';
+import { UNTESTED_HISTORY } from '../../scenario/checks/judge-history.ts';
+import { COVERAGE } from '../../scenario/checks/property-names.ts';
+import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
+import { checkServiceCoverage } from '../../scenario/checks/services/service-coverage.ts';
+import {
+  summarizeServices,
+  type RequestCounts,
+} from '../../scenario/checks/services/service-summary.ts';
+
+// One run may miss what another one tests, so coverage is checked over all seeds. Its aspects are
+// counted separately: a seed that never attempts a write must not hide that every write fails.
+
+interface AspectCount {
+  readonly tested: number;
+  readonly untested: number;
+  /** The first run that did not test it. */
+  readonly example?: { readonly seed: string; readonly reason: string };
+}
+
+/** The coverage of runs with the user's own services or nodes. */
+export interface CoverageTally {
+  /** By `scenario/property` and `scenario/property/aspect`. */
+  aspects?: Record<string, AspectCount>;
+  requests?: RequestCounts;
+}
+
+/** A property with an aspect that some runs missed and no run tested. */
+export interface CoverageGap {
+  /** `scenario/property` */
+  readonly name: string;
+  readonly runs: number;
+  readonly seed: string;
+  readonly reason: string;
+}
+
+/** `properties`: those of the run that count. */
+export function measureCoverage(
+  scenario: string,
+  result: RunResult,
+  properties: readonly PropertyResult[] = result.properties,
+): CoverageTally {
+  if (result.scenario.protocol.asksItself !== true) return {};
+  const aspects: Record<string, AspectCount> = {};
+  const count = (name: string, reasons: readonly string[] | null): void => {
+    const example = reasons === null ? null : { seed: result.seed, reason: reasons.join(' ') };
+    aspects[`${scenario}/${name}`] =
+      example === null ? { tested: 1, untested: 0 } : { tested: 0, untested: 1, example };
+  };
+  for (const { name, verdict, notJudged, sentence, because } of properties) {
+    if (name !== COVERAGE && !isConsistencyLevel(name)) continue;
+    if (verdict !== 'vacuous' && verdict !== 'holds') continue;
+    const reasons = verdict === 'vacuous' ? [sentence, ...because] : null;
+    count(name, reasons);
+    if (name === COVERAGE)
+      for (const { name: aspect, gap } of checkServiceCoverage(result.world) ?? [])
+        count(`${name}/${aspect}`, gap === null ? null : [gap.reason, ...gap.advice]);
+    else if (reasons === null ? notJudged === undefined && hasReads(result) : hasSuccess(result))
+      count(`${name}/results`, reasons);
+  }
+  const summary = summarizeServices(result.world.simulation);
+  if (summary === null) return { aspects };
+  const { responses, unanswered, failedConnections } = summary;
+  return { aspects, requests: { responses, unanswered, failedConnections } };
+}
+
+function hasSuccess({ operations }: RunResult): boolean {
+  return [...operations.values()].some(({ ok }) => ok > 0);
+}
+
+function hasReads({ notes }: RunResult): boolean {
+  return notes.every(({ kind }) => kind !== UNTESTED_HISTORY);
+}
+
+/** The result does not depend on the order in which parts are merged. */
+export function mergeCoverage(total: CoverageTally, { aspects, requests }: CoverageTally): void {
+  for (const [name, part] of Object.entries(aspects ?? {})) {
+    const sum = (total.aspects ??= {})[name];
+    total.aspects[name] = sum === undefined ? part : addAspects(sum, part);
+  }
+  if (requests !== undefined)
+    total.requests =
+      total.requests === undefined ? requests : addRequests(total.requests, requests);
+}
+
+function addAspects(a: AspectCount, b: AspectCount): AspectCount {
+  const [example] = [a.example ?? [], b.example ?? []]
+    .flat()
+    .sort((x, y) => x.seed.length - y.seed.length || (x.seed < y.seed ? -1 : 1));
+  const sum = { tested: a.tested + b.tested, untested: a.untested + b.untested };
+  return example === undefined ? sum : { ...sum, example };
+}
+
+function addRequests(a: RequestCounts, b: RequestCounts): RequestCounts {
+  const classes = Object.keys({ ...a.responses, ...b.responses }).sort((x, y) => (x < y ? -1 : 1));
+  return {
+    responses: Object.fromEntries(
+      classes.map((name) => [name, (a.responses[name] ?? 0) + (b.responses[name] ?? 0)]),
+    ),
+    unanswered: a.unanswered + b.unanswered,
+    failedConnections: a.failedConnections + b.failedConnections,
+  };
+}
+
+/** Returns at most one gap for each property. */
+export function listCoverageGaps({ aspects = {} }: CoverageTally): CoverageGap[] {
+  const gaps = new Map<string, CoverageGap>();
+  for (const key of Object.keys(aspects).sort((x, y) => (x < y ? -1 : 1))) {
+    const { tested, untested, example } = aspects[key]!;
+    const name = key.split('/', 2).join('/');
+    if (tested === 0 && example !== undefined && !gaps.has(name))
+      gaps.set(name, { name, runs: untested, ...example });
+  }
+  return [...gaps.values()];
+}

@@ -1,0 +1,311 @@
+import type { PropertyVerdict, RunResult } from '../../scenario/run/run-result.ts';
+import { listNotesForSum } from '../../scenario/checks/services/service-notes.ts';
+import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
+import { addFigures, mergeFigures, type FigureTallies } from './figure-tally.ts';
+import { isKnown, type KnownFailure } from './known-failure.ts';
+import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
+import type { RunReport } from './one-run.ts';
+import type { Failure } from './signature.ts';
+
+/** Failures of one signature in one scenario. */
+export interface Bucket {
+  readonly scenario: string;
+  readonly signature: string;
+  readonly property: string;
+  count: number;
+  /** The failing run with the fewest events; among equals the seed that sorts first. */
+  seed: string;
+  events: number;
+  hash: string;
+  sentence: string;
+}
+
+export interface FaultCount {
+  /** In a schedule, begun, begun with an effect, and all effects together. */
+  drawn: number;
+  began: number;
+  bit: number;
+  effect: number;
+}
+
+export interface OperationTally {
+  ok: number;
+  fail: number;
+  info: number;
+  okDuringFaults: number;
+}
+
+/** Runs by verdict; those of `notJudged` are among those that hold: nothing spoke against them, and nobody looked. */
+export type VerdictCounts = Partial<Record<PropertyVerdict | 'notJudged', number>>;
+
+/** A run that ended neither in a verdict nor in a crash of a node. */
+export interface RunError {
+  readonly scenario: string;
+  readonly seed: string;
+  readonly name: string;
+  readonly message: string;
+}
+
+/**
+ * What any number of runs add up to; plain data of bounded size that goes between threads and into files. Adding is
+ * commutative and associative, so that workers, shards and resumed parts give one and the same sum.
+ */
+export interface Tally extends LimitTally, CoverageTally {
+  runs: number;
+  passed: number;
+  failed: number;
+  inconclusive: number;
+  /** Passed runs in which some property was never put to the test. */
+  vacuous: number;
+  events: number;
+  virtualUs: number;
+  verified: number;
+  operations: Record<string, OperationTally>;
+  faults: Record<string, FaultCount>;
+  /** Runs that reached a mark. */
+  marks: Record<string, number>;
+  /** `scenario/property`: how many runs ended with each verdict. */
+  verdicts: Record<string, VerdictCounts>;
+  buckets: Record<string, Bucket>;
+  /** Failures that were expected, and failed no run; absent: there was none. */
+  known?: Record<string, Bucket>;
+  errors: RunError[];
+  errorCount: number;
+  divergences: string[];
+  divergenceCount: number;
+  /** Runs that ended without a verdict, and why; as many as {@link errors}. */
+  undecided: RunError[];
+  /** Inconclusive runs that exhausted the heap of a new worker: their number, and the first few. Absent: none. */
+  outOfMemory?: { runs: number; readonly first: RunError[] };
+  /** Pairs of things that happened in one run, by small numbers: how much of what can happen together was seen. */
+  pairs: Record<string, 1>;
+  /** What the runs measured; absent: nobody asked. */
+  figures?: FigureTallies;
+}
+
+/** Errors and divergences are kept up to this many; all are counted. */
+const KEPT = 10;
+
+export function emptyTally(): Tally {
+  return {
+    runs: 0,
+    passed: 0,
+    failed: 0,
+    inconclusive: 0,
+    vacuous: 0,
+    events: 0,
+    virtualUs: 0,
+    verified: 0,
+    operations: {},
+    faults: {},
+    marks: {},
+    verdicts: {},
+    buckets: {},
+    errors: [],
+    errorCount: 0,
+    divergences: [],
+    divergenceCount: 0,
+    undecided: [],
+    pairs: {},
+  };
+}
+
+export function addError(tally: Tally, error: RunError): void {
+  tally.runs += 1;
+  tally.errorCount += 1;
+  keep(tally.errors, [error], runName);
+}
+
+export function addOutOfMemory(tally: Tally, run: RunError): void {
+  mergeTally(tally, {
+    ...emptyTally(),
+    runs: 1,
+    inconclusive: 1,
+    outOfMemory: { runs: 1, first: [run] },
+  });
+}
+
+/** A run that came to no verdict, and has no report. */
+export function addUndecided(tally: Tally, why: RunError): void {
+  tally.runs += 1;
+  tally.inconclusive += 1;
+  keep(tally.undecided, [why], runName);
+}
+
+/**
+ * Adds one run, but for its {@link Tally.pairs}: those are a matter of `PairsSeen`. A failure that is `known` fails no run, and
+ * hides no other one of the same run.
+ */
+export function addReport(
+  tally: Tally,
+  scenario: string,
+  report: RunReport,
+  known: readonly KnownFailure[] = [],
+): void {
+  const { result, outcome } = report;
+  tally.runs += 1;
+  tally.events += result.events;
+  tally.virtualUs += result.virtualUs;
+  if (report.verified) tally.verified += 1;
+  for (const [f, counts] of result.operations)
+    addCounts((tally.operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 }), counts);
+  addFaults(tally.faults, result.faults);
+  addMarks(tally.marks, report.marks);
+  const { unsupported } = result;
+  addLimits(tally, scenario, report.seed, { unsupported, notes: listNotesForSum(result) });
+  mergeCoverage(tally, measureCoverage(scenario, result));
+  addVerdicts(tally.verdicts, scenario, result.properties);
+  if (report.figures !== undefined)
+    addFigures((tally.figures ??= {}), scenario, report.seed, report.figures);
+  // What one run does not put to the test another one does: vacuity is judged over the whole campaign.
+  const undecided = result.properties.find(({ verdict }) => verdict === 'inconclusive');
+  const violations = report.failures.filter(({ violated }) => violated);
+  const isExpected = ({ signature }: Failure): boolean =>
+    isKnown(known, result.scenario, signature);
+  for (const failure of violations.filter(isExpected))
+    addBucket((tally.known ??= {}), bucketOf(scenario, report, failure));
+  const blamed = violations.find((failure) => !isExpected(failure));
+  if (blamed !== undefined) {
+    tally.failed += 1;
+    addBucket(tally.buckets, bucketOf(scenario, report, blamed));
+  } else if (undecided !== undefined) {
+    tally.inconclusive += 1;
+    const { name, sentence } = undecided;
+    keep(tally.undecided, [{ scenario, seed: report.seed, name, message: sentence }], runName);
+  } else {
+    tally.passed += 1;
+    if (outcome === 'inconclusive') tally.vacuous += 1;
+  }
+  if (report.divergence !== null) {
+    tally.divergenceCount += 1;
+    keep(tally.divergences, [report.divergence], (text) => text);
+  }
+}
+
+function bucketOf(
+  scenario: string,
+  { seed, hash, result }: RunReport,
+  { signature, property, sentence }: Failure,
+): Bucket {
+  return { scenario, signature, property, count: 1, seed, events: result.events, hash, sentence };
+}
+
+/** Adds `part` to `total`. */
+export function mergeTally(total: Tally, part: Tally): void {
+  for (const key of [
+    'runs',
+    'passed',
+    'failed',
+    'inconclusive',
+    'vacuous',
+    'events',
+    'virtualUs',
+    'verified',
+    'errorCount',
+    'divergenceCount',
+  ] as const)
+    total[key] += part[key];
+  mergeCounts(total.operations, part.operations);
+  mergeCounts(total.faults, part.faults);
+  addCounts(total.marks, part.marks);
+  mergeCounts(total.verdicts, part.verdicts);
+  for (const bucket of Object.values(part.buckets)) addBucket(total.buckets, bucket);
+  for (const bucket of Object.values(part.known ?? {})) addBucket((total.known ??= {}), bucket);
+  keep(total.errors, part.errors, runName);
+  keep(total.undecided, part.undecided, runName);
+  if (part.outOfMemory !== undefined) {
+    total.outOfMemory ??= { runs: 0, first: [] };
+    total.outOfMemory.runs += part.outOfMemory.runs;
+    keep(total.outOfMemory.first, part.outOfMemory.first, runName);
+  }
+  mergeLimits(total, part);
+  mergeCoverage(total, part);
+  Object.assign(total.pairs, part.pairs);
+  if (part.figures !== undefined) mergeFigures((total.figures ??= {}), part.figures);
+  keep(total.divergences, part.divergences, (text) => text);
+}
+
+type Counts<Name extends string> = Partial<Record<Name, number>>;
+
+function mergeCounts<Name extends string>(
+  total: Record<string, Counts<Name>>,
+  part: Readonly<Record<string, Counts<Name>>>,
+): void {
+  for (const name of Object.keys(part)) addCounts((total[name] ??= {}), part[name]!);
+}
+
+function addCounts<Name extends string>(sum: Counts<Name>, counts: Counts<Name>): void {
+  for (const name of Object.keys(counts) as Name[]) sum[name] = (sum[name] ?? 0) + counts[name]!;
+}
+
+/** The buckets, most frequent first. */
+export function bucketsOf({ buckets }: Pick<Tally, 'buckets'>): Bucket[] {
+  return Object.values(buckets).sort(
+    (a, b) =>
+      b.count - a.count || byText(a.signature, b.signature) || byText(a.scenario, b.scenario),
+  );
+}
+
+function addBucket(buckets: Record<string, Bucket>, added: Bucket): void {
+  const key = `${added.scenario} ${added.signature}`;
+  const bucket = buckets[key];
+  if (bucket === undefined) {
+    buckets[key] = { ...added };
+    return;
+  }
+  bucket.count += added.count;
+  if (
+    added.events > bucket.events ||
+    (added.events === bucket.events && compareSeeds(added.seed, bucket.seed) >= 0)
+  )
+    return;
+  const { seed, events, hash, sentence } = added;
+  Object.assign(bucket, { seed, events, hash, sentence });
+}
+
+function addFaults(faults: Tally['faults'], reports: RunResult['faults']): void {
+  for (const { kind, state, effect } of reports) {
+    const sum = (faults[kind] ??= { drawn: 0, began: 0, bit: 0, effect: 0 });
+    sum.drawn += 1;
+    if (state !== 'waiting') sum.began += 1;
+    if (effect > 0) sum.bit += 1;
+    sum.effect += effect;
+  }
+}
+
+function addMarks(marks: Tally['marks'], reached: ReadonlySet<string>): void {
+  for (const mark of reached) marks[mark] = (marks[mark] ?? 0) + 1;
+}
+
+function addVerdicts(
+  verdicts: Tally['verdicts'],
+  scenario: string,
+  properties: RunResult['properties'],
+): void {
+  for (const { name, verdict, notJudged } of properties) {
+    const sum = (verdicts[`${scenario}/${name}`] ??= {});
+    sum[verdict] = (sum[verdict] ?? 0) + 1;
+    if (notJudged !== undefined) sum.notJudged = (sum.notJudged ?? 0) + 1;
+  }
+}
+
+function runName({ scenario, seed }: RunError): string {
+  return `${scenario} ${seed}`;
+}
+
+/** The first {@link KEPT} in order of their names, whatever the order in which they came. */
+function keep<T>(list: T[], added: readonly T[], name: (item: T) => string): void {
+  if (added.length === 0) return;
+  list.push(...added);
+  list.sort((a, b) => byText(name(a), name(b)));
+  list.length = Math.min(list.length, KEPT);
+}
+
+/** Shorter numbers first, so that 9 comes before 10. */
+function compareSeeds(a: string, b: string): number {
+  return a.length - b.length || byText(a, b);
+}
+
+function byText(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}

@@ -1,0 +1,220 @@
+import { ANY_WORD } from '../../protocols/kit/protocol.ts';
+import { FULLY_SIMULATED, propertyNamed } from '../../scenario/checks/property-names.ts';
+import type { Subject } from '../documents/document.ts';
+import type { CampaignResult } from './campaign.ts';
+import { listCoverageGaps } from './coverage-tally.ts';
+import { UNANSWERED } from './one-run.ts';
+import type { Tally } from './tally.ts';
+
+/** What a whole campaign says, the worst first. */
+export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
+
+export interface CampaignJudgement {
+  readonly verdict: CampaignVerdict;
+  /** One sentence for everything that is not as it should be. */
+  readonly reasons: readonly string[];
+  /** Those that speak of the campaign, and not of properties that some runs violate. */
+  readonly own: readonly string[];
+  /** Goals that no run reached: they decide only when coverage is required. */
+  readonly missed: readonly string[];
+}
+
+/** Judges the sum of all runs. What was never put to the test in any run makes the campaign inconclusive, not green. */
+export function judgeCampaign(
+  result: Pick<CampaignResult, 'tally' | 'subjects'>,
+  requireCoverage: boolean,
+): CampaignJudgement {
+  const { tally } = result;
+  const missed = missedGoals(result);
+  const notFound = declaredNotFound(result).map(
+    ({ scenario, property }) =>
+      `${scenario}: ${property} is declared violated, and no run violated it`,
+  );
+  const vacuous = vacuousEverywhere(result);
+  const first = [...tally.divergences, ...notFound];
+  const failed =
+    tally.failed > 0 ? [`${tally.failed} of ${tally.runs} runs violate a property`] : [];
+  const rest: string[] = [];
+  for (const { scenario, seed, name, message } of tally.errors)
+    rest.push(`${scenario} seed ${seed} could not be judged: ${name}: ${message}`);
+  const { unsupported = [] } = tally;
+  for (const { feature, runs, scenario, seed, message } of unsupported)
+    rest.push(
+      `${runs} of ${tally.runs} runs used ${feature}, which is a limit of splitbrain. First in ${scenario} seed ${seed}: ${message}`,
+    );
+  rest.push(...describeOutOfMemory(tally));
+  const undecided = tally.inconclusive - (tally.outOfMemory?.runs ?? 0);
+  const open = tally.undecided.find(({ name }) => name !== FULLY_SIMULATED);
+  if (undecided > 0 && (open !== undefined || unsupported.length === 0)) {
+    const example =
+      open === undefined
+        ? 'raise maxEvents, or make the history easier to check (fewer clients, more keys)'
+        : `${open.scenario} seed ${open.seed}, ${open.name}: ${open.message}`;
+    rest.push(`${undecided} of ${tally.runs} runs ended without a verdict. ${example}`);
+  }
+  rest.push(...vacuous);
+  if (requireCoverage) rest.push(...missed.map((goal) => `coverage goal missed: ${goal}`));
+  return {
+    verdict: worst(),
+    reasons: [...first, ...failed, ...rest],
+    own: [...first, ...rest],
+    missed,
+  };
+
+  function worst(): CampaignVerdict {
+    if (tally.divergenceCount > 0) return 'nondeterministic';
+    if (tally.failed > 0 || notFound.length > 0) return 'violated';
+    if (tally.errorCount > 0) return 'error';
+    const untested = vacuous.length > 0 || (requireCoverage && missed.length > 0);
+    return tally.inconclusive > 0 || untested ? 'inconclusive' : 'passed';
+  }
+}
+
+function describeOutOfMemory({ outOfMemory, runs }: Tally): string[] {
+  if (outOfMemory === undefined) return [];
+  const { first } = outOfMemory;
+  const names = first.map(({ scenario, seed }) => `${scenario} seed ${seed}`);
+  if (outOfMemory.runs > first.length) names.push(`and ${outOfMemory.runs - first.length} more`);
+  return [
+    `${outOfMemory.runs} of ${runs} runs ran out of memory: ${names.join(', ')}. ${first[0]!.message}`,
+  ];
+}
+
+/** A declared violation that no seed showed is a failure of the scenario. */
+function declaredNotFound({
+  tally,
+  subjects,
+}: Pick<CampaignResult, 'tally' | 'subjects'>): { scenario: string; property: string }[] {
+  // A run that ran out of memory might have shown the violation.
+  if (tally.runs === 0 || tally.outOfMemory !== undefined) return [];
+  return subjects.flatMap(({ document: { name, properties } }) =>
+    Object.entries(properties ?? {})
+      .filter(
+        ([property, declared]) =>
+          declared === 'violated' &&
+          // A run that stopped at a simulator limit might have shown the violation.
+          tally.verdicts[`${name}/${FULLY_SIMULATED}`] === undefined &&
+          (tally.verdicts[`${name}/${propertyNamed(property)}`]?.violated ?? 0) === 0,
+      )
+      .map(([property]) => ({ scenario: name, property })),
+  );
+}
+
+/**
+ * How many runs ended how, as `run` counts them: where no run showed a declared violation, all of them failed; where none put a
+ * property to the test, none passed.
+ */
+export function outcomeCounts(
+  result: Pick<CampaignResult, 'tally' | 'subjects'>,
+): Record<'passed' | 'failed' | 'inconclusive', number> {
+  const { tally } = result;
+  const gone = new Set(declaredNotFound(result).map(({ scenario }) => scenario));
+  if (gone.size > 0) {
+    const { passed, failed, inconclusive } = tally;
+    const blamed = [...gone].reduce((sum, scenario) => sum + passedRuns(tally, scenario), 0);
+    const moved = Math.min(passed, blamed);
+    return { passed: passed - moved, failed: failed + moved, inconclusive };
+  }
+  const { passed, failed, inconclusive, vacuous } = tally;
+  const untested = new Map<string, number>();
+  for (const [name, runs] of neverTested(tally)) {
+    const scenario = name.slice(0, name.indexOf('/'));
+    untested.set(scenario, Math.max(runs, untested.get(scenario) ?? 0));
+  }
+  const all = [...untested.values()].reduce((sum, runs) => sum + runs, 0);
+  const moved = Math.min(vacuous, all);
+  return { passed: passed - moved, failed, inconclusive: inconclusive + moved };
+}
+
+/** Runs of one scenario in which nothing was violated. */
+function passedRuns({ verdicts, buckets }: Tally, scenario: string): number {
+  const judged = Object.entries(verdicts).find(([name]) => name.startsWith(`${scenario}/`))?.[1];
+  const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 } = judged ?? {};
+  const failed = Object.values(buckets).filter((bucket) => bucket.scenario === scenario);
+  const runs = holds + violated + inconclusive + vacuous;
+  return runs - failed.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** Properties that some runs left untested and no run judged: `scenario/property`, and how many runs. */
+function neverTested(tally: Tally): [name: string, runs: number][] {
+  // A run that ends at a violation puts little else to the test.
+  if (tally.failed > 0) return [];
+  const runs = new Map(listCoverageGaps(tally).map((gap) => [gap.name, gap.runs]));
+  for (const [name, { vacuous = 0, holds, violated }] of Object.entries(tally.verdicts))
+    if (vacuous > 0 && holds === undefined && violated === undefined) runs.set(name, vacuous);
+  return [...runs];
+}
+
+function vacuousEverywhere({
+  tally,
+  subjects,
+}: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
+  if (tally.failed > 0) return [];
+  if (tally.runs === 0) return ['no run came to its end'];
+  const gaps = listCoverageGaps(tally);
+  const reasons = neverTested(tally).map(([name, runs]) => {
+    const gap = gaps.find((one) => one.name === name);
+    const example = gap === undefined ? '' : `. Seed ${gap.seed}: ${gap.reason}`;
+    return `${name} was never put to the test in ${runs} runs${example}`;
+  });
+  const silent =
+    tally.unsupported === undefined &&
+    tally.runs > tally.errorCount + (tally.outOfMemory?.runs ?? 0) &&
+    Object.keys(tally.operations).length === 0 &&
+    subjects.some((subject) => !asksItself(subject));
+  if (silent)
+    reasons.push(
+      `no client ever asked for anything in ${subjects.map(({ document }) => document.name).join(', ')}: add topology.clients and a workload or a script`,
+    );
+  return reasons;
+}
+
+/** `sometimes` goals: every fault kind bites, every operation succeeds, also while a fault is active; every mark is reached. */
+export function missedGoals({
+  tally,
+  subjects,
+}: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
+  const goals: string[] = [];
+  if (tally.runs > 0 && tally.marks[UNANSWERED] === tally.runs && tally.unsupported === undefined)
+    goals.push('no service ever answered a request: `run` it once, and `show last` tells why');
+  for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
+    if (bit === 0) goals.push(`no ${kind} fault (of ${drawn}) ever had an effect`);
+  const faulty = Object.keys(tally.faults).length > 0;
+  const operations = new Set(
+    subjects.flatMap(({ document: { workload, script } }) => [
+      ...Object.entries(workload?.mix ?? {}).flatMap(([f, weight]) => (weight > 0 ? [f] : [])),
+      ...(script ?? []).map((step) => step.do),
+    ]),
+  );
+  for (const f of operations) {
+    const counts = tally.operations[f];
+    if (counts === undefined || counts.ok === 0) goals.push(`no ${f} ever succeeded`);
+    else if (faulty && counts.okDuringFaults === 0)
+      goals.push(`no ${f} ever succeeded while a fault was active`);
+  }
+  return goals;
+}
+
+/** Marks of the protocols: how many runs reached each; 0 is worth a look, but some depend on the configuration. */
+export function markCounts({
+  tally,
+  subjects,
+}: Pick<CampaignResult, 'tally' | 'subjects'>): [mark: string, runs: number][] {
+  const listed = subjects.map((subject) => marksOf(subject));
+  const made = listed.includes(ANY_WORD)
+    ? Object.keys(tally.marks).sort((a, b) => (a < b ? -1 : 1))
+    : [];
+  const marks = new Set([...listed.flat(), ...made]);
+  return [...marks].map((mark) => [mark, tally.marks[mark] ?? 0]);
+}
+
+/** Whether clients ask of their own accord: no workload says then that something must be asked. */
+function asksItself({ document, protocols, recorded }: Subject): boolean {
+  const protocol = protocols[document.protocol] ?? recorded?.protocol;
+  // A file of an earlier version does not say it of a protocol whose code is not here.
+  return protocol === undefined || protocol.asksItself === true;
+}
+
+function marksOf({ document, protocols, recorded }: Subject): readonly string[] {
+  return (protocols[document.protocol] ?? recorded?.protocol)?.marks ?? ANY_WORD;
+}

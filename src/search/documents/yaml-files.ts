@@ -1,0 +1,23 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { isFolder } from '../campaign/make-folder.ts';
+
+/** The directory of the user's scenario files. */
+export const OWN_SCENARIOS = 'scenarios';
+
+/** The scenario files below a folder. */
+export function yamlFiles(folder: string): string[] {
+  return existsSync(folder) ? yamlFilesBelow(folder).sort((a, b) => (a < b ? -1 : 1)) : [];
+}
+
+/** Node's own recursion asks for every file whether it is a folder, and enters node_modules. */
+function yamlFilesBelow(folder: string): string[] {
+  const before = join(folder, '-').slice(0, -1);
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = before + entry.name;
+    if (entry.isDirectory() || (entry.isSymbolicLink() && isFolder(path)))
+      return entry.name === 'node_modules' ? [] : yamlFilesBelow(path);
+    return /\.ya?ml$/i.test(entry.name) ? [path] : [];
+  });
+}

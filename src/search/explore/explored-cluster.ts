@@ -1,0 +1,309 @@
+import { modelOf } from '../../protocols/kit/protocol.ts';
+import { askedLevels, judgeLevels } from '../../scenario/compile/consistency-levels.ts';
+import { NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import { World } from '../../scenario/run/world.ts';
+import type { NodeHost } from '../../sim/engine/node-host.ts';
+import type { DiskTrouble } from '../../sim/storage/disk-array.ts';
+import { argOf, kindOf, timerOf, type Action } from './action.ts';
+import type { Exploration } from './exploration.ts';
+import { HeldMessages, type SentMessage } from './held-messages.ts';
+import { WorldMemory, type SavedWorld } from './rewind/world-memory.ts';
+import { learnedFrom, monitorMemoryOf } from './state-space.ts';
+
+/** Virtual time from one step to the next: far below any timeout, far above a sync. */
+export const STEP_US = 20;
+/** How long a sync takes. */
+export const SYNC_US = 1;
+
+/** What a step broke. */
+export interface FoundViolation {
+  readonly property: string;
+  readonly sentence: string;
+}
+
+/** What a step led to beyond the node that took it. */
+export interface StepEffect {
+  /** What servers could learn from the monitor when it began. */
+  readonly learned: number;
+  readonly sent: SentMessage[];
+  /** The clients whose operations ended, in that order. */
+  readonly answered: number[];
+  /** Somebody read a wall clock, so that all this may be different at another time; never, where a protocol tells its states. */
+  isTimed: boolean;
+}
+
+/** A state to come back to. */
+export interface SavedCluster {
+  readonly world: SavedWorld;
+  readonly sent: number;
+  readonly begun: readonly number[];
+  readonly stalls: readonly (DiskTrouble | null)[];
+}
+
+const STEP_LABEL = 'explored step';
+
+/**
+ * One cluster at the end of one story: the world that `run` would build, whose messages, timers, syncs and crashes come when
+ * the explorer says so.
+ */
+export class ExploredCluster {
+  /** Of the start, and of each step. */
+  readonly effects: StepEffect[] = [];
+  readonly world: World;
+  readonly #exploration: Exploration;
+  readonly #messages: HeldMessages;
+  /** By client: operations begun so far. */
+  readonly #begun: number[];
+  readonly #stalls: (DiskTrouble | null)[] = [];
+  /** Steps planned so far. */
+  #steps = 0;
+  /** By node: something has happened to it in the latest step. */
+  readonly #touched: boolean[];
+  /** Null: there is no way back. */
+  readonly #memory: WorldMemory | null;
+
+  /** The cluster after `path`. `remembers`: it can go back to states that were saved. */
+  constructor(exploration: Exploration, path: readonly Action[], remembers = false) {
+    this.#exploration = exploration;
+    const { scenario, seed, bounds } = exploration;
+    const build = (): World =>
+      new World(scenario, {
+        seed,
+        trace: 'off',
+        invariants: true,
+        schedule: [],
+        freeze: false,
+        stopAtViolation: false,
+      });
+    this.#memory = remembers ? new WorldMemory(build) : null;
+    this.world = this.#memory?.world ?? build();
+    const { simulation, servers } = this.world;
+    this.#messages = new HeldMessages(simulation, this.#beginEffect().sent);
+    this.#begun = exploration.operations.map(() => 0);
+    this.#touched = simulation.hosts.map(() => true);
+    simulation.guard.staysUp = remembers;
+    simulation.beforeEvents((slot) => {
+      this.#beforeEvent(slot);
+    });
+    if (monitorMemoryOf(scenario) !== undefined) this.#watchWallClocks();
+    if (bounds.syncs === 1) for (const server of servers) this.#stall(server);
+    for (const step of path) this.#plan(step);
+    this.#run();
+  }
+
+  /** Time stamps order what different nodes do, however short the story. */
+  #watchWallClocks(): void {
+    for (const { clock } of this.world.simulation.hosts) {
+      const read = clock.wallUs.bind(clock);
+      clock.wallUs = (nowUs) => {
+        this.effects.at(-1)!.isTimed = true;
+        return read(nowUs);
+      };
+    }
+  }
+
+  /** Takes one more step. */
+  apply(step: Action): void {
+    this.#plan(step);
+    this.#run();
+  }
+
+  /** Null: nobody could come back to this state. */
+  save(): SavedCluster | null {
+    const world = this.#memory?.save() ?? null;
+    if (world === null) return null;
+    const sent = this.#messages.sent.length;
+    return { world, sent, begun: [...this.#begun], stalls: [...this.#stalls] };
+  }
+
+  /** Goes back to what was saved of this cluster after so many steps; false: that is not possible any more. */
+  restore({ world, sent, begun, stalls }: SavedCluster, steps: number): boolean {
+    if (this.#memory?.keeps(world) !== true) return false;
+    this.#memory.restore(world);
+    while (this.#messages.sent.length > sent) this.#messages.sent.pop();
+    for (let client = 0; client < begun.length; client += 1) this.#begun[client] = begun[client]!;
+    for (let server = 0; server < stalls.length; server += 1)
+      this.#stalls[server] = stalls[server]!;
+    this.#steps = steps;
+    while (this.effects.length > steps + 1) this.effects.pop();
+    this.#touched.fill(true);
+    return true;
+  }
+
+  /** Gives the host its own time and chance back, until the next step. */
+  rest(): void {
+    this.world.simulation.guard.takeDown();
+  }
+
+  #beforeEvent(slot: number): void {
+    const { queue, hosts } = this.world.simulation;
+    const node = queue.node[slot]!;
+    if (node >= 0) this.#changes(node);
+    else if ((queue.payload[slot] as { readonly label: string }).label !== STEP_LABEL)
+      for (const { id } of hosts) this.#changes(id);
+  }
+
+  #changes(node: number): void {
+    this.#touched[node] = true;
+    this.#memory?.changed(node);
+  }
+
+  /** All messages of the story, in the order of sending. */
+  get sent(): readonly SentMessage[] {
+    return this.#messages.sent;
+  }
+
+  /** Whether the latest step may have changed the node. */
+  touched(node: number): boolean {
+    return this.#touched[node]!;
+  }
+
+  /** Whether nothing happens within the longest story unless the explorer says so. */
+  get isQuiet(): boolean {
+    return (
+      this.world.simulation.queue.nextTimeUs() > (this.#exploration.bounds.depth + 2) * STEP_US
+    );
+  }
+
+  /** A broken property, invariants before what clients saw. */
+  violation(): FoundViolation | null {
+    const [violation] = this.world.violations;
+    if (violation !== undefined)
+      return { property: violation.invariant, sentence: violation.sentence };
+    const [failure] = this.world.simulation.failures;
+    if (failure !== undefined)
+      return {
+        property: NO_EXCEPTIONS,
+        sentence: `${this.world.simulation.nameOf(failure.node)} crashed: ${failure.error.message}`,
+      };
+    return this.effects.at(-1)!.answered.length > 0 ? this.#judgeHistory() : null;
+  }
+
+  #judgeHistory(): FoundViolation | null {
+    const { scenario } = this.#exploration;
+    const model = modelOf(scenario.protocol);
+    if (model === null) return null;
+    // A data type of people's own may be judged by code that never was simulated.
+    this.rest();
+    const question = { model, levels: askedLevels(scenario), quietAfter: null };
+    for (const [property, judged] of judgeLevels(this.world.history.build(), question))
+      if (judged.verdict === 'violated') return { property, sentence: judged.sentence ?? '' };
+    return null;
+  }
+
+  /** The hash of all that has happened, as a run has it. */
+  get traceHash(): string {
+    return this.world.simulation.trace.hash();
+  }
+
+  #plan(step: Action): void {
+    this.#steps += 1;
+    this.world.simulation.control(this.#steps * STEP_US, STEP_LABEL, () => {
+      this.#touched.fill(false);
+      this.#messages.latest = this.#beginEffect().sent;
+      this.#take(step);
+    });
+  }
+
+  #beginEffect(): StepEffect {
+    const learned = learnedFrom(this.world.monitor, this.#exploration.scenario);
+    const effect = { learned, sent: [], answered: [], isTimed: false };
+    this.effects.push(effect);
+    return effect;
+  }
+
+  #run(): void {
+    const { simulation } = this.world;
+    try {
+      simulation.run({ untilUs: (this.#steps + 1) * STEP_US - 1 });
+    } finally {
+      this.#memory?.rest();
+    }
+    // Events that no story comes to would be saved and written back at every step.
+    if (this.#memory !== null && this.isQuiet) simulation.queue.replaceBy([], 0, 0);
+  }
+
+  #take(step: Action): void {
+    const arg = argOf(step);
+    const kind = kindOf(step);
+    switch (kind) {
+      case 'deliver':
+      case 'duplicate':
+        this.#messages.deliver(arg);
+        return;
+      case 'drop':
+        return;
+      case 'request':
+        this.#request(arg);
+        return;
+      case 'timer': {
+        const [node, timer] = timerOf(step);
+        this.#changes(node);
+        this.#host(node).timers.fireNow(this.#exploration.timers[timer]!);
+        return;
+      }
+      case 'wake':
+        this.#changes(arg);
+        this.#host(arg).tasks.wakeFirst();
+        return;
+      case 'sync':
+      case 'restart':
+      case 'kill':
+      case 'power-loss':
+        this.#takeOfServer(kind, arg);
+    }
+  }
+
+  #takeOfServer(kind: 'sync' | 'restart' | 'kill' | 'power-loss', server: number): void {
+    const { simulation, disks } = this.world;
+    const host = this.#host(server);
+    this.#changes(server);
+    switch (kind) {
+      case 'sync':
+        this.#unstall(server);
+        simulation.control(simulation.nowUs + SYNC_US, STEP_LABEL, () => {
+          this.#stall(server);
+        });
+        return;
+      case 'restart':
+        host.keptDown = false;
+        simulation.start(server);
+        return;
+      case 'kill':
+        host.crash('process-kill');
+        host.keptDown = true;
+        return;
+      case 'power-loss':
+        disks.powerLoss(server);
+        host.keptDown = true;
+    }
+  }
+
+  #request(client: number): void {
+    const driver = this.world.drivers[client]!;
+    this.#changes(driver.host.id);
+    const index = this.#begun[client]!;
+    this.#begun[client] = index + 1;
+    const { operations } = this.#exploration;
+    driver.submit(operations[client]![index]!, null, () => {
+      this.effects.at(-1)!.answered.push(client);
+    });
+  }
+
+  #stall(server: number): void {
+    const trouble = { slowdown: 1, failSyncPpm: 0, stalled: true, effect: { count: 0 } };
+    this.#stalls[server] = trouble;
+    this.#changes(server);
+    this.world.disks.addTrouble(server, trouble);
+  }
+
+  #unstall(server: number): void {
+    const trouble = this.#stalls[server];
+    if (trouble !== null && trouble !== undefined) this.world.disks.removeTrouble(server, trouble);
+    this.#stalls[server] = null;
+  }
+
+  #host(node: number): NodeHost {
+    return this.world.simulation.hosts[node]!;
+  }
+}

@@ -1,0 +1,75 @@
+import { addOutOfMemory, emptyTally, mergeTally } from '../campaign/tally.ts';
+import { makeAbortedHunt, type HuntTask } from '../mutants/hunt.ts';
+import { describeHeapExhaustion } from './heap-watch.ts';
+import type { PoolWorker } from './pool-worker.ts';
+import {
+  skipSeeds,
+  type OnPart,
+  type SeedsPart,
+  type SeedsTask,
+  type Task,
+  type TaskContext,
+} from './tasks.ts';
+
+/** Performs a task to its end, however often the worker runs out of heap. Each run is reported exactly once. */
+export async function performWithRecovery(
+  worker: PoolWorker,
+  context: TaskContext,
+  task: Task,
+  onPart: OnPart,
+): Promise<void> {
+  if (task.kind === 'hunt') {
+    await performHunt(worker, task, onPart);
+    return;
+  }
+  let rest = task;
+  while (rest.seeds.length > 0) {
+    const end = await worker.run(rest, (part) => {
+      rest = skipSeeds(rest, part as SeedsPart);
+      onPart(part);
+    });
+    // A worker retires only after a part, so this loop always advances.
+    if (end !== 'retired') break;
+  }
+  // The worker died in one of these seeds. Running them one by one shows whether that seed is to blame.
+  for (const [offset, seed] of rest.seeds.entries())
+    onPart(await performSeed(worker, context, rest.from + offset, seed));
+}
+
+async function performSeed(
+  worker: PoolWorker,
+  { subjects, plan }: TaskContext,
+  from: number,
+  seed: string,
+): Promise<SeedsPart> {
+  const tally = emptyTally();
+  const inputs: SeedsPart['inputs'][number][] = [];
+  for (const [subject, { document }] of subjects.entries()) {
+    const task: SeedsTask = { kind: 'seeds', from, seeds: [seed], subject };
+    const part = await performAlone<SeedsPart>(worker, task);
+    if (part !== null) {
+      mergeTally(tally, part.tally);
+      inputs.push(...part.inputs);
+      continue;
+    }
+    const what =
+      plan.strategy === 'guided'
+        ? 'One seed, with the earlier seeds that the guided search repeats for it,'
+        : 'One seed alone';
+    const message = describeHeapExhaustion(what);
+    addOutOfMemory(tally, { scenario: document.name, seed, name: 'out of memory', message });
+  }
+  return { from, to: from + 1, tally, inputs };
+}
+
+async function performHunt(worker: PoolWorker, task: HuntTask, onPart: OnPart): Promise<void> {
+  const part = await performAlone(worker, task);
+  onPart(part ?? makeAbortedHunt(task, describeHeapExhaustion('the search')));
+}
+
+/** Returns the only part of a task, or null if the task exhausts the heap of a new thread. Takes at most two attempts. */
+async function performAlone<Part>(worker: PoolWorker, task: Task): Promise<Part | null> {
+  const parts: Part[] = [];
+  const end = await worker.run(task, (part) => parts.push(part as Part));
+  return parts[0] ?? (end === 'out-of-heap' ? performAlone(worker, task) : null);
+}

@@ -1,0 +1,70 @@
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
+
+import { recordInput, type InputKind } from '../../sim/guard/host-inputs.ts';
+
+/** splitbrain's own code is identified by its version. */
+const OWN_CODE = fileURLToPath(new URL('../../', import.meta.url));
+
+/** `require` also reads its sources through `readFileSync`. */
+const READERS: readonly (readonly [owner: object, name: string, kind: InputKind])[] = [
+  [fs, 'readFileSync', 'content'],
+  [fs, 'readFile', 'content'],
+  [fs, 'createReadStream', 'content'],
+  [fs.promises, 'readFile', 'content'],
+  [fs, 'readdirSync', 'listing'],
+  [fs, 'readdir', 'listing'],
+  [fs.promises, 'readdir', 'listing'],
+  [fs, 'existsSync', 'type'],
+];
+
+let loadedUrls: MessagePort | null = null;
+
+/** Returns the port on which the module hooks report each file that they load. */
+export function openImportChannel(): MessagePort {
+  const { port1, port2 } = new MessageChannel();
+  port1.unref();
+  loadedUrls = port1;
+  return port2;
+}
+
+/** Records the files that this thread has imported since the last call as inputs. */
+export function recordImportedFiles(): void {
+  if (loadedUrls === null) return;
+  for (let url; (url = receiveMessageOnPort(loadedUrls)) !== undefined;)
+    recordPath('content', new URL(url.message as string));
+}
+
+/** Records what the user's module imports and reads while it loads, such as a schema or a configuration file. */
+export async function recordWhileLoading<T>(load: () => Promise<T>): Promise<T> {
+  const restores = READERS.map(([owner, name, kind]) => {
+    const original = Reflect.get(owner, name) as (...args: unknown[]) => unknown;
+    const recording = (...args: unknown[]): unknown => {
+      recordPath(kind, args[0]);
+      return original(...args);
+    };
+    Reflect.set(owner, name, recording);
+    return () => {
+      if (Reflect.get(owner, name) === recording) Reflect.set(owner, name, original);
+    };
+  });
+  syncBuiltinESMExports();
+  try {
+    return await load();
+  } finally {
+    for (const restore of restores) restore();
+    syncBuiltinESMExports();
+    recordImportedFiles();
+  }
+}
+
+function recordPath(kind: InputKind, target: unknown): void {
+  const name =
+    target instanceof URL && target.protocol === 'file:' ? fileURLToPath(target) : target;
+  if (typeof name !== 'string') return;
+  const path = resolve(name);
+  if (!path.startsWith(OWN_CODE)) recordInput(kind, path);
+}

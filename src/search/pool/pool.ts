@@ -1,0 +1,137 @@
+import { availableParallelism } from 'node:os';
+
+import { PROTOCOLS } from '../../scenario/registry.ts';
+import { holdOn, type Hold } from '../../scenario/run/run.ts';
+import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { performWithRecovery } from './heap-recovery.ts';
+import { PoolWorker } from './pool-worker.ts';
+import {
+  HOLDS,
+  skipSeeds,
+  TaskPerformer,
+  type OnPart,
+  type SeedsPart,
+  type Task,
+  type TaskContext,
+} from './tasks.ts';
+
+/** Performs tasks, several at once; `size` says how many. */
+export interface Pool {
+  readonly size: number;
+  /** How many workers were replaced because they ran out of heap, or were about to. */
+  readonly replacedWorkers: number;
+  /** Resolves when the task is done; every part comes through `onPart` first. */
+  perform(task: Task, onPart: OnPart): Promise<void>;
+  /** Ends at once; tasks under way are lost and their promises never settle. */
+  close(): Promise<void>;
+}
+
+/** One worker a core, at most what was asked for. */
+export function workerCount(asked: number | null): number {
+  return Math.max(1, asked ?? availableParallelism());
+}
+
+/**
+ * Worker threads, or this very thread: for one worker asked for as 0, for protocols that only this process knows, and
+ * when the sources run untranslated (a worker would need the translator too). `hold` is for what holds this thread.
+ */
+export function createPool(context: TaskContext, workers: number, hold: Hold = holdOn): Pool {
+  const own = context.subjects.some(({ protocols }) => protocols !== PROTOCOLS);
+  const untranslated = import.meta.url.endsWith('.ts');
+  if (own || untranslated) return new InlinePool(context, hold, null);
+  return workers === 0
+    ? new InlinePool(context, hold, new ThreadPool(context, 1))
+    : new ThreadPool(context, workers);
+}
+
+/** Real time between two turns of the host's event loop: signals and timers get their chance. */
+const SLICE_MS = 50;
+
+class InlinePool implements Pool {
+  readonly size = 1;
+  readonly #performer: TaskPerformer;
+  readonly #hold: Hold;
+  /** Takes over when the heap of this thread is nearly full. */
+  readonly #standby: Pool | null;
+  #isFull = false;
+  #closed = false;
+
+  constructor(context: TaskContext, hold: Hold, standby: Pool | null) {
+    this.#performer = new TaskPerformer(context);
+    this.#hold = hold;
+    this.#standby = standby;
+  }
+
+  get replacedWorkers(): number {
+    return this.#isFull ? 1 + this.#standby!.replacedWorkers : 0;
+  }
+
+  async perform(task: Task, onPart: OnPart): Promise<void> {
+    const rest = this.#isFull ? task : await this.#performHere(task, onPart);
+    if (rest !== null) await this.#standby!.perform(rest, onPart);
+  }
+
+  /** Returns the rest of the task if the heap filled up first, and null otherwise. */
+  async #performHere(task: Task, onPart: OnPart): Promise<Task | null> {
+    const steps = this.#performer.perform(task);
+    const { heap } = this.#performer;
+    let next: unknown;
+    const slice = (): 'ended' | 'paused' | 'heap-high' => {
+      if (this.#closed) return 'ended';
+      const endMs = performance.now() + SLICE_MS;
+      do {
+        const held = (next === HOLDS ? this.#hold : holdOn)(() => steps.next());
+        if (held === null || held.value.done === true) return 'ended';
+        next = held.value.value;
+        if (next === undefined || next === HOLDS) continue;
+        onPart(next);
+        if (this.#standby !== null && heap.isHigh()) return 'heap-high';
+      } while (performance.now() < endMs);
+      return 'paused';
+    };
+    for (;;) {
+      const state = await inHostTurn(slice);
+      if (state === 'ended') return null;
+      this.#isFull = state === 'heap-high' && (await heap.isNearlyFull());
+      if (this.#isFull) return task.kind === 'seeds' ? skipSeeds(task, next as SeedsPart) : null;
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#closed = true;
+    await this.#standby?.close();
+  }
+}
+
+class ThreadPool implements Pool {
+  readonly size: number;
+  readonly #context: TaskContext;
+  readonly #workers: readonly PoolWorker[];
+  readonly #idle: PoolWorker[];
+
+  constructor(context: TaskContext, workers: number) {
+    this.size = workers;
+    this.#context = context;
+    this.#workers = Array.from({ length: workers }, () => new PoolWorker(context));
+    this.#idle = [...this.#workers];
+  }
+
+  get replacedWorkers(): number {
+    return this.#workers.reduce((sum, { replaced }) => sum + replaced, 0);
+  }
+
+  async perform(task: Task, onPart: OnPart): Promise<void> {
+    const worker = this.#idle.pop();
+    if (worker === undefined)
+      throw new RangeError(`all ${this.size} workers are busy: perform at most that many tasks`);
+    try {
+      await performWithRecovery(worker, this.#context, task, onPart);
+    } finally {
+      this.#idle.push(worker);
+    }
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#workers.map((worker) => worker.close()));
+  }
+}

@@ -1,0 +1,139 @@
+import { getInputs, recordInput, type HostInput } from '../../sim/guard/host-inputs.ts';
+import { EndlessEventError } from '../../sim/engine/endless-event.ts';
+import { AmbientAccessError } from '../../sim/guard/guard.ts';
+import type { NextStep } from '../../scenario/run/run.ts';
+import type { Subject } from '../documents/document.ts';
+import { recordImportedFiles } from './imported-files.ts';
+import { huntBug, type HuntTask } from '../mutants/hunt.ts';
+import { listCodeFiles } from '../campaign/campaign-inputs.ts';
+import { SeedRunner, type RunPlan } from '../campaign/one-run.ts';
+import { PairsSeen } from '../campaign/pairs-seen.ts';
+import { addError, addReport, addUndecided, emptyTally, type Tally } from '../campaign/tally.ts';
+import { HeapWatch } from './heap-watch.ts';
+
+/** A run of seeds: every scenario under each of them, in this order. */
+export interface SeedsTask {
+  readonly kind: 'seeds';
+  /** Position of the first seed in the campaign's list. */
+  readonly from: number;
+  readonly seeds: readonly string[];
+  /** Index of the only scenario to run. Default: all of them. */
+  readonly subject?: number;
+}
+
+export type Task = SeedsTask | HuntTask;
+
+export type OnPart = (part: unknown) => void;
+
+/** What comes next holds the thread, maybe for long. */
+export const HOLDS = 'verdicts' satisfies NextStep;
+
+/** Seeds are added up for so long before their sum is handed on: what a killed campaign may lose. */
+const GATHER_MS = 100;
+
+/** The seeds at positions [from, to) are done, and add up to this. */
+export interface SeedsPart {
+  readonly from: number;
+  readonly to: number;
+  readonly tally: Tally;
+  /** The user's files that were first used since the previous part. */
+  readonly inputs: readonly HostInput[];
+}
+
+/** Returns what is left of a task after one of its parts. */
+export function skipSeeds(task: SeedsTask, { to }: SeedsPart): SeedsTask {
+  return { ...task, from: to, seeds: task.seeds.slice(to - task.from) };
+}
+
+/** What a worker knows before its first task. */
+export interface TaskContext {
+  readonly subjects: readonly Subject[];
+  readonly plan: RunPlan;
+}
+
+/** Performs tasks of one campaign; each part is handed on as soon as it is done. */
+export class TaskPerformer {
+  readonly heap: HeapWatch = new HeapWatch();
+  readonly #context: TaskContext;
+  readonly #runners: readonly SeedRunner[];
+  readonly #pairsSeen = new PairsSeen();
+  readonly #codeFiles: readonly string[];
+  #reportedInputs = 0;
+
+  constructor(context: TaskContext) {
+    this.#context = context;
+    this.#runners = context.subjects.map((subject) => new SeedRunner(subject, context.plan));
+    this.#codeFiles = listCodeFiles(context.subjects);
+    for (const file of this.#codeFiles) recordInput('content', file);
+  }
+
+  /** What is done, part by part; in between {@link HOLDS} or undefined, for who has something else to do. */
+  *perform(task: Task): Generator<unknown, void> {
+    if (task.kind === 'hunt') {
+      yield* huntBug(task, this.#context.subjects);
+      return;
+    }
+    yield* this.#runSeeds(task);
+  }
+
+  *#runSeeds({ from, seeds, subject }: SeedsTask): Generator<unknown, void> {
+    const end = from + seeds.length;
+    for (let first = from; first < end;) {
+      const tally = emptyTally();
+      const untilMs = performance.now() + GATHER_MS;
+      let to = first;
+      do {
+        yield* this.#runSeed(seeds[to - from]!, tally, subject);
+        to += 1;
+      } while (!this.heap.isHigh() && to < end && performance.now() < untilMs);
+      yield { from: first, to, tally, inputs: this.#takeNewInputs() } satisfies SeedsPart;
+      first = to;
+    }
+  }
+
+  #takeNewInputs(): readonly HostInput[] {
+    if (this.#codeFiles.length === 0) return [];
+    recordImportedFiles();
+    const added = getInputs().slice(this.#reportedInputs);
+    this.#reportedInputs += added.length;
+    return added;
+  }
+
+  *#runSeed(seed: string, tally: Tally, only?: number): Generator<typeof HOLDS | undefined, void> {
+    for (const [index, runner] of this.#runners.entries()) {
+      if (only !== undefined && index !== only) continue;
+      const { name } = this.#context.subjects[index]!.document;
+      try {
+        const steps = runner.inSteps(seed);
+        let step = steps.next();
+        for (; step.done !== true; step = steps.next())
+          yield step.value === HOLDS ? HOLDS : undefined;
+        addReport(tally, name, step.value, this.#context.plan.known);
+        this.#pairsSeen.addNew(tally, step.value);
+      } catch (error) {
+        addThrown(tally, name, seed, error as Error);
+      }
+    }
+  }
+}
+
+/** Something outside node code threw: a property, the checker, the scenario's world. The other seeds go on. */
+function addThrown(tally: Tally, scenario: string, seed: string, error: Error): void {
+  const place = (error.stack ?? '').split('\n')[1]?.trim() ?? '';
+  if (error instanceof AmbientAccessError) {
+    tally.runs += 1;
+    tally.divergenceCount += 1;
+    tally.divergences.push(`${scenario} seed ${seed}: ${error.message}`);
+    return;
+  }
+  if (error instanceof EndlessEventError) {
+    addUndecided(tally, { scenario, seed, name: 'endless event', message: error.message });
+    return;
+  }
+  addError(tally, {
+    scenario,
+    seed,
+    name: error.name,
+    message: `${error.message} ${place}`.trim(),
+  });
+}

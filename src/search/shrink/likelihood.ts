@@ -1,0 +1,120 @@
+import { runInSteps } from '../../scenario/run/run.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Fault } from '../../sim/faults/fault.ts';
+
+/** How often the run still fails when chance is fresh from an event on. */
+export interface LikelihoodPoint {
+  /** After this event; 0: from the beginning. */
+  readonly event: number;
+  readonly failed: number;
+  readonly runs: number;
+}
+
+export interface LikelihoodOptions {
+  readonly seed: string;
+  readonly schedule: readonly Fault[];
+  /** The property that counts as the failure. */
+  readonly property: string;
+  /** Where it was seen: cuts lie before it. */
+  readonly untilEvent: number;
+  /** How many places to cut at. */
+  readonly cuts: number;
+  /** How many runs for each. */
+  readonly runs: number;
+}
+
+export interface Likelihood {
+  readonly points: readonly LikelihoodPoint[];
+  /** Between which two neighbouring points the likelihood rises most: what happened there made the failure likely. */
+  readonly jump: { readonly before: LikelihoodPoint; readonly after: LikelihoodPoint } | null;
+}
+
+/**
+ * Bug likelihood over time (Antithesis' term): the run is repeated up to a cut and goes on with fresh chance, many times for
+ * each cut; the schedule stays. Where the share of failures rises, the failure was decided. The largest rise is then cut
+ * finer. Deterministic: the fresh seeds come from the run's own.
+ */
+export function bugLikelihood(scenario: Scenario, options: LikelihoodOptions): Likelihood {
+  const search = likelihoodInSteps(scenario, options);
+  for (;;) {
+    const step = search.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+/** As {@link bugLikelihood}, in steps of a fraction of a second; each says what is known so far. */
+export function* likelihoodInSteps(
+  scenario: Scenario,
+  options: LikelihoodOptions,
+): Generator<Likelihood, Likelihood> {
+  const { untilEvent, cuts } = options;
+  const known = new Map<number, LikelihoodPoint>();
+  const soFar = (): Likelihood => {
+    const points = sorted(known);
+    return { points, jump: largestRise(points) };
+  };
+  function* measure(from: number, to: number): Generator<Likelihood, void> {
+    for (let cut = 0; cut <= cuts; cut += 1) {
+      const event = from + Math.floor(((to - from) * cut) / cuts);
+      if (known.has(event)) continue;
+      let failed = 0;
+      for (let run = 0; run < options.runs; run += 1) {
+        const steps = failsFrom(scenario, options, event, run);
+        let step = steps.next();
+        for (; step.done !== true; step = steps.next()) yield soFar();
+        if (step.value) failed += 1;
+      }
+      known.set(event, { event, failed, runs: options.runs });
+    }
+  }
+  yield* measure(0, untilEvent);
+  const { jump } = soFar();
+  if (jump !== null) yield* measure(jump.before.event, jump.after.event);
+  return soFar();
+}
+
+function sorted(points: ReadonlyMap<number, LikelihoodPoint>): LikelihoodPoint[] {
+  return [...points.values()].sort((a, b) => a.event - b.event);
+}
+
+function* failsFrom(
+  scenario: Scenario,
+  { seed, schedule, property }: LikelihoodOptions,
+  event: number,
+  run: number,
+): Generator<unknown, boolean> {
+  const freshSeed = `${seed}/from ${event}/run ${run}`;
+  const { properties } = yield* runInSteps(scenario, {
+    seed,
+    schedule,
+    stopAtViolation: true,
+    judgeBug: false,
+    prepare: ({ simulation }) => {
+      if (event === 0) {
+        simulation.streams.reseed(freshSeed);
+        return;
+      }
+      const observer = simulation.observer ?? {};
+      const onEvent = observer.onEvent?.bind(observer);
+      observer.onEvent = (now) => {
+        if (now === event) simulation.streams.reseed(freshSeed);
+        onEvent?.(now);
+      };
+      simulation.observer = observer;
+    },
+  });
+  return properties.some(({ name, verdict }) => name === property && verdict === 'violated');
+}
+
+function largestRise(points: readonly LikelihoodPoint[]): Likelihood['jump'] {
+  let best: Likelihood['jump'] = null;
+  let most = 0;
+  for (const [index, after] of points.slice(1).entries()) {
+    const before = points[index]!;
+    const rise = after.failed / after.runs - before.failed / before.runs;
+    if (rise <= most) continue;
+    most = rise;
+    best = { before, after };
+  }
+  return best;
+}

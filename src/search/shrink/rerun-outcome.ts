@@ -1,0 +1,30 @@
+import { AS_TOLD } from '../../scenario/checks/property-names.ts';
+import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
+
+/**
+ * The fate of a violation in a changed run. Only `gone` shows that the change matters: a different violation of the
+ * property may hide the original one, and a run that ended early or was not checked says nothing about it.
+ */
+export type RerunOutcome = 'same' | 'gone' | 'different' | 'unknown';
+
+/** `rerun` is null if it threw or could not start. */
+export function classifyRerun(
+  original: RunResult,
+  violation: PropertyResult,
+  rerun: RunResult | null,
+): RerunOutcome {
+  if (rerun === null) return 'unknown';
+  const now = rerun.properties.find(({ name }) => name === violation.name);
+  if (now?.verdict === 'violated')
+    return now.sentence === violation.sentence ? 'same' : 'different';
+  // `require:` describes the run with all its faults, so it is expected to fail without one.
+  const before = [...listViolated(original), AS_TOLD];
+  if (listViolated(rerun).some((name) => !before.includes(name))) return 'different';
+  const isUndecided = rerun.properties.some(({ verdict }) => verdict === 'inconclusive');
+  const isJudged = now === undefined || (now.verdict === 'holds' && now.notJudged === undefined);
+  return isJudged && !isUndecided ? 'gone' : 'unknown';
+}
+
+function listViolated({ properties }: RunResult): string[] {
+  return properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+}

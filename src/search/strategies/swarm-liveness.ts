@@ -1,0 +1,95 @@
+import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
+import { compileLatency, compileLink } from '../../scenario/compile/network.ts';
+import { recoveryBound, surroundingsOf } from '../../scenario/compile/recovery-bound.ts';
+import type { LatencyEntry } from '../../scenario/spec/schema.ts';
+import type { RandomStream } from '../../sim/engine/random.ts';
+import { omit } from '../documents/omit.ts';
+import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
+import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
+
+/** What a document asks for that can be asked under any configuration: the bound of `duringFaults` is one of its own. */
+export function lastingLiveness({
+  liveness,
+}: Pick<ScenarioDocument, 'liveness'>): Pick<ScenarioDocument, 'liveness'> {
+  if (liveness === undefined) return {};
+  return { liveness: typeof liveness === 'object' ? omit(liveness, 'duringFaults') : liveness };
+}
+
+/**
+ * Half of the runs heal a quorum core alone, where the protocol has one under this configuration: what a swarm draws must
+ * never need an excuse.
+ */
+export function swarmLiveness(
+  { liveness, topology }: ScenarioDocument,
+  config: Readonly<Record<string, unknown>>,
+  protocol: ProtocolDefinition | undefined,
+  stream: RandomStream,
+): Pick<ScenarioDocument, 'liveness'> {
+  const asItIs = lastingLiveness({ liveness });
+  if (protocol?.core === undefined || liveness === 'none' || typeof liveness === 'object')
+    return asItIs;
+  const servers = nodeNames(topology.servers, 'n').length;
+  const excuse = protocol.core.excuse?.(protocol.parseConfig(config, servers)) ?? null;
+  if (excuse !== null || stream.chance(500_000)) return asItIs;
+  return {
+    liveness: { ...(liveness === undefined ? {} : { within: liveness }), heal: 'quorum-core' },
+  };
+}
+
+/**
+ * The bound that a file states is meant for its own links. On drawn ones it is what the protocol needs there; and where
+ * servers as a rule answer later than their clients wait, nothing can be asked.
+ */
+export function patientLiveness(
+  document: ScenarioDocument,
+  protocol: ProtocolDefinition | undefined,
+): Pick<ScenarioDocument, 'liveness'> {
+  const { liveness, topology, config = {} } = document;
+  const { answersWithinUs } = protocol?.campaign ?? {};
+  const stated = typeof liveness === 'object' ? liveness.within : liveness;
+  if (protocol === undefined || stated === 'none') return {};
+  const servers = nodeNames(topology.servers, 'n').length;
+  const parsed = protocol.parseConfig(config, servers) as never;
+  if (answersWithinUs !== undefined && answersWithinUs(parsed, servers) < usualAnswerUs(document))
+    return { liveness: 'none' };
+  const neededUs = recoveryUs(document, protocol, parsed, servers);
+  if (neededUs === null) return {};
+  const within = writeDuration(
+    Math.max(neededUs, stated === undefined ? 0 : parseDurationUs(stated)),
+  );
+  return { liveness: typeof liveness === 'object' ? { ...liveness, within } : within };
+}
+
+/** Null: the protocol says nothing of it. */
+function recoveryUs(
+  document: ScenarioDocument,
+  protocol: ProtocolDefinition,
+  config: never,
+  servers: number,
+): number | null {
+  const { topology, workload, network = {}, disk } = document;
+  const clients = nodeNames(topology.clients ?? 0, 'c');
+  if (protocol.recovery === undefined) {
+    const stallUs = protocol.campaign?.stallUs?.(config);
+    // Everybody may be held up once for each key, one after another.
+    return stallUs === undefined ? null : stallUs * (clients.length + 1) * (workload?.keys ?? 1);
+  }
+  const syncLatency = compileLatency(disk?.sync ?? '3ms', () => undefined);
+  const links = [compileLink(network)];
+  const around = surroundingsOf(document, servers, clients, links, { syncLatency });
+  return recoveryBound(protocol, config, around).boundUs;
+}
+
+/** There and back, with a sync behind one that has begun: what most answers need at most. */
+function usualAnswerUs({ network, disk }: ScenarioDocument): number {
+  return 2 * usualLatencyUs(network?.latency) + 2 * usualLatencyUs(disk?.sync);
+}
+
+function usualLatencyUs(latency: LatencyEntry | undefined): number {
+  if (latency === undefined) return 0;
+  if (typeof latency === 'string') return parseDurationUs(latency);
+  if (Array.isArray(latency)) return parseDurationUs(latency[1]);
+  if ('exponential' in latency) return 2 * parseDurationUs(latency.exponential.mean);
+  if ('lognormal' in latency) return 2 * parseDurationUs(latency.lognormal.median);
+  return usualLatencyUs(latency.bimodal.fast);
+}

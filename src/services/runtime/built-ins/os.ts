@@ -1,0 +1,57 @@
+// What is the same on all machines is the host's own.
+
+import hostOs from 'node:os';
+
+import type { Clocks } from '../globals/clocks.ts';
+import type { Site } from '../site.ts';
+
+const MEMORY_BYTES = 8 * 1024 ** 3;
+export const CPU_COUNT = 2;
+const CPU = {
+  model: 'simulated',
+  speed: 3_000,
+  times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 },
+};
+
+function describeInterface(address: string, internal: boolean): hostOs.NetworkInterfaceInfo {
+  const bytes = internal ? [0, 0, 0, 0, 0, 0] : [2, 0, ...address.split('.').map(Number)];
+  const mac = bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(':');
+  return { address, netmask: '255.0.0.0', family: 'IPv4', mac, internal, cidr: `${address}/8` };
+}
+
+/** Node's `os` on a simulated machine: a run on another host is the same run. */
+export function osOf(site: Site, clocks: Clocks): typeof hostOs {
+  const user = { username: 'node', uid: 1000, gid: 1000, shell: '/bin/sh', homedir: '/root' };
+  const os: typeof hostOs = {
+    ...hostOs,
+    hostname: () => site.env.name,
+    uptime: () => clocks.monotonicUs / 1e6,
+    loadavg: () => [0, 0, 0],
+    totalmem: () => MEMORY_BYTES,
+    freemem: () => MEMORY_BYTES / 2,
+    cpus: () => Array.from({ length: CPU_COUNT }, () => ({ ...CPU })),
+    availableParallelism: () => CPU_COUNT,
+    arch: () => 'x64',
+    platform: () => 'linux',
+    type: () => 'Linux',
+    machine: () => 'x86_64',
+    release: () => '6.1.0',
+    version: () => '#1 SMP',
+    homedir: () => user.homedir,
+    tmpdir: () => '/tmp',
+    userInfo: () => ({ ...user }) as never,
+    networkInterfaces: () => ({
+      lo: [describeInterface('127.0.0.1', true)],
+      eth0: [describeInterface(site.tcp.address, false)],
+    }),
+    getPriority: () => 0,
+    setPriority: () => undefined,
+  };
+  // In Node.js, `${os.hostname}` gives the result of the function.
+  for (const [name, value] of Object.entries<unknown>(os)) {
+    const original = Reflect.get(hostOs, name) as object;
+    if (value !== original && Symbol.toPrimitive in original)
+      Reflect.set(value as object, Symbol.toPrimitive, value);
+  }
+  return os;
+}

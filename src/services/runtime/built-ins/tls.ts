@@ -1,0 +1,200 @@
+// Encryption is not simulated: both ends exchange a handshake, verify certificates, and then send plain bytes.
+
+import type * as nodeFs from 'node:fs';
+import type * as nodeNet from 'node:net';
+import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
+
+import type { StreamSocketClass } from '../../../node-internals/library/stream-socket.ts';
+import type { Clocks } from '../globals/clocks.ts';
+import { moduleWith } from './module-with.ts';
+import { rejectFeature } from './refusals.ts';
+import type { Site } from '../site.ts';
+import { splitPem, type Pem } from '../../../node-internals/tls/certificates.ts';
+import { SecureContexts } from '../../../node-internals/tls/secure-contexts.ts';
+import {
+  defineTlsSocket,
+  type SimulatedTlsSocket,
+  type TlsOptions,
+  type TlsSocketClass,
+  readConnectedHost,
+} from '../../../node-internals/tls/tls-socket.ts';
+
+export interface TlsParts {
+  readonly net: typeof nodeNet;
+  readonly StreamSocket: StreamSocketClass;
+  readonly process: NodeJS.Process;
+  readonly clocks: Clocks;
+  /** Loads a built-in module of the process. */
+  readonly load: (name: string) => unknown;
+}
+
+const HANDSHAKE_TIMEOUT_MS = 120_000;
+
+/** Creates the `tls` module of one process. */
+export function createTls(site: Site, parts: TlsParts): object {
+  const { net, process } = parts;
+  const rejectOption = (option: string, advice: string): Error =>
+    rejectFeature(site, `\`${option}\` of node:tls`, advice);
+  const note = (text: string): void => {
+    site.host.simulation.limits.note({ kind: 'tls', message: `${site.host.name} ${text}` });
+  };
+  const readExtraAuthorities = (): Pem => {
+    const fs = parts.load('fs') as typeof nodeFs;
+    const path = process.env['NODE_EXTRA_CA_CERTS'];
+    return path !== undefined && fs.existsSync(path) ? fs.readFileSync(path) : '';
+  };
+  const contexts = new SecureContexts({ rejectOption, readExtraAuthorities });
+  site.onMove(() => {
+    contexts.defaultAuthorities = null;
+  });
+  const { nowMs } = parts.clocks;
+  const TLSSocket = defineTlsSocket({ ...parts, contexts, nowMs, rejectOption, note });
+  const Server = defineServer(net, TLSSocket, contexts);
+
+  const connect = (...given: unknown[]): SimulatedTlsSocket => {
+    const rejectUnauthorized = process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0';
+    const options = { rejectUnauthorized, ...parseConnectArguments(given) };
+    const socket = new TLSSocket(options.socket, options);
+    socket.once('verifyServer', () => {
+      verifyServer(socket, options);
+    });
+    socket.once('secure', () => socket.emit('secureConnect'));
+    const listener = given.findLast((one) => typeof one === 'function') as (() => void) | undefined;
+    if (listener !== undefined) socket.once('secureConnect', listener);
+    if (options.socket !== undefined) return socket;
+    if (options.timeout) socket.setTimeout(options.timeout);
+    return socket.connect(options as never);
+  };
+  const authorities = {
+    getCACertificates: (type = 'default') => {
+      if (type === 'default') return contexts.listDefaultAuthorities();
+      if (type === 'extra') return contexts.listExtraAuthorities();
+      return type === 'bundled' ? hostTls.rootCertificates : [];
+    },
+    setDefaultCACertificates: (certificates: readonly Pem[]) => {
+      contexts.defaultAuthorities = splitPem(certificates);
+    },
+  };
+  return moduleWith(hostTls, {
+    TLSSocket,
+    Server,
+    connect,
+    createServer: (...given: unknown[]): unknown => Reflect.construct(Server, given),
+    createSecureContext: (options?: SecureContextOptions) => contexts.create(options ?? {}),
+    ...Object.fromEntries(Object.entries(authorities).filter(([name]) => name in hostTls)),
+  });
+}
+
+function parseConnectArguments(given: readonly unknown[]): TlsOptions {
+  const [first, host] = given;
+  const isPath = typeof first === 'string' && Number.isNaN(Number(first));
+  return Object.assign(
+    {},
+    typeof first === 'object' ? {} : { [isPath ? 'path' : 'port']: first },
+    typeof host === 'string' ? { host } : {},
+    ...given.filter((one) => typeof one === 'object'),
+  ) as TlsOptions;
+}
+
+function verifyServer(socket: SimulatedTlsSocket, options: TlsOptions): void {
+  const certificate = socket.getPeerCertificate(true);
+  const wrappedHost = readConnectedHost(options.socket);
+  const name = options.servername || options.host || wrappedHost || 'localhost';
+  const check = options.checkServerIdentity ?? hostTls.checkServerIdentity;
+  // A server without a certificate is accepted, with a note in the summary.
+  const failure: NodeJS.ErrnoException | undefined =
+    'raw' in certificate ? (socket.verifyPeer() ?? check(name, certificate)) : undefined;
+  socket.authorized = !failure;
+  if (!failure) return;
+  socket.authorizationError = failure.code ?? failure.message;
+  if (options.rejectUnauthorized !== false) socket.destroy(failure);
+}
+
+interface TlsServer extends nodeNet.Server {
+  requestCert: boolean;
+  rejectUnauthorized: boolean;
+  setSecureContext(options: SecureContextOptions): void;
+}
+
+interface ServerContexts {
+  main: SecureContext;
+  /** From `addContext`; the last match wins. */
+  readonly byName: { readonly pattern: RegExp; readonly context: SecureContext }[];
+}
+
+function defineServer(
+  net: typeof nodeNet,
+  TLSSocket: TlsSocketClass,
+  contexts: SecureContexts,
+): (...given: never[]) => unknown {
+  const servers = new WeakMap<object, ServerContexts>();
+
+  function accept(server: TlsServer, socket: nodeNet.Socket, options: TlsOptions): void {
+    const { main, byName } = servers.get(server)!;
+    const { requestCert, rejectUnauthorized } = server;
+    const selectByName: TlsOptions['SNICallback'] = (name, done) => {
+      done(null, byName.findLast(({ pattern }) => pattern.test(name))?.context);
+    };
+    const secure = new TLSSocket(socket, {
+      ...options,
+      SNICallback: options.SNICallback ?? selectByName,
+      secureContext: main,
+      isServer: true,
+      requestCert,
+      rejectUnauthorized,
+    });
+    Object.assign(secure, { server });
+    const fail = (error: Error): void => {
+      server.emit('tlsClientError', error, secure);
+    };
+    const timeOut = (): void => {
+      fail(
+        Object.assign(new Error('TLS handshake timeout'), { code: 'ERR_TLS_HANDSHAKE_TIMEOUT' }),
+      );
+    };
+    secure.setTimeout(options.handshakeTimeout || HANDSHAKE_TIMEOUT_MS, timeOut);
+    secure.on('error', fail).once('secure', () => {
+      secure.setTimeout(0, timeOut);
+      if (requestCert) {
+        secure.authorizationError = secure.verifyPeer()?.code ?? null;
+        secure.authorized = secure.authorizationError === null;
+      }
+      if (requestCert && rejectUnauthorized && !secure.authorized) {
+        secure.destroy(Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' }));
+        return;
+      }
+      secure.off('error', fail);
+      server.emit('secureConnection', secure);
+    });
+  }
+
+  // Not a class: `https.Server` calls it on its own instance.
+  function Server(this: TlsServer | undefined, ...given: unknown[]): unknown {
+    if (this === undefined || !(this instanceof net.Server))
+      return Reflect.construct(Server, given);
+    const options = (given.find((one) => typeof one === 'object') ?? {}) as TlsOptions;
+    const listener = given.find((one) => typeof one === 'function') as (() => void) | undefined;
+    servers.set(this, { main: contexts.create(options), byName: [] });
+    this.requestCert = options.requestCert === true;
+    this.rejectUnauthorized = options.rejectUnauthorized !== false;
+    const onConnection = (socket: nodeNet.Socket): void => {
+      accept(this, socket, options);
+    };
+    Reflect.apply(net.Server, this, [options, onConnection]);
+    if (listener !== undefined) this.on('secureConnection', listener);
+    return this;
+  }
+  Object.setPrototypeOf(Server.prototype, net.Server.prototype);
+  Object.setPrototypeOf(Server, net.Server);
+  Object.assign(Server.prototype as object, {
+    setSecureContext(this: TlsServer, options: SecureContextOptions): void {
+      servers.get(this)!.main = contexts.create(options);
+    },
+    addContext(this: TlsServer, name: string, given: SecureContext | SecureContextOptions): void {
+      const source = name.replace(/[^\w*]/g, '\\$&').replaceAll('*', '[^.]*');
+      const context = 'context' in given ? given : contexts.create(given);
+      servers.get(this)!.byName.push({ pattern: new RegExp(`^${source}$`), context });
+    },
+  });
+  return Server;
+}

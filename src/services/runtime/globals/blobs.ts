@@ -1,0 +1,67 @@
+import { Blob, File as HostFile } from 'node:buffer';
+
+import { AmbientGuard } from '../../../sim/guard/guard.ts';
+import type { Clocks } from './clocks.ts';
+
+const CHUNK_BYTES = 65_536;
+
+type Method = (this: Blob) => unknown;
+
+const { slice, arrayBuffer } = Object.getOwnPropertyDescriptors(Blob.prototype);
+
+/** Reads with promise jobs alone: the bytes of a blob are in memory. */
+function streamBlob(blob: Blob): ReadableStream<Uint8Array> {
+  let offset = 0;
+  return new ReadableStream({
+    type: 'bytes',
+    pull: async (controller) => {
+      const part = slice.value!.call(blob, offset, offset + CHUNK_BYTES);
+      offset += CHUNK_BYTES;
+      const bytes = new Uint8Array(await arrayBuffer.value!.call(part));
+      if (bytes.length > 0) controller.enqueue(bytes);
+      if (offset < blob.size) return;
+      controller.close();
+      controller.byobRequest?.respond(0);
+    },
+  });
+}
+
+// Node's own blob streams wait for the host's event loop. The methods are replaced on the prototype
+// because Node.js creates blobs too, as in `structuredClone`. Outside a service they are unchanged.
+for (const [name, read] of Object.entries({
+  stream: streamBlob,
+  textStream: (blob: Blob) => streamBlob(blob).pipeThrough(new TextDecoderStream()),
+})) {
+  const original = Reflect.get(Blob.prototype, name) as Method | undefined;
+  if (original === undefined) continue;
+  const method: Method = function () {
+    return AmbientGuard.ownGlobals === null ? original.call(this) : read(this);
+  };
+  Reflect.set(Blob.prototype, name, Object.defineProperty(method, 'name', { value: name }));
+}
+
+const fileClasses = new WeakMap<Clocks, typeof HostFile>();
+
+/** `Blob`, and a `File` whose `lastModified` defaults to the time of the process. */
+export function getBlobClasses(clocks: Clocks): { Blob: typeof Blob; File: typeof HostFile } {
+  if (!fileClasses.has(clocks)) fileClasses.set(clocks, defineFile(clocks));
+  return { Blob, File: fileClasses.get(clocks)! };
+}
+
+function defineFile(clocks: Clocks): typeof HostFile {
+  return class File extends HostFile {
+    constructor(...given: ConstructorParameters<typeof HostFile>) {
+      const [parts, name, options] = given;
+      const lastModified = options?.lastModified ?? clocks.nowMs();
+      // Node.js reports missing arguments by their count.
+      const all: typeof given =
+        given.length < 2 ? given : [parts, name, { ...options, lastModified }];
+      super(...all);
+    }
+
+    /** A clone of a file has the host's class. */
+    static override [Symbol.hasInstance](value: unknown): boolean {
+      return Function.prototype[Symbol.hasInstance].call(this === File ? HostFile : this, value);
+    }
+  };
+}

@@ -1,0 +1,79 @@
+import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
+
+type Handler = ((event: MessageEvent) => unknown) | null;
+type Listener = Parameters<EventTarget['addEventListener']>[1];
+
+/** `BroadcastChannel` of one process: all that have its name get a message, each in an event of its own. */
+export function broadcastChannelOf(
+  loop: EventLoop,
+  onMove: (begin: () => void) => void,
+): new (name: string) => EventTarget {
+  const open = new Set<BroadcastChannel>();
+  onMove(() => {
+    open.clear();
+  });
+
+  class BroadcastChannel extends EventTarget {
+    readonly name: string;
+    readonly #task = loop.task();
+    readonly #handlers = new Map<string, Handler>();
+
+    constructor(name: unknown) {
+      super();
+      this.name = String(name);
+      this.#task.ref();
+      this.#task.begin();
+      open.add(this);
+    }
+
+    get onmessage(): Handler {
+      return this.#handlers.get('message') ?? null;
+    }
+
+    set onmessage(handler: Handler) {
+      this.#handle('message', handler);
+    }
+
+    get onmessageerror(): Handler {
+      return this.#handlers.get('messageerror') ?? null;
+    }
+
+    set onmessageerror(handler: Handler) {
+      this.#handle('messageerror', handler);
+    }
+
+    #handle(type: string, handler: Handler): void {
+      const before = this.#handlers.get(type) ?? null;
+      if (before !== null) this.removeEventListener(type, before as Listener);
+      this.#handlers.set(type, handler);
+      if (handler !== null) this.addEventListener(type, handler as Listener);
+    }
+
+    postMessage(value: unknown): void {
+      if (!open.has(this))
+        throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
+      for (const other of open) {
+        if (other === this || other.name !== this.name) continue;
+        const data: unknown = structuredClone(value);
+        loop.later('message', () => {
+          if (open.has(other)) other.dispatchEvent(new MessageEvent('message', { data }));
+        });
+      }
+    }
+
+    close(): void {
+      if (open.delete(this)) this.#task.end();
+    }
+
+    ref(): this {
+      this.#task.ref();
+      return this;
+    }
+
+    unref(): this {
+      this.#task.unref();
+      return this;
+    }
+  }
+  return BroadcastChannel;
+}

@@ -1,0 +1,173 @@
+import { MessagePort as HostPort } from 'node:worker_threads';
+
+import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
+
+/** Messages wait in it until the port has started. */
+interface Port extends EventTarget {
+  postMessage(value: unknown, transfer?: Transfer): void;
+  start(): void;
+  close(): void;
+  ref(): void;
+  unref(): void;
+  hasRef(): boolean;
+}
+type Transfer = readonly unknown[] | { readonly transfer?: readonly unknown[] };
+type Listening = Parameters<EventTarget['addEventListener']>;
+
+interface Ports {
+  readonly MessageChannel: new () => { readonly port1: Port; readonly port2: Port };
+  readonly MessagePort: new () => Port;
+  readonly receiveMessageOnPort: (port: unknown) => { readonly message: unknown } | undefined;
+}
+
+/** What ports have from Node: listeners of both styles, and `onmessage`. */
+interface NodeTarget extends EventTarget {
+  emit(type: string, value?: unknown): boolean;
+  listenerCount(type: string): number;
+}
+const NodeEventTarget = Object.getPrototypeOf(HostPort) as new () => NodeTarget;
+
+/** `MessageChannel` within one process: each message is an event of it. */
+export function messagePorts(loop: EventLoop): Ports {
+  const making = { isAllowed: false };
+
+  class MessagePort extends NodeEventTarget implements Port {
+    /** Null: it is closed. */
+    #other: MessagePort | null = null;
+    #waiting: unknown[] = [];
+    #moves = loop.moves;
+    readonly #task = loop.task();
+    #isStarted = false;
+    #isListening = false;
+
+    constructor() {
+      if (!making.isAllowed)
+        throw Object.assign(new TypeError('Illegal constructor'), {
+          code: 'ERR_CONSTRUCT_CALL_INVALID',
+        });
+      super();
+      this.#task.unref();
+      this.#task.begin();
+    }
+
+    static join(one: MessagePort, other: MessagePort): void {
+      one.#other = other;
+      other.#other = one;
+    }
+
+    static take(port: MessagePort): { readonly message: unknown } | undefined {
+      const waiting = port.#inbox();
+      return waiting.length === 0 ? undefined : { message: waiting.shift() };
+    }
+
+    postMessage(value: unknown, transfer: Transfer = []): void {
+      const message = cloneOf(value, transfer);
+      const other = this.#other;
+      if (other === null) return;
+      other.#inbox().push(message);
+      if (other.#isStarted) other.#deliverOne();
+    }
+
+    /** A package may keep a port from one run to the next, but no messages. */
+    #inbox(): unknown[] {
+      if (this.#moves !== loop.moves) this.#waiting = [];
+      this.#moves = loop.moves;
+      return this.#waiting;
+    }
+
+    #deliverOne(): void {
+      loop.later('message', () => {
+        if (!this.#isStarted || this.#waiting.length === 0) return;
+        this.emit('message', this.#waiting.shift());
+        this.#follow();
+      });
+    }
+
+    start(): void {
+      if (this.#isStarted || this.#other === null) return;
+      this.#isStarted = true;
+      for (let left = this.#inbox().length; left > 0; left -= 1) this.#deliverOne();
+    }
+
+    close(): void {
+      const other = this.#other;
+      if (other === null) return;
+      for (const port of [this, other]) port.#other = null;
+      this.#waiting.length = 0;
+      for (const port of [this, other])
+        loop.later('close', () => {
+          port.#task.end();
+          port.emit('close');
+        });
+    }
+
+    ref(): void {
+      this.#task.ref();
+    }
+
+    unref(): void {
+      this.#task.unref();
+    }
+
+    hasRef(): boolean {
+      return this.#task.hasRef;
+    }
+
+    override addEventListener(...given: Listening): void {
+      super.addEventListener(...given);
+      this.#follow();
+    }
+
+    override removeEventListener(...given: Listening): void {
+      super.removeEventListener(...given);
+      this.#follow();
+    }
+
+    /** Who listens for messages gets them, and keeps the process alive. */
+    #follow(): void {
+      const isListening = this.listenerCount('message') > 0;
+      if (isListening === this.#isListening) return;
+      this.#isListening = isListening;
+      if (isListening) {
+        this.ref();
+        this.start();
+      } else {
+        this.unref();
+        this.#isStarted = false;
+      }
+    }
+  }
+  // `onmessage`, and the events that listeners get.
+  Object.setPrototypeOf(MessagePort.prototype, HostPort.prototype);
+
+  class MessageChannel {
+    readonly port1: MessagePort;
+    readonly port2: MessagePort;
+
+    constructor() {
+      making.isAllowed = true;
+      try {
+        this.port1 = new MessagePort();
+        this.port2 = new MessagePort();
+      } finally {
+        making.isAllowed = false;
+      }
+      MessagePort.join(this.port1, this.port2);
+    }
+  }
+  const receiveMessageOnPort = (port: unknown): { readonly message: unknown } | undefined => {
+    if (port instanceof MessagePort) return MessagePort.take(port);
+    throw Object.assign(new TypeError('The "port" argument must be a MessagePort instance'), {
+      code: 'ERR_INVALID_ARG_TYPE',
+    });
+  };
+  return { MessageChannel, MessagePort, receiveMessageOnPort };
+}
+
+/** As the receiver gets it. */
+function cloneOf(value: unknown, transfer: Transfer): unknown {
+  const list = Array.isArray(transfer)
+    ? (transfer as unknown[])
+    : (transfer as { readonly transfer?: unknown[] }).transfer;
+  return structuredClone(value, { transfer: (list ?? []) as ArrayBuffer[] });
+}

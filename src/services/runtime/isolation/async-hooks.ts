@@ -1,0 +1,109 @@
+// Node.js keeps one list of async hooks and one of AsyncLocalStorage instances per thread. A process
+// must hear only of its own work, and must leave nothing in those lists.
+
+import asyncHooks from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+
+import { suspendStorages } from '../../../node-internals/host/local-storages.ts';
+import { moduleWith } from '../built-ins/module-with.ts';
+
+type Callback = (...args: never[]) => unknown;
+type Callbacks = Readonly<Record<string, Callback | undefined>>;
+
+/** Installs a hook in the thread, and returns the function that removes it. */
+type Install = () => () => void;
+
+/** The hooks of one process. They are installed only while it is the active one. */
+export class ProcessHooks {
+  readonly #isRunning: () => boolean;
+  readonly #enabled = new Map<Install, (() => void) | null>();
+  readonly #storages: object[] = [];
+  #resumeStorages = (): void => undefined;
+
+  constructor(isRunning: () => boolean) {
+    this.#isRunning = isRunning;
+  }
+
+  get isEmpty(): boolean {
+    return this.#enabled.size === 0;
+  }
+
+  resume(): void {
+    this.#resumeStorages();
+    for (const install of this.#enabled.keys()) this.#enabled.set(install, install());
+  }
+
+  suspend(): void {
+    this.#resumeStorages = suspendStorages(this.#storages);
+    for (const [install, remove] of this.#enabled) {
+      remove?.();
+      this.#enabled.set(install, null);
+    }
+  }
+
+  createAsyncHooksModule(): object {
+    const createHook = ({ init, before, after, promiseResolve }: Callbacks): object => {
+      // `destroy` is left out, because garbage collection decides when it is called.
+      const hook = asyncHooks.createHook(this.#scope({ init, before, after, promiseResolve }));
+      const install: Install = () => {
+        hook.enable();
+        return () => hook.disable();
+      };
+      const handle = {
+        enable: (): object => {
+          this.#enable(install);
+          return handle;
+        },
+        disable: (): object => {
+          this.#disable(install);
+          return handle;
+        },
+      };
+      return handle;
+    };
+    const storages = this.#storages;
+    class AsyncLocalStorage<T> extends asyncHooks.AsyncLocalStorage<T> {
+      constructor(...args: []) {
+        super(...args);
+        storages.push(this);
+      }
+    }
+    return moduleWith(asyncHooks, { createHook, AsyncLocalStorage });
+  }
+
+  /** `v8.promiseHooks`. */
+  createPromiseHooks(): object {
+    const createHook = (callbacks: Callbacks): (() => void) => {
+      const install: Install = () => promiseHooks.createHook(this.#scope(callbacks)) as () => void;
+      this.#enable(install);
+      return () => {
+        this.#disable(install);
+      };
+    };
+    return {
+      createHook,
+      onInit: (init: Callback) => createHook({ init }),
+      onBefore: (before: Callback) => createHook({ before }),
+      onAfter: (after: Callback) => createHook({ after }),
+      onSettled: (settled: Callback) => createHook({ settled }),
+    };
+  }
+
+  #enable(install: Install): void {
+    if (!this.#enabled.has(install)) this.#enabled.set(install, install());
+  }
+
+  #disable(install: Install): void {
+    this.#enabled.get(install)?.();
+    this.#enabled.delete(install);
+  }
+
+  #scope(callbacks: Callbacks): Callbacks {
+    const scoped = Object.entries(callbacks).flatMap(([name, callback]) =>
+      callback === undefined
+        ? []
+        : [[name, (...args: never[]) => this.#isRunning() && callback(...args)] as const],
+    );
+    return Object.fromEntries(scoped);
+  }
+}

@@ -1,0 +1,221 @@
+// Built-in modules that the simulation does not replace. Each process gets a copy, so that its
+// patches stay its own, and whatever would reach the real machine is rejected by name.
+
+import { createRequire } from 'node:module';
+import type util from 'node:util';
+
+import { moduleWith } from '../built-ins/module-with.ts';
+import type { Boundary } from './boundary.ts';
+import { createSqliteModule } from './sqlite.ts';
+
+type Exports = Record<string, unknown>;
+
+const hostRequire = createRequire(import.meta.url);
+
+/** Modules without time, randomness or I/O of their own. Any other one is rejected when used. */
+const PURE =
+  /^(?:assert|constants|events|path|punycode|querystring|readline|stream|string_decoder|url|util|zlib)(?:\/|$)|^_(?:stream|tls)_/;
+
+const REMOVE = 'Turn it off in the simulation, for example with an environment variable.';
+const PROFILING = `It would measure the simulator's heap or CPU, and may write a real file. ${REMOVE}`;
+const V8_PROFILING: readonly string[] = [
+  ...['writeHeapSnapshot', 'getHeapSnapshot', 'queryObjects', 'GCProfiler'],
+  ...['startCpuProfile', 'startHeapProfile'],
+];
+/** They only arrange for output that a simulated process never produces. */
+const V8_WITHOUT_EFFECT: readonly string[] = [
+  ...['takeCoverage', 'stopCoverage', 'setHeapSnapshotNearHeapLimit'],
+  'setHeapProfileNearHeapLimit',
+];
+
+const HEAP = {
+  total_heap_size: 30_000_000,
+  total_heap_size_executable: 500_000,
+  total_physical_size: 30_000_000,
+  total_available_size: 4_000_000_000,
+  used_heap_size: 20_000_000,
+  heap_size_limit: 4_000_000_000,
+  malloced_memory: 500_000,
+  peak_malloced_memory: 1_000_000,
+  does_zap_garbage: 0,
+  number_of_native_contexts: 1,
+  number_of_detached_contexts: 0,
+  total_global_handles_size: 8_192,
+  used_global_handles_size: 4_096,
+  external_memory: 2_000_000,
+};
+
+const nothing = (): undefined => undefined;
+
+export interface HostModuleParts {
+  readonly boundary: Boundary;
+  readonly process: () => NodeJS.Process;
+  /** Returns another built-in module of the same process. */
+  readonly load: (name: string) => Exports;
+  readonly promiseHooks: () => object;
+}
+
+export class HostModules {
+  /** The flags that the process has passed to `v8.setFlagsFromString`. */
+  v8Flags = '';
+  readonly #parts: HostModuleParts;
+
+  constructor(parts: HostModuleParts) {
+    this.#parts = parts;
+  }
+
+  create(name: string): unknown {
+    const { boundary, load } = this.#parts;
+    switch (name) {
+      case 'sys':
+        return load('util');
+      case 'path/posix':
+        return load('path')['posix'];
+      case 'path':
+        return this.#createPath();
+      case 'util':
+        return this.#createUtil();
+      case 'v8':
+        return this.#createV8();
+      case 'inspector':
+      case 'inspector/promises':
+        return this.#createInspector(name);
+      case 'tty':
+        return this.#createTty();
+      case 'sea':
+        return copyOf(name, { isSea: () => false });
+      case 'sqlite':
+        return createSqliteModule(loadHost(name), boundary);
+      case 'repl':
+        // Loading the host's module would install `domain` for all processes.
+        return { Recoverable: SyntaxError, ...this.#reject(name, ['start', 'REPLServer'], REMOVE) };
+      default:
+        return PURE.test(name) ? copyOf(name, {}) : this.#createRejected(name);
+    }
+  }
+
+  #createPath(): Exports {
+    const path = copyOf('path', {});
+    if (path['posix'] === loadHost('path')) path['posix'] = path;
+    return path;
+  }
+
+  #createUtil(): Exports {
+    const process = this.#parts.process();
+    const host = loadHost('util') as unknown as typeof util;
+    const debuglog = (section: string, onReady?: (log: unknown) => void): unknown => {
+      const wanted = (process.env['NODE_DEBUG'] ?? '').replace(/[|\\{}()[\]^$+?.]/g, '\\$&');
+      const pattern = new RegExp(`^(?:${wanted.replaceAll('*', '.*').replaceAll(',', '|')})$`, 'i');
+      const enabled = pattern.test(section);
+      const state = { isReady: false };
+      const write = (...args: unknown[]): void => {
+        if (enabled)
+          process.stderr.write(
+            `${section.toUpperCase()} ${process.pid}: ${host.format(...args)}\n`,
+          );
+      };
+      const log = (...args: unknown[]): void => {
+        if (!state.isReady) onReady?.(Object.assign(write, { enabled }));
+        state.isReady = true;
+        write(...args);
+      };
+      return Object.assign(log, { enabled });
+    };
+    const styleText = (format: unknown, text: unknown, options?: object): unknown =>
+      Reflect.apply(host.styleText, host, [format, text, { stream: process.stdout, ...options }]);
+    const timed = ['debounce', 'throttle'].filter((name) => name in host);
+    const advice = 'It would use real timers. Use setTimeout() or a package such as lodash.';
+    return copyOf('util', {
+      ...this.#reject('util', timed, advice),
+      debuglog,
+      debug: debuglog,
+      styleText,
+    });
+  }
+
+  #createV8(): Exports {
+    const { boundary, promiseHooks } = this.#parts;
+    const host = loadHost('v8');
+    const replaced = {
+      ...this.#reject('v8', V8_PROFILING, PROFILING),
+      ...Object.fromEntries(V8_WITHOUT_EFFECT.map((name) => [name, nothing])),
+      getHeapStatistics: () => ({ ...HEAP }),
+      getHeapSpaceStatistics: () => [],
+      getHeapCodeStatistics: () => ({}),
+      getCppHeapStatistics: () => ({}),
+      cachedDataVersionTag: () => 0,
+      promiseHooks: promiseHooks(),
+      setFlagsFromString: (flags: string) => {
+        this.v8Flags += ` ${flags}`;
+        boundary.note(
+          'v8-flags',
+          `${boundary.node} sets the V8 flags ${flags}, which have no effect in the simulation.`,
+        );
+      },
+    };
+    return moduleWith(
+      host,
+      Object.fromEntries(Object.entries(replaced).filter(([name]) => name in host)),
+    );
+  }
+
+  #createInspector(name: string): Exports {
+    const { boundary, load } = this.#parts;
+    const connect = (): never =>
+      boundary.reject('inspector.Session', `It would inspect the simulator itself. ${REMOVE}`);
+    // Packages create a session early, and connect it only when a profile is wanted.
+    class Session extends (loadHost(name)['Session'] as new () => object) {
+      connect = connect;
+      connectToMainThread = connect;
+    }
+    return copyOf(name, {
+      Session,
+      open: nothing,
+      close: nothing,
+      url: nothing,
+      waitForDebugger: nothing,
+      console: load('console'),
+    });
+  }
+
+  #createTty(): Exports {
+    const advice = 'A simulated process has no terminal. Use process.stdout and process.stdin.';
+    const streams = this.#reject('tty', ['ReadStream', 'WriteStream'], advice);
+    // Color libraries call `WriteStream.prototype.hasColors()` without a stream.
+    for (const [name, rejected] of Object.entries(streams))
+      rejected.prototype = Object.create(
+        (loadHost('tty')[name] as typeof Object).prototype,
+      ) as object;
+    return { ...streams, isatty: () => false };
+  }
+
+  /** For `node:wasi`, `node:test`, `node:trace_events`, and whatever later releases add. */
+  #createRejected(name: string): unknown {
+    const host = loadHost(name);
+    const advice = `It would use the real machine. ${REMOVE}`;
+    const names = Object.keys(host).filter((key) => typeof host[key] === 'function');
+    const own = { ...host, ...this.#reject(name, names, advice) };
+    if (typeof host !== 'function') return own;
+    return Object.assign(() => this.#parts.boundary.reject(`node:${name}`, advice), own);
+  }
+
+  /** Returns functions that reject their use, with or without `new`. */
+  #reject(module: string, names: readonly string[], advice: string): Record<string, () => never> {
+    const { boundary } = this.#parts;
+    const rejected = (name: string) =>
+      function (): never {
+        return boundary.reject(`${module}.${name}`, advice);
+      };
+    return Object.fromEntries(names.map((name) => [name, rejected(name)]));
+  }
+}
+
+function loadHost(name: string): Exports {
+  return hostRequire(`node:${name}`) as Exports;
+}
+
+/** A module that is a class, as `events`, cannot be copied. The realm isolates its patches. */
+function copyOf(name: string, replaced: Exports): Exports {
+  const host = loadHost(name);
+  return typeof host === 'function' ? host : moduleWith(host, replaced);
+}

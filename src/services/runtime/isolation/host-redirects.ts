@@ -1,0 +1,116 @@
+// Service files receive their globals from the loader. `Function`, indirect `eval`,
+// `vm.runInThisContext` and `this` in a sloppy function still reach the host's global object, and
+// Node.js modules read the host's `process`. During a run both lead to the active process.
+
+import { framesAbove, type Callee } from '../../../sim/guard/callers.ts';
+import { AmbientGuard } from '../../../sim/guard/guard.ts';
+import { isServiceScript } from '../modules/source-unit.ts';
+import type { Replacements } from './replacements.ts';
+import { serviceGlobal } from './service-global.ts';
+
+type Values = Record<string, unknown>;
+type IsCaller = (frame: NodeJS.CallSite) => boolean;
+
+/** Globals of the host that lead to its time, randomness, environment or I/O. */
+const REDIRECTED: readonly string[] = [
+  ...['globalThis', 'global', 'process', 'console', 'crypto', 'navigator', 'queueMicrotask'],
+  ...['performance', 'PerformanceObserver', 'Temporal', 'localStorage', 'sessionStorage'],
+  ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval'],
+  ...['clearImmediate', 'AbortSignal', 'WebAssembly', 'WeakRef', 'FinalizationRegistry'],
+  ...['fetch', 'Headers', 'Request', 'Response', 'FormData', 'WebSocket', 'EventSource'],
+  ...['Blob', 'File', 'CompressionStream', 'DecompressionStream'],
+  ...['MessageChannel', 'MessagePort', 'BroadcastChannel', 'CloseEvent', 'ErrorEvent'],
+  // The simulator reads these too often for an accessor. Where it shares their global object, the
+  // run's guard redirects `Date.now` and the like.
+  ...(serviceGlobal === globalThis ? [] : ['Math', 'Date', 'Atomics']),
+].filter((name) => name in serviceGlobal);
+/** Node.js prints these once per host process, so only the first simulated process would get them. */
+const HOST_WARNINGS: readonly unknown[] = ['DeprecationWarning', 'ExperimentalWarning'];
+
+const isServiceCode: IsCaller = (frame) => frame.isEval() || isServiceScript(frame.getFileName());
+const isNodeModule: IsCaller = (frame) => frame.getFileName()?.startsWith('node:') === true;
+
+/** Returns the active process's globals if `isCaller` accepts the caller of `callee`. */
+function findGlobals(callee: Callee, isCaller: IsCaller): Values | null {
+  const globals = AmbientGuard.ownGlobals as Values | null;
+  if (globals === null) return null;
+  // Built-in functions such as `Reflect.get` have frames without a script.
+  const caller = framesAbove(callee, 3).find((frame) => frame.getLineNumber() !== null);
+  return caller !== undefined && isCaller(caller) ? globals : null;
+}
+
+function redirect(
+  replacements: Replacements,
+  owner: object,
+  key: string,
+  findOwner: (callee: Callee, isWrite: boolean) => Values | null,
+): void {
+  const host = Reflect.getOwnPropertyDescriptor(owner, key);
+  const state = { value: host?.value as unknown };
+  const get = (): unknown => {
+    const own = findOwner(get, false);
+    if (own !== null) return own[key];
+    // A lazy getter of Node.js would replace this accessor with its value.
+    if (host?.get !== undefined && state.value === undefined) {
+      state.value = host.get.call(owner);
+      Reflect.defineProperty(owner, key, { get, set });
+    }
+    return state.value;
+  };
+  const set = (value: unknown): void => {
+    const own = findOwner(set, true);
+    if (own === null) state.value = value;
+    else own[key] = value;
+  };
+  replacements.define(owner, key, { get, set });
+}
+
+/** Makes a global that some process has assigned readable under its bare name. */
+export function redirectAssigned(replacements: Replacements, name: string): void {
+  if (REDIRECTED.includes(name)) return;
+  redirect(replacements, serviceGlobal, name, (_, isWrite) => {
+    const globals = AmbientGuard.ownGlobals as Values | null;
+    return globals !== null && (isWrite || Object.hasOwn(globals, name)) ? globals : null;
+  });
+}
+
+export function redirectHost(replacements: Replacements): void {
+  for (const name of REDIRECTED)
+    redirect(replacements, serviceGlobal, name, (callee) => findGlobals(callee, isServiceCode));
+  redirectHostProcess(replacements);
+  const { prototype } = serviceGlobal.Event;
+  const timeStamp = Reflect.getOwnPropertyDescriptor(prototype, 'timeStamp')!;
+  replacements.define(prototype, 'timeStamp', {
+    get(): unknown {
+      const own = AmbientGuard.ownGlobals as typeof globalThis | null;
+      return own === null ? timeStamp.get!.call(this) : own.performance.now();
+    },
+  });
+}
+
+const hostProcess = serviceGlobal.process;
+
+/** For `path.resolve`, `util.parseArgs`, color detection and warnings about listeners. */
+function redirectHostProcess(replacements: Replacements): void {
+  const findProcess = (callee: Callee): Values | null =>
+    (findGlobals(callee, isNodeModule)?.['process'] as Values | undefined) ?? null;
+  for (const key of ['env', 'argv', 'execArgv', 'cwd'])
+    redirect(replacements, hostProcess, key, findProcess);
+  const emitOnHost = Reflect.get(hostProcess, 'emitWarning') as (...args: unknown[]) => void;
+  const emitWarning = (...args: unknown[]): void => {
+    const own = findProcess(emitWarning) as { emitWarning(...args: unknown[]): void } | null;
+    const [warning, options] = args as [{ name?: string }, { type?: string }?];
+    if (own === null) emitOnHost.apply(hostProcess, args);
+    else if (!HOST_WARNINGS.includes(options?.type ?? options ?? warning.name))
+      own.emitWarning(...args);
+  };
+  replacements.setValue(hostProcess, 'emitWarning', emitWarning);
+  const forwardHandled = (promise: Promise<unknown>): void => {
+    (AmbientGuard.ownGlobals as typeof globalThis | null)?.process.emit(
+      'rejectionHandled',
+      promise,
+    );
+  };
+  hostProcess.on('rejectionHandled', forwardHandled);
+  replacements.onUndo(() => hostProcess.off('rejectionHandled', forwardHandled));
+}

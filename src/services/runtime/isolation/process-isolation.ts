@@ -1,0 +1,126 @@
+import { AmbientGuard } from '../../../sim/guard/guard.ts';
+import { rejectFeature } from '../built-ins/refusals.ts';
+import { SharedRealm } from '../shared-realm.ts';
+import type { Site } from '../site.ts';
+import { ProcessHooks } from './async-hooks.ts';
+import type { Boundary } from './boundary.ts';
+import { createDomainModule } from './domain.ts';
+import { HostModules } from './host-modules.ts';
+import { NativeAddOns } from './native-add-ons.ts';
+import { RealmPatches } from './realm-patches.ts';
+import { createVmModule } from './vm.ts';
+
+type Exports = Record<string, unknown>;
+
+export interface IsolationParts {
+  readonly process: () => NodeJS.Process;
+  readonly globals: () => object;
+  /** Returns a built-in module of the process. */
+  readonly load: (name: string) => Exports;
+}
+
+/** Separates one process from the real machine and from all other processes. */
+export class ProcessIsolation implements Boundary {
+  readonly addOns: NativeAddOns = new NativeAddOns(this);
+  readonly #site: Site;
+  readonly #parts: IsolationParts;
+  readonly #patches: RealmPatches;
+  readonly #hooks: ProcessHooks;
+  readonly #hostModules: HostModules;
+  /** Kinds by message. */
+  readonly #notes = new Map<string, string>();
+  #usesDomains = false;
+
+  constructor(site: Site, parts: IsolationParts) {
+    this.#site = site;
+    this.#parts = parts;
+    const hooks = new ProcessHooks(
+      () => !site.isLeft && AmbientGuard.ownGlobals === parts.globals(),
+    );
+    this.#hooks = hooks;
+    this.#hostModules = new HostModules({
+      ...parts,
+      boundary: this,
+      promiseHooks: () => hooks.createPromiseHooks(),
+    });
+    this.#patches = new RealmPatches({
+      onActivate: () => {
+        hooks.resume();
+      },
+      onDeactivate: () => {
+        hooks.suspend();
+      },
+      onLock: (api) => {
+        this.note(
+          'frozen-built-in',
+          `${this.node} calls ${api} on a built-in object. The object stays writable in the simulation.`,
+        );
+      },
+    });
+    site.onMove(() => {
+      for (const [message, kind] of this.#notes) this.note(kind, message);
+    });
+    // The process copies `Math` and other objects, which must not hold another's patches.
+    SharedRealm.current?.activate(this.#patches);
+  }
+
+  get node(): string {
+    return this.#site.env.name;
+  }
+
+  /** False if code or state of this start would take part in a later one. */
+  get isReusable(): boolean {
+    return this.#patches.isEmpty && this.#hooks.isEmpty;
+  }
+
+  reject(feature: string, advice: string): never {
+    throw rejectFeature(this.#site, feature, advice);
+  }
+
+  note(kind: string, message: string): void {
+    this.#notes.set(message, kind);
+    this.#site.host.simulation.limits.note({ kind, message });
+  }
+
+  /** Called before code of a file runs. Until then, a client function of a test counts as host code. */
+  readonly beforeLoad = (): void => {
+    SharedRealm.current?.register(this.#parts.globals(), this.#patches);
+    this.#patches.needsThoroughCheck = true;
+  };
+
+  /** Creates a built-in module that has no simulated implementation. */
+  createModule(name: string): unknown {
+    switch (name) {
+      case 'async_hooks':
+        return this.#hooks.createAsyncHooksModule();
+      case 'domain':
+        return createDomainModule(() => (this.#usesDomains = true));
+      case 'vm':
+        return createVmModule({
+          boundary: this,
+          globals: this.#parts.globals,
+          exposesGc: () => /--expose[-_]gc/.test(this.#hostModules.v8Flags),
+          onLoad: this.beforeLoad,
+        });
+      default:
+        return this.#hostModules.create(name);
+    }
+  }
+
+  /** Records a limit if real Node.js might not have crashed with this uncaught error. */
+  explainCrash(error: unknown): void {
+    const { code } = Object(error) as { readonly code?: unknown };
+    if (typeof code === 'string' && code.startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING'))
+      rejectFeature(
+        this.#site,
+        'import() in evaluated code',
+        'Write the import() in a file, not in a string for eval, Function or vm.',
+      );
+    else if (this.#usesDomains)
+      rejectFeature(
+        this.#site,
+        'node:domain to handle an uncaught error',
+        `Catch the error, or listen to 'uncaughtException'. The error was: ${String(error)}`,
+      );
+  }
+}

@@ -1,0 +1,131 @@
+import type { ConnectionObserver } from '../../sim/tcp/connection-observer.ts';
+import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
+import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
+import { LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
+import { ConnectionReader } from '../wire/exchanges/connection-reader.ts';
+import type { Exchange } from '../wire/exchanges/exchange.ts';
+
+/** How long a client waits on a dead connection before its first TCP keep-alive probe. */
+const PROBE_DELAY_US = 1_000_000;
+
+/** A process that ended by itself, not because a fault killed or stopped it. */
+export interface ProcessExitRecord {
+  readonly incarnation: number;
+  readonly code: number;
+  readonly atUs: number;
+  readonly event: number;
+  readonly lastLogLine: string | null;
+}
+
+/** A connection that a process opened, or tried to open. */
+export class OutboundConnection implements ConnectionObserver {
+  readonly end: TcpEnd;
+  readonly exchanges: Exchange[] = [];
+  isOpen = false;
+  #reader: ConnectionReader | null;
+  readonly #isClient: boolean;
+
+  constructor(end: TcpEnd, isClient: boolean, readsRequests: boolean) {
+    this.end = end;
+    this.#isClient = isClient;
+    this.#reader = readsRequests ? new ConnectionReader((one) => this.exchanges.push(one)) : null;
+  }
+
+  /** Whether it has carried data in a protocol other than HTTP. */
+  get isOtherProtocol(): boolean {
+    return this.#reader?.isOtherProtocol ?? false;
+  }
+
+  /** The client has given up: a response that arrives later is not a success. */
+  abandon(): void {
+    this.#reader = null;
+  }
+
+  connected(isOpen: boolean): void {
+    this.isOpen = isOpen;
+  }
+
+  sent(bytes: Uint8Array): void {
+    this.#reader?.sent(bytes);
+  }
+
+  received(bytes: Uint8Array): void {
+    this.#reader?.received(bytes);
+  }
+
+  /**
+   * A response from a machine that lost power never arrives. Keep-alive probes turn that into an
+   * error, whichever HTTP library the client uses. A service has to set its own timeouts.
+   */
+  peerLost(): void {
+    if (this.#isClient && this.#reader?.isWaiting === true)
+      this.end.keepAlive({ idleUs: PROBE_DELAY_US, ...LIBUV_PROBES });
+  }
+}
+
+/** Records the connections and exits of one node's processes, for verdicts and summaries. */
+export class NodeActivity {
+  readonly machine: TcpMachine;
+  readonly connections: OutboundConnection[] = [];
+  /** Requests of the built-in client that failed before they had a connection. */
+  readonly unsent: (Exchange & { readonly peer: number })[] = [];
+  /** Connections whose request timed out after the service had read it. */
+  readonly hung: TcpEnd[] = [];
+  /** Names and addresses that it tried and that are not part of the simulation. */
+  readonly unknownHosts = new Set<string>();
+  readonly exits: ProcessExitRecord[] = [];
+  /** The client's function has returned or thrown. */
+  hasFinished = false;
+  /** Reset when a new process starts. */
+  lastLogLine: string | null = null;
+  #isStopping = false;
+
+  constructor(machine: TcpMachine) {
+    this.machine = machine;
+  }
+
+  recordStart(): void {
+    this.hasFinished = false;
+    this.lastLogLine = null;
+    this.#isStopping = false;
+  }
+
+  /** A fault has asked the process to stop, so its exit is expected. */
+  recordStopRequest(): void {
+    this.#isStopping = true;
+  }
+
+  /** The lines of a stack trace or an inspected object say less than the line that introduces them. */
+  recordLogLine(line: string): void {
+    const isContinuation = /^\s/.test(line) || !/[\p{L}\p{N}]/u.test(line);
+    if (line.trim() !== '' && (!isContinuation || this.lastLogLine === null))
+      this.lastLogLine = line.trim();
+  }
+
+  recordExit(code: number): void {
+    if (this.#isStopping) return;
+    const { incarnation, nowUs: atUs, simulation } = this.machine.host;
+    const { lastLogLine } = this;
+    this.exits.push({ incarnation, code, atUs, event: simulation.trace.events, lastLogLine });
+  }
+
+  /** Records the node's connections from now on, and with `readsRequests` what they carry. */
+  observe(role: 'client' | 'service', readsRequests: boolean): void {
+    this.machine.createObserver = (end) => {
+      const connection = new OutboundConnection(end, role === 'client', readsRequests);
+      this.connections.push(connection);
+      return connection;
+    };
+  }
+}
+
+const activities = new WeakMap<TcpMachine, NodeActivity>();
+
+export function getActivity(machine: TcpMachine): NodeActivity {
+  let activity = activities.get(machine);
+  if (activity === undefined) {
+    activity = new NodeActivity(machine);
+    activities.set(machine, activity);
+  }
+  return activity;
+}

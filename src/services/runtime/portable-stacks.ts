@@ -1,0 +1,116 @@
+import { realpathSync } from 'node:fs';
+import { dirname, isAbsolute, relative, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { AmbientGuard } from '../../sim/guard/guard.ts';
+import { OWN_CODE } from './asking-lines.ts';
+
+type Formatter = (error: Error, sites: NodeJS.CallSite[]) => unknown;
+
+/** The directory of each service's entry file, by the service's global object. */
+const entryDirectories = new WeakMap<object, string>();
+/** The frames of each error as its service saw them, and as V8 captured them. */
+const formatted = new WeakMap<object, { readonly portable: string; readonly full: string }>();
+
+/**
+ * Makes `error.stack` the same for a service in every directory and under every command. Services send stacks in responses and store them
+ * in queues and files, where their bytes change the run. Frames of splitbrain and Node.js are omitted, and paths are relative to the entry
+ * file.
+ */
+export class PortableStacks {
+  #hostFormatter: Formatter | undefined;
+
+  /** Applies to the process that has this global object. */
+  static register(globals: object, entry: string): void {
+    entryDirectories.set(globals, dirname(realPath(entry)));
+  }
+
+  /** Gives an uncaught error its full stack back, for the failure report. */
+  static restore(error: unknown): void {
+    if (!(error instanceof Error) || typeof error.stack !== 'string') return;
+    const frames = formatted.get(error);
+    if (frames === undefined || !error.stack.endsWith(frames.portable)) return;
+    formatted.delete(error);
+    const header = error.stack.slice(0, error.stack.length - frames.portable.length);
+    Reflect.set(error, 'stack', header + frames.full);
+  }
+
+  enter(): void {
+    const current: Formatter | undefined = Reflect.get(Error, 'prepareStackTrace');
+    if (current !== this.#format) this.#hostFormatter = current;
+    Error.prepareStackTrace = this.#format;
+  }
+
+  leave(): void {
+    Reflect.set(Error, 'prepareStackTrace', this.#hostFormatter);
+  }
+
+  readonly #format: Formatter = (error, sites) => {
+    const { ownGlobals } = AmbientGuard;
+    const directory = ownGlobals === null ? undefined : entryDirectories.get(ownGlobals);
+    if (directory === undefined)
+      return this.#hostFormatter?.(error, sites) ?? formatHeader(error) + formatFrames(sites);
+    // Some packages find their own file by parsing `new Error().stack`, so an error without a message keeps its absolute paths.
+    const base = error.message ? directory : null;
+    const portable = formatFrames(serviceSites(sites).map((site) => formatSite(site, base)));
+    formatted.set(error, { portable, full: formatFrames(sites) });
+    return formatHeader(error) + portable;
+  };
+}
+
+function realPath(file: string): string {
+  try {
+    return AmbientGuard.asTool(() => realpathSync(file));
+  } catch {
+    return file; // The module loader reports a missing entry file.
+  }
+}
+
+/** Node.js adds the code to the header of its own errors, as their `toString` does. */
+function formatHeader(error: NodeJS.ErrnoException): string {
+  const { name, code, message } = error;
+  const hasCode = typeof code === 'string' && code.startsWith('ERR_') && /^\w+$/.test(name);
+  const withCode = hasCode ? `${name} [${code}]: ${message}` : null;
+  return withCode !== null && String(error) === withCode
+    ? withCode
+    : Error.prototype.toString.call(error);
+}
+
+function formatFrames(frames: readonly { toString(): string }[]): string {
+  return frames.map((frame) => `\n    at ${frame.toString()}`).join('');
+}
+
+/** The frames of the service and its packages. Below the engine's call into the service, the stack depends on the command. */
+function serviceSites(sites: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
+  const end = sites.findIndex((site) => site.getFunctionName() === 'withOwnGlobals');
+  const above = end < 0 ? sites : sites.slice(0, end);
+  const last = above.findLastIndex((site) => isServiceFile(fileOf(site)));
+  // Built-in functions such as `JSON.parse` have no file.
+  return above.slice(0, last + 1).filter((site) => {
+    const file = fileOf(site);
+    return file === null || isServiceFile(file);
+  });
+}
+
+function fileOf(site: NodeJS.CallSite): string | null {
+  const name = site.getFileName() ?? null;
+  return name?.startsWith('file:///') === true ? fileURLToPath(name) : name;
+}
+
+function isServiceFile(file: string | null): boolean {
+  return file !== null && isAbsolute(file) && !file.startsWith(OWN_CODE);
+}
+
+/** `base`: the directory that paths are relative to; null keeps them absolute. */
+function formatSite(site: NodeJS.CallSite, base: string | null): string {
+  const text = (site as { toString(): string }).toString();
+  const file = fileOf(site);
+  if (base === null) return text;
+  // The origin of evaluated code holds a path too.
+  if (file === null) return text.replace(/eval at .*, (?=<anonymous>)/, '');
+  // The location of a package depends on the package manager.
+  const packageAt = file.lastIndexOf(`${sep}node_modules${sep}`);
+  const path = packageAt < 0 ? relative(base, file) : file.slice(packageAt + 1);
+  const shown = site.getScriptNameOrSourceURL() ?? file;
+  return text.replace(shown, () => path.replaceAll(sep, '/'));
+}

@@ -1,0 +1,226 @@
+import { EventEmitter } from 'node:events';
+import type * as nodeFs from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { constants } from 'node:os';
+import { resolve } from 'node:path';
+import { Readable, Writable } from 'node:stream';
+import { format, inspect, parseEnv } from 'node:util';
+
+import type { Clocks } from '../globals/clocks.ts';
+import { emitWarningOf } from './emit-warning.ts';
+import { ExceptionCapture } from './exception-capture.ts';
+import { OF_NODE, processFacts } from './process-facts.ts';
+
+/** How the process was started. */
+export interface ProcessStart {
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly cwd: string;
+}
+
+export interface ProcessDoors {
+  readonly clocks: Clocks;
+  readonly pid: number;
+  readonly nextTick: typeof process.nextTick;
+  readonly loadAddOn: (file: string) => unknown;
+  readonly print: (descriptor: number, bytes: Uint8Array) => void;
+  /** Ends the process; does not return. */
+  exit(code?: number): never;
+  signal(name: string): void;
+  /** Records an unsupported feature, and returns the error to throw. */
+  reject(feature: string, advice: string): Error;
+  builtIn(name: string): unknown;
+  /** What Node lets programs have of its inside. */
+  binding(name: string): unknown;
+}
+
+const NS = 1_000n;
+
+const { signals: osSignals } = constants;
+
+/** Members of `process` that only newer Node.js releases have. */
+const NEWER = [
+  ...['addUncaughtExceptionCaptureCallback', 'execve', 'finalization'],
+  ...['ref', 'threadCpuUsage', 'unref'],
+];
+
+export interface ProcessObject {
+  /** What a program of Node's has by this name: of the host's only what all processes of this Node have in common. */
+  readonly process: NodeJS.Process;
+  readonly capture: ExceptionCapture;
+  /** Puts it back to how it was at first: who has kept it sees a process that has just started. */
+  readonly reset: () => void;
+}
+
+export function processObject(start: ProcessStart, doors: ProcessDoors): ProcessObject {
+  const { clocks } = doors;
+  const first = { cwd: start.cwd, umask: 0o022 };
+  const capture = new ExceptionCapture();
+  const fs = (): typeof nodeFs => doors.builtIn('fs') as typeof nodeFs;
+  const state = { ...first };
+  const env: Record<string, string> = { ...start.env };
+  clocks.requestTimeZone(env['TZ'] ?? '');
+  const hrtime = (from?: readonly [number, number]): [number, number] => {
+    const us = clocks.monotonicUs;
+    const [seconds, nanos] = [Math.floor(us / 1e6), (us % 1e6) * 1e3];
+    if (from === undefined) return [seconds, nanos];
+    const since = (seconds - from[0]) * 1e9 + nanos - from[1];
+    return [Math.floor(since / 1e9), since % 1e9];
+  };
+  const self = Object.create(Object.getPrototypeOf(process) as object) as NodeJS.Process;
+  Reflect.apply(EventEmitter, self, []);
+  const own: Record<string, unknown> = {
+    ...processFacts(clocks),
+    env: environmentOf(env, clocks),
+    argv: [...start.argv],
+    pid: doors.pid,
+    nextTick: doors.nextTick,
+    dlopen: (module: { exports: unknown }, file: string) => {
+      module.exports = doors.loadAddOn(resolve(state.cwd, file));
+    },
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(clocks.monotonicUs) * NS }),
+    uptime: () => clocks.uptimeUs / 1e6,
+    cwd: () => state.cwd,
+    chdir: (folder: string) => {
+      const path = resolve(state.cwd, folder);
+      // The trailing slash makes it fail for a file.
+      fs().statSync(`${path}/`);
+      state.cwd = path;
+    },
+    umask: (mask?: number | string) => {
+      const before = state.umask;
+      state.umask = typeof mask === 'string' ? Number.parseInt(mask, 8) : (mask ?? before);
+      return before;
+    },
+    emitWarning: emitWarningOf(self, (text) => {
+      doors.print(2, Buffer.from(text));
+    }),
+    exit: (code?: number) => doors.exit(code),
+    reallyExit: (code?: number) => doors.exit(code),
+    abort: () => {
+      doors.signal('SIGABRT');
+    },
+    kill: (pid: number, signal: string | number = 'SIGTERM') => {
+      if (pid !== doors.pid)
+        throw Object.assign(new Error('kill ESRCH'), { code: 'ESRCH', errno: -3, syscall: 'kill' });
+      if (signal !== 0) doors.signal(signalOf(signal));
+      return true;
+    },
+    getBuiltinModule: (name: string) => {
+      const bare = name.replace(/^node:/, '');
+      return isBuiltin(name) ? doors.builtIn(bare) : undefined;
+    },
+    binding: (name: string) => doors.binding(name),
+    ...capture.api,
+    loadEnvFile: (path: nodeFs.PathLike = '.env') => {
+      for (const [name, value] of Object.entries(parseEnv(fs().readFileSync(path, 'utf8'))))
+        env[name] ??= value as string;
+    },
+    ref: createRefCaller('ref'),
+    unref: createRefCaller('unref'),
+    execve: () => {
+      throw doors.reject('process.execve', 'Use the other program as the entry of the service.');
+    },
+    openStdin: () => self.stdin.resume(),
+    _rawDebug: (...given: unknown[]) => {
+      doors.print(2, Buffer.from(`${format(...given)}\n`));
+    },
+    finalization: { register: nothing, registerBeforeExit: nothing, unregister: nothing },
+    setSourceMapsEnabled: nothing,
+    stdout: outputStream(1, doors),
+    stderr: outputStream(2, doors),
+  };
+  for (const name of OF_NODE) own[name] = process[name];
+  for (const name of NEWER) if (!(name in process)) Reflect.deleteProperty(own, name);
+  Object.defineProperties(self, Object.getOwnPropertyDescriptors(own));
+  Object.defineProperty(self, Symbol.toStringTag, { value: 'process', writable: true });
+  defineExitCode(self);
+  Object.defineProperty(self, 'stdin', { get: lazily(noInput), configurable: true });
+  const properties = Object.getOwnPropertyDescriptors(self);
+  const reset = (): void => {
+    for (const key of Reflect.ownKeys(self))
+      if (!(key in properties)) Reflect.deleteProperty(self, key);
+    Object.defineProperties(self, { ...properties, _events: { value: undefined, writable: true } });
+    Reflect.apply(EventEmitter, self, []);
+    self.exitCode = undefined;
+    self.argv.splice(0, Infinity, ...start.argv);
+    for (const name of Object.keys(env)) Reflect.deleteProperty(env, name);
+    Object.assign(env, start.env);
+    clocks.requestTimeZone(env['TZ'] ?? '');
+    Object.assign(state, first);
+    capture.reset();
+  };
+  return { process: self, capture, reset };
+}
+
+const nothing = (): undefined => undefined;
+
+function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, unknown>) => void {
+  return (target) => {
+    const method = target?.[Symbol.for(`nodejs.${name}`)] ?? target?.[name];
+    if (typeof method === 'function') method.call(target);
+  };
+}
+
+/** As Node has it: all that is put in becomes text. */
+function environmentOf(given: Record<string, string>, clocks: Clocks): Record<string, string> {
+  const set = (target: object, name: string, value: unknown): boolean => {
+    if (name === 'TZ') clocks.requestTimeZone(String(value));
+    return Reflect.set(target, name, String(value));
+  };
+  return new Proxy<Record<string, string>>(given, {
+    set,
+    defineProperty: (target, name: string, { value }) => set(target, name, value),
+  });
+}
+
+/** As Node has it: whole numbers, also as text. */
+function defineExitCode(self: object): void {
+  const state: { code: unknown } = { code: undefined };
+  const set = (code: unknown): void => {
+    const number = typeof code === 'string' && code !== '' ? Number(code) : code;
+    if (code != null && !Number.isInteger(number)) {
+      const isNumber = typeof number === 'number' && typeof code === 'number';
+      const message = `The "code" argument must be an integer. Received ${inspect(code)}`;
+      throw isNumber
+        ? Object.assign(new RangeError(message), { code: 'ERR_OUT_OF_RANGE' })
+        : Object.assign(new TypeError(message), { code: 'ERR_INVALID_ARG_TYPE' });
+    }
+    state.code = number ?? undefined;
+  };
+  Object.defineProperty(self, 'exitCode', { get: () => state.code, set, enumerable: true });
+}
+
+/** Of a process that ends. */
+export function codeOf(code: unknown): number {
+  return Number(code ?? 0) & 0xff;
+}
+
+function signalOf(signal: string | number): string {
+  const found = Object.entries(osSignals).find(([name, number]) => [name, number].includes(signal));
+  if (found !== undefined) return found[0];
+  const error = new TypeError(`Unknown signal: ${signal}`);
+  throw Object.assign(error, { code: 'ERR_UNKNOWN_SIGNAL' });
+}
+
+function lazily<T>(make: () => T): () => T {
+  const made: { value?: T } = {};
+  return () => (made.value ??= make());
+}
+
+/** Nobody types. */
+function noInput(): Readable {
+  return Object.assign(Readable.from([]), { fd: 0 });
+}
+
+/** Like a pipe whose reader is never slow. */
+function outputStream(descriptor: number, { print }: ProcessDoors): Writable {
+  const stream = new Writable({
+    decodeStrings: true,
+    write: (chunk: Buffer, _encoding, done) => {
+      print(descriptor, chunk);
+      done();
+    },
+  });
+  return Object.assign(stream, { fd: descriptor, isTTY: undefined, columns: undefined });
+}

@@ -1,0 +1,54 @@
+import { AmbientGuard } from '../../../sim/guard/guard.ts';
+import { FileError } from '../../../sim/files/file-error.ts';
+import type { Inode } from '../../../sim/files/inode.ts';
+import { systemError } from '../../../node-internals/fs/system-error.ts';
+import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
+import type { Site } from '../site.ts';
+
+/** Sources of all processes of this thread: each is read once. */
+const project = new HostFiles();
+
+/** Where a process finds its modules: the project's, as the host has them, and what processes of its machine have written. */
+export class ProcessSources implements ModuleFiles {
+  readonly #site: Site;
+
+  constructor(site: Site) {
+    this.#site = site;
+  }
+
+  /** What is found among the project's files alone holds for every process. */
+  get found(): Map<string, string | null> | undefined {
+    return this.#site.files.system.hasOwnNames ? undefined : project.found;
+  }
+
+  kind(path: string): 'file' | 'folder' | null {
+    const kind = AmbientGuard.asTool(() => project.kind(path));
+    if (kind !== null) return kind;
+    const written = this.#written(path);
+    return written === null ? null : written.kind === 'folder' ? 'folder' : 'file';
+  }
+
+  read(path: string): string {
+    if (AmbientGuard.asTool(() => project.kind(path)) !== null)
+      return AmbientGuard.asTool(() => project.read(path));
+    const written = this.#written(path);
+    if (written?.kind !== 'file') throw systemError('ENOENT', 'open', [path]);
+    return Buffer.from(written.bytes.read(0, written.bytes.size)).toString();
+  }
+
+  #written(path: string): Inode | null {
+    if (!this.#site.files.system.hasOwnNames) return null;
+    try {
+      return this.#site.files.system.find(path).inode ?? null;
+    } catch (error) {
+      if (error instanceof FileError) return null;
+      throw error;
+    }
+  }
+
+  realPath(path: string): string {
+    return AmbientGuard.asTool(() => project.kind(path)) === null
+      ? path
+      : AmbientGuard.asTool(() => project.realPath(path));
+  }
+}

@@ -1,0 +1,102 @@
+// Sections refer to RFC 8017.
+
+import hostCrypto, { type JsonWebKey, type KeyObject } from 'node:crypto';
+
+import { AmbientGuard } from '../../../sim/guard/guard.ts';
+import { invert, toBytes, toInteger, type RandomBytes } from './integers.ts';
+
+const { RSA_NO_PADDING, RSA_PSS_SALTLEN_DIGEST } = hostCrypto.constants;
+/** OpenSSL refuses smaller keys. */
+const MIN_KEY_BITS = 512;
+
+/** Section 3. Null if OpenSSL would refuse the parameters. */
+export function generateRsaKey(
+  bits: number,
+  exponent: bigint,
+  random: RandomBytes,
+): JsonWebKey | null {
+  if (!Number.isInteger(bits) || bits < MIN_KEY_BITS || exponent < 3n || exponent % 2n === 0n)
+    return null;
+  const p = drawPrime(Math.ceil(bits / 2), exponent, random);
+  const q = drawPrime(Math.floor(bits / 2), exponent, random);
+  const d = invert(exponent, (p - 1n) * (q - 1n))!;
+  const parts = { n: p * q, e: exponent, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n) };
+  const entries = Object.entries({ ...parts, qi: invert(q, p)! });
+  const encoded = entries.map(([name, value]) => [name, toBytes(value).toString('base64url')]);
+  return { kty: 'RSA', ...Object.fromEntries(encoded) } as JsonWebKey;
+}
+
+function drawPrime(bits: number, exponent: bigint, random: RandomBytes): bigint {
+  const drawn = BigInt.asUintN(bits - 3, toInteger(random(Math.ceil(bits / 8))));
+  // With the two highest bits set, the product of two primes has its full length.
+  let candidate = (3n << BigInt(bits - 2)) | drawn | 1n;
+  const isUsable = (): boolean =>
+    invert(exponent, candidate - 1n) !== null &&
+    AmbientGuard.asTool(() => hostCrypto.checkPrimeSync(candidate));
+  while (!isUsable()) candidate += 2n;
+  return candidate;
+}
+
+export interface PssOptions {
+  readonly hash: string;
+  /** Default: as long as possible. */
+  readonly saltLength?: number | undefined;
+}
+
+/** Section 9.1.1. */
+export function signPss(
+  key: KeyObject,
+  digest: Buffer,
+  { hash, saltLength }: PssOptions,
+  random: RandomBytes,
+): Buffer {
+  const bits = key.asymmetricKeyDetails!.modulusLength! - 1;
+  const blockSize = Math.ceil(bits / 8) - digest.length - 1;
+  const wanted = saltLength === RSA_PSS_SALTLEN_DIGEST ? digest.length : (saltLength ?? -1);
+  const salt = random(wanted < 0 ? blockSize - 1 : wanted);
+  const salted = hashAll(hash, Buffer.alloc(8), digest, salt);
+  const block = Buffer.concat([Buffer.alloc(blockSize - salt.length - 1), Buffer.of(1), salt]);
+  const encoded = toInteger(Buffer.concat([mask(block, salted, hash), salted, Buffer.of(0xbc)]));
+  const padded = toBytes(BigInt.asUintN(bits, encoded), sizeOf(key));
+  return hostCrypto.privateEncrypt({ key, padding: RSA_NO_PADDING }, padded);
+}
+
+/** Section 7.1.1. */
+export function encryptOaep(
+  key: KeyObject,
+  message: Buffer,
+  { hash, label }: { readonly hash: string; readonly label: Buffer },
+  random: RandomBytes,
+): Buffer {
+  const labelHash = hashAll(hash, label);
+  const zeros = Buffer.alloc(sizeOf(key) - message.length - 2 * labelHash.length - 2);
+  const seed = random(labelHash.length);
+  const block = mask(Buffer.concat([labelHash, zeros, Buffer.of(1), message]), seed, hash);
+  return encryptPadded(key, [Buffer.of(0), mask(seed, block, hash), block]);
+}
+
+/** Section 7.2.1. */
+export function encryptPkcs1(key: KeyObject, message: Buffer, random: RandomBytes): Buffer {
+  const filler = random(sizeOf(key) - message.length - 3).map((byte) => byte || 1);
+  return encryptPadded(key, [Buffer.of(0, 2), filler, Buffer.of(0), message]);
+}
+
+function encryptPadded(key: KeyObject, parts: readonly Uint8Array[]): Buffer {
+  return hostCrypto.publicEncrypt({ key, padding: RSA_NO_PADDING }, Buffer.concat(parts));
+}
+
+function sizeOf(key: KeyObject): number {
+  return Math.ceil(key.asymmetricKeyDetails!.modulusLength! / 8);
+}
+
+/** XORs `data` with MGF1 of `seed` (appendix B.2.1). */
+function mask(data: Buffer, seed: Buffer, hash: string): Buffer {
+  let stream = Buffer.alloc(0);
+  for (let counter = 0n; stream.length < data.length; counter += 1n)
+    stream = Buffer.concat([stream, hashAll(hash, seed, toBytes(counter, 4))]);
+  return Buffer.from(data.map((byte, at) => byte ^ stream[at]!));
+}
+
+function hashAll(hash: string, ...parts: readonly Buffer[]): Buffer {
+  return hostCrypto.createHash(hash).update(Buffer.concat(parts)).digest();
+}

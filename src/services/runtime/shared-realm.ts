@@ -1,0 +1,83 @@
+// All processes of a thread run in one JavaScript realm, because values made by Node.js would fail
+// `instanceof` in a separate `vm` context. So they share prototypes, and polyfills change those.
+// Whenever another process becomes active, the realm removes the changes of the last one and applies
+// those of the next one. Invariant: shared objects = baseline + patches of the active process.
+
+import type { Realm } from '../../sim/guard/run-guard.ts';
+import { pinDefaultLocale } from './isolation/default-locale.ts';
+import { redirectAssigned, redirectHost } from './isolation/host-redirects.ts';
+import { RealmPatches } from './isolation/realm-patches.ts';
+import { Replacements } from './isolation/replacements.ts';
+import { keepChangesReversible } from './isolation/reversible-changes.ts';
+import { serviceGlobal } from './isolation/service-global.ts';
+import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
+
+/** The realm as one run sees it. */
+export class SharedRealm implements Realm {
+  /** Null between runs. */
+  static current: SharedRealm | null = null;
+  readonly #replacements = new Replacements();
+  readonly #patchesByGlobals = new WeakMap<object, RealmPatches>();
+  readonly #assignedNames = new Set<string>();
+  /** Changes made by servers and by functions written in a test. They stay after the run. */
+  #host = new RealmPatches();
+  #active = this.#host;
+
+  enter(): void {
+    SharedRealm.current = this;
+    // The guard switches to UTC on the first use of local time, which must not look like a patch.
+    new Date(0).getTimezoneOffset();
+    const replacements = this.#replacements;
+    redirectHost(replacements);
+    for (const name of this.#assignedNames) redirectAssigned(replacements, name);
+    pinDefaultLocale(replacements, serviceGlobal);
+    keepChangesReversible(replacements, (api) => {
+      this.#active.owner.onLock?.(api);
+    });
+    // The accessors of the redirects are new.
+    for (const object of [serviceGlobal, serviceGlobal.Event.prototype])
+      SHARED_OBJECTS.get(object)!.isSuspect = true;
+    RealmPatches.resetBaseline();
+    this.#host = new RealmPatches();
+    this.#active = this.#host;
+  }
+
+  leave(): void {
+    this.#active.needsThoroughCheck = true;
+    this.activate(this.#host);
+    this.#replacements.undo();
+    SharedRealm.current = null;
+  }
+
+  /** From now on `patches` are in place whenever the process with these globals runs. */
+  register(globals: object, patches: RealmPatches): void {
+    this.#patchesByGlobals.set(globals, patches);
+    const own = globals as typeof globalThis;
+    if (patches.standIns.length === 0) patches.standIns = [own.Date, own.AbortSignal];
+    this.activate(patches);
+  }
+
+  switchTo(globals: object | null): void {
+    this.activate((globals && this.#patchesByGlobals.get(globals)) ?? this.#host);
+  }
+
+  activate(next: RealmPatches): void {
+    if (next === this.#active) return;
+    this.#active.takeOff();
+    this.#active = next;
+    next.putOn();
+  }
+
+  /** Makes the bare name lead to the global object of whichever process is active. */
+  exposeGlobal(name: string): void {
+    if (this.#assignedNames.has(name)) return;
+    this.#assignedNames.add(name);
+    const watched = SHARED_OBJECTS.get(serviceGlobal)!;
+    this.#active.takeOff();
+    this.#active.drop(watched, name);
+    redirectAssigned(this.#replacements, name);
+    watched.isSuspect = true;
+    watched.resetBaseline();
+    this.#active.putOn();
+  }
+}

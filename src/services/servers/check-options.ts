@@ -1,0 +1,68 @@
+import { checkKeys, describeValue, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { SERVERS, type OptionType } from './catalogue.ts';
+import { ROUTE, type HttpAnswer, type HttpRoutes } from './http/routes.ts';
+
+const isAmount = (value: unknown): boolean => typeof value === 'number' && value >= 0;
+
+const EXPECTED: Readonly<
+  Record<
+    Exclude<OptionType, readonly string[]>,
+    readonly [text: string, test: (value: unknown) => boolean]
+  >
+> = {
+  text: ['a string', (value) => typeof value === 'string'],
+  count: ['a number of 0 or more', isAmount],
+  share: ['a number from 0 to 1', (value) => isAmount(value) && (value as number) <= 1],
+  times: [
+    'milliseconds, or a range such as [5, 50]',
+    (value) =>
+      Array.isArray(value) ? value.length === 2 && value.every(isAmount) : isAmount(value),
+  ],
+  sql: ['SQL, a path or a URL', (value) => typeof value === 'string' || value instanceof URL],
+  installed: [
+    'true, or a folder of programs',
+    (value) => ['boolean', 'string'].includes(typeof value),
+  ],
+};
+
+const ANSWER_KEYS: KeySet<HttpAnswer> = { status: true, headers: true, body: true };
+
+/**
+ * Checks the options that a program passes to a server function such as `redis()`.
+ * @throws TypeError
+ */
+export function checkServerOptions(server: string, options: object): void {
+  const { options: types, lacks } = SERVERS[server]!;
+  const topology = `${server}() is a single server. Not simulated: ${lacks}`;
+  const advice = Object.fromEntries(
+    ['members', 'replicas', 'brokers', 'cluster', 'sentinel', 'sentinels'].map((key) => [
+      key,
+      topology,
+    ]),
+  );
+  checkKeys(`${server}()`, options, types, 'members' in types ? {} : advice);
+  for (const [key, value] of Object.entries(options) as [string, unknown][]) {
+    if (value === undefined) continue;
+    const type = types[key]!;
+    const [expected, isValid] =
+      typeof type === 'string'
+        ? EXPECTED[type]
+        : [`one of ${type.join(', ')}`, (word: unknown) => type.includes(word as string)];
+    if (!isValid(value))
+      throw new TypeError(`${server}(): ${key}: expected ${expected}, got ${describeValue(value)}`);
+  }
+}
+
+/**
+ * Rejects routes that no request can match, and answers with unknown keys.
+ * @throws TypeError
+ */
+export function checkRoutes(routes: HttpRoutes): void {
+  for (const [route, answer] of Object.entries(routes)) {
+    if (!ROUTE.test(route) || route.includes('?'))
+      throw new TypeError(
+        `http(): ${JSON.stringify(route)} is not a route. Write a method and a path without a query, such as 'GET /users/:id'. Options go in the second argument.`,
+      );
+    if (typeof answer !== 'function') checkKeys(`http(): ${route}`, answer, ANSWER_KEYS);
+  }
+}

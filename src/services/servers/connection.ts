@@ -1,0 +1,110 @@
+import type { EndOwner, TcpEnd } from '../../sim/tcp/tcp-end.ts';
+import { rejectUse, TLS_ADVICE } from './unsupported.ts';
+
+export interface ConnectionEvents {
+  received(bytes: Buffer): void;
+  /** The other end is gone, or will say no more. */
+  closed(): void;
+}
+
+/** One client's connection, as a server holds it: whatever is written waits until there is room. */
+export class Connection implements EndOwner {
+  readonly #end: TcpEnd;
+  readonly #events: ConnectionEvents;
+  #unsent: Uint8Array[] = [];
+  #isEnding = false;
+  #isOver = false;
+  #hasReceived = false;
+
+  constructor(end: TcpEnd, events: ConnectionEvents) {
+    this.#end = end;
+    this.#events = events;
+    end.owner = this;
+    end.read(true);
+  }
+
+  /** `address:port` of the other end. */
+  get from(): string {
+    return `10.0.${(this.#end.peer + 1) >> 8}.${(this.#end.peer + 1) & 0xff}:${this.#end.route.toPort}`;
+  }
+
+  write(bytes: Uint8Array): void {
+    if (this.#isOver || this.#isEnding || bytes.length === 0) return;
+    this.#unsent.push(bytes);
+    if (this.#unsent.length === 1) this.writable();
+  }
+
+  /** Reports that the client used a feature that only the real server has. */
+  reject(feature: string, advice?: string): void {
+    rejectUse(this.#end, feature, advice);
+  }
+
+  /** Closes when everything is written. */
+  end(): void {
+    this.#isEnding = true;
+    if (this.#unsent.length === 0) this.#close();
+  }
+
+  /** Breaks off: the other end sees a reset. */
+  reset(): void {
+    if (this.#isOver) return;
+    this.#end.reset();
+    this.#over();
+  }
+
+  connected(): void {
+    // It was, before the server heard of it.
+  }
+
+  received(bytes: Uint8Array): void {
+    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    if (!this.#hasReceived && isTlsHandshake(buffer)) {
+      this.reject('TLS', TLS_ADVICE);
+      this.end();
+    }
+    this.#hasReceived = true;
+    if (!this.#isEnding) this.#events.received(buffer);
+  }
+
+  ended(): void {
+    this.#close();
+  }
+
+  failed(): void {
+    this.#close();
+  }
+
+  writable(): void {
+    while (this.#unsent.length > 0) {
+      const [bytes] = this.#unsent;
+      const taken = this.#end.write(bytes!);
+      if (typeof taken === 'string') {
+        this.#close();
+        return;
+      }
+      if (taken < bytes!.length) {
+        this.#unsent[0] = bytes!.subarray(taken);
+        return;
+      }
+      this.#unsent.shift();
+    }
+    if (this.#isEnding) this.#close();
+  }
+
+  #close(): void {
+    if (this.#isOver) return;
+    this.#end.close();
+    this.#over();
+  }
+
+  #over(): void {
+    this.#isOver = true;
+    this.#unsent = [];
+    this.#events.closed();
+  }
+}
+
+/** The simulated `tls` module starts with a handshake record that holds JSON. */
+function isTlsHandshake(bytes: Buffer): boolean {
+  return bytes[0] === 0x16 && bytes[1] === 0x03 && bytes.toString('latin1', 5, 7) === '{"';
+}

@@ -1,0 +1,385 @@
+import { etcd, EtcdServer } from '../../../protocols/locks/etcd/index.ts';
+import type {
+  Caller,
+  Change,
+  EtcdConfig,
+  EtcdMessage,
+  EtcdReply,
+  KeyValue,
+  Operation,
+  Outcome,
+} from '../../../protocols/locks/etcd/index.ts';
+import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import type { Message } from '../../wire/protobuf.ts';
+import { listenForGrpc, STATUS, type Call, type Callee } from '../grpc/grpc-server.ts';
+import { KeyHistory } from './key-history.ts';
+import * as messages from './messages.ts';
+import { compareOf, endOf, messageOf, rangeAnswer, type RangeRequest } from './ranges.ts';
+import { Watches } from './watches.ts';
+
+const VERSION = '3.4.23';
+const SECOND_US = 1_000_000;
+/** A server gives up on a request after five seconds and two elections (etcd 3.4, config.go, ReqTimeout). */
+const GIVE_UP_US = 5 * SECOND_US;
+/** Without a leader a request waits for one. */
+const AGAIN_US = 50_000;
+const GIVE_UP = 'give up on request ';
+const AGAIN = 'request again ';
+const TIMED_OUT = 'etcdserver: request timed out';
+const FAILURES: Readonly<
+  Record<'LeaseNotFound' | 'KeyNotFound', readonly [status: number, text: string]>
+> = {
+  LeaseNotFound: [STATUS.notFound, 'etcdserver: requested lease not found'],
+  KeyNotFound: [STATUS.invalidArgument, 'etcdserver: key not found'],
+};
+
+/** What this member has asked of the cluster for a client. */
+interface Asked {
+  readonly request: EtcdMessage;
+  readonly answer: (outcome: Outcome | null, status: keyof typeof FAILURES | 'ok') => void;
+  readonly giveUp: () => void;
+}
+
+type Values<M> = M extends Message<infer F> ? ReturnType<Message<F>['decode']> : never;
+type TxnRequest = Values<typeof messages.txnRequest>;
+type RequestOp = TxnRequest['success'][number];
+
+/** A member of an etcd cluster that clients reach over gRPC. */
+export class EtcdMember extends EtcdServer {
+  readonly #tcp: SimulatedTcp;
+  readonly #port: number;
+  readonly #members: readonly NodeId[];
+  readonly #history = new KeyHistory();
+  readonly #watches: Watches;
+  readonly #asked = new Map<number, Asked>();
+  #lastAsked = 0;
+
+  constructor(tcp: SimulatedTcp, env: NodeEnv, members: readonly NodeId[], port: number) {
+    super(env, configOf(members.length), [...members, NOBODY], null);
+    this.#tcp = tcp;
+    this.#port = port;
+    this.#members = members;
+    this.#watches = new Watches(this.#history, () => this.#header());
+    this.replica.state.listener = (event) => {
+      this.#history.add(event);
+    };
+  }
+
+  override onStart(): void {
+    super.onStart();
+    this.#watches.tell();
+    listenForGrpc(this.#tcp.machineOf(this.env.id), this.#port, (path) => this.#methodOf(path));
+  }
+
+  override onTimer(name: string): void {
+    if (name.startsWith(GIVE_UP)) {
+      const number = Number(name.slice(GIVE_UP.length));
+      const asked = this.#asked.get(number);
+      this.#forget(number);
+      asked?.giveUp();
+    } else if (name.startsWith(AGAIN)) this.#submit(Number(name.slice(AGAIN.length)));
+    else super.onTimer(name);
+  }
+
+  override applied(...given: Parameters<EtcdServer['applied']>): void {
+    super.applied(...given);
+    this.#watches.tell();
+  }
+
+  /** What reports show of it. */
+  describe(): string {
+    const { role, currentTerm, state } = this.replica;
+    return `${role} term=${currentTerm} revision=${state.revision}`;
+  }
+
+  // --- between the door and the server behind it ---
+
+  #ask(call: Call, request: EtcdMessage, answer: Asked['answer']): void {
+    this.#lastAsked += 1;
+    const number = this.#lastAsked;
+    const giveUp = (): void => {
+      call.end(STATUS.unavailable, TIMED_OUT);
+    };
+    this.#asked.set(number, { request, answer, giveUp });
+    const { electionTimeoutMaxUs } = this.config.raft;
+    this.env.setTimer(`${GIVE_UP}${number}`, GIVE_UP_US + 2 * electionTimeoutMaxUs);
+    this.#submit(number);
+  }
+
+  #submit(number: number): void {
+    const asked = this.#asked.get(number);
+    if (asked !== undefined) this.onMessage(this.env.id, asked.request, number);
+  }
+
+  #forget(number: number): void {
+    this.#asked.delete(number);
+    this.env.cancelTimer(`${GIVE_UP}${number}`);
+  }
+
+  protected override answer(
+    caller: Caller,
+    status: EtcdReply['status'],
+    outcome: Outcome | null,
+  ): void {
+    const { from, replyTo } = caller;
+    if (from !== this.env.id) {
+      super.answer(caller, status, outcome);
+      return;
+    }
+    const asked = this.#asked.get(replyTo);
+    if (asked === undefined) return;
+    if (status === 'refused') {
+      this.env.setTimer(`${AGAIN}${replyTo}`, AGAIN_US);
+      return;
+    }
+    this.#forget(replyTo);
+    asked.answer(outcome, status);
+  }
+
+  /** Changes the store, or reads it as it is now. A failure ends the call. */
+  #change(call: Call, change: Change, then: (outcome: Outcome) => void): void {
+    this.#ask(call, { type: 'Propose', change }, (outcome, status) => {
+      if (status === 'ok') then(outcome!);
+      else call.end(...FAILURES[status]);
+    });
+  }
+
+  // --- what clients ask ---
+
+  #header(revision = this.replica.state.revision) {
+    return {
+      cluster_id: 1,
+      member_id: this.env.id + 1,
+      revision,
+      raft_term: this.replica.currentTerm,
+    };
+  }
+
+  #methodOf(path: string): ((call: Call) => Callee) | null {
+    const name = path.replace(/^\/etcdserverpb\./, '');
+    if (name === 'Watch/Watch') return this.#watches.serve;
+    const method = this.#methods[name];
+    if (method !== undefined) return method;
+    return (call) => {
+      rejectCall(call, name);
+      return { message: () => undefined };
+    };
+  }
+
+  readonly #methods: Readonly<Record<string, (call: Call) => Callee>> = {
+    'KV/Range': unary(messages.rangeRequest, (request, call) => {
+      this.#range(request, call);
+    }),
+    'KV/Put': unary(messages.putRequest, (request, call) => {
+      const { prev_kv: hasBefore } = request;
+      this.#txn(call, [{ request_put: request }], ({ revision, results: [before = []] }) => {
+        answer(call, messages.putResponse, {
+          header: this.#header(revision),
+          prev_kv: hasBefore && before.length > 0 ? messageOf(before[0]!) : null,
+        });
+      });
+    }),
+    'KV/DeleteRange': unary(messages.deleteRequest, (request, call) => {
+      this.#txn(call, [{ request_delete_range: request }], ({ revision, results: [gone = []] }) => {
+        answer(call, messages.deleteResponse, {
+          header: this.#header(revision),
+          ...deletedOf(gone, request.prev_kv),
+        });
+      });
+    }),
+    'KV/Txn': unary(messages.txnRequest, (request, call) => {
+      const unsupported = findUnsupported(request);
+      if (unsupported !== null) {
+        rejectCall(call, unsupported);
+        return;
+      }
+      const refusal = refusalOf(request);
+      if (refusal !== null) {
+        call.end(...refusal);
+        return;
+      }
+      const { success, failure } = request;
+      const change: Change = {
+        op: 'txn',
+        compare: request.compare.map((one) => compareOf(one!)),
+        success: success.map(operationOf),
+        failure: failure.map(operationOf),
+      };
+      this.#change(call, change, ({ succeeded, results, revision }) => {
+        const header = this.#header(revision);
+        const done = succeeded ? success : failure;
+        answer(call, messages.txnResponse, {
+          header,
+          succeeded,
+          responses: done.map((one, at) => responseOf(one, results[at]!, header)),
+        });
+      });
+    }),
+    'Lease/LeaseGrant': unary(messages.leaseRequest, ({ TTL, ID }, call) => {
+      if (ID !== 0) {
+        rejectCall(call, 'lease IDs chosen by the client');
+        return;
+      }
+      const { electionTimeoutMinUs } = this.config.raft;
+      const leastS = Math.ceil((1.5 * electionTimeoutMinUs) / SECOND_US);
+      const ttlS = Math.max(TTL, leastS);
+      this.#change(call, { op: 'grant', ttlUs: ttlS * SECOND_US }, ({ lease, revision }) => {
+        answer(call, messages.leaseResponse, {
+          header: this.#header(revision),
+          ID: lease,
+          TTL: ttlS,
+        });
+      });
+    }),
+    'Lease/LeaseRevoke': unary(messages.revokeRequest, ({ ID }, call) => {
+      this.#change(call, { op: 'revoke', lease: ID }, ({ revision }) => {
+        answer(call, messages.revokeResponse, { header: this.#header(revision) });
+      });
+    }),
+    'Lease/LeaseKeepAlive': (call) => ({
+      message: (bytes) => {
+        const { ID } = messages.keepAliveRequest.decode(bytes);
+        this.#ask(call, { type: 'KeepAlive', lease: ID }, (_, status) => {
+          const ttlUs = status === 'ok' ? (this.replica.state.leases.get(ID) ?? 0) : 0;
+          const response = { header: this.#header(), ID, TTL: ttlUs / SECOND_US };
+          call.send(messages.leaseResponse.encode(response));
+        });
+      },
+      ended: () => {
+        call.end();
+      },
+    }),
+    'Lease/LeaseLeases': unary(messages.revokeResponse, (_, call) => {
+      const leases = [...this.replica.state.leases.keys()].map((ID) => ({ ID }));
+      answer(call, messages.leasesResponse, { header: this.#header(), leases });
+    }),
+    'Cluster/MemberList': unary(messages.revokeResponse, (_, call) => {
+      const members = this.#members.map((id) => ({
+        ID: id + 1,
+        name: this.env.nameOf(id),
+        peerURLs: [`http://${this.env.nameOf(id)}:2380`],
+        clientURLs: [`http://${this.env.nameOf(id)}:${this.#port}`],
+      }));
+      answer(call, messages.membersResponse, { header: this.#header(), members });
+    }),
+    'Maintenance/Status': unary(messages.revokeResponse, (_, call) => {
+      const { leaderId, currentTerm, commitIndex, lastApplied } = this.replica;
+      answer(call, messages.statusResponse, {
+        header: this.#header(),
+        version: VERSION,
+        leader: leaderId === null ? 0 : leaderId + 1,
+        raftIndex: commitIndex,
+        raftTerm: currentTerm,
+        raftAppliedIndex: lastApplied,
+      });
+    }),
+  };
+
+  #txn(call: Call, operations: readonly RequestOp[], then: (outcome: Outcome) => void): void {
+    const success = operations.map(operationOf);
+    this.#change(call, { op: 'txn', compare: [], success, failure: [] }, then);
+  }
+
+  #range(request: RangeRequest, call: Call): void {
+    const { key, range_end: rangeEnd, revision, serializable } = request;
+    const end = endOf(rangeEnd);
+    const say = (now: number, found: readonly KeyValue[]): void => {
+      if (revision > now) {
+        call.end(STATUS.outOfRange, 'etcdserver: mvcc: required revision is a future revision');
+        return;
+      }
+      const then = revision === 0 ? found : this.#history.between(revision, key, end);
+      answer(call, messages.rangeResponse, {
+        header: this.#header(now),
+        ...rangeAnswer(request, then),
+      });
+    };
+    const { state } = this.replica;
+    if (serializable) say(state.revision, state.between(key, end));
+    else
+      this.#txn(call, [{ request_range: request }], ({ revision: now, results: [found = []] }) => {
+        say(now, found);
+      });
+  }
+}
+
+/** The protocol's last server is the resource that a lock protects: nobody, here. */
+const NOBODY = -1;
+
+function configOf(members: number): EtcdConfig {
+  return etcd.parseConfig({ weakEnsemble: true }, members + 1);
+}
+
+/** A method with one request and one answer. */
+function unary<F>(
+  request: Message<F>,
+  serve: (request: ReturnType<Message<F>['decode']>, call: Call) => void,
+): (call: Call) => Callee {
+  return (call) => ({
+    message: (bytes) => {
+      serve(request.decode(bytes), call);
+    },
+  });
+}
+
+function answer<F>(
+  call: Call,
+  response: Message<F>,
+  values: Parameters<Message<F>['encode']>[0],
+): void {
+  call.send(response.encode(values));
+  call.end();
+}
+
+function operationOf(request: RequestOp): Operation {
+  const { request_range: range, request_put: put, request_delete_range: gone } = request!;
+  if (put != null)
+    return {
+      op: 'set',
+      key: put.key ?? '',
+      value: put.ignore_value === true ? null : (put.value ?? ''),
+      lease: put.ignore_lease === true ? null : (put.lease ?? 0),
+    };
+  const { key = '', range_end: end = '' } = range ?? gone ?? {};
+  return { op: range == null ? 'deleteRange' : 'select', key, end: endOf(end) };
+}
+
+function responseOf(request: RequestOp, found: readonly KeyValue[], header: object) {
+  const { request_range: range, request_put: put, request_delete_range: gone } = request!;
+  if (range != null) return { response_range: { header, ...rangeAnswer(range, found) } };
+  if (put == null)
+    return { response_delete_range: { header, ...deletedOf(found, gone?.prev_kv ?? false) } };
+  const hasBefore = put.prev_kv === true && found.length > 0;
+  return { response_put: { header, prev_kv: hasBefore ? messageOf(found[0]!) : null } };
+}
+
+function deletedOf(gone: readonly KeyValue[], isShown: boolean) {
+  return { deleted: gone.length, prev_kvs: isShown ? gone.map(messageOf) : [] };
+}
+
+function rejectCall(call: Call, feature: string): void {
+  call.reject(`${feature} (etcd)`);
+  call.end(STATUS.unimplemented, `etcdserver: the simulated etcd has no ${feature}`);
+}
+
+function findUnsupported({ success, failure }: TxnRequest): string | null {
+  const operations = [...success, ...failure];
+  if (operations.some((one) => one!.request_txn != null)) return 'nested transactions';
+  return operations.some((one) => (one!.request_range?.revision ?? 0) > 0)
+    ? 'earlier revisions within transactions'
+    : null;
+}
+
+/** Finds the error that a real server returns for the request. */
+function refusalOf({
+  success,
+  failure,
+}: TxnRequest): readonly [status: number, text: string] | null {
+  for (const operations of [success, failure]) {
+    const keys = operations.flatMap((one) => one!.request_put?.key ?? []);
+    if (new Set(keys).size < keys.length)
+      return [STATUS.invalidArgument, 'etcdserver: duplicate key given in txn request'];
+  }
+  return null;
+}

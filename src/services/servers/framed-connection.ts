@@ -1,0 +1,95 @@
+import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
+import { MalformedMessage } from '../wire/bytes.ts';
+import { Connection } from './connection.ts';
+
+const LENGTH_BYTES = 4;
+
+export interface FramedEvents {
+  /** The bytes of one request. */
+  request(bytes: Buffer): void;
+  /** Its length cannot be right. */
+  tooLong(bytes: number): void;
+  /** `request` has thrown {@link MalformedMessage}. */
+  unreadable(why: string): void;
+  closed(): void;
+}
+
+/** A client's connection in a protocol that puts the length before each request. They are taken up one after the other. */
+export class FramedConnection {
+  readonly #events: FramedEvents;
+  readonly #longest: number;
+  readonly #socket: Connection;
+  #rest: Buffer = Buffer.alloc(0);
+  #isServing = false;
+  #isWaiting = false;
+  #isOver = false;
+
+  constructor(end: TcpEnd, longest: number, events: FramedEvents) {
+    this.#events = events;
+    this.#longest = longest;
+    this.#socket = new Connection(end, {
+      received: (bytes) => {
+        this.#rest = Buffer.concat([this.#rest, bytes]);
+        this.#serve();
+      },
+      closed: () => {
+        this.#isOver = true;
+        events.closed();
+      },
+    });
+  }
+
+  write(bytes: Uint8Array): void {
+    this.#socket.write(bytes);
+  }
+
+  /** Reports that the client used a feature that only the real server has. */
+  reject(feature: string, advice?: string): void {
+    this.#socket.reject(feature, advice);
+  }
+
+  close(): void {
+    this.#isOver = true;
+    this.#socket.end();
+  }
+
+  /** The next request stays where it is until {@link goOn}. */
+  wait(): void {
+    this.#isWaiting = true;
+  }
+
+  /** `answer` belongs to the request that was waited for. */
+  goOn(answer: () => void): void {
+    this.#isWaiting = false;
+    answer();
+    this.#serve();
+  }
+
+  #serve(): void {
+    if (this.#isServing) return;
+    this.#isServing = true;
+    while (!this.#isWaiting && !this.#isOver && this.#next());
+    this.#isServing = false;
+  }
+
+  /** Takes up the next request; false: there is none yet. */
+  #next(): boolean {
+    if (this.#rest.length < LENGTH_BYTES) return false;
+    const length = this.#rest.readInt32BE();
+    if (length < 0 || length > this.#longest) {
+      this.#events.tooLong(length);
+      return false;
+    }
+    const end = LENGTH_BYTES + length;
+    if (this.#rest.length < end) return false;
+    const request = this.#rest.subarray(LENGTH_BYTES, end);
+    this.#rest = this.#rest.subarray(end);
+    try {
+      this.#events.request(request);
+    } catch (thrown) {
+      if (!(thrown instanceof MalformedMessage)) throw thrown;
+      this.#events.unreadable(thrown.message);
+    }
+    return true;
+  }
+}

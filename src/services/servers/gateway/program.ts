@@ -1,0 +1,125 @@
+// The program of a gateway: an ordinary one of Node's, whose parts tell the time and draw as any program does.
+import { Agent, createServer, request as ask } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { Balancer } from '../../../resilience/balancer.ts';
+import { BREAKER_PRESETS } from '../../../resilience/breaker-presets.ts';
+import { CircuitBreaker } from '../../../resilience/circuit-breaker.ts';
+import { EJECTION_PRESETS } from '../../../resilience/outlier-ejection.ts';
+import { RateLimiter } from '../../../resilience/rate-limiter.ts';
+import { Retry } from '../../../resilience/retry.ts';
+import { RandomStream } from '../../../sim/engine/random.ts';
+import type { GatewaySettings } from './settings.ts';
+
+const SECOND_US = 1_000_000;
+const PAUSE_US = 100_000;
+/** Whoever repeats another one may do its work twice. */
+const REPEATABLE = ['GET', 'HEAD', 'OPTIONS'];
+
+const settings = JSON.parse(process.env['GATEWAY']!) as GatewaySettings;
+const { balancer, ejection, breaker, perSecond, atATime, attempts, timeoutMs } = settings;
+const origins = settings.to.map((origin) => new URL(origin));
+const nowUs = (): number => Math.round(performance.now() * 1_000);
+const stream = new RandomStream(String(Math.random()), 'gateway');
+const agent = new Agent({ keepAlive: true });
+
+const servers = new Balancer(
+  origins.length,
+  { policy: balancer, ejection: ejection === 'none' ? null : EJECTION_PRESETS[ejection] },
+  stream,
+  nowUs,
+);
+const fuse = breaker === 'none' ? null : new CircuitBreaker(BREAKER_PRESETS[breaker], nowUs);
+const limiter =
+  perSecond === 0
+    ? null
+    : new RateLimiter(
+        { policy: 'sliding-window', limit: perSecond, windowUs: SECOND_US, burst: 1 },
+        nowUs,
+      );
+const retry = new Retry(
+  { attempts, pauseUs: PAUSE_US, doubles: true, jitter: true, budgetPercent: Infinity },
+  stream,
+);
+let underWay = 0;
+
+/** An answer, or why there is none. */
+type Outcome = IncomingMessage | 'silence' | 'broken';
+
+const wentWell = (outcome: Outcome): boolean =>
+  typeof outcome === 'object' && outcome.statusCode! < 500;
+
+function askOne({ method, url, headers }: IncomingMessage, body: Buffer): Promise<Outcome> {
+  const server = servers.begin();
+  const { hostname, port } = origins[server]!;
+  return new Promise((resolve) => {
+    const end = (outcome: Outcome): void => {
+      resolve(outcome);
+      servers.end(server, wentWell(outcome));
+    };
+    const asked = ask(
+      { hostname, port, method, path: url, headers, agent, timeout: timeoutMs },
+      end,
+    );
+    let isSilent = false;
+    asked.on('timeout', () => {
+      isSilent = true;
+      asked.destroy();
+    });
+    asked.on('error', () => {
+      end(isSilent ? 'silence' : 'broken');
+    });
+    asked.end(body);
+  });
+}
+
+async function askOften(request: IncomingMessage, body: Buffer): Promise<Outcome> {
+  retry.called();
+  for (let failed = 1; ; failed += 1) {
+    const outcome = await askOne(request, body);
+    if (wentWell(outcome) || !REPEATABLE.includes(request.method!)) return outcome;
+    const pauseUs = retry.pauseUs(failed);
+    if (pauseUs === null) return outcome;
+    if (typeof outcome === 'object') outcome.resume();
+    await sleep(pauseUs / 1_000);
+  }
+}
+
+function refuse(response: ServerResponse, status: number, error: string): void {
+  response.writeHead(status, { 'content-type': 'application/json' });
+  response.end(JSON.stringify({ error }));
+}
+
+async function serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const chunks: Buffer[] = [];
+  for await (const chunk of request) chunks.push(chunk as Buffer);
+  if (limiter?.admit() === false) {
+    refuse(response, 429, `more than ${perSecond} requests in a second`);
+    return;
+  }
+  if (atATime > 0 && underWay >= atATime) {
+    refuse(response, 503, `more than ${atATime} requests under way`);
+    return;
+  }
+  const permit = fuse?.begin();
+  if (permit === null) {
+    refuse(response, 503, 'the circuit breaker is open');
+    return;
+  }
+  underWay += 1;
+  const outcome = await askOften(request, Buffer.concat(chunks));
+  underWay -= 1;
+  if (permit !== undefined) fuse!.end(permit, wentWell(outcome) ? 'well' : 'wrong');
+  if (outcome === 'silence') refuse(response, 504, `no answer within ${timeoutMs} ms`);
+  else if (outcome === 'broken') refuse(response, 502, 'nobody answers there');
+  else {
+    response.writeHead(outcome.statusCode!, outcome.headers);
+    outcome.pipe(response);
+  }
+}
+
+createServer((request, response) => {
+  // Who asked may be gone meanwhile.
+  serve(request, response).catch(() => response.destroy());
+}).listen(settings.port);

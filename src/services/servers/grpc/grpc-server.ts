@@ -1,0 +1,217 @@
+import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
+import { ANY_ADDRESS, type TcpMachine } from '../../../sim/tcp/tcp-machine.ts';
+import { Http2Connection } from '../../wire/http2/connection.ts';
+import type { Header } from '../../wire/http2/header-table.ts';
+import type { Stream } from '../../wire/http2/stream.ts';
+import { Connection } from '../connection.ts';
+
+/** Codes of gRPC's (grpc.github.io/grpc/core/md_doc_statuscodes.html). */
+export const STATUS = {
+  ok: 0,
+  invalidArgument: 3,
+  notFound: 5,
+  failedPrecondition: 9,
+  outOfRange: 11,
+  unimplemented: 12,
+  internal: 13,
+  unavailable: 14,
+} as const;
+
+const BACKLOG = 511;
+/** Whether it is packed, and its length. */
+const PREFIX_BYTES = 5;
+const ANSWER: readonly Header[] = [
+  [':status', '200'],
+  ['content-type', 'application/grpc'],
+];
+
+/** One call as its method sees it. */
+export interface Call {
+  readonly send: (message: Uint8Array) => void;
+  readonly end: (status?: number, text?: string) => void;
+  /** Reports that the call needs a feature that only the real server has. The caller still ends it. */
+  readonly reject: (feature: string) => void;
+}
+
+/** What a method does with a call. */
+export interface Callee {
+  message(bytes: Buffer): void;
+  /** The client has said all that it had to say. */
+  ended?(): void;
+  /** Nobody listens any more. */
+  closed?(): void;
+}
+
+/** `/package.Service/Method` to what answers it; null: there is no such method. */
+export type Methods = (path: string) => ((call: Call) => Callee) | null;
+
+/** A server that speaks gRPC: each client's calls share its connection. */
+export function listenForGrpc(machine: TcpMachine, port: number, methods: Methods): void {
+  machine.listen(
+    { address: ANY_ADDRESS, port },
+    BACKLOG,
+    (end) => new GrpcConnection(end, methods),
+  );
+}
+
+class GrpcConnection {
+  readonly #methods: Methods;
+  readonly #http: Http2Connection;
+  readonly #socket: Connection;
+  readonly #calls = new Map<number, GrpcCall>();
+
+  constructor(end: TcpEnd, methods: Methods) {
+    this.#methods = methods;
+    this.#http = new Http2Connection(true, {
+      headers: (id, { headers, isFirst, isEnd }) => {
+        if (isFirst) this.#begin(id, headers);
+        if (isEnd) this.#calls.get(id)?.ended();
+      },
+      data: (id, bytes) => {
+        this.#calls.get(id)?.received(bytes);
+        const stream = this.#http.streams.get(id);
+        if (stream !== undefined) this.#http.consume(stream, bytes.length);
+      },
+      ended: (id) => {
+        this.#calls.get(id)?.ended();
+      },
+      closed: (id) => {
+        const call = this.#calls.get(id);
+        this.#calls.delete(id);
+        call?.closed();
+      },
+      trailersDue: (id) => {
+        this.#calls.get(id)?.sendTrailers();
+      },
+      foreign: () => {
+        this.#socket.reject('HTTP/1.1 on a gRPC port', 'Use a gRPC client.');
+        this.#socket.end();
+      },
+      settings: nothing,
+      ping: nothing,
+      goaway: nothing,
+      other: nothing,
+    });
+    this.#socket = new Connection(end, {
+      received: (bytes) => {
+        this.#http.receive(bytes);
+        this.flush();
+      },
+      closed: () => {
+        const calls = [...this.#calls.values()];
+        this.#calls.clear();
+        for (const call of calls) call.closed();
+      },
+    });
+    this.#http.settings([]);
+    this.flush();
+  }
+
+  flush(): void {
+    this.#socket.write(this.#http.take().bytes);
+  }
+
+  #begin(id: number, headers: readonly Header[]): void {
+    const path = headers.find(([name]) => name === ':path')?.[1] ?? '';
+    const call = new GrpcCall(
+      this.#http,
+      this.#http.streams.get(id)!,
+      () => {
+        this.flush();
+      },
+      (feature) => {
+        this.#socket.reject(feature);
+      },
+    );
+    this.#calls.set(id, call);
+    const method = this.#methods(path);
+    if (method === null) call.end(STATUS.unimplemented, `unknown method ${path}`);
+    else call.callee = method(call);
+  }
+}
+
+class GrpcCall implements Call {
+  callee: Callee | null = null;
+  readonly reject: Call['reject'];
+  readonly #http: Http2Connection;
+  readonly #stream: Stream;
+  readonly #flush: () => void;
+  #rest: Buffer = Buffer.alloc(0);
+  #trailers: readonly Header[] = [];
+  #hasAnswered = false;
+  #isOver = false;
+
+  constructor(http: Http2Connection, stream: Stream, flush: () => void, reject: Call['reject']) {
+    this.reject = reject;
+    this.#http = http;
+    this.#stream = stream;
+    this.#flush = flush;
+  }
+
+  readonly send = (message: Uint8Array): void => {
+    if (this.#isOver) return;
+    if (!this.#hasAnswered) this.#http.headers(this.#stream, ANSWER, false);
+    this.#hasAnswered = true;
+    const bytes = Buffer.alloc(PREFIX_BYTES + message.length);
+    bytes.writeUInt32BE(message.length, 1);
+    bytes.set(message, PREFIX_BYTES);
+    this.#stream.write(bytes, nothing);
+    this.#flush();
+  };
+
+  readonly end = (status: number = STATUS.ok, text = ''): void => {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#trailers = [
+      ['grpc-status', String(status)],
+      ...(text === '' ? [] : [['grpc-message', encodeURI(text)] as const]),
+    ];
+    if (this.#hasAnswered) {
+      this.#stream.hasTrailers = true;
+      this.#stream.isEnding = true;
+    } else {
+      this.#http.headers(this.#stream, [...ANSWER, ...this.#trailers], true);
+      this.#leave();
+    }
+    this.#flush();
+  };
+
+  sendTrailers(): void {
+    this.#http.headers(this.#stream, this.#trailers, true);
+    this.#leave();
+  }
+
+  /** A client that still has something to say need not say it. */
+  #leave(): void {
+    if (!this.#stream.isRemoteOver) this.#http.reset(this.#stream, 0);
+  }
+
+  received(bytes: Buffer): void {
+    this.#rest = Buffer.concat([this.#rest, bytes]);
+    while (this.#rest.length >= PREFIX_BYTES && !this.#isOver) {
+      const end = PREFIX_BYTES + this.#rest.readUInt32BE(1);
+      if (this.#rest.length < end) return;
+      if (this.#rest[0] !== 0) {
+        this.reject('gRPC compression');
+        this.end(STATUS.unimplemented, 'packed messages are not understood');
+        return;
+      }
+      const message = this.#rest.subarray(PREFIX_BYTES, end);
+      this.#rest = this.#rest.subarray(end);
+      this.callee?.message(message);
+    }
+  }
+
+  ended(): void {
+    if (!this.#isOver) this.callee?.ended?.();
+  }
+
+  closed(): void {
+    this.#isOver = true;
+    this.callee?.closed?.();
+  }
+}
+
+function nothing(): void {
+  // Of no interest to a server.
+}

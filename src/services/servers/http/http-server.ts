@@ -1,0 +1,197 @@
+import type { NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
+import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import { PRINT } from '../../../sim/engine/event-kind.ts';
+import type { RandomStream } from '../../../sim/engine/random.ts';
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
+import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
+import { Connection } from '../connection.ts';
+import { rejectPort } from '../unsupported.ts';
+import type { HttpSettings } from './options.ts';
+import type { HttpRecord } from './record.ts';
+import { BadRequest, RequestReader, type RawRequest } from './request-reader.ts';
+import { routeOf, type HttpAnswer, type HttpRequest, type HttpRoutes } from './routes.ts';
+
+const HTTPS_PORT = 443;
+const HTTP2_PREFACE = 'PRI * HTTP/2.0';
+const OWN_STUB_ADVICE = 'Write this stub as a service with an entry file of its own.';
+const CONTINUE = Buffer.from('HTTP/1.1 100 Continue\r\n\r\n');
+const BACKLOG = 511;
+const TIMER = 'answers ';
+const CAN_NOT: HttpAnswer = { status: 503, body: { error: 'service unavailable' } };
+
+interface Client {
+  readonly end: TcpEnd;
+  readonly reader: RequestReader;
+  connection: Connection | null;
+  /** Requests are answered one after the other. */
+  isBusy: boolean;
+}
+
+/** One incarnation of somebody else's HTTP service. What it did before is on record, and not forgotten with the process. */
+export class HttpServer implements NodeProgram {
+  readonly #tcp: SimulatedTcp;
+  readonly #env: NodeEnv;
+  readonly #routes: HttpRoutes;
+  readonly #settings: HttpSettings;
+  readonly #records: HttpRecord[];
+  readonly #random: RandomStream;
+  readonly #underWay = new Map<string, { readonly client: Client; readonly raw: RawRequest }>();
+  #count = 0;
+
+  constructor(
+    tcp: SimulatedTcp,
+    env: NodeEnv,
+    routes: HttpRoutes,
+    settings: HttpSettings,
+    records: HttpRecord[],
+  ) {
+    this.#tcp = tcp;
+    this.#env = env;
+    this.#routes = routes;
+    this.#settings = settings;
+    this.#records = records;
+    this.#random = env.random('http');
+  }
+
+  onStart(): void {
+    rejectPort(
+      this.#tcp.machineOf(this.#env.id),
+      HTTPS_PORT,
+      'HTTPS',
+      'Use an http:// URL in simulations.',
+    );
+    const place = { address: ANY_ADDRESS, port: this.#settings.port };
+    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+      const client: Client = { end, reader: new RequestReader(), connection: null, isBusy: false };
+      client.connection = new Connection(end, {
+        received: (bytes) => {
+          client.reader.push(bytes);
+          this.#take(client);
+        },
+        // What it asked for is done all the same.
+        closed: () => (client.connection = null),
+      });
+    });
+  }
+
+  onTimer(name: string): void {
+    const { client, raw } = this.#underWay.get(name)!;
+    this.#underWay.delete(name);
+    this.#serve(client, raw);
+    client.isBusy = false;
+    this.#take(client);
+  }
+
+  #take(client: Client): void {
+    if (client.isBusy) return;
+    try {
+      const raw = client.reader.next();
+      if (client.reader.takeContinue()) client.connection?.write(CONTINUE);
+      if (raw === null) return;
+      if (raw.headers['upgrade']?.toLowerCase() === 'websocket')
+        client.connection?.reject('WebSockets', OWN_STUB_ADVICE);
+      client.isBusy = true;
+      this.#count += 1;
+      const name = `${TIMER}${this.#count}`;
+      this.#underWay.set(name, { client, raw });
+      const [leastMs, greatestMs] = this.#settings.latencyMs;
+      this.#env.setTimer(name, this.#random.between(leastMs * 1_000, greatestMs * 1_000));
+    } catch (thrown) {
+      if (!(thrown instanceof BadRequest)) throw thrown;
+      if (thrown.message === HTTP2_PREFACE) client.connection?.reject('HTTP/2', OWN_STUB_ADVICE);
+      client.connection?.write(answerBytes({ status: 400, body: 'bad request' }, true));
+      client.connection?.end();
+    }
+  }
+
+  #serve({ connection, end }: Client, raw: RawRequest): void {
+    const [path = '', search = ''] = raw.target.split('?');
+    const found = routeOf(this.#routes, raw.method, path);
+    const request: HttpRequest = {
+      method: raw.method,
+      path,
+      params: found?.params ?? {},
+      query: Object.fromEntries(new URLSearchParams(search)),
+      headers: raw.headers,
+      body: bodyOf(raw),
+    };
+    const { errorRate, lostAnswerRate } = this.#settings;
+    // Both are drawn each time, so that a rate does not move what another one draws.
+    const fails = this.#random.chance(Math.round(errorRate * 1_000_000));
+    const isLost = this.#random.chance(Math.round(lostAnswerRate * 1_000_000));
+    const answer = fails ? CAN_NOT : this.#answer(request, found?.route ?? null);
+    const outcome = fails ? 'refused' : isLost ? 'answer lost' : 'answered';
+    const atMs = EPOCH_MS + Math.floor(this.#env.wallUs() / 1_000);
+    const status = answer.status ?? 200;
+    const { events } = this.#tcp.simulation.trace;
+    const record: HttpRecord = {
+      ...request,
+      route: found?.route ?? null,
+      atMs,
+      event: events,
+      status,
+      outcome,
+    };
+    const asker = this.#tcp.askerOf(end);
+    const readBefore = asker?.bytesRead ?? 0;
+    // No part of what a record shows.
+    Object.defineProperty(record, 'isHeard', {
+      value: () => asker !== null && asker.bytesRead > readBefore,
+    });
+    this.#records.push(record);
+    if (isLost && !fails) {
+      this.#print(`did ${raw.method} ${path}, and its answer gets lost`);
+      connection?.reset();
+      return;
+    }
+    const closes = /close/i.test(raw.headers['connection'] ?? '');
+    connection?.write(answerBytes(answer, closes, raw.method === 'HEAD'));
+    if (closes) connection?.end();
+  }
+
+  #print(line: string): void {
+    const { simulation } = this.#tcp;
+    this.#env.log(() => line);
+    simulation.record(PRINT, this.#env.id, -1, 0, simulation.digester.ofString(line), line);
+  }
+
+  #answer(request: HttpRequest, route: string | null): HttpAnswer {
+    if (route === null)
+      return { status: 404, body: { error: `no ${request.method} ${request.path}` } };
+    const answer = this.#routes[route]!;
+    return typeof answer === 'function' ? answer(request) : answer;
+  }
+}
+
+function bodyOf({ headers, body }: RawRequest): unknown {
+  const type = headers['content-type'] ?? '';
+  const text = body.toString('utf8');
+  if (type.includes('x-www-form-urlencoded')) return Object.fromEntries(new URLSearchParams(text));
+  if (!type.includes('json')) return text;
+  try {
+    return JSON.parse(text) as unknown;
+  } catch {
+    return text;
+  }
+}
+
+function answerBytes(
+  { status = 200, headers, body }: HttpAnswer,
+  closes: boolean,
+  isHead = false,
+): Buffer {
+  const isText = typeof body === 'string';
+  const bytes = Buffer.from(body === undefined ? '' : isText ? body : JSON.stringify(body));
+  const lines = {
+    'content-type': isText ? 'text/plain; charset=utf-8' : 'application/json',
+    ...headers,
+    'content-length': String(bytes.length),
+    connection: closes ? 'close' : 'keep-alive',
+  };
+  const head = Object.entries(lines).map(([name, value]) => `${name}: ${value}\r\n`);
+  return Buffer.concat([
+    Buffer.from(`HTTP/1.1 ${status} ${status < 400 ? 'OK' : 'Error'}\r\n${head.join('')}\r\n`),
+    isHead ? Buffer.alloc(0) : bytes,
+  ]);
+}

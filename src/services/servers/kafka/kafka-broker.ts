@@ -1,0 +1,143 @@
+import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
+import type { Api } from './api.ts';
+import { ClientConnection, type Answer, type Doors, type Request } from './client-connection.ts';
+import { GroupRequests } from './group-requests.ts';
+import { LogRequests } from './log-requests.ts';
+import { Offsets } from './offsets.ts';
+import { ERROR } from './records.ts';
+import { Topics } from './topics.ts';
+import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
+
+const BACKLOG = 50;
+const API_VERSIONS = 18;
+const UNSUPPORTED_VERSION = 35;
+const NEWEST_API_VERSIONS = 2;
+const WRITEBACK = 'writeback';
+/** Linux writes to the disk by itself what is as old as this (vm.dirty_expire_centisecs). */
+const WRITEBACK_US = 30_000_000;
+const GROUP = 'group ';
+const FETCH = 'fetch ';
+
+/** One incarnation of a Kafka broker, the only one of its cluster. */
+export class KafkaBroker implements NodeProgram, Doors {
+  readonly #env: NodeEnv;
+  readonly #tcp: SimulatedTcp;
+  readonly #port: number;
+  readonly #topics: Topics;
+  readonly #groups: GroupRequests;
+  readonly #logs: LogRequests;
+  readonly #apis: ReadonlyMap<number, Api>;
+  readonly #syncing = new Map<number, () => void>();
+  #lastSync = 0;
+  #producers = 0;
+
+  constructor(tcp: SimulatedTcp, env: NodeEnv, port: number, flushesAlways: boolean) {
+    this.#env = env;
+    this.#tcp = tcp;
+    this.#port = port;
+    this.#topics = new Topics(env.disk);
+    const random = env.random('kafka');
+    const setTimer =
+      (kind: string) =>
+      (name: string, delayUs: number | null): void => {
+        if (delayUs === null) env.cancelTimer(kind + name);
+        else env.setTimer(kind + name, delayUs);
+      };
+    const place = { host: env.name, port };
+    this.#groups = new GroupRequests({
+      ...place,
+      offsets: new Offsets(env.disk),
+      newName: (prefix) =>
+        prefix + Array.from({ length: 20 }, () => random.below(36).toString(36)).join(''),
+      setTimer: setTimer(GROUP),
+    });
+    this.#logs = new LogRequests({
+      ...place,
+      topics: this.#topics,
+      flushesAlways,
+      whenSynced: (act) => {
+        this.#whenSynced(act);
+      },
+      newProducer: () => {
+        this.#producers += 1;
+        return env.incarnation * 1_000_000 + this.#producers;
+      },
+      log: (text) => {
+        this.log(text);
+      },
+      setTimer: setTimer(FETCH),
+    });
+    this.#apis = new Map([...this.#logs.apis, ...this.#groups.apis].map((api) => [api.key, api]));
+  }
+
+  onStart(): void {
+    const place = { address: ANY_ADDRESS, port: this.#port };
+    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+      new ClientConnection(end, this);
+    });
+    this.#env.setTimer(WRITEBACK, WRITEBACK_US);
+  }
+
+  onTimer(name: string): void {
+    if (name.startsWith(GROUP)) this.#groups.onTimer(name.slice(GROUP.length));
+    else if (name.startsWith(FETCH)) this.#logs.onTimer(name.slice(FETCH.length));
+    else {
+      this.#whenSynced(() => undefined);
+      this.#env.setTimer(WRITEBACK, WRITEBACK_US);
+    }
+  }
+
+  onSynced(token: number, error: DiskError | null): void {
+    if (error !== null) this.#env.exit('the disk has failed');
+    const act = this.#syncing.get(token);
+    this.#syncing.delete(token);
+    act?.();
+  }
+
+  /** It flushes its logs before it ends. */
+  onStop(): void {
+    this.#whenSynced(() => this.#env.exit('asked to end'));
+  }
+
+  /** What reports show of it. */
+  describe(): string {
+    return `topics=${this.#topics.names.length}`;
+  }
+
+  serve(request: Request, answer: Answer): boolean {
+    const { key, version } = request;
+    if (key === API_VERSIONS) {
+      this.#tellVersions(version, answer);
+      return true;
+    }
+    const api = this.#apis.get(key);
+    if (api?.version !== version) return false;
+    api.serve(request, answer);
+    return true;
+  }
+
+  log(text: string): void {
+    this.#env.log(() => text);
+  }
+
+  #tellVersions(version: number, answer: Answer): void {
+    const isKnown = version <= NEWEST_API_VERSIONS;
+    const all = [...this.#apis.values()].map((api) => [api.key, api.version, api.version] as const);
+    for (const key of UNSUPPORTED_APIS.keys()) all.push([key, 0, 0]);
+    answer((writer) => {
+      writer.int16(isKnown ? ERROR.none : UNSUPPORTED_VERSION);
+      writer.list([...all, [API_VERSIONS, 0, NEWEST_API_VERSIONS] as const], ([key, from, to]) => {
+        writer.int16(key).int16(from).int16(to);
+      });
+      if (isKnown && version > 0) writer.int32(0);
+    });
+  }
+
+  #whenSynced(act: () => void): void {
+    this.#lastSync += 1;
+    this.#syncing.set(this.#lastSync, act);
+    this.#env.disk.sync(this.#lastSync);
+  }
+}

@@ -1,0 +1,378 @@
+import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
+import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
+import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
+import { Connection } from '../connection.ts';
+import { catalogueCommands } from './catalogue-commands.ts';
+import { refuseOptions } from './command.ts';
+import type { Call, Command } from './command.ts';
+import { Cursors } from './cursors.ts';
+import { findNotSimulated, MongoFailure, notSimulated } from './errors.ts';
+import { filterOf } from './filters.ts';
+import { greeting, serverCommands, watchUs } from './greeting.ts';
+import { Journal } from './journal.ts';
+import { answerTo, MessageReader } from './messages.ts';
+import type { Request } from './messages.ts';
+import type { MongodbSettings } from './options.ts';
+import { readingCommands } from './reading-commands.ts';
+import { REAL_COMMANDS } from './real-names.ts';
+import { Store } from './store.ts';
+import { Held, Transactions } from './transactions.ts';
+import { dateOf, documentOf, isDocument, isNumber, keyOf } from './values.ts';
+import type { Document, Value } from './values.ts';
+import { writingCommands } from './writing-commands.ts';
+
+const BACKLOG = 128;
+/** With a number behind it. */
+const WATCH_TIMER = 'watch ';
+const EXPIRY_TIMER = 'ttl-monitor';
+/** MongoDB's `ttlMonitorSleepSecs`. */
+const EXPIRY_EVERY_US = 60_000_000;
+/** With the session behind it. */
+const TRANSACTION_TIMER = 'transaction ';
+/** MongoDB's `transactionLifetimeLimitSeconds`. */
+const TRANSACTION_AT_MOST_US = 60_000_000;
+
+const commands: ReadonlyMap<string, Command> = new Map(
+  Object.entries({
+    ...readingCommands,
+    ...writingCommands,
+    ...catalogueCommands,
+    ...serverCommands,
+  }),
+);
+const ENDING = new Set(['commitTransaction', 'abortTransaction']);
+/** What the server understands. */
+export const MONGODB_COMMANDS: readonly string[] = ['hello', ...commands.keys(), ...ENDING].sort(
+  (a, b) => (a < b ? -1 : 1),
+);
+const WRITING: ReadonlySet<string> = new Set([
+  ...Object.keys(writingCommands),
+  ...['create', 'drop', 'dropDatabase', 'createIndexes', 'dropIndexes'],
+]);
+
+interface Waiting {
+  readonly connection: Connection;
+  readonly request: Request;
+}
+
+/** One incarnation of a MongoDB server: the primary of a replica set that has no other member. */
+export class MongodbServer implements NodeProgram {
+  readonly #tcp: SimulatedTcp;
+  readonly #env: NodeEnv;
+  readonly #settings: MongodbSettings;
+  readonly #journal: Journal;
+  readonly #store = new Store();
+  readonly #transactions = new Transactions(this.#store);
+  readonly #cursors: Cursors;
+  /** Writes that need what a transaction holds. */
+  #waiting: Waiting[] = [];
+  /** Drivers that watch the server, by their timers. */
+  readonly #watching = new Map<string, Waiting>();
+  #connections = 0;
+  #answers = 0;
+  #watched = 0;
+
+  constructor(tcp: SimulatedTcp, env: NodeEnv, settings: MongodbSettings) {
+    this.#tcp = tcp;
+    this.#env = env;
+    this.#settings = settings;
+    this.#journal = new Journal(env);
+    this.#cursors = new Cursors(env.random('mongodb').below(0x7fff_ffff));
+  }
+
+  onStart(): void {
+    for (const effect of this.#journal.load()) this.#store.apply(effect);
+    const place = { address: ANY_ADDRESS, port: this.#settings.port };
+    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+      this.#accept(end);
+    });
+    this.#env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
+  }
+
+  onTimer(name: string): void {
+    if (this.#journal.onTimer(name)) return;
+    const watching = this.#watching.get(name);
+    if (watching !== undefined) {
+      this.#watching.delete(name);
+      this.#greetAgain(watching);
+      return;
+    }
+    if (name === EXPIRY_TIMER) {
+      this.#expire();
+      this.#env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
+    } else {
+      const [session, number] = name.slice(TRANSACTION_TIMER.length).split(' ');
+      if (this.#transactions.isOpen(session!, number!)) this.#transactions.abort(session!, number!);
+      this.#goOn();
+    }
+  }
+
+  onSynced(token: number, failure: DiskError | null): void {
+    this.#journal.onSynced(token, failure);
+  }
+
+  /** SIGTERM: what was written is kept. */
+  onStop(): void {
+    this.#journal.whenSafe(() => this.#env.exit('asked to end'));
+  }
+
+  #nowMs(): number {
+    return EPOCH_MS + Math.floor(this.#env.wallUs() / 1_000);
+  }
+
+  #accept(end: TcpEnd): void {
+    this.#connections += 1;
+    const reader = new MessageReader();
+    const connection = new Connection(end, {
+      received: (bytes) => {
+        reader.push(bytes);
+        try {
+          for (let one = reader.next(); one !== null; one = reader.next())
+            this.#serve({ connection, request: one });
+        } catch (error) {
+          // The request could not be decoded, so it cannot be answered either.
+          if (!(error instanceof MongoFailure)) throw error;
+          reportUnsupported(connection, failureOf(error));
+          connection.end();
+        }
+      },
+      closed: () => {
+        this.#waiting = this.#waiting.filter((one) => one.connection !== connection);
+        for (const [timer, one] of this.#watching)
+          if (one.connection === connection) {
+            this.#watching.delete(timer);
+            this.#env.cancelTimer(timer);
+          }
+      },
+    });
+  }
+
+  #serve(one: Waiting): void {
+    const { connection, request } = one;
+    const afterUs = watchUs(request.body, this.#env.incarnation);
+    if (afterUs !== null) {
+      this.#watch(one, afterUs);
+      return;
+    }
+    const answer = this.#answer(request);
+    if (answer === null) {
+      this.#waiting.push(one);
+      return;
+    }
+    reportUnsupported(connection, answer);
+    this.#journal.write(this.#store.takeEffects());
+    if (!request.isSilent) {
+      this.#answers += 1;
+      const bytes = answerTo(request, this.#answers, answer);
+      const send = (): void => {
+        connection.write(bytes);
+      };
+      if (isAwaitingDisk(request.body)) this.#journal.whenSafe(send);
+      else send();
+    }
+    if (ENDING.has(commandOf(request.body)) || answer.get('ok') === 0) this.#goOn();
+  }
+
+  #watch(one: Waiting, afterUs: number): void {
+    this.#watched += 1;
+    const timer = `${WATCH_TIMER}${this.#watched}`;
+    this.#watching.set(timer, one);
+    this.#env.setTimer(timer, afterUs);
+  }
+
+  /** Nothing has changed: that the answer comes tells the driver that the server is there. */
+  #greetAgain({ connection, request }: Waiting): void {
+    this.#answers += 1;
+    const answer = this.#run(request, this.#store);
+    connection.write(answerTo(request, this.#answers, answer, request.isWatching));
+    if (!request.isWatching) return;
+    const next = { connection, request: { ...request, id: this.#answers } };
+    this.#watch(next, Number(request.body.get('maxAwaitTimeMS')) * 1_000);
+  }
+
+  /** A transaction is over. */
+  #goOn(): void {
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const one of waiting) this.#serve(one);
+  }
+
+  /** Null: it must wait for a transaction. */
+  #answer(request: Request): Document | null {
+    const { body } = request;
+    const session = sessionOf(body);
+    const number = keyOf(body.get('txnNumber'));
+    const isInTransaction = body.get('autocommit') === false;
+    try {
+      if (isInTransaction) return this.#inTransaction(request, session, number);
+      const isRepeatable = body.has('txnNumber');
+      const known = this.#store.answered(session);
+      if (isRepeatable && known?.number === number) return known.answer;
+      if (!WRITING.has(commandOf(body))) return this.#run(request, this.#store);
+      return this.#transactions.outside((store) => {
+        const answer = this.#run(request, store);
+        if (isRepeatable) store.run({ op: 'answered', session, number, answer });
+        return answer;
+      });
+    } catch (error) {
+      if (error instanceof Held) return null;
+      if (!(error instanceof MongoFailure)) throw error;
+      // Whatever fails in a transaction ends it.
+      if (isInTransaction && this.#transactions.isOpen(session, number))
+        this.#transactions.abort(session, number);
+      return failureOf(error);
+    }
+  }
+
+  #inTransaction(request: Request, session: string, number: string): Document {
+    const { body } = request;
+    const name = commandOf(body);
+    const done = documentOf({ ok: 1 });
+    if (name === 'commitTransaction') {
+      if (this.#store.answered(session)?.number === number) return done;
+      this.#transactions.commit(session, number);
+      this.#store.run({ op: 'answered', session, number, answer: done });
+      return done;
+    }
+    if (name === 'abortTransaction') {
+      this.#transactions.abort(session, number);
+      return done;
+    }
+    if (body.get('startTransaction') === true) {
+      this.#transactions.begin(session, number);
+      this.#env.setTimer(`${TRANSACTION_TIMER}${session} ${number}`, TRANSACTION_AT_MOST_US);
+    }
+    const answer = this.#run(request, this.#transactions.storeOf(session, number));
+    if (answer.has('writeErrors')) this.#transactions.abort(session, number);
+    return answer;
+  }
+
+  #run({ body, database, isQuery }: Request, store: Store): Document {
+    const name = commandOf(body);
+    if (name === 'hello' || name.toLowerCase() === 'ismaster')
+      return greeting({
+        ...this.#settings,
+        host: this.#env.name,
+        incarnation: this.#env.incarnation,
+        connection: this.#connections,
+        nowMs: this.#nowMs(),
+        isOld: isQuery || name !== 'hello',
+      });
+    const command = commands.get(name);
+    if (command === undefined)
+      throw REAL_COMMANDS.has(name)
+        ? notSimulated(`the command ${name}`)
+        : new MongoFailure(59, 'CommandNotFound', `no such command: '${name}'`);
+    const random = this.#env.random('mongodb');
+    const given = body.get('let');
+    const call: Call = {
+      name,
+      body,
+      database,
+      store,
+      cursors: this.#cursors,
+      surroundings: {
+        variables: new Map<string, Value>([
+          ['NOW', dateOf(this.#nowMs())],
+          ...(isDocument(given) ? given : []),
+        ]),
+        random,
+        from: (collection) => store.documents(`${database}.${collection}`),
+      },
+      newId: () => {
+        const parts = [
+          Math.floor(this.#nowMs() / 1_000),
+          random.below(2 ** 32),
+          random.below(2 ** 32),
+        ];
+        const of = parts.map((part) => part.toString(16).padStart(8, '0')).join('');
+        return { kind: 'objectId', of };
+      },
+    };
+    refuseOptions(call, command.options);
+    const answer = command.run(call);
+    return WRITING.has(name) ? withConcern(body, answer) : answer;
+  }
+
+  /** Documents whose time is over, by the indexes that say so. */
+  #expire(): void {
+    this.#transactions.outside((store) => {
+      for (const namespace of store.namespaces)
+        for (const index of store.indexes(namespace)) {
+          const seconds = index.get('expireAfterSeconds');
+          const [path] = [...(index.get('key') as Document).keys()];
+          if (!isNumber(seconds)) continue;
+          const before = dateOf(this.#nowMs() - Number(seconds) * 1_000);
+          const isOver = filterOf(documentOf({ [path!]: documentOf({ $lt: before }) }));
+          for (const document of store.documents(namespace).filter(isOver))
+            store.remove(namespace, document);
+        }
+    });
+    this.#journal.write(this.#store.takeEffects());
+  }
+}
+
+/** Rejects what the answer says that only a real server or a real replica set can do. */
+function reportUnsupported(connection: Connection, answer: Document): void {
+  const writeErrors = (answer.get('writeErrors') ?? []) as readonly Document[];
+  for (const error of [answer, ...writeErrors]) {
+    const feature = findNotSimulated(error.get('code'), error.get('errmsg') as string);
+    if (feature !== null) connection.reject(`${feature} (MongoDB)`);
+  }
+  if (answer.has('writeConcernError'))
+    connection.reject(
+      'a MongoDB write concern with w > 1',
+      "The replica set has one member: use w: 'majority'.",
+    );
+}
+
+const commandOf = (body: Document): string => [...body.keys()][0] ?? '';
+
+/** Without blanks. */
+function sessionOf(body: Document): string {
+  const session = body.get('lsid');
+  return isDocument(session) ? keyOf(session.get('id')) : '';
+}
+
+/** Whether the answer may only come once all is durable: by default for writes, and for those who read what a majority has. */
+function isAwaitingDisk(body: Document): boolean {
+  const name = commandOf(body);
+  if (!WRITING.has(name) && !ENDING.has(name)) {
+    const concern = body.get('readConcern');
+    const level = isDocument(concern) ? concern.get('level') : 'local';
+    return level === 'majority' || level === 'linearizable';
+  }
+  if (body.get('autocommit') === false && !ENDING.has(name)) return false;
+  const concern = body.get('writeConcern');
+  if (!isDocument(concern)) return true;
+  const journaled = concern.get('j');
+  return journaled === undefined
+    ? (concern.get('w') ?? 'majority') === 'majority'
+    : journaled === true;
+}
+
+/** Nobody else is there to have it. */
+function withConcern(body: Document, answer: Document): Document {
+  const concern = body.get('writeConcern');
+  const members = isDocument(concern) ? concern.get('w') : undefined;
+  if (!isNumber(members) || Number(members) <= 1) return answer;
+  const writeConcernError = documentOf({
+    code: 100,
+    codeName: 'UnsatisfiableWriteConcern',
+    errmsg: 'Not enough data-bearing nodes',
+  });
+  return new Map([...answer, ['writeConcernError', writeConcernError]]);
+}
+
+function failureOf({ code, codeName, message, labels, duplicate }: MongoFailure): Document {
+  return documentOf({
+    ok: 0,
+    errmsg: message,
+    code,
+    codeName,
+    ...duplicate,
+    ...(labels.length === 0 ? {} : { errorLabels: labels }),
+  });
+}

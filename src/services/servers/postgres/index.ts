@@ -1,0 +1,42 @@
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import type { Server } from '../server.ts';
+import type { DatabaseEngine } from '../steps/engine.ts';
+import { Engines } from '../steps/engines.ts';
+import { textOf } from '../steps/schema.ts';
+import type { PostgresOptions } from './options.ts';
+import { findPglite, startPglite } from './pglite/start.ts';
+import { PostgresServer } from './postgres-server.ts';
+import { findPrograms, startServer } from './steps/start.ts';
+
+export type { PostgresOptions } from './options.ts';
+
+const engines = new Engines<SimulatedTcp>();
+
+/** A PostgreSQL server for the services of a simulation, at `postgres://<node>:5432`. */
+export function postgres({
+  schema = '',
+  server = false,
+  password,
+  port = 5432,
+}: PostgresOptions = {}): Server {
+  const settings = { password: password ?? null, port };
+  const sql = textOf(schema);
+  const { kind, start } = server === false ? pglite(sql) : real(server, sql);
+  return ({ tcp }, env) =>
+    new PostgresServer(tcp, env, settings, engines.of(tcp, env, `${kind}\n${sql}`, start));
+}
+
+interface Startable {
+  readonly kind: string;
+  readonly start: () => DatabaseEngine;
+}
+
+function pglite(sql: string): Startable {
+  const found = findPglite();
+  return { kind: 'pglite', start: () => startPglite(found, sql) };
+}
+
+function real(server: string | true, sql: string): Startable {
+  const programs = findPrograms(server);
+  return { kind: programs, start: () => startServer(programs, sql) };
+}

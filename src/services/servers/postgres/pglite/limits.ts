@@ -1,0 +1,65 @@
+import type { SuspectPeriod, UnsupportedFeature } from '../../../../sim/engine/limits.ts';
+import type { NodeHost } from '../../../../sim/engine/node-host.ts';
+import type { Asker, WaitObserver } from '../../steps/turns.ts';
+import { messagesIn, typeOf } from '../messages.ts';
+import type { PgliteEngine } from './engine.ts';
+
+const ADVICE = 'Set `server: true` to run a real PostgreSQL server.';
+const MISSING_EXTENSION = /\0Mextension "([^"\0]+)" is not available\0/;
+
+/** Reports where PGlite, which has a single session, behaves unlike a PostgreSQL server. */
+export class PgliteLimits implements WaitObserver {
+  readonly #host: NodeHost;
+  readonly #engine: PgliteEngine;
+  readonly #waits = new Map<number, SuspectPeriod>();
+
+  constructor(host: NodeHost, engine: PgliteEngine) {
+    this.#host = host;
+    this.#engine = engine;
+  }
+
+  onWait(): void {
+    if (!this.#engine.isInTransaction) return;
+    this.#host.simulation.limits.note({
+      kind: 'serialized-transactions',
+      message: `PGlite serialized overlapping transactions on ${this.#host.name}, so races between them were not tested. ${ADVICE}`,
+    });
+  }
+
+  onLongWait(client: Asker): void {
+    const { limits } = this.#host.simulation;
+    this.#waits.set(
+      client.id,
+      limits.suspect(this.#describeWait(client), this.#engine.longestWaitUs),
+    );
+  }
+
+  onTimeout(client: Asker): void {
+    // After a fault, a real server can also keep a query waiting for the locks of a lost client.
+    this.#host.simulation.limits.tolerate({ ...this.#describeWait(client), needsFault: true });
+  }
+
+  onAnswer(client: Asker, bytes: Buffer): void {
+    const { limits, nowUs } = this.#host.simulation;
+    const wait = this.#waits.get(client.id);
+    if (wait !== undefined) wait.untilUs = nowUs;
+    this.#waits.delete(client.id);
+    const error = messagesIn(bytes).find((one) => typeOf(one) === 'E');
+    const extension = MISSING_EXTENSION.exec(error?.toString() ?? '')?.[1];
+    if (extension === undefined) return;
+    // Some ORMs try to create extensions and continue without them.
+    limits.tolerate({
+      node: client.name,
+      feature: `the PostgreSQL extension ${extension}`,
+      message: `${client.name} uses the extension ${extension} on ${this.#host.name}, which PGlite does not include. ${ADVICE}`,
+    });
+  }
+
+  #describeWait({ name }: Asker): UnsupportedFeature {
+    return {
+      node: name,
+      feature: 'concurrent sessions in PGlite',
+      message: `A query of ${name} waited for another connection to ${this.#host.name} to end its transaction or release its advisory lock, because PGlite has a single session. ${ADVICE}`,
+    };
+  }
+}

@@ -1,0 +1,39 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, resolve } from 'node:path';
+
+import { recordInput } from '../../../../sim/guard/host-inputs.ts';
+import { HostThread } from '../../../threads/host-thread.ts';
+import { NotInstalledError } from '../../not-installed-error.ts';
+import { PgliteEngine } from './engine.ts';
+import type { PgliteCall } from './thread.ts';
+
+const PACKAGE = '@electric-sql/pglite';
+
+export interface Pglite {
+  readonly file: string;
+  readonly version: string;
+}
+
+/** As the project has it, else as this library finds it. @throws Error that names the command which installs it. */
+export function findPglite(): Pglite {
+  for (const from of [join(process.cwd(), 'package.json'), import.meta.url]) {
+    try {
+      const file = createRequire(from).resolve(PACKAGE);
+      const manifest = join(file, '..', '..', 'package.json');
+      const about = JSON.parse(readFileSync(manifest, 'utf8')) as Pglite;
+      recordInput('content', manifest);
+      return { file, version: about.version };
+    } catch {
+      // The next place may have it.
+    }
+  }
+  throw new NotInstalledError(`postgres() needs PGlite: npm install --save-dev ${PACKAGE}`);
+}
+
+export function startPglite({ file, version }: Pglite, schema: string): PgliteEngine {
+  const thread = new HostThread('services/servers/postgres/pglite/thread');
+  const cache = resolve('.splitbrain', 'cache', `pglite-${version}.tar.gz`);
+  const start: PgliteCall = { call: 'start', package: file, cache, schema };
+  return new PgliteEngine(thread, thread.call<string>(start));
+}

@@ -1,0 +1,123 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { threadId } from 'node:worker_threads';
+import { gunzipSync, gzipSync } from 'node:zlib';
+
+import { EPOCH_MS } from '../../../../sim/engine/epoch.ts';
+import { serveThread } from '../../../threads/serve-thread.ts';
+import { PgliteImage, type Emscripten } from './image.ts';
+import { Surroundings } from './surroundings.ts';
+
+export type PgliteCall =
+  /** `package`: PGlite's own module. `cache`: the file that keeps an initialised database. */
+  | {
+      readonly call: 'start';
+      readonly package: string;
+      readonly cache: string;
+      readonly schema: string;
+    }
+  /** Back to the schema, whatever was done since. */
+  | { readonly call: 'reset'; readonly seed: number; readonly nowUs: number }
+  | { readonly call: 'run'; readonly bytes: Uint8Array; readonly nowUs: number };
+
+export interface PgliteAnswer {
+  readonly bytes: Uint8Array;
+  readonly tookUs: number;
+}
+
+/** Of PGlite what is used here. */
+interface Pglite {
+  readonly waitReady: Promise<void>;
+  readonly mod: Emscripten;
+  exec(sql: string): Promise<{ readonly rows: readonly Record<string, string>[] }[]>;
+  execProtocolRawSync(message: Uint8Array): Uint8Array;
+  dumpDataDir(compression: 'none'): Promise<Blob>;
+  close(): Promise<void>;
+}
+type PgliteClass = { readonly defaultStartParams: readonly string[] } & (new (
+  options: object,
+) => Pglite);
+
+const LIBRARIES = ['uuid-ossp', 'pgcrypto', 'citext', 'pg_trgm', 'hstore'];
+
+const surroundings = new Surroundings(EPOCH_MS);
+let database: Pglite | null = null;
+let image: PgliteImage | null = null;
+
+async function start({
+  package: file,
+  cache,
+  schema,
+}: PgliteCall & { call: 'start' }): Promise<string> {
+  const { PGlite } = (await import(pathToFileURL(file).href)) as { PGlite: PgliteClass };
+  // Less memory to put back for each run.
+  const startParams = [...PGlite.defaultStartParams, '-c', 'shared_buffers=4MB'];
+  if (!existsSync(cache)) await initialise(PGlite, startParams, cache);
+  const extensions = extensionsBeside(file);
+  // Always from the file: a database that has just been initialised is in another state.
+  const loadDataDir = new Blob([gunzipSync(readFileSync(cache))]);
+  database = new PGlite({ startParams, loadDataDir, extensions });
+  await database.waitReady;
+  // Emscripten remembers outside of its memory that this library is loaded: it has to be before the image is taken.
+  await database.exec('do $$ begin perform 1; end $$');
+  for (const name of LIBRARIES) await database.exec(`load '${name}'`);
+  surroundings.at(EPOCH_MS * 1_000);
+  if (schema !== '')
+    await database.exec(schema).catch((error: unknown) => {
+      throw new Error(`postgres({ schema }): ${(error as Error).message}`);
+    });
+  const [shown] = await database.exec('show server_version');
+  image = new PgliteImage(database.mod);
+  return shown!.rows[0]!['server_version']!;
+}
+
+/** What ORMs and schemas ask for most; each takes a moment of the start. */
+function extensionsBeside(file: string): Record<string, unknown> {
+  const contrib = createRequire(file);
+  return Object.fromEntries(
+    LIBRARIES.map((library) => {
+      const name = library.replaceAll('-', '_');
+      const loaded = contrib(`./contrib/${name}.cjs`) as Record<string, unknown>;
+      return [name, loaded[name]];
+    }),
+  );
+}
+
+async function initialise(
+  PGlite: PgliteClass,
+  startParams: string[],
+  cache: string,
+): Promise<void> {
+  const fresh = new PGlite({ startParams });
+  await fresh.waitReady;
+  const bytes = Buffer.from(await (await fresh.dumpDataDir('none')).arrayBuffer());
+  await fresh.close();
+  mkdirSync(dirname(cache), { recursive: true });
+  // Others may do the same at this moment.
+  const unfinished = `${cache}.${process.pid}.${threadId}`;
+  writeFileSync(unfinished, gzipSync(bytes, { level: 1 }));
+  renameSync(unfinished, cache);
+}
+
+function run(bytes: Uint8Array, nowUs: number): PgliteAnswer {
+  surroundings.at(nowUs);
+  const answer = database!.execProtocolRawSync(bytes);
+  return { bytes: answer.slice(), tookUs: surroundings.spentUs };
+}
+
+serveThread((request: PgliteCall) => {
+  switch (request.call) {
+    case 'start':
+      return start(request);
+    case 'reset':
+      image!.putBack();
+      surroundings.seed(request.seed);
+      surroundings.at(request.nowUs);
+      image!.forgetRandom(() => surroundings.fills);
+      return undefined;
+    case 'run':
+      return run(request.bytes, request.nowUs);
+  }
+});

@@ -1,0 +1,199 @@
+import type { NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
+import type { SuspectPeriod } from '../../../sim/engine/limits.ts';
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
+import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
+import { Connection } from '../connection.ts';
+import type { DatabaseEngine } from '../steps/engine.ts';
+import { type Asker, Turns } from '../steps/turns.ts';
+import {
+  errorResponse,
+  int32,
+  message,
+  MessageReader,
+  readyForQuery,
+  textAt,
+  typeOf,
+} from './messages.ts';
+import type { PostgresSettings } from './options.ts';
+import { PgliteEngine } from './pglite/engine.ts';
+import { PgliteLimits } from './pglite/limits.ts';
+import { checkStartupParameters, describeTlsUse, TLS_FALLBACK_US } from './startup-limits.ts';
+
+const BACKLOG = 200;
+/** Followed by the client's number. */
+const TLS_TIMER = 'tls ';
+
+const CANCEL_REQUEST = 80_877_102;
+const SSL_REQUEST = 80_877_103;
+const GSS_REQUEST = 80_877_104;
+const CLEARTEXT_PASSWORD = 3;
+/** Messages after which a client waits for an answer: a query, Sync, Flush, a function call, the end of what COPY reads. */
+const ASKING = /[QSHFcf]/;
+
+interface Client extends Asker {
+  readonly end: TcpEnd;
+  readonly secret: number;
+  readonly reader: MessageReader;
+  isWelcome: boolean;
+  /** Since the last one that asked for an answer. */
+  messages: Buffer[];
+}
+
+/** One incarnation of a PostgreSQL server: its connections. What they ask, `engine` answers. */
+export class PostgresServer implements NodeProgram {
+  readonly #tcp: SimulatedTcp;
+  readonly #env: NodeEnv;
+  readonly #settings: PostgresSettings;
+  readonly #engine: DatabaseEngine;
+  readonly #clients = new Map<number, Client>();
+  readonly #turns: Turns;
+  /** Clients that asked for TLS and have not continued without it, by timer name. */
+  readonly #declinedTls = new Map<string, SuspectPeriod>();
+
+  constructor(tcp: SimulatedTcp, env: NodeEnv, settings: PostgresSettings, engine: DatabaseEngine) {
+    this.#tcp = tcp;
+    this.#env = env;
+    this.#settings = settings;
+    this.#engine = engine;
+    const { host } = tcp.machineOf(env.id);
+    const observer = engine instanceof PgliteEngine ? new PgliteLimits(host, engine) : null;
+    this.#turns = new Turns(env, engine, this.#clients, '55P03', observer);
+  }
+
+  onStart(): void {
+    if (this.#env.incarnation === 1)
+      this.#engine.begin(this.#env.random('postgres').below(0x1_0000_0000), this.#turns.nowUs());
+    else this.#engine.crash(this.#turns.nowUs());
+    const place = { address: ANY_ADDRESS, port: this.#settings.port };
+    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+      this.#accept(end);
+    });
+  }
+
+  onTimer(name: string): void {
+    const declined = this.#declinedTls.get(name);
+    if (declined === undefined) this.#turns.onTimer(name);
+    else this.#tcp.simulation.limits.tolerate({ ...declined, needsFault: true });
+    this.#declinedTls.delete(name);
+  }
+
+  /** SIGTERM: a fast shutdown. */
+  onStop(): void {
+    for (const { connection } of this.#clients.values())
+      connection?.write(
+        errorResponse('FATAL', '57P01', 'terminating connection due to administrator command'),
+      );
+    this.#env.exit('asked to end');
+  }
+
+  #accept(end: TcpEnd): void {
+    const client: Client = {
+      id: this.#turns.nextNumber(),
+      name: this.#env.nameOf(end.peer),
+      end,
+      secret: this.#env.random('postgres').below(0x7fff_ffff),
+      reader: new MessageReader(),
+      connection: null,
+      isWelcome: false,
+      messages: [],
+      later: [],
+      answeredUs: 0,
+    };
+    this.#clients.set(client.id, client);
+    client.connection = new Connection(end, {
+      received: (bytes) => {
+        client.reader.push(bytes);
+        for (let one = client.reader.next(); one !== null; one = client.reader.next())
+          this.#take(client, one);
+      },
+      closed: () => {
+        this.#clients.delete(client.id);
+        if (client.isWelcome) this.#turns.tell(this.#engine.close(client.id, this.#turns.nowUs()));
+      },
+    });
+  }
+
+  #take(client: Client, one: Buffer): void {
+    if (!client.reader.isStarted) this.#greet(client, one);
+    else if (!client.isWelcome) this.#checkPassword(client, one);
+    else if (typeOf(one) === 'X') client.connection?.end();
+    else {
+      client.messages.push(one);
+      if (!ASKING.test(typeOf(one))) return;
+      const { messages } = client;
+      client.messages = [];
+      this.#turns.ask(client, messages);
+    }
+  }
+
+  #greet(client: Client, one: Buffer): void {
+    const code = one.readInt32BE(4);
+    if (code === SSL_REQUEST) this.#declineTls(client);
+    else if (code === GSS_REQUEST) client.connection?.write(Buffer.from('N'));
+    else if (code === CANCEL_REQUEST) {
+      const other = this.#clients.get(one.readInt32BE(8));
+      if (other?.secret === one.readInt32BE(12))
+        this.#turns.tell(
+          this.#engine.cancel(other.id, '57014', 'canceling statement due to user request'),
+        );
+      client.connection?.end();
+    } else {
+      client.reader.isStarted = true;
+      this.#acceptFallback(client);
+      checkStartupParameters(client.end, one);
+      if (this.#settings.password === null) this.#welcome(client);
+      else client.connection?.write(message('R', int32(CLEARTEXT_PASSWORD)));
+    }
+  }
+
+  /** Clients that only prefer TLS continue without it. The others fail without telling the server. */
+  #declineTls(client: Client): void {
+    const timer = `${TLS_TIMER}${client.id}`;
+    const { limits } = this.#tcp.simulation;
+    this.#declinedTls.set(timer, limits.suspect(describeTlsUse(client.end), TLS_FALLBACK_US));
+    this.#env.setTimer(timer, TLS_FALLBACK_US);
+    client.connection?.write(Buffer.from('N'));
+  }
+
+  #acceptFallback(client: Client): void {
+    const timer = `${TLS_TIMER}${client.id}`;
+    const declined = this.#declinedTls.get(timer);
+    if (declined === undefined) return;
+    declined.untilUs = this.#tcp.simulation.nowUs;
+    this.#declinedTls.delete(timer);
+    this.#env.cancelTimer(timer);
+  }
+
+  #checkPassword(client: Client, one: Buffer): void {
+    if (typeOf(one) === 'p' && textAt(one, 5) === this.#settings.password) {
+      this.#welcome(client);
+      return;
+    }
+    client.connection?.write(errorResponse('FATAL', '28P01', 'password authentication failed'));
+    client.connection?.end();
+  }
+
+  #welcome(client: Client): void {
+    client.isWelcome = true;
+    this.#engine.open(client.id, this.#turns.nowUs());
+    const parameters = Object.entries({
+      server_version: this.#engine.version,
+      server_encoding: 'UTF8',
+      client_encoding: 'UTF8',
+      DateStyle: 'ISO, MDY',
+      IntervalStyle: 'postgres',
+      TimeZone: 'UTC',
+      integer_datetimes: 'on',
+      standard_conforming_strings: 'on',
+    });
+    client.connection?.write(
+      Buffer.concat([
+        message('R', int32(0)),
+        ...parameters.map(([key, value]) => message('S', key, value)),
+        message('K', int32(client.id, client.secret)),
+        readyForQuery('I'),
+      ]),
+    );
+  }
+}

@@ -1,0 +1,37 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+
+import { HostThread } from '../../../threads/host-thread.ts';
+import { NotInstalledError } from '../../not-installed-error.ts';
+import { ServerEngine } from '../../steps/server-engine.ts';
+import type { PostgresStart } from './thread.ts';
+
+const DEBIAN = '/usr/lib/postgresql';
+
+/** The folder of PostgreSQL's programs: the given one, else Debian's newest, else one of the PATH. @throws Error that names the command which installs them. */
+export function findPrograms(given: string | true): string {
+  const newest = existsSync(DEBIAN)
+    ? readdirSync(DEBIAN).sort((a, b) => Number(b) - Number(a))
+    : [];
+  const folders =
+    given === true
+      ? [
+          ...newest.map((version) => join(DEBIAN, version, 'bin')),
+          ...(process.env['PATH'] ?? '').split(delimiter),
+        ]
+      : [given];
+  const found = folders.find((folder) =>
+    ['initdb', 'postgres'].every((name) => existsSync(join(folder, name))),
+  );
+  if (found !== undefined) return found;
+  const where = given === true ? '' : ` in ${given}`;
+  throw new NotInstalledError(
+    `postgres({ server }) found no initdb and postgres${where}: sudo apt-get install postgresql`,
+  );
+}
+
+export function startServer(programs: string, schema: string): ServerEngine {
+  const thread = new HostThread('services/servers/postgres/steps/thread');
+  const start: PostgresStart = { call: 'start', programs, schema };
+  return new ServerEngine(thread, thread.call<string>(start));
+}

@@ -1,0 +1,267 @@
+import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
+import { MalformedMessage } from '../../wire/bytes.ts';
+import { Connection } from '../connection.ts';
+import type { Broker } from './broker.ts';
+import { Channel, type ChannelDoors } from './channel.ts';
+import { AmqpError, missing, UnsupportedError } from './errors.ts';
+import type { Message } from './messages.ts';
+import * as methods from './methods.ts';
+import type { Method } from './methods.ts';
+import { AmqpReader, AmqpWriter, tableOf } from './tables.ts';
+
+const VERSION = '3.13.7';
+const PROTOCOL = Buffer.from('AMQP\0\0\x09\x01', 'latin1');
+const AMQP_1 = /^AMQP.\x01\0\0/s;
+const FRAME = { method: 1, header: 2, body: 3, heartbeat: 8 } as const;
+const FRAME_END = 0xce;
+/** Its kind, its channel, its length, and the octet at its end. */
+const FRAME_OVERHEAD = 8;
+const TUNED = { channels: 2_047, frameBytes: 131_072, heartbeatS: 60 };
+const SECOND_US = 1_000_000;
+
+/** What a connection needs of the server. */
+export interface Doors extends Pick<ChannelDoors, 'broker' | 'whenSafe' | 'newName'> {
+  readonly broker: Broker;
+  /** null: any. */
+  readonly password: string | null;
+  monotonicUs(): number;
+  /** `beat` is to be called after this time; null: no more. */
+  beatAfter(connection: ClientConnection, delayUs: number | null): void;
+  closed(connection: ClientConnection): void;
+}
+
+/** One client's connection. */
+export class ClientConnection {
+  readonly number: number;
+  readonly #doors: Doors;
+  readonly #socket: Connection;
+  readonly #channels = new Map<number, Channel>();
+  /** Channels that were closed by an error, and whose clients have not answered that. */
+  readonly #closing = new Set<number>();
+  #rest: Buffer = Buffer.alloc(0);
+  #hasBegun = false;
+  #isOpen = false;
+  #isClosing = false;
+  #frameBytes = TUNED.frameBytes;
+  #heartbeatUs = 0;
+  #heardUs: number;
+
+  constructor(end: TcpEnd, number: number, doors: Doors) {
+    this.number = number;
+    this.#doors = doors;
+    this.#heardUs = doors.monotonicUs();
+    this.#socket = new Connection(end, {
+      received: (bytes) => {
+        this.#heardUs = doors.monotonicUs();
+        this.#rest = Buffer.concat([this.#rest, bytes]);
+        this.#serve();
+      },
+      closed: () => {
+        this.#over();
+        doors.closed(this);
+      },
+    });
+  }
+
+  /** Half a heartbeat has passed: says that it is there, and gives up a client that has not for two of them. */
+  beat(): void {
+    if (this.#doors.monotonicUs() - this.#heardUs > 2 * this.#heartbeatUs) {
+      this.#socket.reset();
+      return;
+    }
+    this.#write(frameOf(FRAME.heartbeat, 0, Buffer.alloc(0)));
+    this.#doors.beatAfter(this, this.#heartbeatUs / 2);
+  }
+
+  close(error: AmqpError, method = 0): void {
+    if (this.#isClosing) return;
+    this.#send(0, methods.connection.close, closingOf(error, method));
+    this.#isClosing = true;
+    this.#over();
+  }
+
+  #over(): void {
+    this.#doors.beatAfter(this, null);
+    for (const channel of this.#channels.values()) channel.over();
+    this.#channels.clear();
+    this.#doors.broker.left(this);
+  }
+
+  // --- frames ---
+
+  #serve(): void {
+    if (!this.#hasBegun && !this.#begin()) return;
+    while (this.#rest.length >= FRAME_OVERHEAD) {
+      const end = FRAME_OVERHEAD + this.#rest.readUInt32BE(3);
+      if (this.#rest.length < end) return;
+      const frame = this.#rest.subarray(0, end);
+      this.#rest = this.#rest.subarray(end);
+      this.#frame(frame);
+    }
+  }
+
+  #begin(): boolean {
+    if (this.#rest.length < PROTOCOL.length) return false;
+    if (!this.#rest.subarray(0, PROTOCOL.length).equals(PROTOCOL)) {
+      if (AMQP_1.test(this.#rest.toString('latin1'))) this.#socket.reject('AMQP 1.0 (RabbitMQ)');
+      this.#socket.write(PROTOCOL);
+      this.#socket.end();
+      return false;
+    }
+    this.#hasBegun = true;
+    this.#rest = this.#rest.subarray(PROTOCOL.length);
+    const capabilities = tableOf({
+      publisher_confirms: true,
+      exchange_exchange_bindings: true,
+      'basic.nack': true,
+      consumer_cancel_notify: true,
+    });
+    this.#send(0, methods.connection.start, {
+      ...{ major: 0, minor: 9 },
+      properties: tableOf({ product: 'RabbitMQ', version: VERSION, capabilities }),
+      mechanisms: 'PLAIN',
+      locales: 'en_US',
+    });
+    return true;
+  }
+
+  #frame(frame: Buffer): void {
+    const type = frame[0]!;
+    const number = frame.readUInt16BE(1);
+    const reader = new AmqpReader(frame.subarray(7, -1));
+    let method = 0;
+    try {
+      if (frame.at(-1) !== FRAME_END) throw new AmqpError('FRAME_ERROR', 'a frame without its end');
+      if (type === FRAME.heartbeat) return;
+      if (type === FRAME.method) method = reader.uint32();
+      if (number === 0) this.#method(method, reader);
+      else if (!this.#isClosing) this.#onChannel(number, type, method, reader);
+    } catch (thrown) {
+      this.#failed(thrown, number, method);
+    }
+  }
+
+  #failed(thrown: unknown, number: number, method: number): void {
+    const isMalformed = thrown instanceof MalformedMessage;
+    const error = isMalformed ? new AmqpError('SYNTAX_ERROR', thrown.message) : thrown;
+    if (!(error instanceof AmqpError)) throw error;
+    if (error instanceof UnsupportedError) this.#socket.reject(`${error.feature} (RabbitMQ)`);
+    if (error.endsConnection || number === 0) {
+      this.close(error, method);
+      return;
+    }
+    this.#send(number, methods.channel.close, closingOf(error, method));
+    this.#closing.add(number);
+    this.#leave(number);
+  }
+
+  #onChannel(number: number, type: number, method: number, reader: AmqpReader): void {
+    const { open, openOk, close, closeOk } = methods.channel;
+    if (method === closeOk.id) this.#closing.delete(number);
+    else if (method === close.id) {
+      this.#closing.delete(number);
+      this.#leave(number);
+      this.#send(number, closeOk, {});
+    } else if (this.#closing.has(number)) return;
+    else if (method === open.id) {
+      if (!this.#isOpen || this.#channels.has(number))
+        throw new AmqpError('CHANNEL_ERROR', 'not the time to open a channel');
+      this.#channels.set(number, new Channel(this.#doorsOf(number)));
+      this.#send(number, openOk, { id: '' });
+    } else {
+      const channel = this.#channels.get(number);
+      if (channel === undefined) throw new AmqpError('CHANNEL_ERROR', 'expected channel.open');
+      if (type === FRAME.method) channel.method(method, reader);
+      else if (type === FRAME.header) channel.header(reader);
+      else channel.body(reader.bytes);
+    }
+  }
+
+  #leave(number: number): void {
+    const channel = this.#channels.get(number);
+    this.#channels.delete(number);
+    channel?.over();
+  }
+
+  #doorsOf(number: number): ChannelDoors {
+    const { broker, whenSafe, newName } = this.#doors;
+    return {
+      ...{ broker, whenSafe, newName, user: this },
+      send: (method, values) => {
+        this.#send(number, method, values);
+      },
+      sendMessage: (method, values, message) => {
+        this.#sendMessage(number, method, values, message);
+      },
+    };
+  }
+
+  // --- the connection's own methods ---
+
+  #method(id: number, reader: AmqpReader): void {
+    const { startOk, tune, tuneOk, open, openOk, close, closeOk } = methods.connection;
+    if (id === closeOk.id) this.#socket.end();
+    else if (id === close.id) {
+      this.#over();
+      this.#send(0, closeOk, {});
+      this.#socket.end();
+    } else if (this.#isClosing) return;
+    else if (id === startOk.id) {
+      const { mechanism, response } = startOk.read(reader);
+      this.#logIn(mechanism, response);
+      this.#send(0, tune, TUNED);
+    } else if (id === tuneOk.id) {
+      const { frameBytes, heartbeatS } = tuneOk.read(reader);
+      if (frameBytes !== 0) this.#frameBytes = Math.min(frameBytes, TUNED.frameBytes);
+      this.#heartbeatUs = heartbeatS * SECOND_US;
+      if (heartbeatS > 0) this.#doors.beatAfter(this, this.#heartbeatUs / 2);
+    } else if (id === open.id) {
+      const { vhost } = open.read(reader);
+      if (vhost !== '/') throw missing(`virtual host ${vhost}`);
+      this.#isOpen = true;
+      this.#send(0, openOk, { knownHosts: '' });
+    } else throw missing(methods.nameOfMethod(id));
+  }
+
+  #logIn(mechanism: string, response: string): void {
+    const { password } = this.#doors;
+    const given = Buffer.from(response, 'latin1').toString('utf8').split('\0').at(-1);
+    if (mechanism === 'PLAIN' && (password === null || given === password)) return;
+    throw new AmqpError(
+      'ACCESS_REFUSED',
+      `Login was refused using authentication mechanism ${mechanism}. For details see the broker logfile.`,
+    );
+  }
+
+  // --- what it says ---
+
+  #send<V>(channel: number, { id, write }: Method<V>, values: V): void {
+    const writer = new AmqpWriter().uint32(id);
+    write(writer, values);
+    this.#write(frameOf(FRAME.method, channel, writer.take()));
+  }
+
+  #sendMessage<V>(channel: number, method: Method<V>, values: V, message: Message): void {
+    this.#send(channel, method, values);
+    const body = Buffer.from(message.body, 'latin1');
+    const header = new AmqpWriter().uint16(60).uint16(0).int64(body.length);
+    header.piece(Buffer.from(message.properties, 'latin1'));
+    this.#write(frameOf(FRAME.header, channel, header.take()));
+    const most = this.#frameBytes - FRAME_OVERHEAD;
+    for (let at = 0; at < body.length; at += most)
+      this.#write(frameOf(FRAME.body, channel, body.subarray(at, at + most)));
+  }
+
+  #write(bytes: Buffer): void {
+    if (!this.#isClosing) this.#socket.write(bytes);
+  }
+}
+
+function frameOf(type: number, channel: number, payload: Buffer): Buffer {
+  const writer = new AmqpWriter().uint8(type).uint16(channel).uint32(payload.length);
+  return writer.piece(payload).uint8(FRAME_END).take();
+}
+
+function closingOf({ code, message: text }: AmqpError, method: number) {
+  return { code, text, inClass: method >>> 16, method: method & 0xffff };
+}

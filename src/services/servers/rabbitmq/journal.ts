@@ -1,0 +1,92 @@
+import { TORN_RECORD, type DiskError, type NodeEnv } from '../../../sim/engine/env.ts';
+import type { Binding, Exchange } from './routing.ts';
+import type { Message } from './messages.ts';
+import type { QueueSettings } from './queue.ts';
+
+/** What is to outlive the process. Messages by their queue and their number in it. */
+export type Entry =
+  | readonly ['exchange', Exchange]
+  | readonly ['exchange gone', string]
+  | readonly ['queue', QueueSettings]
+  | readonly ['queue gone', string]
+  | readonly ['bind', Binding]
+  | readonly ['unbind', Binding]
+  | readonly ['message', string, number, Message, expiresMs: number | null]
+  | readonly ['delivered' | 'gone', string, number];
+
+const FILE = 'rabbitmq';
+const FLUSH = 'journal-flush';
+/** Messages are written in batches: what a killed server had not written yet is gone, and was not confirmed. */
+const FLUSH_AFTER_US = 5_000;
+const LEAST_TO_COMPACT = 2_000;
+
+/** The server's disk. Confirms wait until what they stand for is on it. */
+export class Journal {
+  readonly #env: NodeEnv;
+  /** All that is still of interest. */
+  readonly #snapshot: () => readonly Entry[];
+  #unwritten: Entry[] = [];
+  #waiting: (() => void)[] = [];
+  readonly #syncing = new Map<number, readonly (() => void)[]>();
+  #lastToken = 0;
+  #written = 0;
+  #compactAt = LEAST_TO_COMPACT;
+
+  constructor(env: NodeEnv, snapshot: () => readonly Entry[]) {
+    this.#env = env;
+    this.#snapshot = snapshot;
+  }
+
+  load(): readonly Entry[] {
+    const records = this.#env.disk.read(FILE);
+    const torn = records.indexOf(TORN_RECORD);
+    const whole = torn === -1 ? records : records.slice(0, torn);
+    if (torn !== -1) this.#env.disk.truncate(FILE, torn);
+    return (whole as readonly (readonly Entry[])[]).flat();
+  }
+
+  write(entry: Entry): void {
+    if (this.#unwritten.length === 0 && this.#waiting.length === 0)
+      this.#env.setTimer(FLUSH, FLUSH_AFTER_US);
+    this.#unwritten.push(entry);
+  }
+
+  /** Once all that was written so far is on the disk. */
+  whenSafe(act: () => void): void {
+    if (this.#unwritten.length > 0) this.#waiting.push(act);
+    else if (this.#syncing.size > 0)
+      this.#syncing.set(this.#lastToken, [...this.#syncing.get(this.#lastToken)!, act]);
+    else act();
+  }
+
+  flush(): void {
+    if (this.#unwritten.length === 0) return;
+    const { disk } = this.#env;
+    this.#written += this.#unwritten.length;
+    if (this.#written < this.#compactAt) disk.append(FILE, this.#unwritten);
+    else {
+      const all = this.#snapshot();
+      disk.put(FILE, all);
+      this.#written = all.length;
+      this.#compactAt = Math.max(LEAST_TO_COMPACT, 2 * all.length);
+    }
+    this.#lastToken += 1;
+    this.#syncing.set(this.#lastToken, this.#waiting);
+    this.#unwritten = [];
+    this.#waiting = [];
+    disk.sync(this.#lastToken);
+  }
+
+  onTimer(name: string): boolean {
+    if (name !== FLUSH) return false;
+    this.flush();
+    return true;
+  }
+
+  onSynced(token: number, error: DiskError | null): void {
+    if (error !== null) this.#env.exit('the disk has failed');
+    const acts = this.#syncing.get(token) ?? [];
+    this.#syncing.delete(token);
+    for (const act of acts) act();
+  }
+}

@@ -1,0 +1,104 @@
+import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
+import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
+import { rejectPort, TLS_ADVICE } from '../unsupported.ts';
+import { Broker } from './broker.ts';
+import { ClientConnection, type Doors } from './client-connection.ts';
+import { AmqpError } from './errors.ts';
+import { Journal } from './journal.ts';
+
+const BACKLOG = 128;
+const TLS_PORT = 5671;
+const BEAT = 'heartbeat ';
+const EXPIRY = 'expiry ';
+
+/** One incarnation of a RabbitMQ server. */
+export class RabbitmqServer implements NodeProgram {
+  readonly #env: NodeEnv;
+  readonly #tcp: SimulatedTcp;
+  readonly #port: number;
+  readonly #journal: Journal;
+  readonly #broker: Broker;
+  readonly #doors: Doors;
+  readonly #connections = new Map<number, ClientConnection>();
+  #lastConnection = 0;
+
+  constructor(tcp: SimulatedTcp, env: NodeEnv, port: number, password: string | null) {
+    this.#env = env;
+    this.#tcp = tcp;
+    this.#port = port;
+    this.#journal = new Journal(env, () => this.#broker.entries());
+    const nowMs = (): number => EPOCH_MS + Math.floor(env.wallUs() / 1_000);
+    this.#broker = new Broker({
+      nowMs,
+      wakeAt: ({ settings }, timeMs) => {
+        env.setTimer(`${EXPIRY}${settings.name}`, 1_000 * Math.max(1, timeMs - nowMs()));
+      },
+      write: (entry) => {
+        this.#journal.write(entry);
+      },
+    });
+    this.#doors = this.#doorsWith(password);
+  }
+
+  onStart(): void {
+    this.#broker.restore(this.#journal.load());
+    rejectPort(this.#tcp.machineOf(this.#env.id), TLS_PORT, 'TLS', TLS_ADVICE);
+    const place = { address: ANY_ADDRESS, port: this.#port };
+    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+      this.#lastConnection += 1;
+      const connection = new ClientConnection(end, this.#lastConnection, this.#doors);
+      this.#connections.set(this.#lastConnection, connection);
+    });
+  }
+
+  onTimer(name: string): void {
+    if (name.startsWith(BEAT)) this.#connections.get(Number(name.slice(BEAT.length)))?.beat();
+    else if (name.startsWith(EXPIRY)) this.#broker.queues.get(name.slice(EXPIRY.length))?.onTimer();
+    else this.#journal.onTimer(name);
+  }
+
+  onSynced(token: number, error: DiskError | null): void {
+    this.#journal.onSynced(token, error);
+  }
+
+  onStop(): void {
+    const reason = "broker forced connection closure with reason 'shutdown'";
+    for (const connection of [...this.#connections.values()])
+      connection.close(new AmqpError('CONNECTION_FORCED', reason));
+    this.#journal.flush();
+    this.#journal.whenSafe(() => this.#env.exit('asked to end'));
+  }
+
+  /** What reports show of it. */
+  describe(): string {
+    const queues = [...this.#broker.queues.values()];
+    const messages = queues.reduce((sum, { length }) => sum + length, 0);
+    return `connections=${this.#connections.size} queues=${queues.length} ready=${messages}`;
+  }
+
+  #doorsWith(password: string | null): Doors {
+    const env = this.#env;
+    const random = env.random('rabbitmq');
+    return {
+      broker: this.#broker,
+      password,
+      whenSafe: (act) => {
+        this.#journal.whenSafe(act);
+      },
+      newName: (prefix) => {
+        const letters = Array.from({ length: 22 }, () => random.below(36).toString(36));
+        return prefix + letters.join('');
+      },
+      monotonicUs: () => env.monotonicUs(),
+      beatAfter: ({ number }, delayUs) => {
+        if (delayUs === null) env.cancelTimer(`${BEAT}${number}`);
+        else env.setTimer(`${BEAT}${number}`, delayUs);
+      },
+      closed: ({ number }) => {
+        this.#connections.delete(number);
+      },
+    };
+  }
+}

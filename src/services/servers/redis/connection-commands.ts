@@ -1,0 +1,164 @@
+import { NOT_INTEGER, OK, error, integerOf, notModelled } from '../../../redis/index.ts';
+import { rejectUse } from '../unsupported.ts';
+import type { RedisServer } from './redis-server.ts';
+import type { TypedReply } from './resp-writer.ts';
+import type { ServerCommand } from './server-command.ts';
+import type { Session } from './session.ts';
+import { VERSION } from './version.ts';
+
+const DATABASES = 16;
+const WRONG_PASSWORD = error('WRONGPASS invalid username-password pair or user is disabled.');
+
+/** The commands on a client's own connection. */
+export const connectionCommands: Readonly<Record<string, ServerCommand>> = {
+  AUTH: { arity: [1, 2], run: auth },
+  HELLO: { arity: [0, Infinity], run: hello },
+  SELECT: {
+    arity: [1, 1],
+    run: (_, session, [text]) => {
+      const index = integerOf(text!);
+      if (index === null) return NOT_INTEGER;
+      if (index < 0n || index >= DATABASES) return error('ERR DB index is out of range');
+      session.database = Number(index);
+      return OK;
+    },
+  },
+  PING: {
+    arity: [0, Infinity],
+    run: (server, session, args) => {
+      if (session.isSubscribed && session.protocol === 2) return ['pong', args[0] ?? ''];
+      return server.execute(session, ['PING', ...args]);
+    },
+  },
+  ECHO: { arity: [1, 1], run: (_server, _session, [text]) => text! },
+  QUIT: {
+    arity: [0, Infinity],
+    run: (_, session) => {
+      session.isClosing = true;
+      return OK;
+    },
+  },
+  RESET: {
+    arity: [0, 0],
+    run: (server, session) => {
+      server.channels.forget(session);
+      session.forgetWatched();
+      session.transaction = null;
+      session.database = 0;
+      session.name = '';
+      session.protocol = 2;
+      session.isAuthenticated = server.settings.password === null;
+      return { simple: 'RESET' };
+    },
+  },
+  CLIENT: { arity: [1, Infinity], run: client },
+};
+
+function auth(server: RedisServer, session: Session, args: readonly string[]): TypedReply {
+  const { password } = server.settings;
+  if (password === null && args.length === 1)
+    return error(
+      'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
+    );
+  const [name, given] = args.length === 1 ? ['default', args[0]] : args;
+  if (name !== 'default')
+    rejectUse(
+      session.link,
+      'Redis ACL users',
+      'Leave the user name out of the connection settings.',
+    );
+  if (name !== 'default' || (password !== null && given !== password)) return WRONG_PASSWORD;
+  session.isAuthenticated = true;
+  return OK;
+}
+
+function hello(
+  server: RedisServer,
+  session: Session,
+  [version, ...options]: readonly string[],
+): TypedReply {
+  const protocol = version === undefined ? session.protocol : Number(version);
+  if (protocol !== 2 && protocol !== 3)
+    return integerOf(version!) === null
+      ? error('ERR Protocol version is not an integer or out of range')
+      : error('NOPROTO unsupported protocol version');
+  for (let at = 0; at < options.length; at += 1) {
+    const word = options[at]!.toUpperCase();
+    if (word === 'AUTH' && at + 2 < options.length) {
+      const reply = auth(server, session, options.slice(at + 1, at + 3));
+      if (reply !== OK) return reply;
+      at += 2;
+    } else if (word === 'SETNAME' && at + 1 < options.length) {
+      at += 1;
+      session.name = options[at]!;
+    } else return error(`ERR Syntax error in HELLO option '${options[at]!}'`);
+  }
+  if (!session.isAuthenticated)
+    return error(
+      'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
+    );
+  session.protocol = protocol;
+  return {
+    map: [
+      ['server', 'redis'],
+      ['version', VERSION],
+      ['proto', protocol],
+      ['id', session.id],
+      ['mode', 'standalone'],
+      ['role', 'master'],
+      ['modules', []],
+    ],
+  };
+}
+
+/** What CLIENT of Redis 7.0 knows besides. */
+const OTHER_CLIENT_WORDS = [
+  ...['CACHING', 'GETREDIR', 'KILL', 'NO-EVICT', 'PAUSE', 'REPLY', 'TRACKING', 'TRACKINGINFO'],
+  ...['UNPAUSE', 'HELP'],
+];
+
+function client(
+  server: RedisServer,
+  session: Session,
+  [sub, ...args]: readonly string[],
+): TypedReply {
+  const word = sub!.toUpperCase();
+  switch (word) {
+    case 'ID':
+      return session.id;
+    case 'GETNAME':
+      return session.name === '' ? null : session.name;
+    case 'SETNAME':
+      if (/[^!-~]/.test(args[0] ?? ''))
+        return error('ERR Client names cannot contain spaces, newlines or special characters.');
+      session.name = args[0] ?? '';
+      return OK;
+    case 'INFO':
+      return { text: lineOf(session) };
+    case 'LIST':
+      return { text: [...server.sessions.values()].map(lineOf).join('') };
+    case 'UNBLOCK':
+      return unblock(server, args);
+    default:
+      return OTHER_CLIENT_WORDS.includes(word)
+        ? notModelled(`CLIENT ${word}`)
+        : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CLIENT HELP.`);
+  }
+}
+
+function unblock(server: RedisServer, [id = '', how = 'TIMEOUT']: readonly string[]): TypedReply {
+  if (integerOf(id) === null) return NOT_INTEGER;
+  const other = server.sessions.get(Number(id));
+  if (other?.waiting === null || other === undefined) return 0;
+  if (how.toUpperCase() === 'ERROR')
+    other.waiting = {
+      ...other.waiting,
+      missed: error('UNBLOCKED client unblocked via CLIENT UNBLOCK'),
+    };
+  server.waiting.miss(other);
+  return 1;
+}
+
+function lineOf({ id, address, name, database, protocol }: Session): string {
+  return `id=${id} addr=${address} name=${name} db=${database} resp=${protocol}\n`;
+}

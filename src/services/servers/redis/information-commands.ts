@@ -1,0 +1,111 @@
+import { OK, error, globs, notModelled } from '../../../redis/index.ts';
+import type { RedisServer } from './redis-server.ts';
+import type { TypedReply } from './resp-writer.ts';
+import type { ServerCommand } from './server-command.ts';
+import { VERSION } from './version.ts';
+
+/** What a server tells of itself, and what concerns all its databases. */
+export const informationCommands: Readonly<Record<string, ServerCommand>> = {
+  INFO: { arity: [0, Infinity], run: (server, _, sections) => ({ text: info(server, sections) }) },
+  CONFIG: { arity: [1, Infinity], run: (server, _, args) => config(server, args) },
+  ROLE: { arity: [0, 0], run: () => ['master', 0, []] },
+  LASTSAVE: {
+    arity: [0, 0],
+    run: (server) => Math.floor(server.startedMs / 1_000),
+  },
+  FLUSHALL: {
+    arity: [0, 1],
+    run: (server, session, args) => {
+      const here = server.execute(session, ['FLUSHALL', ...args]);
+      if (here === OK)
+        for (let database = 0; database < 16; database += 1)
+          server.store(database).execute(['FLUSHALL'], server.nowMs());
+      return here;
+    },
+  },
+};
+
+function config(server: RedisServer, [sub, ...args]: readonly string[]): TypedReply {
+  const word = sub!.toUpperCase();
+  if (word === 'RESETSTAT') return OK;
+  if (word !== 'GET')
+    return ['SET', 'REWRITE', 'HELP'].includes(word)
+      ? notModelled(`CONFIG ${word}`)
+      : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CONFIG HELP.`);
+  const map = Object.entries(parameters(server)).filter(([name]) =>
+    args.some((pattern) => globs(pattern.toLowerCase(), name)),
+  );
+  return { map };
+}
+
+function parameters({ settings }: RedisServer): Readonly<Record<string, string>> {
+  const { persistence, password, port } = settings;
+  const hasFile = persistence !== 'snapshots' && persistence !== 'none';
+  return {
+    appendfsync: hasFile ? persistence : 'everysec',
+    appendonly: hasFile ? 'yes' : 'no',
+    databases: '16',
+    hz: '10',
+    maxclients: '10000',
+    maxmemory: '0',
+    'maxmemory-policy': 'noeviction',
+    'notify-keyspace-events': '',
+    port: String(port),
+    'proto-max-bulk-len': '536870912',
+    requirepass: password ?? '',
+    save: persistence === 'snapshots' ? '3600 1 300 100 60 10000' : '',
+    timeout: '0',
+  };
+}
+
+function info(server: RedisServer, asked: readonly string[]): string {
+  const upS = Math.floor((server.env.monotonicUs() - server.startedUs) / 1_000_000);
+  const config = parameters(server);
+  const counts = Array.from({ length: 16 }, (_, database) => {
+    const entries = server.store(database).entries();
+    const expiring = entries.filter(([, { deadlineMs }]) => deadlineMs !== null);
+    return [
+      `db${database}`,
+      `keys=${entries.length},expires=${expiring.length},avg_ttl=0`,
+    ] as const;
+  });
+  const sections: Readonly<Record<string, Readonly<Record<string, string | number>>>> = {
+    Server: {
+      redis_version: VERSION,
+      redis_mode: 'standalone',
+      os: 'Linux',
+      process_id: 1,
+      tcp_port: server.settings.port,
+      uptime_in_seconds: upS,
+      uptime_in_days: Math.floor(upS / 86_400),
+      hz: 10,
+    },
+    Clients: {
+      connected_clients: server.sessions.size,
+      maxclients: 10_000,
+      blocked_clients: server.waiting.count,
+    },
+    Memory: { maxmemory: 0, maxmemory_policy: 'noeviction' },
+    Persistence: {
+      loading: 0,
+      rdb_changes_since_last_save: server.persisted.changes,
+      rdb_last_bgsave_status: 'ok',
+      aof_enabled: config['appendonly'] === 'yes' ? 1 : 0,
+      aof_last_write_status: server.persisted.refusal === null ? 'ok' : 'err',
+    },
+    Stats: { total_commands_processed: server.processed },
+    Replication: { role: 'master', connected_slaves: 0 },
+    Cluster: { cluster_enabled: 0 },
+    Keyspace: Object.fromEntries(counts.filter(([, text]) => !text.startsWith('keys=0,'))),
+  };
+  const names = asked.map((name) => name.toLowerCase());
+  const isAll =
+    names.length === 0 || names.some((name) => ['all', 'default', 'everything'].includes(name));
+  return Object.entries(sections)
+    .filter(([name]) => isAll || names.includes(name.toLowerCase()))
+    .map(([name, lines]) => {
+      const text = Object.entries(lines).map(([key, value]) => `${key}:${value}\r\n`);
+      return `# ${name}\r\n${text.join('')}`;
+    })
+    .join('\r\n');
+}

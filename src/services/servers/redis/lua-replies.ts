@@ -1,0 +1,43 @@
+import { integerReply, type Reply } from '../../../redis/index.ts';
+import { LuaTable } from '../lua/table.ts';
+import type { LuaValue } from '../lua/value.ts';
+
+const LEAST = -(2n ** 63n);
+
+/** A command's reply as a script sees it: nil is false, a status or an error a table. */
+export function toLua(reply: Reply): LuaValue {
+  if (reply === null) return false;
+  if (typeof reply === 'string' || typeof reply === 'number') return reply;
+  if (isList(reply)) return LuaTable.of(reply.map(toLua));
+  if ('integer' in reply) return Number(reply.integer);
+  return 'simple' in reply
+    ? new LuaTable().with('ok', reply.simple)
+    : new LuaTable().with('err', reply.error);
+}
+
+/** What a client gets of what a script returns. */
+export function toReply(value: LuaValue): Reply {
+  if (typeof value === 'string') return value;
+  if (typeof value === 'number') return integerReply(cut(value));
+  if (value === true) return 1;
+  if (!(value instanceof LuaTable)) return null;
+  const failure = value.get('err');
+  if (typeof failure === 'string') return { error: failure };
+  const status = value.get('ok');
+  if (typeof status === 'string') return { simple: status.replace(/[\r\n]/g, ' ') };
+  const items: Reply[] = [];
+  for (let place = 1; value.get(place) !== undefined; place += 1)
+    items.push(toReply(value.get(place)));
+  return items;
+}
+
+/** C's cast to 64 bits. */
+function cut(number: number): bigint {
+  if (!Number.isFinite(number)) return LEAST;
+  const whole = BigInt(Math.trunc(number));
+  return whole >= -LEAST || whole < LEAST ? LEAST : whole;
+}
+
+function isList(reply: Reply): reply is readonly Reply[] {
+  return Array.isArray(reply);
+}

@@ -1,0 +1,214 @@
+import { createHash } from 'node:crypto';
+
+import {
+  NO_SCRIPT,
+  OK,
+  error,
+  evaluation,
+  isError,
+  notModelled,
+  wrongArity,
+  type Call,
+  type ErrorReply,
+  type Evaluation,
+  type Reply,
+  type ScriptCommands,
+} from '../../../redis/index.ts';
+import { library } from '../lua/arguments.ts';
+import { compile } from '../lua/compile.ts';
+import { LuaState } from '../lua/state.ts';
+import { LuaTable } from '../lua/table.ts';
+import { LuaError, type LuaFunction, type LuaValue } from '../lua/value.ts';
+import { toLua, toReply } from './lua-replies.ts';
+import { VERSION } from './version.ts';
+
+/** A script's text is compiled once for all servers of all runs. */
+const compiled = new Map<string, ReturnType<typeof compile>>();
+
+export interface ScriptEvents {
+  readonly log: (text: string) => void;
+  /** A command that a script called has failed. The script may hide that with `pcall`. */
+  readonly onCommandError: (words: readonly string[], reply: ErrorReply) => void;
+  readonly onUnsupported: (feature: string) => void;
+}
+
+/** The Lua scripts of one server, by the SHA-1 of their text. */
+export class LuaScripts implements ScriptCommands {
+  readonly #lua = new LuaState();
+  readonly #loaded = new Map<string, LuaFunction>();
+  #call: Call = () => null;
+  readonly #events: ScriptEvents;
+
+  constructor(events: ScriptEvents) {
+    this.#events = events;
+    this.#lua.operators.onUnsupported = events.onUnsupported;
+    this.#lua.define('redis', this.#redis());
+  }
+
+  evaluate(verb: string, words: readonly string[], call: Call): Reply {
+    const asked = evaluation(verb, words);
+    if ('error' in asked) return asked;
+    if (verb === 'EVALSHA') {
+      const hash = asked.script.toLowerCase();
+      const script = this.#loaded.get(hash);
+      return script === undefined ? NO_SCRIPT : this.#run(hash, script, asked, call);
+    }
+    const hash = sha1(asked.script);
+    const script = this.#load(hash, asked.script);
+    return typeof script === 'function' ? this.#run(hash, script, asked, call) : script;
+  }
+
+  manage([sub, ...args]: readonly string[]): Reply {
+    if (sub === undefined) return wrongArity('script');
+    switch (sub.toUpperCase()) {
+      case 'LOAD': {
+        if (args.length !== 1) return wrongArity('script|load');
+        const hash = sha1(args[0]!);
+        const script = this.#load(hash, args[0]!);
+        return typeof script === 'function' ? hash : script;
+      }
+      case 'EXISTS':
+        if (args.length === 0) return wrongArity('script|exists');
+        return args.map((hash) => (this.#loaded.has(hash.toLowerCase()) ? 1 : 0));
+      case 'FLUSH':
+        this.#loaded.clear();
+        return OK;
+      case 'KILL':
+        return error('NOTBUSY No scripts in execution right now.');
+      case 'DEBUG':
+      case 'HELP':
+        return notModelled(`SCRIPT ${sub.toUpperCase()}`);
+      default:
+        return error(`ERR unknown subcommand '${sub.slice(0, 128)}'. Try SCRIPT HELP.`);
+    }
+  }
+
+  #load(hash: string, text: string): LuaFunction | ReturnType<typeof error> {
+    const known = this.#loaded.get(hash);
+    if (known !== undefined) return known;
+    try {
+      let code = compiled.get(text);
+      if (code === undefined) {
+        code = compile(text);
+        compiled.set(text, code);
+      }
+      const script = this.#lua.bind(code);
+      this.#loaded.set(hash, script);
+      return script;
+    } catch (thrown) {
+      const { message } = thrown as Error;
+      const where = message.replace(/^\[(\d+):\d+\]/, 'user_script:$1:');
+      return error(`ERR Error compiling script (new function): ${where}`);
+    }
+  }
+
+  #run(hash: string, script: LuaFunction, { keys, args }: Evaluation, call: Call): Reply {
+    const outer = this.#call;
+    this.#call = call;
+    try {
+      this.#lua.define('KEYS', LuaTable.of(keys));
+      this.#lua.define('ARGV', LuaTable.of(args));
+      return toReply(this.#lua.run(script)[0]);
+    } catch (thrown) {
+      if (thrown instanceof LuaError) return this.#failure(thrown.value, hash);
+      if (thrown instanceof RangeError)
+        return this.#failure(`user_script:${this.#lua.line}: stack overflow`, hash);
+      throw thrown;
+    } finally {
+      this.#call = outer;
+    }
+  }
+
+  #failure(value: LuaValue, hash: string): Reply {
+    const told = value instanceof LuaTable ? value.get('err') : undefined;
+    const text = typeof told === 'string' ? told : `ERR ${this.#lua.textOf(value)}`;
+    return error(`${text} script: ${hash}, on @user_script:${this.#lua.line}.`);
+  }
+
+  /** The table `redis` that scripts see. */
+  #redis(): LuaTable {
+    const call = (words: readonly LuaValue[]): LuaValue => {
+      if (words.length === 0)
+        return failed('ERR Please specify at least one argument for this redis.call() call');
+      const command = words.map((word) =>
+        typeof word === 'string' || typeof word === 'number' ? this.#lua.wordOf(word) : null,
+      );
+      if (command.includes(null))
+        return failed('ERR Lua redis lib command arguments must be strings or integers');
+      return toLua(this.#called(command as readonly string[]));
+    };
+    const table = library(this.#lua.operators, {
+      call: ({ all }) => {
+        const reply = call(all);
+        if (reply instanceof LuaTable && reply.get('err') !== undefined) throw new LuaError(reply);
+        return reply;
+      },
+      pcall: ({ all }) => call(all),
+      error_reply: (given) => {
+        const text = given.text(1).replace(/^-/, '');
+        return failed(text.includes(' ') ? text : `ERR ${text}`);
+      },
+      status_reply: (given) => new LuaTable().with('ok', given.text(1)),
+      sha1hex: (given) => sha1(given.text(1)),
+      log: ({ all }) => {
+        this.#events.log(
+          all
+            .slice(1)
+            .map((part) => this.#lua.textOf(part))
+            .join(' '),
+        );
+        return [];
+      },
+      replicate_commands: () => true,
+      set_repl: () => [],
+      setresp: (given) => {
+        if (given.integer(1) !== 2) this.#lua.operators.reject('redis.setresp(3)');
+        return [];
+      },
+      breakpoint: () => false,
+      debug: () => [],
+      acl_check_cmd: () => true,
+    });
+    for (const [level, name] of ['LOG_DEBUG', 'LOG_VERBOSE', 'LOG_NOTICE', 'LOG_WARNING'].entries())
+      table.set(name, level);
+    for (const [name, value] of Object.entries({
+      REPL_NONE: 0,
+      REPL_AOF: 1,
+      REPL_SLAVE: 2,
+      REPL_REPLICA: 2,
+      REPL_ALL: 3,
+    }))
+      table.set(name, value);
+    const [major = 0, minor = 0, patch = 0] = VERSION.split('.').map(Number);
+    table.set('REDIS_VERSION', VERSION);
+    table.set('REDIS_VERSION_NUM', (major << 16) | (minor << 8) | patch);
+    return table;
+  }
+
+  #called(command: readonly string[]): Reply {
+    if (NOT_IN_SCRIPTS.has(command[0]!.toUpperCase()))
+      return error('ERR This Redis command is not allowed from script');
+    const reply = this.#call(...command);
+    if (!isError(reply)) return reply;
+    this.#events.onCommandError(command, reply);
+    if (reply.error.startsWith('ERR unknown command'))
+      return error('ERR Unknown Redis command called from script');
+    return reply.error.startsWith('ERR wrong number of arguments')
+      ? error('ERR Wrong number of args calling Redis command from script')
+      : reply;
+  }
+}
+
+const NOT_IN_SCRIPTS = new Set([
+  ...['EVAL', 'EVALSHA', 'SCRIPT', 'MULTI', 'EXEC', 'DISCARD', 'WATCH', 'UNWATCH', 'SUBSCRIBE'],
+  ...['UNSUBSCRIBE', 'PSUBSCRIBE', 'PUNSUBSCRIBE', 'AUTH', 'HELLO', 'CLIENT', 'CONFIG', 'SHUTDOWN'],
+  ...['QUIT', 'RESET', 'SAVE', 'BGSAVE', 'BGREWRITEAOF', 'MONITOR', 'WAIT'],
+]);
+
+function failed(text: string): LuaTable {
+  return new LuaTable().with('err', text);
+}
+
+function sha1(text: string): string {
+  return createHash('sha1').update(text, 'latin1').digest('hex');
+}

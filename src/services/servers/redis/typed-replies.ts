@@ -1,0 +1,103 @@
+import type { Reply } from '../../../redis/index.ts';
+import type { TypedReply } from './resp-writer.ts';
+
+type Shape = (reply: Reply, args: readonly string[]) => TypedReply;
+
+/**
+ * An answer of the data's, with what RESP 3 tells apart: maps, sets, doubles, and members with their scores in lists of their own.
+ * RESP 2 has the flat lists that the data gives.
+ */
+export function typed([verb = '', ...args]: readonly string[], reply: Reply): TypedReply {
+  const shape = shapes.get(verb.toUpperCase());
+  return shape === undefined || (typeof reply === 'object' && reply !== null && 'error' in reply)
+    ? reply
+    : shape(reply, args);
+}
+
+const asDouble: Shape = (reply) => (typeof reply === 'string' ? { double: reply } : reply);
+const asSet: Shape = (reply) => (isList(reply) ? { set: reply } : reply);
+const asMap: Shape = (reply) =>
+  isList(reply) ? { map: pairsOf(reply) as readonly (readonly [TypedReply, TypedReply])[] } : reply;
+/** A list that is not there is told as one. */
+const orNilList: Shape = (reply) => reply ?? { nilList: true };
+
+function withDoubles(reply: Reply): TypedReply {
+  if (!isList(reply)) return reply;
+  return { pairs: pairsOf(reply).map(([member, score]) => [member!, asDouble(score!, [])]) };
+}
+
+function has(args: readonly string[], option: string): boolean {
+  return args.some((word) => word.toUpperCase() === option);
+}
+
+/** Members, and their scores when these were asked for. */
+const scored: Shape = (reply, args) => (has(args, 'WITHSCORES') ? withDoubles(reply) : reply);
+
+/** Without a count it is one pair. */
+const popped: Shape = (reply, args) => {
+  if (args.length > 1 || !isList(reply) || reply.length === 0) return withDoubles(reply);
+  return [reply[0]!, asDouble(reply[1]!, [])];
+};
+
+const multiplePopped: Shape = (reply) => {
+  if (!isList(reply)) return { nilList: true };
+  const members = reply[1] as readonly (readonly Reply[])[];
+  return [reply[0]!, members.map(([member, score]) => [member!, asDouble(score!, [])])];
+};
+
+const shapes: ReadonlyMap<string, Shape> = new Map(
+  Object.entries({
+    HGETALL: asMap,
+    HRANDFIELD: (reply, args) =>
+      has(args.slice(2), 'WITHVALUES') && isList(reply) ? { pairs: pairsOf(reply) } : reply,
+    LMPOP: orNilList,
+    LPOP: (reply, args) => (args.length > 1 ? orNilList(reply, args) : reply),
+    RPOP: (reply, args) => (args.length > 1 ? orNilList(reply, args) : reply),
+    SDIFF: asSet,
+    SINTER: asSet,
+    SMEMBERS: asSet,
+    SPOP: asSet,
+    SUNION: asSet,
+    XPENDING: (reply) =>
+      isList(reply) && reply.length === 4 && reply[0] === 0
+        ? [0, null, null, { nilList: true }]
+        : reply,
+    XRANGE: orNilList,
+    XREAD: streams,
+    XREADGROUP: streams,
+    XINFO: (reply, args) =>
+      isList(reply) && args[0]?.toUpperCase() !== 'STREAM'
+        ? reply.map((item) => asMap(item, []))
+        : asMap(reply, []),
+    XREVRANGE: orNilList,
+    ZADD: asDouble,
+    ZDIFF: scored,
+    ZINCRBY: asDouble,
+    ZINTER: scored,
+    ZMPOP: multiplePopped,
+    ZMSCORE: (reply) => (isList(reply) ? reply.map((score) => asDouble(score, [])) : reply),
+    ZPOPMAX: popped,
+    ZPOPMIN: popped,
+    ZRANDMEMBER: scored,
+    ZRANGE: scored,
+    ZRANGEBYSCORE: scored,
+    ZREVRANGE: scored,
+    ZREVRANGEBYSCORE: scored,
+    ZSCORE: asDouble,
+    ZUNION: scored,
+  } satisfies Record<string, Shape>),
+);
+
+/** By their names; nil when none has anything. */
+function streams(reply: Reply): TypedReply {
+  if (!isList(reply)) return { nilList: true };
+  return { streams: reply as readonly (readonly [string, Reply])[] };
+}
+
+function pairsOf(list: readonly Reply[]): readonly (readonly Reply[])[] {
+  return Array.from({ length: list.length / 2 }, (_, at) => list.slice(2 * at, 2 * at + 2));
+}
+
+function isList(reply: Reply): reply is readonly Reply[] {
+  return Array.isArray(reply);
+}

@@ -1,0 +1,55 @@
+import { findNotModelled, type ErrorReply } from '../../../redis/index.ts';
+import { describeUse, rejectUse, type ClientLink } from '../unsupported.ts';
+
+export const SINGLE_SERVER_ADVICE =
+  'Connect to a single Redis server in simulations, for example redis://<its name>:6379.';
+
+const CLUSTER_COMMANDS = new Set(['CLUSTER', 'READONLY', 'READWRITE', 'ASKING']);
+const MODULE_COMMAND = /^(?:JSON|FT|TS|BF|CF|CMS|TOPK|TDIGEST)\.[A-Z_]+$/;
+/** Commands that Redis added after 7.0, the simulated version. */
+const NEWER_COMMANDS = new Set(
+  (
+    'WAITAOF HEXPIRE HPEXPIRE HEXPIREAT HPEXPIREAT HEXPIRETIME HPEXPIRETIME HTTL HPTTL HPERSIST ' +
+    'HGETEX HSETEX HGETDEL XDELEX XACKDEL DELEX DIGEST MSETEX VADD VSIM VREM VCARD VDIM VEMB ' +
+    'VINFO VLINKS VGETATTR VSETATTR VISMEMBER VRANDMEMBER'
+  ).split(' '),
+);
+/** Likewise for options. CLIENT SETINFO is left out: clients send it on connect and ignore the error. */
+const NEWER_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['CLIENT', ['NO-TOUCH']],
+  ['SET', ['IFEQ', 'IFNE', 'IFDEQ', 'IFDNE']],
+  ['XADD', ['KEEPREF', 'DELREF', 'ACKED']],
+  ['XTRIM', ['KEEPREF', 'DELREF', 'ACKED']],
+  ['XREADGROUP', ['CLAIM']],
+  ['ZRANK', ['WITHSCORE']],
+  ['ZREVRANK', ['WITHSCORE']],
+  ['HSCAN', ['NOVALUES']],
+]);
+const NOT_UNDERSTOOD = /^ERR (?:unknown |syntax error|wrong number of arguments|Invalid stream ID)/;
+
+/** Records a limit if a real server would have run the command that failed with `reply`. */
+export function reportIfUnsupported(
+  link: ClientLink,
+  [verb = '', ...args]: readonly string[],
+  reply: ErrorReply,
+): void {
+  const name = verb.toUpperCase();
+  const feature = findNotModelled(reply) ?? findNewerFeature(name, args, reply);
+  if (name === 'SENTINEL') rejectUse(link, 'Redis Sentinel', SINGLE_SERVER_ADVICE);
+  else if (feature === null) return;
+  else if (CLUSTER_COMMANDS.has(name)) rejectUse(link, 'Redis Cluster', SINGLE_SERVER_ADVICE);
+  else if (name === 'COMMAND') {
+    // Clients send it to discover what the server supports.
+    const use = describeUse(link, 'Redis COMMAND');
+    link.host.simulation.limits.tolerate({ ...use, probeError: reply.error });
+  } else rejectUse(link, `Redis ${feature}`);
+}
+
+function findNewerFeature(name: string, args: readonly string[], reply: ErrorReply): string | null {
+  if (!NOT_UNDERSTOOD.test(reply.error)) return null;
+  if (NEWER_COMMANDS.has(name) || MODULE_COMMAND.test(name)) return name;
+  const option = NEWER_OPTIONS.get(name)?.find((word) =>
+    args.some((arg) => arg.toUpperCase() === word),
+  );
+  return option === undefined ? null : `${name} ${option}`;
+}

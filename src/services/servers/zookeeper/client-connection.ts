@@ -1,0 +1,250 @@
+import type { WatchEvent, ZkMessage, ZkReply } from '../../../protocols/locks/zookeeper/index.ts';
+import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
+import { FramedConnection } from '../framed-connection.ts';
+import { JuteReader, JuteWriter } from './jute.ts';
+import {
+  ERROR,
+  lengthOf,
+  missing,
+  multiIn,
+  nameOfOp,
+  OP,
+  operationIn,
+  pathIn,
+  Refusal,
+  writeMulti,
+} from './operations.ts';
+
+/** A request as the server behind takes it; it adds the session and what has arrived. */
+export type Request = ZkMessage extends infer M
+  ? M extends unknown
+    ? Omit<M, 'session' | 'received'>
+    : never
+  : never;
+
+/** The server behind the connections. */
+export interface Behind {
+  /** The last transaction applied. */
+  readonly zxid: number;
+  /** The answer comes once, now or later, or the connection is closed. */
+  ask(connection: ClientConnection, request: Request, answer: (reply: ZkReply) => void): void;
+  /** A node's data, as they are now. */
+  lengthAt(path: string): number;
+  readonly leastTimeoutUs: number;
+  readonly greatestTimeoutUs: number;
+  log(text: string): void;
+  /** It speaks for its session from now on. */
+  opened(connection: ClientConnection): void;
+  closed(connection: ClientConnection): void;
+}
+
+/** ZooKeeper's `jute.maxbuffer`. */
+const LONGEST_REQUEST = 0xf_ffff;
+const NOTIFICATION_XID = -1;
+const AUTH_XID = -4;
+const CONNECTED = 3;
+const EVENTS = { NodeCreated: 1, NodeDeleted: 2, NodeDataChanged: 3, NodeChildrenChanged: 4 };
+const SCHEMES = new Set(['digest', 'ip', 'world']);
+const REAL_SCHEMES = new Set(['sasl', 'x509']);
+
+type Body = (writer: JuteWriter) => void;
+
+/** One client's connection. Requests are answered in their order: each waits for the one before. */
+export class ClientConnection {
+  readonly number: number;
+  /** 0: none yet. */
+  session = 0;
+  readonly #behind: Behind;
+  readonly #requests: FramedConnection;
+
+  constructor(end: TcpEnd, number: number, behind: Behind) {
+    this.number = number;
+    this.#behind = behind;
+    this.#requests = new FramedConnection(end, LONGEST_REQUEST, {
+      request: (bytes) => {
+        const reader = new JuteReader(bytes);
+        if (this.session === 0) this.#connect(reader);
+        else this.#request(reader);
+      },
+      tooLong: (bytes) => {
+        const word = Buffer.alloc(4);
+        word.writeInt32BE(bytes);
+        if (/^[a-z]{4}$/.test(word.toString('latin1')))
+          this.#requests.reject(`the four-letter command ${word.toString('latin1')} (ZooKeeper)`);
+        behind.log(`a request of ${bytes} bytes, or a four-letter word: not understood`);
+        this.close();
+      },
+      unreadable: (why) => {
+        behind.log(`a request that cannot be read: ${why}`);
+        this.close();
+      },
+      closed: () => {
+        behind.closed(this);
+      },
+    });
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+
+  tell({ event, path }: WatchEvent): void {
+    this.#say(NOTIFICATION_XID, -1, ERROR.ok, (writer) => {
+      writer.int32(EVENTS[event]).int32(CONNECTED).text(path);
+    });
+  }
+
+  #ask(request: Request, answer: (reply: ZkReply) => void): void {
+    this.#requests.wait();
+    this.#behind.ask(this, request, (reply) => {
+      this.#requests.goOn(() => {
+        answer(reply);
+      });
+    });
+  }
+
+  #connect(reader: JuteReader): void {
+    reader.int32();
+    const lastZxid = reader.int64();
+    const { leastTimeoutUs, greatestTimeoutUs } = this.#behind;
+    const timeoutUs = Math.min(Math.max(1_000 * reader.int32(), leastTimeoutUs), greatestTimeoutUs);
+    const session = reader.int64();
+    const password = reader.data();
+    const knowsReadOnly = reader.left > 0;
+    const say = (opened: number): void => {
+      const writer = new JuteWriter().int32(0).int32(opened === 0 ? 0 : timeoutUs / 1_000);
+      writer.int64(opened).data(passwordOf(opened));
+      if (knowsReadOnly) writer.bool(false);
+      this.#requests.write(writer.frame());
+      if (opened === 0) this.close();
+    };
+    if (session !== 0 && password !== passwordOf(session)) {
+      say(0);
+      return;
+    }
+    this.session = session;
+    const { number: connection } = this;
+    this.#ask({ type: 'Connect', timeoutUs, lastZxid, connection }, ({ status, value }) => {
+      this.session = status === 'ok' ? (value as number) : 0;
+      if (this.session !== 0) this.#behind.opened(this);
+      say(this.session);
+    });
+  }
+
+  #request(reader: JuteReader): void {
+    const xid = reader.int32();
+    const type = reader.int32();
+    try {
+      this.#dispatch(xid, type, reader);
+    } catch (thrown) {
+      if (!(thrown instanceof Refusal)) throw thrown;
+      this.#behind.log(thrown.message);
+      if (thrown.feature !== null) this.#requests.reject(`${thrown.feature} (ZooKeeper)`);
+      this.#say(xid, this.#behind.zxid, thrown.code);
+      if (thrown.code === ERROR.AuthFailed) this.close();
+    }
+  }
+
+  #dispatch(xid: number, type: number, reader: JuteReader): void {
+    const { session } = this;
+    const ask = (request: Request, body: (reply: ZkReply) => Body | undefined): void => {
+      this.#ask(request, (reply) => {
+        const { status, zxid } = reply;
+        const isMulti = type === OP.multi && status !== 'SessionExpired';
+        const code = status === 'refused' || isMulti ? ERROR.ok : ERROR[status];
+        this.#say(xid, zxid, code, code === ERROR.ok ? body(reply) : undefined);
+        if (status === 'SessionExpired') this.close();
+      });
+    };
+    const operation = type === OP.check ? null : operationIn(type, reader);
+    if (operation !== null) {
+      ask({ type: 'Write', txn: { ...operation, session } }, ({ value, stat }) => (writer) => {
+        if (operation.op === 'create') writer.text(value as string);
+        if (stat !== null && type !== OP.create) writer.stat(stat, lengthOf(operation));
+      });
+      return;
+    }
+    switch (type) {
+      case OP.ping:
+        ask({ type: 'Ping' }, () => undefined);
+        break;
+      case OP.exists:
+      case OP.getData:
+      case OP.getChildren:
+      case OP.getChildren2:
+        this.#read(type, reader, ask);
+        break;
+      case OP.sync: {
+        const path = pathIn(reader);
+        ask({ type: 'Write', txn: { op: 'sync', session } }, () => (writer) => writer.text(path));
+        break;
+      }
+      case OP.multi: {
+        const all = multiIn(reader);
+        const ops = all.map(({ operation: one }) => one);
+        ask({ type: 'Write', txn: { op: 'multi', session, ops } }, ({ value }) => (writer) => {
+          writeMulti(writer, all, value as Parameters<typeof writeMulti>[2]);
+        });
+        break;
+      }
+      case OP.setWatches: {
+        const relativeZxid = reader.int64();
+        const [data, exist, children] = [0, 1, 2].map(() => reader.vector(() => reader.text()));
+        ask(
+          { type: 'SetWatches', relativeZxid, data: data!, exist: exist!, children: children! },
+          () => undefined,
+        );
+        break;
+      }
+      case OP.auth: {
+        reader.int32();
+        const scheme = reader.text();
+        if (!SCHEMES.has(scheme))
+          throw new Refusal(
+            'AuthFailed',
+            `the simulated ZooKeeper has no ${scheme} authentication`,
+            REAL_SCHEMES.has(scheme) ? `${scheme} authentication` : null,
+          );
+        this.#say(AUTH_XID, this.#behind.zxid, ERROR.ok);
+        break;
+      }
+      case OP.closeSession:
+        ask({ type: 'Write', txn: { op: 'closeSession', session } }, () => undefined);
+        break;
+      default:
+        throw missing(nameOfOp(type));
+    }
+  }
+
+  #read(
+    type: number,
+    reader: JuteReader,
+    ask: (request: Request, body: (reply: ZkReply) => Body) => void,
+  ): void {
+    const path = pathIn(reader);
+    const watch = reader.bool();
+    const kind = type === OP.exists ? 'Exists' : type === OP.getData ? 'GetData' : 'GetChildren';
+    ask({ type: kind, path, watch }, ({ value, stat }) => (writer) => {
+      if (kind === 'GetData') writer.data(value as string | null);
+      if (kind === 'GetChildren') {
+        const names = value as readonly string[];
+        writer.int32(names.length);
+        for (const name of names) writer.text(name);
+      }
+      if (type !== OP.getChildren) writer.stat(stat!, this.#behind.lengthAt(path));
+    });
+  }
+
+  #say(xid: number, zxid: number, code: number, body?: Body): void {
+    const writer = new JuteWriter().int32(xid).int64(zxid).int32(code);
+    body?.(writer);
+    this.#requests.write(writer.frame());
+  }
+}
+
+/** Whoever takes a session up again must know it. */
+function passwordOf(session: number): string {
+  const bytes = Buffer.alloc(16);
+  if (session !== 0) bytes.writeBigInt64BE(BigInt(session) * 0x9e37n, 8);
+  return bytes.toString('latin1');
+}

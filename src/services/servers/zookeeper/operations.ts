@@ -1,0 +1,165 @@
+import type { Operation, OperationResult } from '../../../protocols/locks/zookeeper/index.ts';
+import type { JuteReader, JuteWriter } from './jute.ts';
+
+/** Requests by ZooKeeper's numbers (ZooDefs.OpCode). */
+export const OP = {
+  create: 1,
+  delete: 2,
+  exists: 3,
+  getData: 4,
+  setData: 5,
+  getACL: 6,
+  setACL: 7,
+  getChildren: 8,
+  sync: 9,
+  ping: 11,
+  getChildren2: 12,
+  check: 13,
+  multi: 14,
+  create2: 15,
+  reconfig: 16,
+  checkWatches: 17,
+  removeWatches: 18,
+  createContainer: 19,
+  createTTL: 21,
+  multiRead: 22,
+  auth: 100,
+  setWatches: 101,
+  sasl: 102,
+  getEphemerals: 103,
+  getAllChildrenNumber: 104,
+  setWatches2: 105,
+  addWatch: 106,
+  closeSession: -11,
+  error: -1,
+} as const;
+
+/** ZooKeeper's errors by their numbers (KeeperException.Code). */
+export const ERROR = {
+  ok: 0,
+  RuntimeInconsistency: -2,
+  Unimplemented: -6,
+  BadArguments: -8,
+  NoNode: -101,
+  BadVersion: -103,
+  NoChildrenForEphemerals: -108,
+  NodeExists: -110,
+  NotEmpty: -111,
+  SessionExpired: -112,
+  AuthFailed: -115,
+} as const;
+
+/** A request that gets an error before the store hears of it. */
+export class Refusal extends Error {
+  readonly code: number;
+  /** Set if a real ZooKeeper would have served the request. */
+  readonly feature: string | null;
+
+  constructor(code: keyof typeof ERROR, says: string, feature: string | null = null) {
+    super(says);
+    this.code = ERROR[code];
+    this.feature = feature;
+  }
+}
+
+export function missing(what: string): Refusal {
+  return new Refusal('Unimplemented', `the simulated ZooKeeper has no ${what}`, what);
+}
+
+export function nameOfOp(type: number): string {
+  const known = Object.entries(OP).find(([, number]) => number === type);
+  return known?.[0] ?? `request ${type}`;
+}
+
+const ALL_PERMISSIONS = 31;
+
+export function pathIn(reader: JuteReader): string {
+  return checked(reader.text(), false);
+}
+
+/** Sequential paths may end in a slash: a number follows. */
+function checked(path: string, isSequential: boolean): string {
+  const [start, ...names] = (isSequential ? `${path}1` : path).split('/');
+  const isGood = start === '' && names.every((name) => !['', '.', '..'].includes(name));
+  if (path !== '/' && (!isGood || path.includes('\0')))
+    throw new Refusal('BadArguments', `'${path}' is no path`);
+  return path;
+}
+
+/** A change as a request of its own or a part of a multi writes it; null: it is none. */
+export function operationIn(type: number, reader: JuteReader): Operation | null {
+  switch (type) {
+    case OP.create:
+    case OP.create2:
+      return creationIn(reader);
+    case OP.delete:
+      return { op: 'delete', path: pathIn(reader), version: reader.int32() };
+    case OP.setData:
+      return {
+        op: 'setData',
+        path: pathIn(reader),
+        data: reader.data(),
+        version: reader.int32(),
+      };
+    case OP.check:
+      return { op: 'check', path: pathIn(reader), version: reader.int32() };
+    default:
+      return null;
+  }
+}
+
+function creationIn(reader: JuteReader): Operation {
+  const path = reader.text();
+  const data = reader.data();
+  const isOpen = reader
+    .vector(() => [reader.int32(), reader.text(), reader.text()] as const)
+    .some(([permissions, scheme]) => permissions === ALL_PERMISSIONS && scheme === 'world');
+  const flags = reader.int32();
+  if (!isOpen) throw missing('access lists other than the open one');
+  if (flags > 3) throw missing('containers and nodes with a time to live');
+  const sequential = (flags & 2) !== 0;
+  const ephemeral = (flags & 1) !== 0;
+  return { op: 'create', path: checked(path, sequential), ephemeral, sequential, data };
+}
+
+interface Typed {
+  readonly type: number;
+  readonly operation: Operation;
+}
+
+export function multiIn(reader: JuteReader): readonly Typed[] {
+  const all: Typed[] = [];
+  for (;;) {
+    const type = reader.int32();
+    const isDone = reader.bool();
+    reader.int32();
+    if (isDone) return all;
+    const operation = operationIn(type, reader);
+    if (operation === null) throw missing(`${nameOfOp(type)} within a multi`);
+    all.push({ type, operation });
+  }
+}
+
+export function writeMulti(
+  writer: JuteWriter,
+  all: readonly Typed[],
+  results: readonly OperationResult[],
+): void {
+  const hasFailed = results.some(({ status }) => status !== 'ok');
+  for (const [at, { status, path, stat }] of results.entries()) {
+    const { type, operation } = all[at]!;
+    if (hasFailed) {
+      writer.int32(OP.error).bool(false).int32(ERROR[status]).int32(ERROR[status]);
+      continue;
+    }
+    writer.int32(type).bool(false).int32(0);
+    if (path !== null) writer.text(path);
+    if (stat !== null && type !== OP.create) writer.stat(stat, lengthOf(operation));
+  }
+  writer.int32(-1).bool(true).int32(-1);
+}
+
+/** Of the data that it brings. */
+export function lengthOf(operation: Operation): number {
+  return 'data' in operation ? (operation.data?.length ?? 0) : 0;
+}

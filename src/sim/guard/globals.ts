@@ -1,0 +1,93 @@
+import { isCalledByHost, type Callee } from './callers.ts';
+import { GuardedProperty } from './property.ts';
+
+/** Throws, with the line that called `callee`. */
+export type Violate = (label: string, callee: Callee) => never;
+/** What the program that acts now has there in place of the host's; undefined: it has none, and must not have the host's. */
+export type OwnOf = (path: readonly string[]) => unknown;
+
+const FUNCTIONS: readonly (readonly [owner: string, names: readonly string[]])[] = [
+  ['', ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'fetch']],
+  ['Date', ['now']],
+  ['Temporal.Now', ['instant', 'zonedDateTimeISO', 'plainDateTimeISO', 'plainDateISO']],
+  ['Temporal.Now', ['plainTimeISO', 'timeZoneId']],
+  ['Math', ['random']],
+  ['performance', ['now', 'mark', 'measure', 'toJSON']],
+  ['process', ['hrtime', 'uptime', 'memoryUsage', 'cpuUsage', 'resourceUsage']],
+  ['process', ['nextTick', 'send']],
+  ['crypto', ['getRandomValues', 'randomUUID']],
+  ['AbortSignal', ['timeout']],
+  ['Atomics', ['wait', 'waitAsync']],
+  // They tell when the host collected garbage.
+  ['WeakRef.prototype', ['deref']],
+  ['FinalizationRegistry.prototype', ['register']],
+];
+
+/** Classes of the host whose objects live in real time. */
+const CLASSES: readonly string[] = [
+  'WebSocket',
+  'EventSource',
+  'MessageChannel',
+  'BroadcastChannel',
+];
+
+/** Values that differ from one process to the next. */
+const VALUES: readonly (readonly [owner: string, names: readonly string[]])[] = [
+  ['process', ['pid', 'ppid']],
+  ['performance', ['timeOrigin']],
+];
+
+/** All globals but Date that lead to the host's time, chance and I/O. */
+export function hostGlobals(violate: Violate, ownOf: OwnOf): readonly GuardedProperty[] {
+  const each = (
+    lists: typeof FUNCTIONS,
+    standIn: (property: GuardedProperty, violate: Violate, ownOf: OwnOf) => object,
+  ): GuardedProperty[] =>
+    lists.flatMap(([owner, names]) =>
+      names.map(
+        (name) => new GuardedProperty(owner, name, (property) => standIn(property, violate, ownOf)),
+      ),
+    );
+  return [
+    ...each(FUNCTIONS, refusedFunction),
+    ...each([['', CLASSES]], refusedClass),
+    ...each(VALUES, refusedValue),
+  ];
+}
+
+function refusedFunction(property: GuardedProperty, violate: Violate, ownOf: OwnOf): object {
+  const { label, path } = property;
+  const refuse = function (this: unknown, ...parts: unknown[]): unknown {
+    const own = property.isGuarded ? ownOf(path) : property.original;
+    if (own !== undefined) return Reflect.apply(own as () => unknown, this, parts);
+    // Node's own streams take a tick to end what `console.log` began; that changes nothing in a run.
+    if (label !== 'process.nextTick' || !isCalledByHost(refuse)) violate(label, refuse);
+    return Reflect.apply(property.original as () => unknown, this, parts);
+  };
+  // `process.hrtime.bigint` and `process.memoryUsage.rss` hang on the function itself.
+  Object.assign(refuse, { bigint: refuse, rss: refuse });
+  return { value: refuse, writable: true };
+}
+
+function refusedClass(property: GuardedProperty, violate: Violate, ownOf: OwnOf): object {
+  const construct = (_: unknown, parts: unknown[]): object => {
+    const type = property.isGuarded ? ownOf(property.path) : property.original;
+    return type === undefined
+      ? violate(property.label, construct)
+      : (Reflect.construct(type as () => void, parts) as object);
+  };
+  // The host loads some of its classes when they are first asked for.
+  const get = (_: unknown, key: string): unknown => Reflect.get(property.original as object, key);
+  const anyClass = function (): void {
+    // Only there to be constructed.
+  };
+  return { value: new Proxy(anyClass, { construct, get }), writable: true };
+}
+
+function refusedValue(property: GuardedProperty, violate: Violate, ownOf: OwnOf): object {
+  const get = (): unknown =>
+    !property.isGuarded || isCalledByHost(get)
+      ? property.original
+      : (ownOf(property.path) ?? violate(property.label, get));
+  return { get };
+}

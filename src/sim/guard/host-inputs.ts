@@ -1,0 +1,58 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+
+import { AmbientGuard } from './guard.ts';
+
+/** The aspect of a path that a run used: a file's content, its type (or absence), or the names in a directory. */
+export type InputKind = 'content' | 'type' | 'listing';
+
+/** A real file or directory that the outcome of a run may depend on. */
+export interface HostInput {
+  readonly kind: InputKind;
+  readonly path: string;
+  readonly fingerprint: string;
+}
+
+export const MISSING = 'missing';
+
+// Modules and their sources are cached per thread, so a later run depends on what an earlier one read.
+const inputs: HostInput[] = [];
+const recorded = new Set<string>();
+
+/** Records the current state of an absolute path, the first time this thread uses it. */
+export function recordInput(kind: InputKind, path: string): void {
+  const key = `${kind} ${path}`;
+  if (recorded.has(key)) return;
+  recorded.add(key);
+  inputs.push({ kind, path, fingerprint: AmbientGuard.asTool(() => takeFingerprint(kind, path)) });
+}
+
+/** Returns what this thread has recorded so far, oldest first. */
+export function getInputs(): readonly HostInput[] {
+  return inputs;
+}
+
+/** Depends only on content, so a copy of the project has the same fingerprints. */
+export function takeFingerprint(kind: InputKind, path: string): string {
+  try {
+    switch (kind) {
+      case 'content':
+        return hash(readFileSync(path));
+      case 'type':
+        return statSync(path).isDirectory() ? 'directory' : 'file';
+      case 'listing':
+        return hash(
+          readdirSync(path)
+            .filter((name) => name !== '.splitbrain')
+            .sort((a, b) => (a < b ? -1 : 1))
+            .join('/'),
+        );
+    }
+  } catch {
+    return MISSING;
+  }
+}
+
+function hash(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex').slice(0, 16);
+}

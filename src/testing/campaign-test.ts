@@ -1,0 +1,141 @@
+import { checkKeys, type KeySet } from '../protocols/kit/config/check-keys.ts';
+import type { RunResult } from '../scenario/run/run-result.ts';
+import type { ServiceFile } from '../scenario/spec/service-schema.ts';
+import { runScenario } from '../scenario/run/run.ts';
+import { inHostTurn } from '../sim/engine/promise-jobs.ts';
+import {
+  compileDocument,
+  withDocument,
+  type Protocols,
+  type ScenarioDocument,
+  type Subject,
+} from '../search/documents/document.ts';
+import { runCampaign, type CampaignResult } from '../search/campaign/campaign.ts';
+import { planDocument } from '../search/campaign/one-run.ts';
+import { bucketsOf, type Bucket } from '../search/campaign/tally.ts';
+import { judgeCampaign } from '../search/campaign/verdict.ts';
+import { shrink, type ShrinkResult } from '../search/shrink/shrink.ts';
+import { loadSubject } from './load-subject.ts';
+import {
+  DEFAULT_TIMEOUT_MS,
+  declaredAt,
+  errorAt,
+  isCi,
+  printNote,
+  SEED_SHARE,
+  SHRINK_SHARE,
+  seedsFor,
+  shortfallOf,
+  type Environment,
+  type RegisterTest,
+  type SeedOptions,
+} from './runner.ts';
+
+/** The failure of a campaign, and what is known of it. */
+export interface FailedCampaign {
+  readonly name: string;
+  /** The scenario as its seed drew it. */
+  readonly subject: Subject;
+  readonly result: CampaignResult;
+  readonly bucket: Bucket;
+  /** The smallest run that fails alike, or the failing run as it was. */
+  readonly shrunk: ShrinkResult | null;
+  readonly run: RunResult;
+}
+
+/** How a failed campaign is told. */
+export type TellCampaign = (failed: FailedCampaign) => string;
+
+export interface CampaignTestOptions extends SeedOptions {
+  /** Named in errors; default: the file that was read. */
+  readonly file?: string;
+  /** Protocols the scenario may name; default: those of splitbrain. */
+  readonly protocols?: Protocols;
+  readonly swarm?: boolean;
+  /** Real time of the whole test; the campaign ends well before it. Default 60 s. */
+  readonly timeoutMs?: number;
+  /** Shrink the first failure. Default true. */
+  readonly shrink?: boolean;
+  /** Fail when a kind of fault never bit or an operation never succeeded. Default false. */
+  readonly requireCoverage?: boolean;
+  /** Keys of the scenario as its file has them, changed for this test: `nemesis`, `require`, `duration`, ... */
+  readonly change?: Partial<ScenarioDocument> | Partial<ServiceFile>;
+}
+
+const OPTION_KEYS: KeySet<CampaignTestOptions> = {
+  ...{ seeds: true, freshSeeds: true, file: true, protocols: true, swarm: true },
+  ...{ timeoutMs: true, shrink: true, requireCoverage: true, change: true },
+};
+const ADVICE = Object.fromEntries(
+  ['duration', 'faults', 'nemesis', 'network', 'model'].map((key) => [
+    key,
+    `write it under \`change\`: { change: { ${key}: ... } }`,
+  ]),
+);
+
+/**
+ * `campaign(name, scenario, options)` for a test runner: one test that runs a scenario (its YAML text, a name, a file, or
+ * `file:export`) under many seeds and fails with the smallest story of the first failure. `SPLITBRAIN_SEED` (one) and `SPLITBRAIN_SEEDS` (a range)
+ * in the environment replace the seeds.
+ */
+export function createCampaignTest(
+  register: RegisterTest,
+  tell: TellCampaign,
+  env: Environment,
+): (name: string, scenario: string | URL, options?: CampaignTestOptions) => void {
+  return function campaign(name, scenario, options = {}) {
+    checkKeys('campaign()', options, OPTION_KEYS, ADVICE);
+    const declared = declaredAt(campaign);
+    const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+    const body = async (): Promise<void> => {
+      const subject = await loadSubject(scenario, options);
+      const result = await runTestCampaign(subject, options, env);
+      for (const { message } of result.tally.notes ?? []) printNote(name, message);
+      const problem =
+        (await inHostTurn(() => failureText(name, result, subject, options, tell))) ??
+        shortfallOf(name, result.tally.runs, seedsFor(options, env).count, timeoutMs, env);
+      if (problem !== null) throw errorAt(problem, declared);
+    };
+    register(name, body, timeoutMs);
+  };
+}
+
+/** The campaign of a test, for tests that want to look at the sums themselves. */
+export function runTestCampaign(
+  subject: Subject,
+  options: CampaignTestOptions,
+  env: Environment,
+): Promise<CampaignResult> {
+  return runCampaign({
+    subjects: [subject],
+    seeds: seedsFor(options, env),
+    plan: { swarm: options.swarm ?? false, verifyPercent: isCi(env) ? 100 : 1 },
+    workers: 0,
+    timeMs: (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SEED_SHARE,
+  });
+}
+
+/** Null when the campaign is green; otherwise what the test fails with. */
+function failureText(
+  name: string,
+  result: CampaignResult,
+  subject: Subject,
+  options: CampaignTestOptions,
+  tell: TellCampaign,
+): string | null {
+  const { verdict, reasons } = judgeCampaign(result, options.requireCoverage ?? false);
+  if (verdict === 'passed') return null;
+  const [bucket] = bucketsOf(result.tally);
+  if (bucket === undefined || verdict === 'nondeterministic')
+    return `${verdict}: ${reasons.join('\n')}`;
+  const { seed, signature } = bucket;
+  const drawn = withDocument(subject, planDocument(subject, seed, result.plan));
+  if (options.shrink === false) {
+    const run = runScenario(compileDocument(drawn), { seed });
+    return tell({ name, subject: drawn, result, bucket, shrunk: null, run });
+  }
+  const timeMs = (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SHRINK_SHARE;
+  const limits = { maxMs: timeMs * 0.6, explainMs: timeMs * 0.4 };
+  const shrunk = shrink({ subject: drawn, seed, signature, limits });
+  return tell({ name, subject: drawn, result, bucket, shrunk, run: shrunk.result });
+}

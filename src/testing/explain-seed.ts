@@ -1,0 +1,39 @@
+import { outcomeOf, type RunResult } from '../scenario/run/run-result.ts';
+import { runScenario } from '../scenario/run/run.ts';
+import { compileDocument, type Subject } from '../search/documents/document.ts';
+import { shrink, type ShrinkResult } from '../search/shrink/shrink.ts';
+import type { DeclaredTest } from './declared-test.ts';
+import { testSubject } from './test-document.ts';
+import type { SimWorld } from './sim-world.ts';
+
+/** A failing seed of a test as what a scenario's failing run is. */
+export interface ExplainedSeed {
+  readonly subject: Subject;
+  readonly run: RunResult;
+  /** The smallest run that fails alike; null: nobody asked for it. */
+  readonly shrunk: ShrinkResult | null;
+}
+
+/**
+ * Runs a failed seed again as a scenario, and makes it as small as it goes within `maxMs` (0: as it is). Otherwise
+ * returns why it cannot be told so.
+ */
+export function explainSeed(
+  test: DeclaredTest,
+  world: SimWorld,
+  file: string,
+  maxMs: number,
+): ExplainedSeed | string {
+  const { seed, result } = world;
+  if (result === null) return 'it failed before its run';
+  try {
+    const subject = testSubject(test, world, file);
+    const run = runScenario(compileDocument(subject), { seed });
+    if (run.hash !== result.hash || outcomeOf(run.properties) !== 'failed')
+      return 'its body waits for something besides the simulation';
+    const limits = { maxMs: maxMs * 0.6, explainMs: maxMs * 0.4 };
+    return { subject, run, shrunk: maxMs === 0 ? null : shrink({ subject, seed, limits }) };
+  } catch (error) {
+    return (error as Error).message;
+  }
+}

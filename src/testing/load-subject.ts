@@ -1,0 +1,91 @@
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+import { hasServices } from '../scenario/compile/has-services.ts';
+import { PROTOCOLS } from '../scenario/registry.ts';
+import { simulationOfFile } from '../scenario/compile/service-file.ts';
+import { servicesReady } from '../scenario/spec/services.ts';
+import { readTextFile } from '../util/text/decode-text.ts';
+import {
+  readSubject,
+  withDocument,
+  written,
+  type Protocols,
+  type Subject,
+} from '../search/documents/document.ts';
+import {
+  describeMismatch,
+  listScenarioFiles,
+  matchName,
+  matchPartialName,
+} from '../search/documents/scenario-names.ts';
+import {
+  CODE_WORD,
+  describeUnknownScenario,
+  resolveScenarioName,
+} from '../search/pool/loaded-modules.ts';
+import { loadOwnModule } from './modules/own-modules.ts';
+import { loadProtocolFile } from './modules/protocol-file.ts';
+
+interface SubjectOptions {
+  /** The name for error messages. */
+  readonly file?: string;
+  readonly protocols?: Protocols;
+  /** Keys that replace those of the scenario. */
+  readonly change?: object;
+}
+
+/** Loads the scenario of a `campaign()` test, and its code. A string of several lines is the scenario's text. */
+export async function loadSubject(
+  scenario: string | URL,
+  options: SubjectOptions,
+): Promise<Subject> {
+  const { change, protocols } = options;
+  const changed = (subject: Subject): Subject =>
+    withDocument(subject, { ...subject.document, ...change });
+  if (typeof scenario === 'string' && scenario.includes('\n'))
+    return changed(readSubject(scenario, options.file ?? 'scenario', protocols));
+  const word = typeof scenario === 'string' ? scenario : fileURLToPath(scenario);
+  const [, program, wanted] = CODE_WORD.exec(word) ?? [];
+  if (program !== undefined) return changed(await loadModuleSubject(program, wanted));
+  const path = existsSync(word) ? word : findNamedScenario(word);
+  const text = readTextFile(path);
+  if (hasServices(text))
+    return change === undefined
+      ? loadModuleSubject(path)
+      : loadChangedServices({ ...written(text), ...change }, path);
+  if (protocols === undefined) await loadProtocolFile(path);
+  return changed(readSubject(text, options.file ?? path, protocols));
+}
+
+/** Resolves a name as the command line does. */
+function findNamedScenario(name: string): string {
+  const known = listScenarioFiles();
+  const exact = matchName(name, known);
+  const matches = exact.length > 0 ? exact : matchPartialName(name, known);
+  if (matches.length !== 1) throw new Error(describeMismatch(name, matches, known));
+  return matches[0]!.file;
+}
+
+/** No file has these services, so their protocol is not registered. */
+async function loadChangedServices(services: object, file: string): Promise<Subject> {
+  const { scenario, protocol } = simulationOfFile(JSON.stringify(services), file, false);
+  await servicesReady();
+  return { document: scenario, file, protocols: { ...PROTOCOLS, [protocol.name]: protocol } };
+}
+
+/** `wanted`: the name of a scenario or an export; default: the first scenario. */
+async function loadModuleSubject(file: string, wanted?: string): Promise<Subject> {
+  const own = await loadOwnModule(file);
+  if (wanted !== undefined) {
+    const name = resolveScenarioName(own, wanted);
+    if (name === undefined) throw new Error(describeUnknownScenario(own, file, wanted));
+    return readSubject(own.scenarios.get(name) ?? own.planted.get(name)!, `${file}:${name}`);
+  }
+  const [text] = own.scenarios.values();
+  if (text === undefined)
+    throw new Error(
+      `${file} has a protocol and no scenario: export \`scenarios\`, or name a scenario's file and give \`protocols\``,
+    );
+  return readSubject(text, file);
+}

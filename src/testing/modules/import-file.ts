@@ -1,0 +1,95 @@
+import { existsSync } from 'node:fs';
+import { register } from 'node:module';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+import { withoutDeprecationWarnings } from '../../node-internals/host/deprecations.ts';
+import { AmbientGuard } from '../../sim/guard/guard.ts';
+import { openImportChannel, recordWhileLoading } from '../../search/pool/imported-files.ts';
+import { isProgramFile } from './program-file.ts';
+import { userFrames } from '../user-frames.ts';
+
+/** A module that cannot be used: names the file, what is wrong, and what to do. */
+export class ModuleError extends Error {
+  constructor(file: string, problem: string) {
+    super(`${file}: ${problem}`);
+    this.name = 'ModuleError';
+  }
+}
+
+/** What people import besides `splitbrain` itself. */
+const FACES = ['vitest', 'jest', 'node-test', 'bun', 'services'];
+
+/** What a file exports, by name. */
+export type Exported = Readonly<Record<string, unknown>>;
+
+// The hooks of a thread are registered before its first import.
+const asked = new Set<string>();
+
+/**
+ * Imports a TypeScript or JavaScript file of somebody's own, without a build.
+ * @throws ModuleError
+ */
+export async function importFile(path: string): Promise<Exported> {
+  const file = resolve(path);
+  if (!existsSync(file)) throw new ModuleError(path, 'there is no such file');
+  if (isProgramFile(file))
+    throw new ModuleError(
+      path,
+      `this is a program, and no simulation of one: \`npx splitbrain init ${/^[./]/.test(path) ? path : `./${path}`}\` writes a scenario for it, which run and fuzz take`,
+    );
+  if (asked.size === 0) registerModuleHooks();
+  asked.add(file);
+  AmbientGuard.prepare();
+  try {
+    return (await recordWhileLoading(() => import(pathToFileURL(file).href))) as Exported;
+  } catch (error) {
+    const { name, message } = error as Error;
+    const frames = userFrames(error as Error).slice(0, 5);
+    throw new ModuleError(
+      path,
+      [`it could not be loaded. ${name}: ${message}`, ...frames].join('\n'),
+    );
+  }
+}
+
+/**
+ * Node.js 26 deprecates `register` (DEP0205) in favor of `registerHooks`, which Node.js 20 lacks and which would also intercept
+ * every `require` in the thread.
+ */
+function registerModuleHooks(): void {
+  const loadedUrls = openImportChannel();
+  withoutDeprecationWarnings(() => {
+    register(new URL('./module-hooks.js', import.meta.url), {
+      transferList: [loadedUrls],
+      data: {
+        loadedUrls,
+        entries: {
+          splitbrain: new URL('../../index.js', import.meta.url).href,
+          ...Object.fromEntries(
+            FACES.map((face) => [
+              `splitbrain/${face}`,
+              new URL(`../../${face}.js`, import.meta.url).href,
+            ]),
+          ),
+          'stand-ins': new URL('./runner-stand-ins.js', import.meta.url).href,
+        },
+      },
+    });
+  });
+}
+
+/** Named exports, the default one, and what a CommonJS file exports as a whole. */
+export function valuesOf(exported: Exported): unknown[] {
+  const whole = exported['default'];
+  const inner: readonly unknown[] =
+    typeof whole === 'object' && whole !== null ? Object.values(whole) : [];
+  return [...new Set([...Object.values(exported), ...inner])];
+}
+
+export function has<Key extends string>(
+  value: unknown,
+  key: Key,
+): value is Readonly<Record<Key, unknown>> {
+  return typeof value === 'object' && value !== null && key in value;
+}

@@ -1,0 +1,125 @@
+import { resolve } from 'node:path';
+
+import { stringify } from 'yaml';
+
+import { defineProtocol, type SmallProtocol } from '../../protocols/kit/define-protocol.ts';
+import type { OwnSimulation } from '../../scenario/spec/own-simulation.ts';
+import { addProtocol } from '../../scenario/registry.ts';
+import { simulationOfFile } from '../../scenario/compile/service-file.ts';
+import { servicesReady } from '../../scenario/spec/services.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { collectTests, type DeclaredTest } from '../declared-test.ts';
+import { testSimulation } from '../test-document.ts';
+import { standInForRunners } from './runner-globals.ts';
+import { has, importFile, ModuleError, valuesOf, type Exported } from './import-file.ts';
+import { addOwnModule, ownModule, type OwnModule } from '../../search/pool/loaded-modules.ts';
+
+/**
+ * Imports a TypeScript or JavaScript file, without a build, and adds the protocols that it exports to those that scenarios
+ * can name. A scenario file with services is such a module, too: its services are its protocol. Its export `scenarios` holds scenarios as objects, or as the text of their files.
+ * @throws ModuleError
+ */
+export async function loadOwnModule(path: string): Promise<OwnModule> {
+  const file = resolve(path);
+  const known = ownModule(file);
+  if (known !== undefined) return known;
+  const { exported, tests } = /\.ya?ml$/i.test(file)
+    ? { exported: { default: simulationOfFile(readTextFile(file), path) }, tests: [] }
+    : await importTests(path);
+  const values = valuesOf(exported);
+  const simulations = [
+    ...values.filter((value) => isSimulation(value)),
+    ...tests.map((test) => testSimulation(test, file)),
+  ];
+  const protocols = [
+    ...new Set([
+      ...simulations.map(({ protocol }) => protocol),
+      ...values.filter((value) => isProtocol(value)),
+    ]),
+  ];
+  for (const protocol of protocols)
+    if (!addProtocol(defineProtocol(protocol), file))
+      throw new ModuleError(
+        path,
+        `there is a protocol "${protocol.name}" already: give this one another name`,
+      );
+  const own: OwnModule = {
+    file,
+    protocols: protocols.map(({ name }) => name),
+    scenarios: scenariosIn(path, exported, simulations),
+    planted: plantedIn(simulations),
+    exports: exportedSimulations(exported),
+  };
+  if (own.protocols.length === 0)
+    throw new ModuleError(
+      path,
+      'it has no simTest, and exports neither a simulation nor a protocol. Expected `export default simulation({ name, nodes, ... })`, ' +
+        'or `export default defineProtocol({ name, operations, createServer, createClient })`',
+    );
+  addOwnModule(own);
+  await servicesReady();
+  return own;
+}
+
+async function importTests(
+  path: string,
+): Promise<{ readonly exported: Exported; readonly tests: readonly DeclaredTest[] }> {
+  let exported: Exported = {};
+  const tests = await collectTests(async () => {
+    const end = standInForRunners(resolve(path));
+    try {
+      exported = await importFile(path);
+    } finally {
+      end();
+    }
+  });
+  return { exported, tests };
+}
+
+/** The properties of the default export count too: that is where a CommonJS file has its exports. */
+function exportedSimulations(exported: Exported): ReadonlyMap<string, string> {
+  const entries = [...Object.entries(exported['default'] ?? {}), ...Object.entries(exported)];
+  return new Map(
+    entries.flatMap(([name, value]) =>
+      isSimulation(value) ? [[name, value.scenario.name] as const] : [],
+    ),
+  );
+}
+
+function plantedIn(simulations: readonly OwnSimulation[]): ReadonlyMap<string, string> {
+  return new Map(
+    simulations.flatMap(({ scenario, protocol }) =>
+      protocol.bugs.map(({ id, mutation }) => {
+        const name = `${scenario.name}-${id}`;
+        return [id, stringify({ ...scenario, name, title: mutation, bug: id })] as const;
+      }),
+    ),
+  );
+}
+
+function isProtocol(value: unknown): value is SmallProtocol<unknown, unknown> {
+  return has(value, 'createServer') && has(value, 'createClient') && has(value, 'name');
+}
+
+function isSimulation(value: unknown): value is OwnSimulation {
+  return has(value, 'scenario') && has(value, 'protocol') && isProtocol(value.protocol);
+}
+
+function scenariosIn(
+  path: string,
+  exported: Readonly<Record<string, unknown>>,
+  simulations: readonly OwnSimulation[],
+): ReadonlyMap<string, string> {
+  const whole = exported['default'] as Readonly<Record<string, unknown>> | undefined;
+  const written = exported['scenarios'] ?? whole?.['scenarios'] ?? [];
+  if (!Array.isArray(written))
+    throw new ModuleError(path, '`scenarios` is no list: expected an array of scenarios');
+  const simulated = simulations.map(({ scenario }) => scenario);
+  return new Map(
+    [...(written as readonly unknown[]), ...simulated].map((scenario, index) => {
+      const text = typeof scenario === 'string' ? scenario : stringify(scenario);
+      const name = /^name: *['"]?([^'"\n]*)/m.exec(text)?.[1]?.trim() ?? String(index + 1);
+      return [name, text] as const;
+    }),
+  );
+}

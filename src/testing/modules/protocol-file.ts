@@ -1,0 +1,105 @@
+import { existsSync, statSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+
+import { parseDocument } from 'yaml';
+
+import { hasProtocolFile, hasServices } from '../../scenario/compile/has-services.ts';
+import { fileOfProtocol, markSelfContained } from '../../scenario/registry.ts';
+import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { isInside, realPath } from '../../util/text/paths.ts';
+import type { ScenarioDocument } from '../../search/documents/document.ts';
+import { omit } from '../../search/documents/omit.ts';
+import { ModuleError } from './import-file.ts';
+import { loadOwnModule } from './own-modules.ts';
+
+/**
+ * Sets `protocolFile` for a document that will be stored as `scenarioFile`, so that commands find its code without `--protocol`. `code` is
+ * null for a built-in protocol.
+ */
+export function withProtocolFile<Document extends Partial<ScenarioDocument>>(
+  document: Document,
+  scenarioFile: string,
+  code: string | null = fileOfProtocol(document.protocol ?? ''),
+): Omit<Document, 'protocolFile'> & Pick<ScenarioDocument, 'protocolFile'> {
+  if (code === null) return omit(document, 'protocolFile');
+  return { ...document, protocolFile: storedPath(code, scenarioFile).replaceAll(sep, '/') };
+}
+
+/** Prefers a path from the working directory, which stays valid when the scenario file is copied to another folder of the project. */
+function storedPath(codeFile: string, scenarioFile: string): string {
+  const [cwd, code, file] = [process.cwd(), realPath(codeFile), realPath(scenarioFile)];
+  const fromCwd = relative(cwd, code);
+  const fromFile = relative(dirname(file), code);
+  const shared = ancestors(file).find((directory) => isInside(directory, code));
+  const isElsewhereInProject = !isInside(cwd, file) && shared !== undefined && isProject(shared);
+  if (isInside(cwd, code) && !isElsewhereInProject && findProtocolFile(fromCwd, file) === code)
+    return fromCwd;
+  return fromFile.startsWith(`..${sep}`) ? fromFile : `./${fromFile}`;
+}
+
+function isProject(directory: string): boolean {
+  return ['package.json', '.git'].some((name) => existsSync(join(directory, name)));
+}
+
+/** The directories that contain a file, nearest first. */
+function ancestors(file: string): string[] {
+  const directory = dirname(file);
+  return directory === file ? [] : [directory, ...ancestors(directory)];
+}
+
+/** Looks beside the scenario file, then in each directory above it, then in the working directory. */
+function findProtocolFile(stored: string, scenarioFile: string): string | undefined {
+  const above = ancestors(realPath(scenarioFile));
+  const directories = /^\.\.?[\\/]/.test(stored) ? above.slice(0, 1) : [...above, process.cwd()];
+  return directories.map((directory) => resolve(directory, stored)).find(definesProtocol);
+}
+
+/** A corpus entry can have the name of the services file that it came from. */
+function definesProtocol(file: string): boolean {
+  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
+  return !/\.ya?ml$/i.test(file) || hasServices(readTextFile(file));
+}
+
+/**
+ * Loads the code that a scenario file names under `protocolFile`, unless one of `overrides` (the `--protocol` files) defines its protocol.
+ * @throws ScenarioError
+ */
+export async function loadProtocolFile(
+  scenarioFile: string,
+  overrides: readonly string[] = [],
+): Promise<void> {
+  const text = readTextFile(scenarioFile);
+  if (!hasProtocolFile(text)) return;
+  const document = parseDocument(text);
+  const [protocol, stored] = [document.get('protocol'), document.get('protocolFile')];
+  // The scenario compiler reports malformed values, with their lines.
+  if (typeof protocol !== 'string' || typeof stored !== 'string') return;
+  const loaded = fileOfProtocol(protocol);
+  if (overrides.some((file) => resolve(file) === loaded)) return;
+  const problem = (message: string, fix: string): ScenarioError => {
+    const line = text.split('\n').findIndex(hasProtocolFile) + 1;
+    return new ScenarioError(scenarioFile, [
+      { line, column: 1, path: 'protocolFile', message, fix },
+    ]);
+  };
+  const code = findProtocolFile(stored, scenarioFile);
+  if (code === undefined)
+    throw problem(
+      `cannot find ${stored}`,
+      'run the command in the project that has this file, correct the path, or pass --protocol <file>',
+    );
+  if (loaded === null || realPath(loaded) !== realPath(code)) {
+    const { protocols } = await loadOwnModule(relative(process.cwd(), code)).catch(
+      (error: unknown) => {
+        throw error instanceof ModuleError ? problem(error.message, '') : error;
+      },
+    );
+    if (!protocols.includes(protocol))
+      throw problem(
+        `${stored} does not define "${protocol}"`,
+        `set protocol to one of: ${protocols.join(', ')}`,
+      );
+  }
+  markSelfContained(resolve(scenarioFile));
+}

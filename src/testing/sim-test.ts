@@ -1,0 +1,215 @@
+import { performance } from 'node:perf_hooks';
+
+import { checkKeys, type KeySet } from '../protocols/kit/config/check-keys.ts';
+import { SERVICE_OPTION_KEYS } from '../scenario/compile/check-services.ts';
+import { KeptPackages } from '../scenario/run/kept-packages.ts';
+import { nodeNamesOf } from '../scenario/compile/node-source.ts';
+import { resolveSettings } from '../scenario/spec/run-settings.ts';
+import { nodesOfServices, servicesReady, type ServiceOptions } from '../scenario/spec/services.ts';
+import { EndlessEventError } from '../sim/engine/endless-event.ts';
+import { firstDivergence } from '../sim/engine/divergence.ts';
+import { inHostTurn } from '../sim/engine/promise-jobs.ts';
+import { visible } from '../util/text/visible.ts';
+import { divergenceText } from '../search/campaign/divergence.ts';
+import { isCollected, type DeclaredTest } from './declared-test.ts';
+import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
+import type { SimWorld, SimWorldOptions } from './sim-world.ts';
+import { TestCoverage } from './test-coverage.ts';
+import { attempt, type Attempt } from './test-run.ts';
+import { fileOfFrame } from './user-frames.ts';
+import {
+  DEFAULT_TIMEOUT_MS,
+  declaredAt,
+  errorAt,
+  isCi,
+  printNote,
+  SEED_SHARE,
+  SHRINK_SHARE,
+  seedsFor,
+  shortfallOf,
+  type Environment,
+  type RegisterTest,
+  type SeedOptions,
+} from './runner.ts';
+
+export interface SimTestOptions
+  extends Omit<SimWorldOptions, 'nodes' | 'clients'>, ServiceOptions, SeedOptions {
+  /** Only this seed. */
+  readonly seed?: string | number;
+  /** Real time of the whole test; seeds stop well before it. Default 60 s. */
+  readonly timeoutMs?: number;
+  /** Shrink the first failure: the body runs many times more. Default true. */
+  readonly shrink?: boolean;
+}
+
+const OPTION_KEYS: KeySet<SimTestOptions> = {
+  ...SERVICE_OPTION_KEYS,
+  ...{ network: true, disk: true, capacity: true, ties: true, faults: true },
+  ...{ model: true, promises: true, watched: true },
+  ...{ seed: true, seeds: true, freshSeeds: true, timeoutMs: true, shrink: true },
+};
+const ADVICE = {
+  duration: "pass it to sim.run('5s') in the body",
+  always: 'call sim.always(name, rule) in the body',
+  eventually: 'assert it in the body, after sim.run()',
+  nemesis: 'write its value under `faults`',
+};
+
+/** Checks the options, and returns them as the runs need them. */
+function resolveOptions(
+  options: SimTestOptions,
+): DeclaredTest['options'] & Pick<SimTestOptions, 'timeoutMs' | 'shrink'> {
+  // A definition that is shared with simulation() brings its labels along.
+  checkKeys('simTest()', options, { ...OPTION_KEYS, name: true, title: true }, ADVICE);
+  if (Array.isArray(options.faults))
+    throw new TypeError(
+      'simTest(): faults: expected a profile or { weights }. Plan single faults in the body, with sim.at() or sim.when().',
+    );
+  const { network, disk, ...others } = options;
+  const nodes = nodesOfServices(options);
+  return {
+    ...others,
+    ...nodes,
+    ...resolveSettings('simTest()', { ...others, network, disk }, nodeNamesOf(nodes.nodes)),
+  };
+}
+
+/** What a seed did that failed. */
+export interface FailedSeed {
+  readonly name: string;
+  readonly world: SimWorld;
+  readonly error: Error;
+  /** The same as a run of a scenario, or why it cannot be told as one. */
+  readonly explained: ExplainedSeed | string;
+}
+
+/** How a failing seed is told. */
+export type TellSeed = (failed: FailedSeed) => string;
+
+/**
+ * `simTest(name, { nodes, seeds }, async (sim) => { ... })` for a test runner: one test that runs the body for every seed.
+ * A failing seed is run twice: when the second run differs, the test says so, for nothing else counts then.
+ */
+export function createSimTest(
+  register: RegisterTest,
+  tell: TellSeed,
+  env: Environment,
+): (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>) => void {
+  return function simTest(name, options, body) {
+    const declared = declaredAt(simTest);
+    const declaration = { name, options: resolveOptions(options), body };
+    if (isCollected(declaration)) return;
+    const file = fileOfFrame(declared) ?? name;
+    const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+    const test = async (): Promise<void> => {
+      await servicesReady();
+      const untilMs = performance.now() + timeoutMs * SEED_SHARE;
+      const given =
+        options.seed === undefined ? options : { seeds: [String(options.seed)], freshSeeds: 0 };
+      const seeds = seedsFor(given, env);
+      const reached = new Map<string, boolean>();
+      const packages = new KeptPackages();
+      const printedNotes = new Set<string>();
+      const coverage = new TestCoverage(declaration);
+      let ran = 0;
+      for (; ran < seeds.count; ran += 1) {
+        if (ran > 0 && performance.now() > untilMs) break;
+        const problem = await runSeed(declaration, seeds.at(ran), file, tell, {
+          always: isCi(env),
+          reached,
+          packages,
+          printedNotes,
+          coverage,
+        });
+        if (problem !== null) throw errorAt(problem.text, declared, problem.thrown);
+      }
+      const untested = coverage.describeProblem();
+      if (untested !== null) throw errorAt(visible(untested), declared);
+      const missed = [...reached].filter(([, was]) => !was).map(([goal]) => goal);
+      if (missed.length > 0)
+        throw errorAt(
+          `? VACUOUS  ${name}: never so in any seed: ${missed.join(', ')}. The test was not put to the test: give it more time, more seeds, or other faults.`,
+          declared,
+        );
+      const shortfall = shortfallOf(name, ran, seeds.count, timeoutMs, env);
+      if (shortfall !== null) throw errorAt(shortfall, declared);
+    };
+    register(name, test, timeoutMs);
+  };
+}
+
+interface Problem {
+  readonly text: string;
+  /** What people's code threw; null: the test itself is wrong. */
+  readonly thrown: Error | null;
+}
+
+async function runSeed(
+  test: DeclaredTest & { readonly options: Pick<SimTestOptions, 'timeoutMs' | 'shrink'> },
+  seed: string,
+  file: string,
+  tell: TellSeed,
+  verify: {
+    readonly always: boolean;
+    readonly reached: Map<string, boolean>;
+    readonly packages: KeptPackages;
+    readonly printedNotes: Set<string>;
+    readonly coverage: TestCoverage;
+  },
+): Promise<Problem | null> {
+  const { name, options } = test;
+  const { packages } = verify;
+  let told = await attempt(test, seed, packages.prepare);
+  // Every further run would take as long, and end as this one.
+  if (told.error instanceof EndlessEventError) return { text: told.error.message, thrown: null };
+  const { limit } = told.world;
+  if (limit !== null)
+    return { text: `? INCONCLUSIVE  ${name}, seed ${seed}: ${limit.message}`, thrown: null };
+  let divergence: string | null = null;
+  if (told.error !== null || verify.always || packages.areUnproved) {
+    let again = await attempt(test, seed);
+    divergence = divergenceOf(told, again);
+    if (packages.areUsed) {
+      packages.compared(divergence === null);
+      told = again;
+      if (divergence !== null) again = await attempt(test, seed);
+      divergence = divergenceOf(told, again);
+    }
+  }
+  for (const { message } of verify.coverage.listNotes(told)) {
+    if (!verify.printedNotes.has(message)) printNote(name, message);
+    verify.printedNotes.add(message);
+  }
+  const { world, error } = told;
+  const { result } = world;
+  for (const [goal, was] of world.goals)
+    verify.reached.set(goal, was || (verify.reached.get(goal) ?? false));
+  if (error === null && result === null)
+    return {
+      text: `${name}: the body ended without \`await sim.run(...)\`: nothing was simulated`,
+      thrown: null,
+    };
+  if (divergence !== null)
+    return {
+      text: `! NON-DETERMINISTIC  ${name}: two runs of seed ${seed} differ: ${divergence}`,
+      thrown: null,
+    };
+  if (error === null) {
+    verify.coverage.add(told);
+    return null;
+  }
+  const { timeoutMs = DEFAULT_TIMEOUT_MS, shrink = true } = options;
+  const maxMs = shrink ? timeoutMs * SHRINK_SHARE : 0;
+  // Async code of the body goes on only there while the run is told.
+  const text = await inHostTurn(() =>
+    tell({ name, world, error, explained: explainSeed(test, world, file, maxMs) }),
+  );
+  return { text, thrown: error };
+}
+
+function divergenceOf(one: Attempt, other: Attempt): string | null {
+  const [a, b] = [one.world.result, other.world.result];
+  if (a === null || b === null || a.hash === b.hash) return null;
+  const divergence = firstDivergence(a.trace, b.trace);
+  return divergence === null ? 'in their hashes' : divergenceText(divergence, a.nodes);
+}

@@ -1,0 +1,53 @@
+import { isConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
+import { INFERRED_MODEL, UNCHECKED_HISTORY } from '../scenario/checks/infer-model.ts';
+import { COVERAGE } from '../scenario/checks/property-names.ts';
+import { listNotesForSum } from '../scenario/checks/services/service-notes.ts';
+import type { RunNote } from '../sim/engine/limits.ts';
+import {
+  listCoverageGaps,
+  measureCoverage,
+  mergeCoverage,
+  type CoverageTally,
+} from '../search/campaign/coverage-tally.ts';
+import type { DeclaredTest } from './declared-test.ts';
+import type { Attempt } from './test-run.ts';
+
+/** Decides whether the seeds of a `simTest` that passed have tested anything. */
+export class TestCoverage {
+  readonly #test: DeclaredTest;
+  readonly #tally: CoverageTally = {};
+  #undecided: string | null = null;
+
+  constructor(test: DeclaredTest) {
+    this.#test = test;
+  }
+
+  /** The notes of a run, without those about a model that the body has made unnecessary. */
+  listNotes({ world, result }: Attempt): RunNote[] {
+    const omitted = world.hasReadHistory ? [INFERRED_MODEL, UNCHECKED_HISTORY] : [];
+    return (result === null ? [] : listNotesForSum(result)).filter(
+      ({ kind }) => !omitted.includes(kind),
+    );
+  }
+
+  add({ world, result }: Attempt): void {
+    if (result === null) return;
+    const { options } = this.#test;
+    const checksItself = options.model === undefined && world.hasReadHistory;
+    const properties = result.properties.filter(({ name }) =>
+      // Without services, the body's own expectations say what the run has to achieve.
+      name === COVERAGE ? 'services' in options : isConsistencyLevel(name) && !checksItself,
+    );
+    mergeCoverage(this.#tally, measureCoverage('test', result, properties));
+    const open = properties.find(({ verdict }) => verdict === 'inconclusive');
+    if (open !== undefined)
+      this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${result.seed}: ${[open.sentence, ...open.because].join(' ')}`;
+  }
+
+  /** The message that the test fails with. Null: it has tested something. */
+  describeProblem(): string | null {
+    const [gap] = listCoverageGaps(this.#tally);
+    if (gap === undefined) return this.#undecided;
+    return `? VACUOUS  ${this.#test.name}: no seed put it to the test. Seed ${gap.seed}: ${gap.reason}`;
+  }
+}

@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import { describe, expect, it } from 'vitest';
+
+import {
+  COLUMNS,
+  divideStore,
+  judgeStore,
+  SITUATIONS,
+  type Column,
+} from '../../src/bench/stores/store-matrix.ts';
+import { hasCopies, STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
+import type { ScenarioDocument } from '../../src/search/documents/document.ts';
+
+/** Enough for every weakness that the page tells of, but for those that it found late. */
+const SEEDS = Array.from({ length: 12 }, (_, at) => String(at + 1));
+
+const read = (path: string): string =>
+  readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+
+/** The marks of docs/copies.md by store and column. */
+function pageMatrix(): ReadonlyMap<string, Readonly<Record<Column, string>>> {
+  const [, table = ''] =
+    /<!-- table: matrix -->\n([\s\S]*?)<!-- end -->/.exec(read('docs/copies.md')) ?? [];
+  const rows = table
+    .split('\n')
+    .filter((line) => /[✓✗]/.test(line))
+    .map((line) =>
+      line
+        .split('|')
+        .map((cell) => cell.trim())
+        .slice(1, -1),
+    );
+  return new Map(
+    rows.map(([id, , ...cells]) => [
+      id!.replaceAll('`', ''),
+      Object.fromEntries(COLUMNS.map((column, at) => [column, cells[at]!])) as Record<
+        Column,
+        string
+      >,
+    ]),
+  );
+}
+
+describe('stores against levels', () => {
+  const page = pageMatrix();
+
+  it.each(STORE_ROWS.map((row) => [row.id, row] as const))(
+    '%s keeps what docs/copies.md says that it keeps',
+    (id, row) => {
+      const told = page.get(id);
+      expect(told, `docs/copies.md has no row "${id}": npm run docs:copies`).toBeDefined();
+      for (const [at, name] of SITUATIONS.entries()) {
+        const base = parse(read(`scenarios/replication/${name}.yaml`)) as ScenarioDocument;
+        const broken = judgeStore(base, row, SEEDS);
+        const surprises = COLUMNS.filter(
+          (column) => typeof broken[column] === 'string' && told![column][at] === '✓',
+        );
+        expect(surprises, `${name}, seeds ${JSON.stringify(broken)}`).toEqual([]);
+      }
+    },
+  );
+
+  it('has a weak and a strong store for every level', () => {
+    for (const column of COLUMNS) {
+      const marks = [...page.values()].map((row) => row[column]);
+      expect(marks).toContain('✓✓✓');
+      expect(marks.some((mark) => mark.includes('✗'))).toBe(column !== 'converges');
+    }
+  });
+});
+
+describe('the CAP theorem', () => {
+  it.each(STORE_ROWS.filter(hasCopies).map((row) => [row.title, row] as const))(
+    '%s is not both linearizable and available on both sides of a long partition',
+    (_, row) => {
+      const { isLinearizable, largerSide, smallerSide } = divideStore(row, '1');
+      expect(largerSide + smallerSide).toBeGreaterThan(0);
+      expect(isLinearizable && Math.min(largerSide, smallerSide) > 50).toBe(false);
+    },
+  );
+});

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+
+import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
+import type { Consistency } from '../../../../src/checker/consistency/lattice/consistency.ts';
+import { story } from './story.ts';
+
+it('who is interrupted between two consistencies knows the verdicts of those before', () => {
+  const history = story('c0 write x 1', 'c0 read x null');
+  const only = ['linearizable', 'sequential', 'read-your-writes'] as const;
+  const known: [Consistency, string][] = [];
+  const judge = (): unknown =>
+    checkAll(history, {
+      only,
+      onVerdict: ({ consistency, verdict }) => {
+        known.push([consistency, verdict]);
+        if (known.length === 2) throw new Error('interrupted');
+      },
+    });
+  expect(judge).toThrow('interrupted');
+  expect(known).toEqual([
+    ['linearizable', 'violated'],
+    ['sequential', 'violated'],
+  ]);
+});

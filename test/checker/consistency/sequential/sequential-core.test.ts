@@ -1,0 +1,88 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+
+import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
+import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
+import type { History } from '../../../../src/history/history.ts';
+
+type Step = readonly [client: number, f: string, input: unknown, output?: unknown];
+
+function recorded(steps: readonly Step[]): History {
+  const builder = new HistoryBuilder();
+  for (const [client, f, input, output] of steps) {
+    builder.invoke(client, f, undefined, input);
+    builder.complete(client, 'ok', output);
+  }
+  return builder.build();
+}
+const judged = (steps: readonly Step[], model: string) =>
+  checkAll(recorded(steps), { model, only: ['sequential'] }).verdicts[0]!;
+
+/** Others who go in and out meanwhile, and have no part in it. */
+const noise = (put: string, take: string): Step[] =>
+  Array.from({ length: 20 }, (_, value): Step[] => [
+    [8, put, 100 + value],
+    [9, take, null, 100 + value],
+  ]).flat();
+
+describe('a history that is not sequential is told by few operations', () => {
+  it.each([
+    [
+      'queue',
+      [
+        ...noise('enqueue', 'dequeue'),
+        [0, 'enqueue', 1],
+        [0, 'enqueue', 2],
+        [1, 'dequeue', null, 2],
+        [1, 'dequeue', null, 1],
+      ],
+      4,
+      /^Order broken: c1 took out 2 before 1/,
+    ],
+    [
+      'stack',
+      [...noise('push', 'pop'), [0, 'push', 1], [0, 'push', 2], [0, 'pop', null, 1]],
+      3,
+      /lay on top/,
+    ],
+    [
+      'set',
+      [
+        [0, 'add', 1],
+        [0, 'contains', 1, false],
+        [1, 'add', 2],
+      ],
+      2,
+      /^Lost element/,
+    ],
+  ] as const)('%s', (model, steps, most, said) => {
+    const { verdict, core, because, summary } = judged(steps as readonly Step[], model);
+    expect(verdict).toBe('violated');
+    expect(core.length).toBeGreaterThan(0);
+    expect(core.length).toBeLessThanOrEqual(most);
+    expect(summary).toMatch(said);
+    expect(because.join()).not.toContain('ended before');
+  });
+
+  it('and these alone, with those that put their elements there, are not sequential either', () => {
+    const step = fc.tuple(fc.nat(2), fc.boolean(), fc.nat(5));
+    let violated = 0;
+    fc.assert(
+      fc.property(fc.array(step, { minLength: 4, maxLength: 9 }), (drawn) => {
+        const steps = drawn.map(([client, puts, value], at): Step =>
+          puts ? [client, 'enqueue', at] : [client, 'dequeue', null, value],
+        );
+        const { verdict, core } = judged(steps, 'queue');
+        if (verdict !== 'violated') return;
+        violated += 1;
+        const found = new Set(core.map((index) => steps[index]![3]));
+        const part = steps.filter(
+          ([, f, input], index) => core.includes(index) || (f === 'enqueue' && found.has(input)),
+        );
+        expect(judged(part, 'queue').verdict).toBe('violated');
+      }),
+      { seed: 3, numRuns: 400 },
+    );
+    expect(violated).toBeGreaterThan(50);
+  });
+});

@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import { check } from '../../../../src/checker/check.ts';
+import { op, recorded } from '../../golden/op.ts';
+import { LIVE_OBJECTS, liveHistory } from '../../oracle/live-objects.ts';
+import { drawFrom } from '../../oracle/random-histories.ts';
+
+describe.each(['queue', 'stack'] as const)('the %s monitor', (kind) => {
+  const live = (name: string) => LIVE_OBJECTS.find((each) => each.name === `${kind}s of ${name}`)!;
+
+  it.each([
+    { values: 'different values', crashOneIn: 0, share: 1 },
+    { values: 'different values', crashOneIn: 6, share: 0.9 },
+    { values: 'repeated values', crashOneIn: 0, share: 0.4 },
+  ])('judges most small histories, of $values, one in $crashOneIn unanswered', (sort) => {
+    const count = 300;
+    let judged = 0;
+    for (let seed = 1; seed <= count; seed++) {
+      const want = { operations: 7, clients: 3, wrongOneIn: 6, crashOneIn: sort.crashOneIn };
+      const history = liveHistory(drawFrom(seed + 55_000), live(sort.values), want);
+      const { procedure } = check(history, { model: kind });
+      if (procedure.startsWith(`${kind} monitor`)) judged++;
+    }
+    expect(judged).toBeGreaterThanOrEqual(count * sort.share);
+  });
+
+  it('judges a long history with everything in it, and finds the one wrong answer', () => {
+    const long = { operations: 3_000, clients: 10, crashOneIn: 100 };
+    const object = live('different values');
+    const good = liveHistory(drawFrom(5), object, { ...long, wrongOneIn: 0 });
+    expect(check(good, { model: kind })).toMatchObject({ verdict: 'holds' });
+    const bad = liveHistory(drawFrom(5), object, { ...long, wrongOneIn: 1_000 });
+    const verdict = check(bad, { model: kind });
+    expect(verdict).toMatchObject({ verdict: 'violated', coreIsMinimal: true });
+    expect(verdict.core.length).toBeLessThan(8);
+  });
+});
+
+describe('the queue monitor', () => {
+  it('knows that values may take turns in keeping a queue from being empty', () => {
+    const enqueue = (input: number, from: number, to: number) =>
+      op(input, 'enqueue', from, to, { input });
+    const dequeue = (process: number, output: number | null, from: number, to: number) =>
+      op(process, 'dequeue', from, to, { output });
+    const history = (begin: number) =>
+      recorded([
+        enqueue(1, 0, 1),
+        enqueue(2, 2, 5),
+        dequeue(3, null, 3, 10),
+        dequeue(4, 1, begin, 9),
+        dequeue(5, 2, 11, 12),
+      ]);
+    expect(check(history(6), { model: 'queue' })).toMatchObject({ verdict: 'violated' });
+    expect(check(history(4), { model: 'queue' })).toMatchObject({ verdict: 'holds' });
+  });
+
+  it('leaves to the search, and says so, what it cannot judge', () => {
+    const enqueue = op(1, 'enqueue', 0, 1, { input: 1 });
+    const peek = op(3, 'peek', 5, 6, { output: 1 });
+    const { procedure } = check(recorded([enqueue, peek]), { model: 'queue' });
+    expect(procedure).toMatch(/search for 1 object \(because the queue was peeked into\)/);
+  });
+});

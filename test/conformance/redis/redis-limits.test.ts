@@ -1,0 +1,150 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+
+import { pack, unpack } from '../packed.ts';
+import { RealRedis } from './real-redis.ts';
+import {
+  CHOOSING_POLICIES,
+  EVICTED_KEYS,
+  EVICTED_VALUE,
+  LIMITED_SEQUENCES,
+  REASONS,
+  changesAfter,
+  counted,
+  evictedBySimulated,
+  refusedFor,
+  type Reason,
+} from './redis-limits.ts';
+import { beforeAndAfter } from './redis-refusals.ts';
+import { SHORT_MS, normalised } from './redis-replies.ts';
+
+const MODE = process.env['CONFORMANCE'] ?? '';
+const GOLDEN = new URL('../../golden/redis-7.0.15-limits.json', import.meta.url);
+const SEQUENCES = Array.from({ length: LIMITED_SEQUENCES }, (_, index) => index);
+const DATABASES = ['--databases', String(LIMITED_SEQUENCES)];
+/** What the simulated server takes for Redis as installed. */
+const PRESETS = ['appendonly no', 'save 3600 1 300 100 60 10000', 'maxmemory-policy noeviction'];
+
+const simulated = (): string[][] => [
+  ...REASONS.flatMap((reason) => SEQUENCES.map((index) => [...refusedFor(reason, index)])),
+  ...SEQUENCES.map((index) => [...changesAfter(index)]),
+  ...CHOOSING_POLICIES.map((policy) => [...evictedBySimulated(policy)]),
+  PRESETS,
+];
+
+async function withServer<T>(
+  options: readonly string[],
+  use: (server: RealRedis) => Promise<T>,
+): Promise<T> {
+  const server = new RealRedis(19_040, ...options);
+  server.savesAsInstalled = options.length === 0;
+  try {
+    await server.start();
+    return await use(server);
+  } finally {
+    await server.stop();
+  }
+}
+
+async function limit(server: RealRedis, reason: Reason): Promise<void> {
+  if (reason === 'memory') {
+    await server.send(['CONFIG', 'SET', 'maxmemory', '1']);
+    return;
+  }
+  server.limitFiles(1);
+  await server.send(['BGSAVE']);
+  while (!(await server.persistence()).includes('rdb_last_bgsave_status:err')) await pause(10);
+}
+
+function refusedByReal(reason: Reason): Promise<string[][]> {
+  return withServer([...DATABASES, '--save', '3600 1000000'], async (server) => {
+    for (const index of SEQUENCES) {
+      await server.send(['SELECT', String(index)]);
+      await Promise.all(beforeAndAfter(index)[0].map((words) => server.send(words)));
+    }
+    await limit(server, reason);
+    await pause(2 * SHORT_MS);
+    const all: string[][] = [];
+    for (const index of SEQUENCES) {
+      await server.send(['SELECT', String(index)]);
+      const replies: string[] = [];
+      for (const words of beforeAndAfter(index)[1])
+        replies.push(normalised(words, await server.send(words)));
+      all.push(replies);
+    }
+    return all;
+  });
+}
+
+function changesInReal(): Promise<string[][]> {
+  return withServer(DATABASES, async (server) => {
+    const changes = async (): Promise<number> =>
+      Number(/rdb_changes_since_last_save:(\d+)/.exec(await server.persistence())![1]);
+    const all: string[][] = [];
+    for (const index of SEQUENCES) {
+      await server.send(['SELECT', String(index)]);
+      const from = await changes();
+      const row: string[] = [];
+      for (const words of counted(index)) {
+        await server.send(words);
+        row.push(String((await changes()) - from));
+      }
+      all.push(row);
+    }
+    return all;
+  });
+}
+
+function evictedByReal(policy: string): Promise<string[]> {
+  return withServer(['--maxmemory-policy', policy], async (server) => {
+    const usedBytes = async (): Promise<number> =>
+      Number(/used_memory:(\d+)/.exec(JSON.stringify(await server.send(['INFO', 'memory'])))![1]);
+    for (const { key, ttlS } of EVICTED_KEYS) {
+      const life = ttlS === null ? [] : ['EX', String(ttlS)];
+      await server.send(['SET', key, EVICTED_VALUE, ...life]);
+      await pause(1_500);
+    }
+    for (const { key, readAgain } of EVICTED_KEYS) if (readAgain) await server.send(['GET', key]);
+    const gone: string[] = [];
+    for (let round = 0; round < EVICTED_KEYS.length; round += 1) {
+      const bytes = Math.round((await usedBytes()) - EVICTED_VALUE.length / 2);
+      await server.send(['CONFIG', 'SET', 'maxmemory', String(bytes)]);
+      await server.send(['PING']);
+      await pause(50);
+      for (const { key } of EVICTED_KEYS)
+        if (!gone.includes(key) && (await server.send(['EXISTS', key])) === 0) gone.push(key);
+    }
+    if (policy.startsWith('allkeys')) return gone;
+    await server.send(['CONFIG', 'SET', 'maxmemory', '1']);
+    const last = await server.send(['SET', 'e', 'x']);
+    return [...gone, JSON.stringify(last).includes('OOM') ? 'refused' : 'stored'];
+  });
+}
+
+function presetsOfReal(): Promise<string[]> {
+  return withServer([], async (server) => {
+    const rows: string[] = [];
+    for (const name of ['appendonly', 'save', 'maxmemory-policy'])
+      rows.push(((await server.send(['CONFIG', 'GET', name])) as string[]).join(' '));
+    return rows;
+  });
+}
+
+it('refusals, changes and evictions of the simulated server are those of a real one', () => {
+  expect(simulated()).toEqual(unpack(readFileSync(GOLDEN, 'utf8')));
+});
+
+it.skipIf(MODE === '')(
+  'a real server refuses, counts and evicts as the simulated one does',
+  { timeout: 300_000 },
+  async () => {
+    const real: string[][] = [];
+    for (const reason of REASONS) real.push(...(await refusedByReal(reason)));
+    real.push(...(await changesInReal()));
+    for (const policy of CHOOSING_POLICIES) real.push(await evictedByReal(policy));
+    real.push(await presetsOfReal());
+    if (MODE === 'record') writeFileSync(GOLDEN, pack(real));
+    expect(simulated()).toEqual(real);
+  },
+);

@@ -1,0 +1,70 @@
+import { Buffer } from 'node:buffer';
+import { gzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { HistoryError } from '../../../src/history/history-error.ts';
+import { parseHistory } from '../../../src/history/formats/read-history.ts';
+import { events, expectedOperations, WRITERS } from './written-formats.ts';
+
+const ENCODINGS: readonly ((text: string) => Buffer)[] = [
+  (text) => Buffer.from(text),
+  (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`),
+  (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+  (text) => Buffer.from(text, 'utf16le').swap16(),
+  (text) => gzipSync(Buffer.from(text.replaceAll('\n', '\r'), 'utf16le')),
+];
+
+describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) => {
+  it('is read back operation for operation, in every encoding', () => {
+    fc.assert(
+      fc.property(events, fc.constantFrom(...ENCODINGS), (drawn, encode) => {
+        const { history } = parseHistory(encode(write(drawn)));
+        expect(history.operations()).toMatchObject(expectedOperations(drawn, hasTimes));
+      }),
+      { seed: 18, numRuns: 150 },
+    );
+  });
+
+  it('becomes a history or an error with its place, whatever is done to the text', () => {
+    const change = fc.record({
+      at: fc.double({ min: 0, max: 1, noNaN: true }),
+      cut: fc.nat(3),
+      put: fc.oneof(
+        fc.string({ maxLength: 2 }),
+        fc.constantFrom(
+          '[',
+          '{',
+          '(',
+          '"',
+          '\\',
+          '#',
+          ':',
+          ',',
+          '\n',
+          '\r',
+          '\0',
+          '##',
+          '#_',
+          '```',
+          '\ufeff',
+        ),
+      ),
+    });
+    fc.assert(
+      fc.property(events, fc.array(change, { minLength: 1, maxLength: 3 }), (drawn, changes) => {
+        let text = write(drawn);
+        for (const { at, cut, put } of changes) {
+          const from = Math.floor(at * text.length);
+          text = text.slice(0, from) + put + text.slice(from + cut);
+        }
+        for (const order of ['line', 'time'] as const)
+          try {
+            expect(parseHistory(text, { order }).history.length).toBeGreaterThan(0);
+          } catch (error) {
+            expect(error).toBeInstanceOf(HistoryError);
+          }
+      }),
+      { seed: 18, numRuns: 400 },
+    );
+  });
+});

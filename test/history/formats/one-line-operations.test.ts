@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+
+import { check } from '../../../src/checker/check.ts';
+import type { Operation } from '../../../src/history/history.ts';
+import { parseHistory } from '../../../src/history/formats/read-history.ts';
+
+const operationsOf = (text: string): Operation[] => parseHistory(text).history.operations();
+
+describe('an operation on one line', () => {
+  const write = '{"client":1,"op":"write","key":"x","value":1,"start":100,"end":250}';
+
+  it('that read null saw that nothing was there', () => {
+    const read = '{"client":2,"op":"read","key":"x","value":null,"start":500,"end":600}';
+    const verdict = check(parseHistory(`${write}\n${read}`).history);
+    expect(verdict.verdict).toBe('violated');
+    expect(verdict.explanation).toContain('c2  read x     line 2: 500 - 600  ok -> null');
+  });
+
+  it('keeps numbers apart that a double does not', () => {
+    const [a, b] = ['9007199254740992', '9007199254740993'].map((value) =>
+      write.replace('"value":1', `"value":${value}`).replace('250', '25.12345678901234567'),
+    );
+    const [first, second] = operationsOf(`${a!.replace('100', '10')}\n${b!.replace('100', '20')}`);
+    expect(first!.input).not.toEqual(second!.input);
+  });
+
+  it('is refused in the words of the file when its times are wrong', () => {
+    expect(() => operationsOf(write.replace('250', '50'))).toThrow(
+      'operation 0 ends before it begins: "start" is 100, "end" is 50',
+    );
+    expect(() => operationsOf(write.replace('250', '"soon"'))).toThrow(
+      'operation 0 does not say when it was: "start" is 100, "end" is "soon"',
+    );
+  });
+});
+
+describe('a table of operations', () => {
+  const rows = [
+    ['Client', 'Op', 'Key', 'Value', 'Start', 'End'],
+    ['1', 'write', 'x', '"a, ""b"";"', '100', '250'],
+    ['2', 'read', 'x', '', '10', '20'],
+    ['2', 'read', 'x', '"a, ""b"";"', '300', '400'],
+    ['3', 'write', 'y', '7', '500', ''],
+  ];
+  const told = operationsOf(
+    [
+      '{"client":2,"op":"read","key":"x","value":null,"start":10,"end":20}',
+      '{"client":1,"op":"write","key":"x","value":"a, \\"b\\";","start":100,"end":250}',
+      '{"client":2,"op":"read","key":"x","value":"a, \\"b\\";","start":300,"end":400}',
+      '{"client":3,"op":"write","key":"y","value":7,"start":500}',
+    ].join('\n'),
+  );
+  const plain = (operations: readonly Operation[]): unknown =>
+    operations.map((operation) => ({ ...operation, line: 0, completeLine: 0 }));
+
+  it.each([
+    ['commas', ',', '\n', ''],
+    ['semicolons, as a spreadsheet saves it', ';', '\r\n', '\ufeff'],
+    ['tabs', '\t', '\r\n', '\ufeff'],
+    ['a line that names the separator', ';', '\r\n', 'sep=;\r\n'],
+  ])('is read with %s', (_, separator, end, before) => {
+    const text = before + rows.map((cells) => cells.join(separator)).join(end) + end;
+    expect(plain(operationsOf(text))).toEqual(plain(told));
+  });
+
+  it('is read as `export` writes it, and refused with its line', () => {
+    const exported =
+      'operation,process,f,key,input,status,output,error,invoke_us,complete_us\r\n' +
+      '0,0,write,"""x""",1,ok,null,,600000,642270\r\n1,1,read,"""x""",,ok,1,,662270,674643\r\n';
+    expect(operationsOf(exported)).toMatchObject([
+      { process: 0, f: 'write', key: 'x', input: 1, status: 'ok', line: 2 },
+      { process: 1, f: 'read', key: 'x', output: 1, status: 'ok', line: 3 },
+    ]);
+    expect(() => operationsOf(exported.replace('674643', '1'))).toThrow(
+      /^line 3.*"invoke_us" is 662270/,
+    );
+    expect(() => operationsOf('a,b,c\n1,2,3\n')).toThrow(
+      /first line names its columns: client, op/,
+    );
+  });
+});

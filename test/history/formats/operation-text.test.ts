@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+
+import {
+  operationTable,
+  outcomeText,
+  requestText,
+} from '../../../src/history/formats/operation-text.ts';
+
+describe('an operation reads', () => {
+  it.each([
+    [{ f: 'write', key: 'x', input: 2 }, 'write x 2'],
+    [{ f: 'write', key: 'x', input: null }, 'write x null'],
+    [{ f: 'read', key: 'x', input: null }, 'read x'],
+    [{ f: 'cas', key: 'x', input: [1, 2] }, 'cas x 1 -> 2'],
+    [{ f: 'dequeue', key: undefined, input: undefined }, 'dequeue'],
+    [{ f: 'write', key: 'a\nb', input: 1 }, 'write a\\nb 1'],
+  ])('%o as what was asked', (request, text) => {
+    expect(requestText(request)).toBe(text);
+  });
+
+  it.each([
+    [{ f: 'read', status: 'ok', output: null }, 'ok -> null'],
+    [{ f: 'dequeue', status: 'ok', output: 7 }, 'ok -> 7'],
+    [{ f: 'write', status: 'ok', input: 2, output: 2 }, 'ok'],
+    [{ f: 'increment', status: 'ok', output: 3 }, 'ok -> 3'],
+    [{ f: 'cas', status: 'fail', error: 'compare' }, 'refused: compare failed'],
+    [{ f: 'cas', status: 'fail', error: 'no leader' }, 'failed (no leader)'],
+    [{ f: 'write', status: 'info' }, 'no answer: may or may not have happened'],
+  ] as const)('%o as what was learned', (answered, text) => {
+    expect(outcomeText(answered)).toBe(text);
+  });
+
+  it('in a table with the beginning of long values, and how many they were', () => {
+    const output = Array.from({ length: 1_000 }, (_, index) => index);
+    const [line] = operationTable(
+      [{ index: 4, f: 'read', key: 's', status: 'ok', output }],
+      () => 'c1',
+      () => '1 s - 2 s',
+    );
+    expect(line).toMatch(
+      /^ {4}#4 {2}c1 {2}read s {2}1 s - 2 s {2}ok -> \[0,1,2,.*\.\.\. \(1000\)$/,
+    );
+    expect(line!.length).toBeLessThan(100);
+  });
+});

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+
+import type { Membership } from '../../../../src/protocols/consensus/raft/membership.ts';
+import {
+  nextTowards,
+  parseMembershipSteps,
+} from '../../../../src/protocols/consensus/raft/membership-steps.ts';
+import { runText, violatedOf } from '../../run-text.ts';
+
+type Voting = Omit<Membership, 'outgoing'>;
+
+const NAMES = ['n0', 'n1', 'n2', 'n3'];
+const idOf = (name: string) => NAMES.indexOf(name);
+
+/** The memberships that a leader goes through until nothing is left to do. */
+function way(steps: unknown, before: Voting, atOnce = false) {
+  const seen: Voting[] = [];
+  let now: Membership = { outgoing: null, ...before };
+  for (;;) {
+    const next = nextTowards(parseMembershipSteps(steps), now, idOf, atOnce);
+    if (next === null) return seen;
+    seen.push(next);
+    now = { outgoing: null, ...next };
+  }
+}
+
+describe('a listed change of the membership', () => {
+  it('removes the server that it names', () => {
+    expect(way([{ at: '1s', remove: 'n0' }], { voters: [0, 1, 2], learners: [] })).toEqual([
+      { voters: [1, 2], learners: [] },
+    ]);
+  });
+
+  it('takes a server in as a learner first', () => {
+    expect(way([{ at: '1s', add: 'n3' }], { voters: [0, 1, 2], learners: [] })).toEqual([
+      { voters: [0, 1, 2], learners: [3] },
+      { voters: [0, 1, 2, 3], learners: [] },
+    ]);
+  });
+
+  it('changes one voter at a time, or all together', () => {
+    const steps = [{ at: '1s', remove: ['n0', 'n1'] }];
+    const before = { voters: [0, 1, 2, 3], learners: [] };
+    expect(way(steps, before)).toHaveLength(2);
+    expect(way(steps, before, true)).toEqual([{ voters: [2, 3], learners: [] }]);
+  });
+
+  it('of two steps about one server the later counts', () => {
+    const steps = [
+      { at: '5s', add: 'n0' },
+      { at: '1s', remove: 'n0' },
+    ];
+    expect(way(steps, { voters: [0, 1, 2], learners: [] })).toEqual([]);
+  });
+
+  /** Two of four servers die at 2 s: whoever is left serves on only if the dead are no members any more. */
+  const run = (config: string, seed: string) =>
+    runText(
+      `protocol: raft
+topology: { servers: [n0, n1, n2, n3], clients: 1 }
+config: { ${config} }
+duration: 8s
+script: [{ id: w, client: c1, do: write, key: x, value: 1, at: 3s }]
+faults: [{ id: dead, kind: kill, target: [n2, n3], at: 2s }]
+require: { outcomes: { w: ok } }
+`,
+      seed,
+    );
+
+  it.each(['1', '2', '3', '4', '5'])('happens whoever leads (seed %s)', (seed) => {
+    expect(violatedOf(run('reconfigure: [{ at: 1s, remove: [n2, n3] }]', seed))).toEqual([]);
+    expect(violatedOf(run('preVote: false', seed))).toEqual(['as-told']);
+  });
+
+  it.each([
+    ['reconfigure: 2s', /no list of steps/],
+    ['reconfigure: [{ at: 2s }]', /neither adds nor removes/],
+    ['reconfigure: [{ remove: n1 }]', /reconfigure\[0\]\.at/],
+    ['reconfigure: [{ at: 2s, remove: n9 }]', /names "n9", and no server is called so/],
+    ['reconfigure: [{ at: 2s, drop: n1 }]', /has no key "drop"/],
+    ['reconfigure: [{ at: 2s, add: n1, remove: n1 }]', /both adds and removes n1/],
+    ['reconfigure: [{ at: 2s, remove: n1 }], reconfigureEvery: 1s', /each undoes/],
+  ])('%s is refused with the reason', (config, reason) => {
+    expect(() => run(config, '1')).toThrow(reason);
+  });
+});

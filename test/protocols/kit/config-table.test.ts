@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+
+import {
+  choice,
+  count,
+  duration,
+  flag,
+  orWord,
+  period,
+  workedOut,
+} from '../../../src/protocols/kit/config/config-rows.ts';
+import { readConfig, type ConfigRow } from '../../../src/protocols/kit/config/config-table.ts';
+import { complaintOf } from '../complaint.ts';
+import { shippedProtocols } from '../shipped.ts';
+
+const TABLE = {
+  servers: count(
+    workedOut('all', ({ servers }) => servers),
+    'How many take part.',
+    [1],
+  ),
+  extend: choice(['none', 'auto'], 'Whether a lease is extended.'),
+  threshold: duration('500ms', 'When it is extended.', { needs: 'extend: auto' }),
+  every: period('1s', 'How often somebody checks.', { most: '1m' }),
+  ask: orWord('never', null, period('2s', 'When somebody asks.')),
+  loud: flag(false, 'Whether that is told.'),
+};
+const read = (input: Readonly<Record<string, unknown>>) => readConfig('toy', TABLE, input, 3);
+
+describe('a table of config keys', () => {
+  it('fills in what a file leaves out, under names that tell the unit', () => {
+    expect(read({})).toEqual({
+      servers: 3,
+      extend: 'none',
+      thresholdUs: 500_000,
+      everyUs: 1_000_000,
+      askUs: null,
+      loud: false,
+    });
+    expect(read({ servers: 2, extend: 'auto', threshold: '1s', ask: '3s' })).toMatchObject({
+      servers: 2,
+      thresholdUs: 1_000_000,
+      askUs: 3_000_000,
+    });
+  });
+
+  it.each([
+    [{ servres: 2 }, 'servres: toy has no config key "servres"; did you mean "servers"?'],
+    [{ loud: null }, 'loud: loud has no value; write one, or leave the key out'],
+    [{ loud: 'yes' }, 'loud: loud is "yes", not a switch; write true or false'],
+    [
+      { servers: 0 },
+      'servers: servers is 0, not a whole number of at least 1; write a whole number, for example 3',
+    ],
+    [
+      { threshold: '1s' },
+      'threshold: threshold has no effect without extend: auto; write extend: auto, or leave threshold out',
+    ],
+    [
+      { every: '1us' },
+      'every: every is "1us", less than the 1ms that it must be; write 1s, or at least 1ms',
+    ],
+    [{ every: '2m' }, 'every: every is "2m", more than the 1m that it may be; write at most 1m'],
+  ])('refuses %j with the key, the reason and what to do', (input, complaint) => {
+    expect(complaintOf(() => read(input))).toBe(complaint);
+  });
+});
+
+describe.each(shippedProtocols())('the config keys of $name', ({ configTable = {} }) => {
+  const rows: readonly (readonly [string, ConfigRow])[] = Object.entries(configTable);
+
+  it('mean the same when a default is written out', () => {
+    const above = { config: { learners: 0 }, servers: 5 };
+    for (const [key, row] of rows)
+      if ('default' in row.schema)
+        expect(row.read(key, row.schema['default'], above), key).toEqual(
+          row.read(key, undefined, above),
+        );
+  });
+
+  it('are told in one sentence each, and need only what there is', () => {
+    expect(rows.length).toBeGreaterThan(0);
+    for (const [key, { sentence, needs }] of rows) {
+      expect(sentence, key).toMatch(/^[A-Z].{15,}\.$/);
+      const [other, word] = needs?.split(': ') ?? [];
+      if (other !== undefined) expect(configTable, key).toHaveProperty(other);
+      if (word !== undefined) expect(configTable[other!]!.type, key).toContain(word);
+    }
+  });
+});

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+
+import { runText } from '../../run-text.ts';
+
+it.each(['redlock', 'zookeeper', 'etcd'])(
+  'with judgeBelief: false, %s says that nobody looked at belief, and not that it holds',
+  (protocol) => {
+    const { properties } = runText(`protocol: ${protocol}
+topology: { servers: 4, clients: 1 }
+config: { judgeBelief: false }
+duration: 1s
+workload: { mix: { increment: 1 } }`);
+    const unasked = properties.filter(({ notJudged }) => notJudged === 'judgeBelief is false');
+    expect(new Set(unasked.map(({ name }) => name))).toEqual(
+      new Set(['belief-within-grant', 'mutual-exclusion-belief']),
+    );
+  },
+);

@@ -1,0 +1,100 @@
+import { describe, expect, it } from 'vitest';
+
+import { causeOf, cone, FUTURE, PAST, whyChain } from '../../../src/report/page/model/causality.ts';
+import { guessRelatedFault, faultOfLoss } from '../../../src/report/page/model/related-faults.ts';
+import * as Kind from '../../../src/sim/engine/event-kind.ts';
+import { causalPastOf } from './causal-past.ts';
+import { collected, collectedOf } from './collected-run.ts';
+
+const { open, result } = collected('raft/showcase');
+const { model } = open;
+
+describe('causes', () => {
+  it('of a delivery are the send of the same message, between the same nodes, earlier', () => {
+    const { kind, cause, node, peer, payload, timeUs } = model.data.rows;
+    let deliveries = 0;
+    for (let row = 0; row < model.count; row += 1) {
+      if (kind[row] !== Kind.DELIVER) continue;
+      deliveries += 1;
+      const send = cause[row]!;
+      expect(kind[send]).toBe(Kind.SEND);
+      expect([node[send], peer[send], payload[send]]).toEqual([peer[row], node[row], payload[row]]);
+      expect(timeUs[send]!).toBeLessThanOrEqual(timeUs[row]!);
+    }
+    expect(deliveries).toBe(result.messages.delivered);
+  });
+
+  it('are known for every loss', () => {
+    const { kind, cause } = model.data.rows;
+    const drops = [...kind.keys()].filter((row) => kind[row] === Kind.DROP);
+    expect(drops.length).toBe(result.messages.lost);
+    for (const row of drops) expect(kind[cause[row]!]).toBe(Kind.SEND);
+  });
+
+  it('form the cone that the definition gives, both ways', () => {
+    for (const row of [10, 500, 900, model.count - 1]) {
+      const grades = cone(model, row);
+      const past = causalPastOf(model, row);
+      for (let at = 0; at < model.count; at += 1)
+        expect(grades[at] === PAST, `row ${at} before ${row}`).toBe(past.has(at));
+    }
+    const row = 500;
+    const grades = cone(model, row);
+    for (let at = row + 1; at < row + 300; at += 1)
+      expect(grades[at] === FUTURE, `row ${at} after ${row}`).toBe(
+        causalPastOf(model, at).has(row),
+      );
+  });
+
+  it('lead back from the stale answer to the request, step by step', () => {
+    const chain = whyChain(model, model.data.head.violationRow, 50);
+    expect(chain.length).toBeGreaterThan(3);
+    for (const [index, row] of chain.entries())
+      expect(row).toBe(causeOf(model, chain[index - 1] ?? model.data.head.violationRow));
+  });
+});
+
+describe('the guess at a related fault', () => {
+  it('is the isolation of the leader that answered the stale read', () => {
+    expect(guessRelatedFault(model, model.data.head.violationRow)?.id).toBe('cut');
+  });
+
+  it('is the crash from which a server starts again, whatever began since', () => {
+    const faulty = collected('raft/default-faults', '7').open.model;
+    const { faults } = faulty.data.head;
+    const { kind } = faulty.data.rows;
+    const ends = faults.filter(({ endRow }) => endRow >= 0 && kind[endRow + 1] === Kind.START);
+    expect(ends.length).toBeGreaterThan(2);
+    for (const fault of ends)
+      expect(guessRelatedFault(faulty, fault.endRow + 1)?.id).toBe(fault.id);
+  });
+
+  it('is the crash that took the server down, where another kept it down', () => {
+    const { model: twice } = collectedOf(`
+name: down-twice
+title: A server that is killed while it is down
+claim: It comes back when the second kill ends.
+protocol: raft
+topology: { servers: 3 }
+faults:
+  - { id: first, at: 1s, for: 500ms, kind: kill, target: n1 }
+  - { id: second, at: 1200ms, for: 1s, kind: kill, target: n1 }
+duration: 3s
+`).open;
+    const second = twice.data.head.faults.find(({ id }) => id === 'second')!;
+    expect(second.effect).toBe(0);
+    expect(twice.data.rows.kind[second.endRow + 1]).toBe(Kind.START);
+    expect(guessRelatedFault(twice, second.endRow + 1)?.id).toBe('first');
+  });
+
+  it('is nothing before any fault began', () => {
+    expect(guessRelatedFault(model, 5)).toBeNull();
+  });
+
+  it('is named for a message that it cut', () => {
+    const { kind, a } = model.data.rows;
+    const partition = Kind.DROP_REASONS.indexOf('partition');
+    const lost = [...kind.keys()].find((row) => kind[row] === Kind.DROP && a[row] === partition)!;
+    expect(faultOfLoss(model, lost)?.id).toBe('cut');
+  });
+});

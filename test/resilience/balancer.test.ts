@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+
+import { Balancer, type BalancerOptions } from '../../src/resilience/balancer.ts';
+import { EJECTION_PRESETS } from '../../src/resilience/outlier-ejection.ts';
+import { RandomStream } from '../../src/sim/engine/random.ts';
+
+const MINUTE_US = 60_000_000;
+
+function balancer(servers: number, options: Partial<BalancerOptions>) {
+  const clock = { nowUs: 0 };
+  const one = new Balancer(
+    servers,
+    { policy: 'round-robin', ejection: null, ...options },
+    new RandomStream('1', 'balancer'),
+    () => clock.nowUs,
+  );
+  /** How many of so many requests each server gets; `ill` ones fail. */
+  const spread = (requests: number, ill: readonly number[] = []): number[] => {
+    const got = new Array<number>(servers).fill(0);
+    for (let count = 0; count < requests; count += 1) {
+      const server = one.begin();
+      got[server]! += 1;
+      one.end(server, !ill.includes(server));
+    }
+    return got;
+  };
+  return { one, clock, spread };
+}
+
+describe('a balancer', () => {
+  it('goes round', () => {
+    expect(balancer(3, {}).spread(9)).toEqual([3, 3, 3]);
+  });
+
+  it('gives the next request to the least busy of all, or of two', () => {
+    const { one } = balancer(4, { policy: 'least-requests' });
+    expect([one.begin(), one.begin(), one.begin(), one.begin()]).toEqual([0, 1, 2, 3]);
+    // Balls into bins: the fullest of n has about log log n with two choices, log n / log log n without.
+    const fullest = (policy: 'random' | 'two-choices'): number => {
+      const { one: many } = balancer(10_000, { policy });
+      for (let ball = 0; ball < 10_000; ball += 1) many.begin();
+      return Math.max(...many.active);
+    };
+    expect(fullest('two-choices')).toBe(3);
+    expect(fullest('random')).toBeGreaterThanOrEqual(6);
+  });
+
+  it('takes out a server that fails, for longer each time', () => {
+    const { clock, spread } = balancer(10, { ejection: EJECTION_PRESETS.envoy });
+    expect(spread(1_000, [4])[4]).toBe(5);
+    clock.nowUs += MINUTE_US / 2;
+    expect(spread(1_000, [4])[4]).toBe(5);
+    clock.nowUs += MINUTE_US / 2;
+    expect(spread(1_000, [4])[4]).toBe(0);
+  });
+
+  it('takes out no more than it may when all are ill, and then everybody works', () => {
+    const ill = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+    const capped = balancer(10, { ejection: EJECTION_PRESETS.envoy });
+    expect(capped.spread(1_000, ill).filter((got) => got > 100)).toHaveLength(9);
+    const free = balancer(10, { ejection: EJECTION_PRESETS.nginx });
+    expect(free.spread(1_000, ill).every((got) => got > 90)).toBe(true);
+  });
+});

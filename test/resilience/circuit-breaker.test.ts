@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+
+import { BREAKER_PRESETS, type BreakerPreset } from '../../src/resilience/breaker-presets.ts';
+import {
+  CircuitBreaker,
+  type CircuitBreakerOptions,
+} from '../../src/resilience/circuit-breaker.ts';
+
+const SECOND_US = 1_000_000;
+
+/** A breaker on a clock that the test moves. */
+function breaker(options: CircuitBreakerOptions) {
+  const clock = { nowUs: 0 };
+  const one = new CircuitBreaker(options, () => clock.nowUs);
+  const call = (went: 'well' | 'wrong' | 'ignored', tookUs = 0): boolean => {
+    const permit = one.begin();
+    if (permit === null) return false;
+    clock.nowUs += tookUs;
+    one.end(permit, went);
+    return true;
+  };
+  return { one, clock, call };
+}
+
+describe('a circuit breaker', () => {
+  it.each<[BreakerPreset, number]>([
+    ['resilience4j', 100],
+    ['hystrix', 20],
+    ['sentinel', 5],
+    ['opossum', 1],
+  ])('of %s opens at failure number %i when all fail', (preset, opensAt) => {
+    const { one, call } = breaker(BREAKER_PRESETS[preset]);
+    let calls = 0;
+    while (one.state === 'closed' && call('wrong')) calls += 1;
+    expect(calls).toBe(opensAt);
+    expect(call('well')).toBe(false);
+  });
+
+  it('opens at half the calls, or only above, as its library does', () => {
+    const half = (preset: BreakerPreset): string => {
+      const { one, call } = breaker(BREAKER_PRESETS[preset]);
+      for (let pair = 0; pair < 50; pair += 1) {
+        call('well');
+        call('wrong');
+      }
+      return one.state;
+    };
+    expect([half('hystrix'), half('sentinel')]).toEqual(['open', 'closed']);
+  });
+
+  it('lets so many probes through after its time, and closes when they go well', () => {
+    const { one, clock, call } = breaker(BREAKER_PRESETS.resilience4j);
+    while (call('wrong'));
+    clock.nowUs += 60 * SECOND_US;
+    const probes = Array.from({ length: 11 }, () => one.begin());
+    expect(probes.filter((probe) => probe === null)).toHaveLength(1);
+    for (const probe of probes) if (probe !== null) one.end(probe, 'well');
+    expect(one.state).toBe('closed');
+  });
+
+  it('opens again when a probe fails', () => {
+    const { one, clock, call } = breaker(BREAKER_PRESETS.hystrix);
+    while (call('wrong'));
+    clock.nowUs += 5 * SECOND_US;
+    expect([call('wrong'), one.state, call('well')]).toEqual([true, 'open', false]);
+  });
+
+  it('gives the place of a probe that says nothing to another', () => {
+    const { one, clock, call } = breaker(BREAKER_PRESETS.hystrix);
+    while (call('wrong'));
+    clock.nowUs += 5 * SECOND_US;
+    expect([call('ignored'), call('well'), one.state]).toEqual([true, true, 'closed']);
+  });
+
+  it('hears nothing of calls from before it changed', () => {
+    const { one, clock, call } = breaker(BREAKER_PRESETS.hystrix);
+    const early = one.begin()!;
+    while (call('wrong'));
+    clock.nowUs += 5 * SECOND_US;
+    one.begin();
+    one.end(early, 'well');
+    expect(one.state).toBe('half-open');
+  });
+
+  it('opens for calls that are slow, though they go well', () => {
+    const { one, call } = breaker({ ...BREAKER_PRESETS.resilience4j, slowUs: SECOND_US });
+    while (call('well', 2 * SECOND_US));
+    expect(one.state).toBe('open');
+  });
+
+  it('forgets failures with their time', () => {
+    const { one, clock, call } = breaker(BREAKER_PRESETS.hystrix);
+    for (let count = 0; count < 19; count += 1) call('wrong');
+    clock.nowUs += 10 * SECOND_US;
+    for (let count = 0; count < 19; count += 1) call('wrong');
+    expect(one.state).toBe('closed');
+  });
+});

@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+
+import { Spans } from '../../../src/protocols/transactions/common/spans.ts';
+import { runText as textOf } from '../../../src/report/text/run-text.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
+import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
+import { runText } from '../../protocols/run-text.ts';
+import { property } from '../run-toy.ts';
+
+/** The coordinator forgets a transaction that two databases have promised to end as it says. */
+const ORPHAN = `protocol: commit
+topology: { servers: [tm, pg1, pg2], clients: 2 }
+config: { recoveryPeriod: 0s, termination: wait }
+network: { latency: [1ms, 2ms] }
+duration: 8s
+liveness: none
+script: [{ id: t, at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 30 } }]
+faults: [{ id: dies, when: { mark: prepared, node: pg1 }, kind: kill, target: tm, for: 1s }]`;
+
+describe('what has not ended when the run ends', () => {
+  it('counts in its figures up to then: a branch in doubt for ever breaks the bound on doubt', () => {
+    const result = runText(
+      `${ORPHAN}\nrequire: { outcomes: { t: info }, figures: { in-doubt-max: { atMost: 1s } } }`,
+    );
+    expect(outcomeOf(result.properties)).toBe('failed');
+    expect(property(result, 'as-told').sentence).toMatch(
+      /^in-doubt-max should be at most 1\.000 s, and was 7\.\d+ s\.$/,
+    );
+  });
+
+  const measured = (lines: string, name: string): number =>
+    runText(lines).figures.find((figure) => figure.name === name)!.value / 1_000_000;
+
+  it('counts as the life of an orphan: a lock whose holder died lies there still', () => {
+    const lines = `protocol: redlock
+topology: { servers: 4, clients: 1 }
+config: { ttl: 30s }
+duration: 8s
+liveness: none
+script: [{ at: 1s, client: c1, do: increment, key: x }]
+faults: [{ id: dies, when: { mark: acquired, node: c1 }, kind: kill, target: c1 }]`;
+    expect(measured(lines, 'orphan-life-max')).toBeCloseTo(7, 0);
+    expect(measured(lines.replace(/\nfaults.*/, ''), 'orphan-life-max')).toBe(0);
+  });
+
+  it('counts as the time of a dead waiter in its queue', () => {
+    const lines = `protocol: redlock
+topology: { servers: 2, clients: 2 }
+config: { allowEven: true, fair: true, fairWait: 30s, ttl: 30s, hold: 20s, retryCount: -1 }
+duration: 8s
+liveness: none
+script:
+  - { at: 1s, client: c1, do: increment, key: x }
+  - { at: 2s, client: c2, do: increment, key: x }
+faults: [{ id: dies, at: 3s, kind: kill, target: c2 }]`;
+    expect(measured(lines, 'dead-waiter-max')).toBeCloseTo(5, 1);
+    expect(measured(lines.replace(/\nfaults.*/, ''), 'dead-waiter-max')).toBe(0);
+  });
+
+  it('counts as a handover: a client that lives waits for a lock that has no holder', () => {
+    const lines = `protocol: etcd
+topology: { servers: 4, clients: 2 }
+config: { hold: 1s, requestTimeout: 30s }
+duration: 8s
+liveness: none
+script:
+  - { at: 2s, client: c1, do: increment, key: x }
+  - { at: 2500ms, client: c2, do: increment, key: x }
+faults:
+  - { id: cut, at: 2800ms, kind: isolate, target: c2 }`;
+    expect(measured(lines, 'handover-max')).toBeCloseTo(5, 0);
+    expect(measured(lines.replace(/\nfaults[^]*/, ''), 'handover-max')).toBeLessThan(0.5);
+  });
+
+  it('is not judged by a property about the time after the heal, when there is none', () => {
+    const result = runText(`${ORPHAN}\nrequire: { outcomes: { t: info } }`);
+    expect(property(result, 'termination').notJudged).toMatch(/liveness is none$/);
+    expect(textOf(result, PLAIN, true).join('\n')).toMatch(/ termination +not judged {2}it speaks/);
+    const declared = runText(
+      `${ORPHAN}\nrequire: { outcomes: { t: info } }\nproperties: { termination: holds }`,
+    );
+    expect(property(declared, 'termination').verdict).toBe('vacuous');
+  });
+});
+
+it('spans: those still open count, unless a crash took them away', () => {
+  const spans = new Spans();
+  spans.begin('a', 10);
+  spans.end('a', 20);
+  spans.begin('b', 20);
+  spans.begin('c', 30);
+  expect(spans.measure(50)).toEqual({ count: 3, maxUs: 30, meanUs: 20 });
+  expect(spans.measure(50, (name) => name !== 'b')).toEqual({ count: 2, maxUs: 20, meanUs: 15 });
+  spans.forget((name) => name === 'c');
+  expect(spans.measure(50)).toEqual({ count: 2, maxUs: 30, meanUs: 20 });
+});

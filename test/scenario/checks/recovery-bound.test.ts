@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+
+function compile(lines: string): Scenario {
+  const text = `name: t\ntitle: t\ntopology: { servers: 4, clients: 2 }\nduration: 5s\n${lines}`;
+  return compileScenario(text, 't.yaml', PROTOCOLS);
+}
+
+describe('the default bound after the heal', () => {
+  it('follows from leases, hold times and time-outs', () => {
+    const boundUs = (config: string): number =>
+      compile(`protocol: redlock\nconfig: { ${config} }`).livenessUs!;
+    const least = boundUs('');
+    expect(least).toBeGreaterThan(10_000_000);
+    expect(boundUs('ttl: 60s')).toBe(least + 50_000_000);
+    expect(boundUs('holds: { c1: 30s }')).toBeGreaterThanOrEqual(least + 29_000_000);
+  });
+
+  it('lets all clients, one after the other, have a lock that each keeps for a while', () => {
+    const scenario = compile(`protocol: redlock
+config: { lockAtLeast: 8s }
+workload: { mix: { increment: 2, read: 1 }, keys: 2 }`);
+    for (const seed of ['1', '2', '3']) {
+      const { properties } = runScenario(scenario, { seed });
+      expect(properties.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    }
+  });
+
+  it('says what it follows from', () => {
+    expect(compile('protocol: etcd').recovery?.basis).toContain('ttl 10s');
+  });
+
+  it('is at least five seconds', () => {
+    expect(compile('protocol: raft').livenessUs).toBe(5_000_000);
+    expect(compile('protocol: raft\nconfig: { electionTimeout: 3s }').livenessUs).toBeGreaterThan(
+      30_000_000,
+    );
+  });
+
+  it.each(['redlock', 'etcd', 'zookeeper'])(
+    'lets the lock of a client that died run out: %s',
+    (protocol) => {
+      const scenario = compile(`protocol: ${protocol}
+script:
+  - { id: a, at: 4s, client: c1, do: increment, key: x }
+faults:
+  - { id: dies, when: { mark: acquired, node: c1 }, after: 1ms, kind: kill, target: c1, for: 100ms }`);
+      const { properties } = runScenario(scenario, { seed: '1' });
+      expect(properties.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    },
+  );
+});
+
+describe('a bound that the file states', () => {
+  it('is kept, and a warning says when it is too short', () => {
+    const scenario = compile('protocol: redlock\nliveness: 5s');
+    expect(scenario.livenessUs).toBe(5_000_000);
+    expect(scenario.warnings).toMatchObject([{ line: 6, path: 'liveness' }]);
+    expect(scenario.warnings?.[0]?.message).toContain('ttl 10s');
+  });
+
+  it('raises no warning when it is long enough', () => {
+    expect(compile('protocol: redlock\nliveness: 60s').warnings).toEqual([]);
+    expect(compile('protocol: redlock\nliveness: none').warnings).toEqual([]);
+  });
+});

@@ -1,0 +1,186 @@
+import { describe, expect, it } from 'vitest';
+
+import { STORE_FIGURES } from '../../../src/scenario/metrics/store-figure-table.ts';
+import { percentile, storeFigures } from '../../../src/scenario/metrics/store-figures.ts';
+import type { StoreRun } from '../../../src/scenario/metrics/store-run.ts';
+import { property, runToy, WORKLOAD } from '../run-toy.ts';
+import { storeRunOf } from './asked.ts';
+
+function figures(run: StoreRun): Readonly<Record<string, number>> {
+  return Object.fromEntries(storeFigures(run).map(({ name, value }) => [name, value]));
+}
+
+describe('what clients of a store saw', () => {
+  it('is how stale reads were: since when replaced, and by how many writes', () => {
+    const run = storeRunOf([
+      [0, 'write', 1, 10, 15],
+      [0, 'write', 2, 20, 25],
+      [0, 'write', 3, 30, 35],
+      [1, 'read', 1, 125, 130],
+      [1, 'read', 3, 140, 145],
+    ]);
+    expect(figures(run)).toMatchObject({
+      reads: 2,
+      'stale-reads': 1,
+      'stale-reads-share': 50,
+      'staleness-max': 100_000,
+      'versions-behind-max': 2,
+    });
+  });
+
+  it('is how requests ended, without those of the liveness phase', () => {
+    const run = storeRunOf([
+      [0, 'write', 1, 10, 20],
+      [0, 'write', 2, 30, 40, 'fail'],
+      [0, 'write', 3, 50, 150, 'info'],
+      [1, 'write', 4, 60],
+      [2, 'read', 1, 600, 610],
+    ]);
+    expect(figures(run)).toMatchObject({
+      requests: 4,
+      answered: 1,
+      refused: 1,
+      unanswered: 2,
+      availability: 25,
+    });
+  });
+
+  it('leaves out a request that the end of the run cut short', () => {
+    const run = storeRunOf(
+      [
+        [0, 'write', 1, 10, 20],
+        [0, 'write', 2, 95],
+        [1, 'write', 3, 40],
+      ],
+      { askedUntilUs: 100_000, endUs: 100_000 },
+    );
+    // Ten milliseconds is what an answer took: who waited for five may have been about to get one.
+    expect(figures(run)).toMatchObject({ requests: 2, answered: 1, unanswered: 1 });
+  });
+
+  it('is how long nobody was served, while somebody asked', () => {
+    const run = storeRunOf([
+      [0, 'write', 1, 10, 20],
+      // Nobody asks for a while: no outage.
+      [0, 'write', 2, 300, 310, 'fail'],
+      [1, 'write', 3, 320, 420],
+    ]);
+    expect(figures(run)['outage-max']).toBe(120_000);
+  });
+
+  it('tells the sides of a partition apart, by whom a client reaches and who answers it', () => {
+    const run = storeRunOf(
+      [
+        [0, 'write', 1, 10, 20],
+        [0, 'write', 2, 110, 120],
+        [1, 'write', 3, 110],
+        [2, 'read', 1, 110, 115],
+        [2, 'read', 2, 120, 125],
+      ],
+      {
+        divided: [
+          {
+            startUs: 100_000,
+            endUs: 200_000,
+            sides: ['larger', 'smaller', 'larger', 'smaller', 'both'],
+          },
+        ],
+        partners: [0, 0, 1, 1, 0],
+      },
+    );
+    expect(figures(run)).toMatchObject({
+      'larger-side-requests': 2,
+      'larger-side-answered': 2,
+      'larger-side-availability': 100,
+      'smaller-side-requests': 2,
+      'smaller-side-answered': 1,
+      'smaller-side-availability': 50,
+    });
+  });
+
+  it('does not count an answer that came when the partition was over', () => {
+    const run = storeRunOf([[0, 'write', 1, 110, 300]], {
+      divided: [{ startUs: 100_000, endUs: 200_000, sides: ['larger', 'smaller', 'smaller'] }],
+    });
+    expect(figures(run)).toMatchObject({ answered: 1, 'smaller-side-answered': 0 });
+  });
+
+  it('is how long answers took, by themselves before the first fault', () => {
+    const run = storeRunOf(
+      [
+        [0, 'read', null, 10, 12],
+        [0, 'write', 1, 20, 24],
+        [0, 'read', 1, 50, 90],
+        [0, 'write', 2, 100, 180, 'info'],
+      ],
+      { calmUntilUs: 40_000 },
+    );
+    expect(figures(run)).toMatchObject({
+      'read-latency-median': 2_000,
+      'read-latency-p99': 40_000,
+      'read-latency-p99-calm': 2_000,
+      'write-latency-p99': 4_000,
+    });
+  });
+
+  it('has no value for what there was nothing to measure by', () => {
+    expect(storeFigures(storeRunOf([]))).toEqual([]);
+    const names = storeFigures(storeRunOf([[0, 'write', 1, 10, 20]])).map(({ name }) => name);
+    expect(names).not.toContain('reads');
+    expect(names).not.toContain('larger-side-availability');
+  });
+
+  it('never says 100 % of what was not all', () => {
+    const many = Array.from({ length: 2_000 }, (_, at) => {
+      const ms = at / 10;
+      return [0, 'write', at, ms, ms + 0.05, at === 7 ? 'fail' : 'ok'] as const;
+    });
+    expect(figures(storeRunOf(many))).toMatchObject({ availability: 99.9 });
+  });
+});
+
+describe('percentile', () => {
+  it('is the smallest value that so many of 100 do not exceed', () => {
+    const values = Array.from({ length: 200 }, (_, index) => index + 1);
+    expect([percentile(values, 50), percentile(values, 99), percentile([7], 99)]).toEqual([
+      100, 198, 7,
+    ]);
+  });
+});
+
+describe('the figures of a run', () => {
+  it.each(['1', '2', '3'])('add up, seed %s', (seed) => {
+    const nemesis = 'nemesis: { profile: default, gap: [10ms, 40ms] }';
+    const result = runToy([WORKLOAD, nemesis], { seed });
+    const values = Object.fromEntries(result.figures.map(({ name, value }) => [name, value]));
+    const { requests = 0, answered = 0, refused = 0, unanswered = 0 } = values;
+    expect(requests).toBeGreaterThan(0);
+    expect(answered + refused + unanswered).toBe(requests);
+  });
+
+  it('have names, units and meanings from one table', () => {
+    const known = new Map(STORE_FIGURES.map(({ name, unit }) => [name, unit]));
+    for (const { name, unit } of runToy([WORKLOAD]).figures) expect(known.get(name)).toBe(unit);
+    for (const { sentence } of STORE_FIGURES) expect(sentence).not.toBe('');
+  });
+});
+
+describe('a bound on a figure', () => {
+  const asTold = (bound: string): string => {
+    const result = runToy([WORKLOAD, `require: { figures: { ${bound} } }`]);
+    return property(result, 'as-told').sentence;
+  };
+
+  it('holds the run to it', () => {
+    expect(asTold('availability: { atLeast: 100 }')).toBe('');
+    expect(asTold('read-latency-p99: { atMost: 1ms }')).toBe(
+      'read-latency-p99 should be at most 1 ms, and was 2 ms.',
+    );
+  });
+
+  it('fails when there was nothing to measure', () => {
+    expect(asTold('larger-side-availability: { atLeast: 90 }')).toBe(
+      'larger-side-availability could not be measured in this run: it needs a request while a partition divides the servers.',
+    );
+  });
+});

@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import { meantDuration } from '../../../src/protocols/kit/config/duration-hint.ts';
+import { problemsOf, scenarioText, unmark } from './marked-file.ts';
+
+/** Every kind of place that takes a duration; `@` stands for it. */
+const PLACES = [
+  'duration: @',
+  'liveness: @',
+  'idle: @',
+  'network: { latency: @ }',
+  'network: { latency: [1ms, @] }',
+  'network: { latency: { exponential: { mean: @ } } }',
+  'disk: { sync: @ }',
+  'clocks: { n1: { offset: @ } }',
+  'config: { attemptTimeout: @ }',
+  'workload: { mix: { read: 1 }, think: [1ms, @] }',
+  'nemesis: { gap: [@, 9s] }',
+  'faults: [{ id: f, at: @, kind: kill, target: n1 }]',
+  'faults: [{ id: f, until: @, kind: kill, target: n1 }]',
+  'faults: [{ id: f, when: { mark: leader }, after: @, kind: kill, target: n1 }]',
+  'faults: [{ id: f, kind: clock-step, target: n1, by: @ }]',
+];
+
+describe('a duration of another shape', () => {
+  it.each([
+    ['100MS', '100ms'],
+    ['5S', '5s'],
+    ['"500"', '500ms'],
+    ['1:30', '90s'],
+    ['2min', '2m'],
+    ['1h', '60m'],
+    ['1h30m', '90m'],
+    ['PT5S', '5s'],
+    ['1 min', '1m'],
+    ['90 seconds', '90s'],
+    ['0x10', '16ms'],
+    ['1e400', 'with its unit'],
+    ['.inf', 'with its unit'],
+    ['1.5.2s', ''],
+    ['""', ''],
+    ['soon', ''],
+  ])('%s is refused at its line and column, wherever it stands', (written, meant) => {
+    for (const place of PLACES) {
+      const { text, places } = unmark(scenarioText(place.replace('@', `@@${written}`)));
+      const found = problemsOf(text);
+      expect([place, found.texts.length]).toEqual([place, 1]);
+      expect(found.texts[0]).toContain(meant);
+      // What belongs to a protocol is placed at its key.
+      expect([place, found.places[0]!.split(':')[0]]).toEqual([place, places[0]!.split(':')[0]]);
+    }
+  });
+
+  it('is understood as people write it elsewhere, or not at all', () => {
+    const meant = [
+      '0,5 s',
+      '.5s',
+      '7',
+      '10 sec',
+      '5µs',
+      '90 MINUTES',
+      '-1s',
+      '1e3ms',
+      'NaN',
+      '1:75',
+      '1h 2m 0.5s',
+      'P1DT2H',
+      'P1M',
+      '01:30:00',
+      '1,500ms',
+      '5m 30',
+      1e21,
+      1e-7,
+      Infinity,
+      1.1,
+    ];
+    expect(meant.map(meantDuration)).toEqual([
+      '0.5s',
+      '0.5s',
+      '7ms',
+      '10s',
+      '5us',
+      '90m',
+      null,
+      null,
+      null,
+      null,
+      '3720.5s',
+      '1560m',
+      null,
+      '5400s',
+      null,
+      null,
+      null,
+      null,
+      null,
+      '1.1ms',
+    ]);
+  });
+
+  it('without a unit gets the one that the other moments of the file have', () => {
+    const faults = (others: string): string =>
+      `faults: [{ id: f1, kind: kill, target: n1, at: 1, ${others} }]`;
+    const fixOf = (others: string): string =>
+      problemsOf(scenarioText(faults(others))).texts[0]!.split(' / ')[1]!;
+    expect(fixOf('for: 2s')).toBe('write the unit: 1s');
+    expect(fixOf('for: 20ms')).toBe('write the unit: 1ms');
+  });
+
+  it('that may be negative keeps its sign', () => {
+    const fixes = ['-5', '-1h', '"-2 sec"'].map(
+      (by) =>
+        problemsOf(
+          scenarioText(`faults: [{ id: f, at: 1s, kind: clock-step, target: n1, by: ${by} }]`),
+        ).texts[0]!.split(' / ')[1],
+    );
+    expect(fixes).toEqual(['write the unit: -5ms', 'write -60m', 'write -2s']);
+  });
+
+  it('of none at all is blamed on the key that says so', () => {
+    const { text, places } = unmark(scenarioText('duration: @@0s\nnemesis: default'));
+    const found = problemsOf(text);
+    expect(found.places).toEqual(places);
+    expect(found.texts).toEqual([
+      'duration: a run of no time: neither a workload nor a nemesis can begin / write how long faults may happen, such as 5s',
+    ]);
+  });
+});

@@ -1,0 +1,93 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { describe, expect, it } from 'vitest';
+import { scenarioJsonSchema } from '../../../src/scenario/spec/json-schema.ts';
+import { scenarioText } from './marked-file.ts';
+
+const SCENARIOS = fileURLToPath(new URL('../../../scenarios/', import.meta.url));
+const written: unknown = JSON.parse(readFileSync(join(SCENARIOS, 'scenario.schema.json'), 'utf8'));
+type Schema = Parameters<typeof z.fromJSONSchema>[0];
+interface ForProtocol {
+  readonly if: { readonly properties: { readonly protocol: { readonly const: string } } };
+  readonly then: Schema;
+}
+// Zod reads no conditions: what holds for one protocol is a schema of its own here.
+const { then: services, else: protocols } = written as {
+  readonly then: Schema;
+  readonly else: { readonly allOf: readonly ForProtocol[] };
+};
+const { allOf, ...general } = protocols;
+const validator = z.fromJSONSchema(general);
+const serviceValidator = z.fromJSONSchema(services);
+const ofProtocol = new Map(
+  allOf.map((one) => [one.if.properties.protocol.const, z.fromJSONSchema(one.then)]),
+);
+
+function complaints(file: unknown): string {
+  const own = ofProtocol.get((file as { protocol: string }).protocol)!;
+  return [validator, own]
+    .map((one) => z.prettifyError(one.safeParse(file).error ?? new z.ZodError([])))
+    .join('');
+}
+const bundled = readdirSync(SCENARIOS, { recursive: true })
+  .map(String)
+  .filter((file) => file.endsWith('.yaml'));
+
+describe('scenarios/scenario.schema.json', () => {
+  it('is what `splitbrain scenario schema` prints: write it anew after a change of the schema', () => {
+    expect(written).toEqual(JSON.parse(JSON.stringify(scenarioJsonSchema())));
+  });
+
+  it.each(bundled)('accepts %s', (file) => {
+    const text = readFileSync(join(SCENARIOS, file), 'utf8');
+    expect(complaints(parse(text))).toBe('');
+  });
+
+  it.each(bundled)('is named by %s, so that editors find it', (file) => {
+    const text = readFileSync(join(SCENARIOS, file), 'utf8');
+    expect(text).toMatch(/^# yaml-language-server: \$schema=\.\.\/scenario\.schema\.json\n/);
+  });
+
+  it.each(['fualts: []', 'seed: 7', 'duration: 5', 'network: { loss: 5 }', 'topology: {}'])(
+    'refuses %s',
+    (line) => {
+      expect(validator.safeParse(parse(scenarioText(line))).success).toBe(false);
+    },
+  );
+
+  const shop = {
+    name: 'shop',
+    services: {
+      api: { entry: './server.js', replicas: 2, env: { PORT: 3000 } },
+      cache: 'redis',
+      payments: { http: { 'POST /v1/charges': { status: 201 }, lostAnswerRate: 0.1 } },
+    },
+    clients: { entry: './buyer.js', count: 2 },
+  };
+
+  it('accepts services', () => {
+    expect(serviceValidator.safeParse(shop).error).toBeUndefined();
+  });
+
+  it.each([
+    { faults: 'defualt' },
+    { services: { cache: 'redsi' } },
+    { services: { cache: { redis: { persistance: 'no' } } } },
+    { clients: 2 },
+  ])('refuses beside services %j', (wrong) => {
+    expect(serviceValidator.safeParse({ ...shop, ...wrong }).success).toBe(false);
+  });
+
+  it.each([
+    ['raft', 'heartbaet: 50ms', 'heartbaet'],
+    ['raft', 'heartbeat: 50', 'heartbeat'],
+    ['raft', 'ttl: 10s', 'ttl'],
+    ['redlock', 'wait: pool', 'wait'],
+    ['messaging', 'queues: 17', 'queues'],
+  ])('refuses for %s: %s', (protocol, line, key) => {
+    expect(complaints({ protocol, config: parse(line) as object })).toContain(key);
+  });
+});

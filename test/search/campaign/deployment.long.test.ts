@@ -1,0 +1,122 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { z } from 'zod';
+
+import { Workshop } from '../../e2e/cli.ts';
+
+const JOB = z.looseObject({
+  spec: z.looseObject({
+    completionMode: z.literal('Indexed'),
+    completions: z.number(),
+    template: z.looseObject({
+      spec: z.looseObject({
+        containers: z.tuple([
+          z.looseObject({
+            command: z.array(z.string()),
+            args: z.tuple([z.string()]),
+            env: z.array(z.strictObject({ name: z.string(), value: z.string() })),
+          }),
+        ]),
+      }),
+    }),
+  }),
+});
+const WORKFLOW = z.looseObject({
+  jobs: z.record(
+    z.string(),
+    z.looseObject({ steps: z.array(z.looseObject({ run: z.string().optional() })) }),
+  ),
+});
+
+const docs = (name: string): unknown =>
+  parse(readFileSync(new URL(`../../../docs/${name}`, import.meta.url), 'utf8'));
+
+let shop: Workshop;
+beforeAll(() => {
+  shop = new Workshop();
+});
+afterAll(() => {
+  shop.remove();
+});
+
+describe('the Indexed Job', () => {
+  /** The manifest's own command, as a pod runs it, for two pods and few seeds. */
+  const shards = (change: (script: string) => string): { code: number | null; file: string }[] => {
+    const { completions, template } = JOB.parse(docs('kubernetes-campaign.yaml')).spec;
+    const [{ command, args, env }] = template.spec.containers;
+    const set = Object.fromEntries(env.map(({ name, value }) => [name, value]));
+    expect(command).toEqual(['sh', '-c']);
+    expect(set['SPLITBRAIN_SHARDS']).toBe(String(completions));
+    return [0, 1].map((index) => {
+      const script = change(args[0])
+        .replace('1..80000', '1..4')
+        .replace('npx splitbrain', '$SPLITBRAIN')
+        .replaceAll('/tmp/', `./pod-${index}-`);
+      const pod = { ...set, SPLITBRAIN_SHARDS: '2', JOB_COMPLETION_INDEX: String(index) };
+      const { code, stdout } = shop.shell(script, { env: pod });
+      return { code, file: shop.write(`shard-${index}.json`, stdout) };
+    });
+  };
+
+  it('runs the same command in every pod, and the pods together run every seed once', async () => {
+    const files = shards((script) => script).map(({ file }) => file);
+    const merged = await shop.cli(['merge', ...files, '--json']);
+    expect(merged.code).toBe(0);
+    expect(JSON.parse(merged.stdout)).toMatchObject({
+      seeds: 4,
+      passed: 4,
+      verified: 4,
+      missing: [],
+    });
+  });
+
+  it('completes with its result when a shard finds a violation, and merge tells of it', async () => {
+    shop.write('broken.yaml', BROKEN);
+    const pods = shards((script) => script.replace('default-faults', 'broken.yaml'));
+    expect(pods.map(({ code }) => code)).toEqual([0, 0]);
+    const merged = await shop.cli(['merge', ...pods.map(({ file }) => file), '--no-color']);
+    expect(merged.code).toBe(1);
+    expect(merged.stdout).toContain('one-vote-a-term');
+  });
+
+  it('fails, and says why, when a shard cannot run', () => {
+    const [pod] = shards((script) => script.replace('default-faults', 'no-such-scenario'));
+    expect(pod!.code).toBe(4);
+    expect(readFileSync(shop.path(pod!.file), 'utf8')).toContain('no-such-scenario');
+  });
+});
+
+const BROKEN = `name: broken
+title: A server votes twice in a term
+protocol: raft
+bug: double-vote
+topology: { servers: 5, clients: 1 }
+duration: 2s
+workload: { mix: { write: 1 } }
+nemesis: default
+`;
+
+describe('the GitHub workflow', () => {
+  it('uses commands and options that exist', async () => {
+    const { jobs } = WORKFLOW.parse(docs('github-workflow.yml'));
+    const lines = Object.values(jobs)
+      .flatMap(({ steps }) => steps.flatMap(({ run }) => (run === undefined ? [] : [run])))
+      .filter((run) => run.startsWith('npx splitbrain'));
+    expect(lines.length).toBe(3);
+    for (const line of lines) {
+      const [, , command, ...words] = line.trim().split(/\s+/);
+      const help = (await shop.cli([command!, '--help'])).stdout;
+      for (const option of words.filter((word) => word.startsWith('--')))
+        expect(help).toContain(option);
+    }
+  });
+
+  it('keeps what shrinking found: hidden folders are left out unless they are asked for', () => {
+    const text = readFileSync(
+      new URL('../../../docs/github-workflow.yml', import.meta.url),
+      'utf8',
+    );
+    expect(text).toMatch(/include-hidden-files: true[^]*\.splitbrain\/shrunk\//);
+  });
+});

@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+import { compileDocument, readSubject } from '../../../src/search/documents/document.ts';
+import { DEFAULT_PLAN, SeedRunner } from '../../../src/search/campaign/one-run.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import { toySubject } from '../toy-subject.ts';
+
+const bundled = (name: string, change = (text: string) => text) =>
+  readSubject(change(readFileSync(`scenarios/${name}.yaml`, 'utf8')), `${name}.yaml`);
+
+const NEVER_TWICE = { ...DEFAULT_PLAN, verifyPercent: 0 };
+
+describe('a run of which only the verdicts are read', () => {
+  it.each(['raft/default-faults', 'commit/2pc-nemesis', 'messaging/mq-nemesis'])(
+    'is the same run of %s',
+    (name) => {
+      const scenario = compileDocument(bundled(name));
+      const [whole, quick] = [false, true].map((verdictsOnly) => {
+        const run = runScenario(scenario, { seed: '3', verdictsOnly });
+        const { hash, events, virtualUs, properties, messages } = run;
+        return { hash, seen: [events, virtualUs, properties, messages, run.history.operations()] };
+      });
+      expect(quick!.seen).toEqual(whole!.seen);
+      expect(quick!.hash).not.toBe(whole!.hash);
+    },
+  );
+});
+
+describe('the hash that a campaign tells', () => {
+  const hashOf = (runner: SeedRunner, seed: string) =>
+    runScenario(runner.scenarioOf(seed), { seed }).hash;
+
+  it('of a rare failure is the one that a replay gives', () => {
+    const forgetful = bundled('redlock/redlock-faults', (text) =>
+      text.replace('aof: always', "aof: 'off'"),
+    );
+    const runner = new SeedRunner(forgetful, NEVER_TWICE);
+    const [, passed, failed] = ['33', '34', '35'].map((seed) => runner.run(seed));
+    expect(passed).toMatchObject({ verified: false, failures: [] });
+    expect(passed!.hash).not.toBe(hashOf(runner, '34'));
+    expect(failed).toMatchObject({ outcome: 'failed', verified: true, divergence: null });
+    expect(failed!.hash).toBe(hashOf(runner, '35'));
+  });
+
+  it.each([
+    ['are run twice', bundled('commit/2pc-nemesis'), { ...DEFAULT_PLAN, verifyPercent: 100 }],
+    ["are of people's own code", toySubject(), NEVER_TWICE],
+  ])('of runs that %s is whole', (_, subject, plan) => {
+    const runner = new SeedRunner(subject, plan);
+    for (const seed of ['1', '2', '3'])
+      expect(runner.run(seed)).toMatchObject({ hash: hashOf(runner, seed), divergence: null });
+  });
+});

@@ -1,0 +1,132 @@
+import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+
+import { afterAll, describe, expect, it } from 'vitest';
+
+import { Workshop } from '../../e2e/cli.ts';
+
+const FILES: Readonly<Record<string, string>> = {
+  'package.json': '{ "type": "module" }',
+  'shop.yaml': `name: shop
+services: { web: { entry: ./server.js, env: { MODE: a } } }
+clients: { entry: ./client.js }
+duration: 1s
+`,
+  'server.js': `import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import greeting from 'greeting';
+const facts = [greeting, readFileSync('data.txt'), existsSync('.env'), readdirSync('migrations')];
+createServer(async (request, response) => {
+  if (Math.random() < 0.4) await import('./lib/rare.js');
+  response.end(facts.join());
+}).listen(3000);
+`,
+  'client.js': `export async function client({ http, wait }) {
+  await wait('100ms');
+  await http.get('web', '/');
+}
+`,
+  'lib/rare.js': 'export {};',
+  'data.txt': 'data',
+  'migrations/1.sql': 'select 1',
+  'node_modules/greeting/package.json': '{ "name": "greeting", "version": "1.0.0" }',
+  'node_modules/greeting/index.js': 'module.exports = "hello";',
+  'own.sim.js': `import { readFileSync } from 'node:fs';
+import { simulation } from 'splitbrain';
+import { limit } from './limit.ts';
+import rules from './rules.cjs';
+const name = readFileSync(new URL('./name.txt', import.meta.url), 'utf8').trim();
+export default simulation({
+  name,
+  nodes: { idle: () => ({ onStart() {}, onMessage() {} }) },
+  duration: '1s',
+  always: { small: () => limit < rules.most },
+});
+`,
+  'limit.ts': 'export const limit: number = 1;',
+  'rules.cjs': 'module.exports = { most: require("./most.cjs") };',
+  'most.cjs': 'module.exports = 2;',
+  'name.txt': 'own',
+};
+
+const workshops: Workshop[] = [];
+afterAll(() => {
+  for (const workshop of workshops) workshop.remove();
+});
+
+function createProject(source?: Workshop): Workshop {
+  const workshop = new Workshop();
+  workshops.push(workshop);
+  if (source !== undefined) cpSync(source.folder, workshop.folder, { recursive: true });
+  else
+    for (const [name, text] of Object.entries(FILES)) {
+      mkdirSync(dirname(workshop.path(name)), { recursive: true });
+      workshop.write(name, text);
+    }
+  return workshop;
+}
+
+const fuzz = (project: Workshop, words: string) =>
+  project.spawned(`fuzz ${words} --seeds 8 -j 1`.split(' '));
+
+function edit(project: Workshop, ...names: readonly string[]): void {
+  for (const name of names) project.write(name, `${FILES[name] ?? ''}\n`);
+}
+
+describe('--resume', () => {
+  const original = createProject();
+  fuzz(original, 'shop.yaml --state shop.jsonl');
+  fuzz(original, 'own.sim.js');
+
+  it('continues in a moved project that has unrelated new files', () => {
+    const moved = createProject(original);
+    edit(moved, 'README.md', 'lib/unused.js');
+    for (const words of ['shop.yaml --state shop.jsonl', 'own.sim.js']) {
+      const { code, stdout } = fuzz(moved, `${words} --resume --json`);
+      expect(code).toBe(0);
+      expect(JSON.parse(stdout)).toMatchObject({ resumedSeeds: 8, passed: 8 });
+    }
+  });
+
+  it.each([
+    ['shop.yaml --state shop.jsonl', ['server.js', 'client.js', 'lib/rare.js', 'data.txt']],
+    ['shop.yaml --state shop.jsonl', ['shop.yaml', 'node_modules/greeting/package.json']],
+    ['own.sim.js', ['own.sim.js', 'limit.ts', 'rules.cjs', 'most.cjs', 'name.txt']],
+  ])('of %s is refused after a change to %j', (words, names) => {
+    const changed = createProject(original);
+    edit(changed, ...names);
+    const { code, stderr } = fuzz(changed, `${words} --resume`);
+    expect(code).toBe(64);
+    for (const name of names) expect(stderr).toContain(`${name} changed`);
+  });
+
+  it('is refused after files that the service looks for were added or removed', () => {
+    const changed = createProject(original);
+    edit(changed, '.env', 'migrations/2.sql');
+    rmSync(changed.path('lib/rare.js'));
+    const { stderr } = fuzz(changed, 'shop.yaml --state shop.jsonl --resume');
+    for (const change of ['.env was added', 'migrations changed', 'lib/rare.js was removed'])
+      expect(stderr).toContain(change);
+  });
+
+  it('opens a state file without fingerprints, and says that the code was not compared', () => {
+    const old = createProject(original);
+    const text = readFileSync(old.path('shop.jsonl'), 'utf8');
+    old.write('shop.jsonl', text.replaceAll(/,"inputBase":"[^"]*"|,"inputs":\{[^}]*\}/g, ''));
+    const { code, stdout } = fuzz(old, 'shop.yaml --state shop.jsonl --resume');
+    expect(code).toBe(0);
+    expect(stdout).toContain('Some results come from an earlier version');
+  });
+});
+
+it('merge accepts shards from two checkouts only if they ran the same code', () => {
+  const [here, there] = [createProject(), createProject()];
+  here.write('1.json', fuzz(here, 'shop.yaml --shard 1/2 --json').stdout);
+  here.write('2.json', fuzz(there, 'shop.yaml --shard 2/2 --json').stdout);
+  edit(there, 'server.js');
+  here.write('2-changed.json', fuzz(there, 'shop.yaml --shard 2/2 --json').stdout);
+  expect(here.spawned(['merge', '1.json', '2.json']).code).toBe(0);
+  const { code, stderr } = here.spawned(['merge', '1.json', '2-changed.json']);
+  expect(code).toBe(64);
+  expect(stderr).toContain('ran different code: they differ in server.js.');
+});

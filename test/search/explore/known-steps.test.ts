@@ -1,0 +1,81 @@
+import { readFileSync } from 'node:fs';
+
+import { afterEach, expect, it, vi } from 'vitest';
+
+import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
+import { parseBounds } from '../../../src/search/explore/bounds.ts';
+import { ClusterState } from '../../../src/search/explore/cluster-state.ts';
+import { explore, type Exploring, type SearchOrder } from '../../../src/search/explore/explore.ts';
+import { ExploredCluster } from '../../../src/search/explore/explored-cluster.ts';
+import { smallWorld } from '../../../src/search/explore/small-world.ts';
+import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+
+const BOUNDS = 'requests=2,timeouts=2,clientTimeouts=1,crashes=1,messages=20';
+
+function subjectOf(name: string): Subject {
+  const file = `scenarios/${name}.yaml`;
+  return readSubject(readFileSync(file, 'utf8'), file);
+}
+
+/** As people's own: every story is executed from its beginning, by generators as they were written. */
+function asOwn(subject: Subject): Subject {
+  const { protocol } = subject.document;
+  return { ...subject, protocols: { [protocol]: { ...PROTOCOLS[protocol]! } } };
+}
+
+function explored(subject: Subject, order: SearchOrder, maxStates: number): Exploring {
+  const size = { servers: null, clients: 2, seed: '1' };
+  const { exploration } = smallWorld(subject, parseBounds(BOUNDS), size);
+  const options = { order, stopAtFirst: false, maxStates, prune: true };
+  return { ...[...explore(exploration, options)].at(-1)!, replayed: 0 };
+}
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+it.each([
+  ...['commit', 'etcd', 'messaging', 'notification', 'paxos-commit', 'percolator', 'redlock']
+    .concat(['replication', 'saga', 'tcc', 'three-phase', 'zookeeper'])
+    .map((protocol) => `defaults/${protocol}-defaults`),
+  'multi-paxos/multi-paxos-default-faults',
+  // Its nodes have a capacity.
+  'load/stampede',
+])('an exploration of %s is the same as one that executes every story anew', (name) => {
+  const subject = subjectOf(name);
+  for (const order of ['depth-first', 'breadth-first'] as const)
+    expect(explored(subject, order, 150)).toEqual(explored(asOwn(subject), order, 150));
+});
+
+it('executes few of the steps where the monitor is told', () => {
+  const apply = vi.spyOn(ExploredCluster.prototype, 'apply');
+  const { transitions } = explored(subjectOf('defaults/commit-defaults'), 'breadth-first', 5_000);
+  expect(apply.mock.calls.length).toBeLessThan(transitions / 2);
+});
+
+it('is the same where wall clocks order the writes, for it notices the steps that read one', () => {
+  const lines = [
+    'name: stamps',
+    'title: stamps',
+    'duration: 1s',
+    'protocol: replication',
+    'topology: { servers: 3, clients: 2 }',
+    'config: { writes: quorum, clock: wall }',
+    'script:',
+    '  - { at: 1ms, client: c1, do: write, key: x, value: 1 }',
+    '  - { at: 1ms, client: c2, do: write, key: x, value: 2 }',
+  ];
+  const subject = readSubject(lines.join('\n'), 'stamps.yaml');
+  const expected = explored(asOwn(subject), 'breadth-first', 600);
+  const ends = vi.spyOn(ClusterState.prototype, 'ends');
+  expect(explored(subject, 'breadth-first', 600)).toEqual(expected);
+  expect(new Set(ends.mock.calls.map(([{ isTimed }]) => isTimed))).toEqual(new Set([false, true]));
+});
+
+it('begins again and executes every step when one has not led to what was looked up', () => {
+  const subject = subjectOf('defaults/commit-defaults');
+  const expected = explored(subject, 'breadth-first', 300);
+  const cameOf = vi.spyOn(ClusterState.prototype, 'cameOf').mockReturnValue(false);
+  expect(explored(subject, 'breadth-first', 300)).toEqual(expected);
+  expect(cameOf).toHaveBeenCalledTimes(1);
+});

@@ -1,0 +1,101 @@
+import { expect, it } from 'vitest';
+
+import { explore, type Exploring } from '../../../src/search/explore/explore.ts';
+import { parseBounds } from '../../../src/search/explore/bounds.ts';
+import { smallWorld } from '../../../src/search/explore/small-world.ts';
+import { storyDocument } from '../../../src/search/explore/story.ts';
+import { compileDocument, withDocument } from '../../../src/search/documents/document.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import type { Message, NodeEnv, NodeId } from '../../../src/sim/engine/env.ts';
+import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+
+/** Forgets at a crash what it has counted. */
+class Counter {
+  count = 0;
+  readonly env: NodeEnv;
+
+  constructor(env: NodeEnv) {
+    this.env = env;
+  }
+
+  onMessage(from: NodeId, _message: Message, replyTo: number): void {
+    this.count += 1;
+    this.env.reply<Counted>(from, replyTo, { type: 'counted', count: this.count });
+  }
+}
+
+interface Counted extends Message {
+  readonly count: number;
+}
+
+/** Asks as soon as it has started, and again after a while. */
+class Asker {
+  counts: number[] = [];
+  readonly env: NodeEnv;
+
+  constructor(env: NodeEnv) {
+    this.env = env;
+  }
+
+  async onStart(): Promise<void> {
+    for (;;) {
+      const answer = await this.env.callAsync<Counted>(0, { type: 'count' }, 100_000);
+      if (answer.ok) this.counts.push(answer.message.count);
+      await this.env.sleepAsync(10_000);
+    }
+  }
+}
+
+const counting = simulation({
+  name: 'counting',
+  nodes: { counter: Counter, asker: [Asker, 2] },
+  clients: ['asker'],
+  always: {
+    'no count is given twice': (sim) => {
+      const counts = sim.nodes<Asker>('asker').flatMap((asker) => asker.counts);
+      return new Set(counts).size === counts.length;
+    },
+  },
+});
+
+const subject = {
+  document: counting.scenario,
+  file: 'counting.sim.ts',
+  protocols: { counting: counting.protocol },
+};
+
+function explored(bounds: string) {
+  const world = smallWorld(subject, parseBounds(bounds), { servers: null, clients: 1, seed: '1' });
+  const options = {
+    order: 'breadth-first',
+    stopAtFirst: true,
+    maxStates: null,
+    prune: true,
+  } as const;
+  return inHostTurn(() => {
+    let reached: Exploring | null = null;
+    for (const progress of explore(world.exploration, options)) reached = progress;
+    const stories = reached!.violations.map(({ path }) =>
+      storyDocument(world.subject.document, world.exploration, path),
+    );
+    return { reached: reached!, stories };
+  });
+}
+
+it('a crash between two answers is found, and its story runs again', async () => {
+  const { reached, stories } = await explored('crashes=1,timeouts=2');
+  expect(reached.violations.map(({ property }) => property)).toEqual(['no count is given twice']);
+  const story = compileDocument(withDocument(subject, stories[0]!));
+  const { properties } = await inHostTurn(() => runScenario(story, { seed: '1' }));
+  expect(properties.find(({ verdict }) => verdict === 'violated')?.name).toBe(
+    'no count is given twice',
+  );
+});
+
+it('without a crash every order is visited, and nothing breaks', async () => {
+  const { reached } = await explored('timeouts=2');
+  expect(reached.transitions).toBeGreaterThan(100);
+  expect(reached.frontier).toBe(0);
+  expect(reached.violations).toEqual([]);
+});

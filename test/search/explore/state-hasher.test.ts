@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+
+import { StateHasher } from '../../../src/search/explore/state-hasher.ts';
+import { INNER_STATE } from '../../../src/sim/engine/inner-state.ts';
+import { Numbered } from '../../../src/sim/engine/numbered.ts';
+import { RaftLog } from '../../../src/protocols/consensus/raft/log.ts';
+
+const hasher = new StateHasher(['door']);
+const same = (one: unknown, other: unknown): boolean => {
+  const [first, second] = [hasher.of(one), hasher.of(other)];
+  return first.a === second.a && first.b === second.b;
+};
+
+/** A class that the build knows nothing of. */
+class Own {
+  value: unknown;
+  constructor(value: unknown) {
+    this.value = value;
+  }
+}
+
+it('remembers the hash of what the protocol says never changes, and tells apart what happened from what never did', () => {
+  const told = new StateHasher([], ['voters'], 'decisive');
+  const lasting = { voters: [1, 2], heardUs: 5 };
+  const first = told.of(lasting);
+  expect(told.of([lasting])).toEqual(told.of([{ voters: [1, 2], heardUs: 7 }]));
+  expect(told.of(lasting)).toEqual(first);
+  expect(told.of({ ...lasting, heardUs: -Infinity })).not.toEqual(first);
+});
+
+function telling(state: unknown): object {
+  return { [INNER_STATE]: () => state };
+}
+
+function logOf(...terms: number[]): RaftLog {
+  const log = new RaftLog();
+  for (const [at, term] of terms.entries())
+    log.append({ index: at + 1, term, prevTerm: 0, command: null, membership: null, timeUs: at });
+  return log;
+}
+
+it.each([
+  [{ a: 1 }, { a: 2 }],
+  [{ a: { b: 1 } }, { a: { b: 2 } }],
+  [{ a: 1 }, { b: 1 }],
+  [{}, { a: 1 }],
+  [
+    [1, 2],
+    [2, 1],
+  ],
+  [[], [undefined]],
+  [new Map([[1, { a: 1 }]]), new Map([[1, { a: 2 }]])],
+  [new Set([1]), new Set([1, 2])],
+  [new Own({ a: 1 }), new Own({ a: 2 })],
+  [telling(1), telling(2)],
+  [1, 1.5],
+  ['1', 1],
+  [logOf(1, 1), logOf(1, 2)],
+])('%o and %o are two states', (one, other) => {
+  expect(same(one, other)).toBe(false);
+});
+
+it.each([
+  [
+    { a: 1, b: 2 },
+    { b: 2, a: 1 },
+  ],
+  [
+    { a: 1, sentUs: 1, door: 1, act: () => 1 },
+    { a: 1, sentUs: 2, door: 2, act: () => 2 },
+  ],
+  [new Set([1, 2]), new Set([2, 1])],
+  [new Own([1]), new Own([1])],
+  [logOf(1, 2), logOf(1, 2)],
+])('%o and %o are one state', (one, other) => {
+  expect(same(one, other)).toBe(true);
+});
+
+it('as a whole tells times, the order of collections and private fields, and says where it cannot', () => {
+  const whole = new StateHasher(['door'], [], 'whole');
+  expect(whole.of({ atUs: 20 })).not.toEqual(whole.of({ atUs: 40 }));
+  expect(whole.of(new Set([1, 2]))).not.toEqual(whole.of(new Set([2, 1])));
+  const [one, other] = [new Numbered<string>(), new Numbered<string>()];
+  one.set(1, 'a');
+  other.set(1, 'b');
+  expect(whole.of(one)).not.toEqual(whole.of(other));
+  expect(whole.hasMetUnknown).toBe(false);
+  whole.of(new Own(1));
+  expect(whole.hasMetUnknown).toBe(true);
+});

@@ -1,0 +1,123 @@
+import { readFileSync } from 'node:fs';
+
+import { describe, expect, it } from 'vitest';
+
+import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
+import { omit } from '../../../src/search/documents/omit.ts';
+import type { Action } from '../../../src/search/explore/action.ts';
+import { parseBounds } from '../../../src/search/explore/bounds.ts';
+import type { Exploration } from '../../../src/search/explore/exploration.ts';
+import { explore, type Exploring } from '../../../src/search/explore/explore.ts';
+import { ExploredCluster } from '../../../src/search/explore/explored-cluster.ts';
+import { smallWorld } from '../../../src/search/explore/small-world.ts';
+import { Trail, type Reached } from '../../../src/search/explore/trail.ts';
+import { Way } from '../../../src/search/explore/way.ts';
+import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { RandomStream } from '../../../src/sim/engine/random.ts';
+
+const RAFT = readSubject(
+  [
+    'name: small',
+    'title: small',
+    'duration: 1s',
+    'protocol: raft',
+    'topology: { servers: 3, clients: 1 }',
+    'script:',
+    '  - { at: 1ms, client: c1, do: write, key: x, value: 1 }',
+    '  - { at: 2ms, client: c1, do: read, key: x }',
+  ].join('\n'),
+  'small.yaml',
+);
+
+function explorationOf(subject: Subject, bounds: string): Exploration {
+  const size = { servers: null, clients: 1, seed: '1' };
+  return smallWorld(subject, parseBounds(bounds), size).exploration;
+}
+
+/** All that an exploration sees of a state. */
+function told({ state, violation }: Reached): unknown {
+  return { violation, key: violation === null ? state.key() : null, enabled: state.enabled() };
+}
+
+/**
+ * Goes on, and back a little or far, and on again: on a trail, which knows what steps have led to before, and with one cluster. Both must
+ * be where a cluster is that was built for the story. Returns how many steps were executed again, and how many would have been.
+ */
+function wander(exploration: Exploration, seed: string, stories: number): [number, number] {
+  const chance = new RandomStream(seed, 'wander');
+  const trail = new Trail(exploration);
+  trail.rest();
+  const way = new Way(exploration);
+  way.rest();
+  let path: Action[] = [];
+  let executed = 0;
+  for (let story = 0; story < stories; story += 1) {
+    const { state, violation } = trail.after(path);
+    const enabled = violation === null && path.length < 30 ? state.enabled() : [];
+    if (enabled.length === 0 || chance.chance(100_000))
+      path = path.slice(0, Math.max(0, path.length - chance.between(1, chance.pick([3, 3, 20]))));
+    else path = [...path, chance.pick(enabled)];
+    const reached = told(trail.after(path));
+    trail.rest();
+    const { traceHash } = way.after(path);
+    way.rest();
+    const anew = new Trail(exploration, true);
+    expect(reached, `after ${path.join(' ')}`).toEqual(told(anew.after(path)));
+    anew.rest();
+    expect(traceHash).toBe(new ExploredCluster(exploration, path).traceHash);
+    executed += path.length;
+  }
+  return [way.replayed, executed];
+}
+
+describe('a cluster that goes back is in every state as one that never left it', () => {
+  it.each(['', 'crashes=2,powerLosses=1', 'syncs=1,powerLosses=2', 'drops=2,duplicates=2'])(
+    'of Raft, with %s',
+    (more) => {
+      const bounds = `requests=2,timeouts=6,clientTimeouts=2,messages=30,${more}`;
+      const [replayed, executed] = wander(explorationOf(RAFT, bounds), more, 250);
+      expect(replayed).toBeLessThan(executed / 4);
+    },
+  );
+
+  it.each([
+    ...['commit', 'etcd', 'messaging', 'notification', 'paxos-commit', 'percolator'],
+    ...['redlock', 'replication', 'saga', 'tcc', 'three-phase', 'zookeeper', 'multi-paxos'],
+  ])('of %s', (protocol) => {
+    const name = protocol === 'multi-paxos' ? 'multi-paxos/multi-paxos-default-faults' : null;
+    const file = `scenarios/${name ?? `defaults/${protocol}-defaults`}.yaml`;
+    const subject = readSubject(readFileSync(file, 'utf8'), file);
+    for (const more of ['', 'crashes=2,powerLosses=1,syncs=1,drops=1,duplicates=1']) {
+      const [replayed, executed] = wander(
+        explorationOf(subject, `requests=2,timeouts=6,clientTimeouts=3,messages=30,${more}`),
+        more,
+        60,
+      );
+      expect(replayed).toBeLessThan(executed / 10);
+    }
+  });
+});
+
+/** As people's own: executed from the beginning each time, and every state looked at. */
+const ANEW: Subject = {
+  ...RAFT,
+  protocols: {
+    raft: { ...PROTOCOLS['raft']!, states: omit(PROTOCOLS['raft']!.states!, 'learned') },
+  },
+};
+
+it.each([
+  ['breadth-first', 'requests=1,timeouts=2'],
+  ['depth-first', 'requests=1,timeouts=2,crashes=1,syncs=1'],
+  ['breadth-first', 'requests=1,timeouts=2,symmetry=1'],
+  ['depth-first', 'requests=1,timeouts=2,clientTimeouts=1,powerLosses=1,drops=1'],
+] as const)('%s, with %s, an exploration is the same without going back', (order, bounds) => {
+  const [back, anew] = [RAFT, ANEW].map((subject) => {
+    let reached: Exploring | null = null;
+    const options = { order, stopAtFirst: false, maxStates: 800, prune: true };
+    for (const progress of explore(explorationOf(subject, bounds), options)) reached = progress;
+    return reached!;
+  });
+  expect(back).toEqual({ ...anew, replayed: back!.replayed });
+  expect(back!.replayed).toBeLessThan(anew!.replayed / 4);
+});

@@ -1,0 +1,48 @@
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import { AskingLines } from '../../../src/services/runtime/asking-lines.ts';
+import { SEND } from '../../../src/sim/engine/event-kind.ts';
+import { requestIn } from '../../../src/sim/tcp/spoken.ts';
+import type { Segment } from '../../../src/sim/tcp/segment.ts';
+import { serviceWorld } from './service-world.ts';
+
+const project = join(import.meta.dirname, 'programs');
+
+async function asked(lines: AskingLines | null) {
+  const { simulation } = serviceWorld({
+    project,
+    lines,
+    services: {
+      greeter: { entry: join(project, 'greeter.cjs') },
+      visitor: { entry: join(project, 'asks-in-ways.mjs') },
+    },
+  });
+  await simulation.runAsync({ untilUs: 2_000_000 });
+  const { trace } = simulation;
+  const rows = Array.from({ length: trace.rows }, (_, index) => trace.row(index));
+  const sent = rows.filter(({ kind }) => kind === SEND).map(({ payload }) => payload as Segment);
+  return { hash: trace.hash(), sent };
+}
+
+test('a request names the line of the service that asked, through agents, fetch, timers and promises', async () => {
+  const { sent, hash } = await asked(new AskingLines());
+  const requests = sent.flatMap((segment) => {
+    const words = requestIn(segment);
+    return words === null ? [] : [[words, segment.line]];
+  });
+  const file = 'test/services/runtime/programs/asks-in-ways.mjs';
+  expect(requests).toEqual([
+    ['GET /new', `${file}:7`],
+    ['GET /again', `${file}:7`],
+    ['GET /fetch', `${file}:14`],
+    ['GET /later', `${file}:7`],
+  ]);
+  const answers = sent.filter(({ fromClient, length }) => !fromClient && length > 0);
+  expect(answers[0]!.line).toMatch(/^test\/services\/runtime\/programs\/greeter\.cjs:\d+$/);
+
+  const unwatched = await asked(null);
+  expect(unwatched.hash).toBe(hash);
+  expect(unwatched.sent.every(({ line }) => line === null)).toBe(true);
+});

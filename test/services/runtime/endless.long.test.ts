@@ -1,0 +1,107 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+
+import { createSimTest } from '../../../src/testing/sim-test.ts';
+import { DEFAULT_PLAN } from '../../../src/search/campaign/one-run.ts';
+import { TaskPerformer, type SeedsPart } from '../../../src/search/pool/tasks.ts';
+import { emptyTally, mergeTally } from '../../../src/search/campaign/tally.ts';
+import { readSubject } from '../../../src/search/documents/document.ts';
+import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+import { stringify } from 'yaml';
+
+const LIMIT = 'SPLITBRAIN_EVENT_SECONDS';
+const before = process.env[LIMIT];
+let folder: string;
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'splitbrain-endless-'));
+  // The first process of a thread takes long to start: that must not count.
+  const { document, file, protocols } = await subjectOf('warm-up', '');
+  const scenario = compileScenario(stringify(document), file, protocols);
+  await inHostTurn(() => runScenario(scenario, { seed: '1' }));
+});
+beforeEach(() => {
+  process.env[LIMIT] = '0.5';
+});
+afterEach(() => {
+  if (before === undefined) Reflect.deleteProperty(process.env, LIMIT);
+  else process.env[LIMIT] = before;
+});
+afterAll(() => {
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const LOOPS = {
+  'a loop': 'for (;;);',
+  promises: '(async () => { for (;;) await null; })();',
+  ticks: 'const again = () => process.nextTick(again); again();',
+};
+
+async function subjectOf(name: string, code: string) {
+  const entry = join(folder, `${name}.js`);
+  writeFileSync(entry, code);
+  const own = simulation({ name, services: { web: { entry } }, duration: '1s' });
+  await servicesReady();
+  const protocols = { [name]: defineProtocol(own.protocol) };
+  return readSubject(stringify(own.scenario), name, protocols);
+}
+
+it.each(Object.entries(LOOPS))(
+  '%s without an end ends the run, and nothing else',
+  async (kind, loop) => {
+    const name = `endless-${kind.replace(' ', '-')}`;
+    const { document, file, protocols } = await subjectOf(
+      name,
+      `setTimeout(() => { ${loop} }, 100);`,
+    );
+    const scenario = compileScenario(stringify(document), file, protocols);
+    const run = inHostTurn(() => runScenario(scenario, { seed: '7' }));
+    await expect(run).rejects.toThrow(
+      /^web does not come to the end of a timer at 0\.1\d\d s: it has run for 0\.5 s .*SPLITBRAIN_EVENT_SECONDS=2\. Seen in endless-.*, seed 7, at event \d+\.$/,
+    );
+    // What the run had taken from the host is back, and none of its ticks is left.
+    await new Promise((resolve) => setTimeout(resolve, 1));
+    expect(Math.random()).toBeLessThan(1);
+  },
+);
+
+it('a loop at the start is one, too, and the other seeds go on', async () => {
+  const subject = await subjectOf('endless-start', 'if (Math.random() < 0.5) for (;;);');
+  const performer = new TaskPerformer({ subjects: [subject], plan: DEFAULT_PLAN });
+  const tally = emptyTally();
+  const seeds = ['1', '2', '3', '4'];
+  await inHostTurn(() => {
+    for (const part of performer.perform({ kind: 'seeds', from: 0, seeds }))
+      if (part !== undefined && typeof part === 'object')
+        mergeTally(tally, (part as SeedsPart).tally);
+  });
+  expect(tally.runs).toBe(seeds.length);
+  expect(tally.inconclusive).toBeGreaterThan(0);
+  expect(tally.inconclusive).toBeLessThan(seeds.length);
+  expect(tally.undecided[0]!.message).toMatch(
+    /^web does not come to the end of its start at 0\.000 s/,
+  );
+});
+
+it('fails a simTest with the same sentence', async () => {
+  const entry = join(folder, 'tested.js');
+  writeFileSync(entry, LOOPS['a loop']);
+  const bodies: (() => Promise<void>)[] = [];
+  const simTest = createSimTest(
+    (_, body) => bodies.push(body),
+    () => 'told',
+    {},
+  );
+  simTest('endless', { services: { web: { entry } }, seed: 1 }, async (sim) => {
+    await sim.run('1s');
+  });
+  await expect(bodies[0]!()).rejects.toThrow(/^web does not come to the end of its start/);
+});

@@ -1,0 +1,33 @@
+import type { NodeEnv } from '../../../../src/sim/engine/env.ts';
+import type { FileSystemOptions } from '../../../../src/sim/files/file-system.ts';
+import type { MachineFiles } from '../../../../src/sim/files/machine-files.ts';
+import { SimulatedFiles } from '../../../../src/sim/files/simulated-files.ts';
+import { fsOf, type FsOptions, type NodeFs } from '../../../../src/node-internals/fs/fs.ts';
+import {
+  buildWorld,
+  starting,
+  type BuiltWorld,
+  type WorldOptions,
+} from '../../../sim/support/build-world.ts';
+
+export interface FileWorldOptions extends Omit<WorldOptions, 'nodes'> {
+  /** What the one process does at each boot. */
+  readonly service: (fs: NodeFs, env: NodeEnv) => void;
+  readonly files?: Partial<FileSystemOptions>;
+  readonly fs?: FsOptions;
+}
+
+export interface FileWorld extends BuiltWorld {
+  readonly files: MachineFiles;
+}
+
+/** A machine on which a process uses Node's `fs`. */
+export function fileWorld({ service, files, fs, ...options }: FileWorldOptions): FileWorld {
+  const made: { files?: SimulatedFiles } = {};
+  const node = starting((env) => {
+    service(fsOf({ files: made.files!.machineOf(env.id), env }, fs), env);
+  });
+  const world = buildWorld({ ...options, nodes: { n1: node } });
+  made.files = new SimulatedFiles(world.simulation, world.disks, files);
+  return { ...world, files: made.files.machineOf(0) };
+}

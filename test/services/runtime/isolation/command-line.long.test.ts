@@ -1,0 +1,83 @@
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { afterEach, beforeEach, expect, test } from 'vitest';
+
+import { Workshop } from '../../../e2e/cli.ts';
+import { expectUnchangedAfterTest } from '../project-files.ts';
+
+let workshop: Workshop;
+
+beforeEach(() => {
+  workshop = new Workshop();
+});
+
+afterEach(() => {
+  workshop.remove();
+});
+
+function writeProject(server: string, replicas = 1): void {
+  workshop.write('server.cjs', server);
+  workshop.write(
+    'client.mjs',
+    `export async function client({ http, wait }) {
+      await wait('200ms');
+      const { status, body } = await http.get('web', '/');
+      if (status !== 200) throw new Error(body);
+    }`,
+  );
+  workshop.write(
+    'scenario.yaml',
+    `name: web\nservices:\n  web: { entry: ./server.cjs, replicas: ${replicas} }\nclients: { entry: ./client.mjs }\nduration: 1s\n`,
+  );
+}
+
+const LISTEN = `require('http').createServer((_, response) => response.end('ok')).listen(3000);`;
+const FUZZ = ['fuzz', 'scenario.yaml', '--workers', '1', '--no-shrink', '--json'];
+
+test('a polyfill that refuses a second installation passes every seed', () => {
+  writeProject(
+    `if ('lastItem' in []) throw new Error('installed twice');
+    Object.defineProperty(Array.prototype, 'lastItem', { value() { return this.at(-1); } });
+    ${LISTEN}`,
+    2,
+  );
+  expectUnchangedAfterTest(workshop.folder);
+  const { code, stdout } = workshop.spawned([...FUZZ, '--seeds', '6']);
+  expect(code, stdout).toBe(0);
+});
+
+test("the host's locale does not reach a service", () => {
+  writeProject(`
+    const format = '[(1234.5).toLocaleString(), new Intl.DateTimeFormat().format(0), "ä".localeCompare("z")].join(" ")';
+    console.log(eval(format), '|', require('vm').runInNewContext(format));
+    ${LISTEN}`);
+  const env = { LC_ALL: 'sv_SE.UTF-8', TZ: 'Asia/Tokyo' };
+  const { stdout } = workshop.spawned(['run', 'scenario.yaml', '-v', '--no-files'], { env });
+  expect(stdout).toContain('1,234.5 1/1/1970 -1 | 1,234.5 1/1/1970 -1');
+});
+
+// Each start holds 16 MB, so 24 runs fit into the heap only if ended processes are freed.
+test('memory stays flat over seeds, wherever a service attaches its state', () => {
+  writeProject(`
+    const state = new Array(2e6).fill(0.5);
+    const read = () => state;
+    require('reflect-metadata');
+    Reflect.defineMetadata('state', read, Object);
+    Object.defineProperty(Map.prototype, 'state', { get: read });
+    require('diagnostics_channel').subscribe('channel', read);
+    require('async_hooks').createHook({ init: read }).enable();
+    new (require('async_hooks').AsyncLocalStorage)().enterWith(read);
+    ${LISTEN}`);
+  mkdirSync(join(workshop.folder, 'node_modules'));
+  symlinkSync(
+    join(import.meta.dirname, '../../../packages/node_modules/reflect-metadata'),
+    join(workshop.folder, 'node_modules/reflect-metadata'),
+  );
+  const env = { NODE_OPTIONS: '--max-old-space-size=200' };
+  const result = workshop.spawned([...FUZZ, '--seeds', '12', '--verify-determinism', '100'], {
+    env,
+  });
+  expect(result.code, result.stderr).toBe(0);
+  expect(JSON.parse(result.stdout)).toMatchObject({ passed: 12, replacedWorkers: 0 });
+});

@@ -1,0 +1,144 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+
+import { SearchRuns } from '../../../src/search/campaign/search-runs.ts';
+import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import type { RunResult } from '../../../src/scenario/run/run-result.ts';
+import { runScenario, type RunOptions } from '../../../src/scenario/run/run.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { KeptPackages } from '../../../src/scenario/run/kept-packages.ts';
+import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+
+/** A package that does to its process what packages do while they are loaded. */
+const TIDY = `
+  globalThis.loads = (globalThis.loads ?? 0) + 1;
+  globalThis.tidy = () => 'tidied';
+  process.on('SIGTERM', () => process.exit(0));
+  exports.token = Math.random();
+  exports.loads = () => globalThis.loads;`;
+/** One that remembers how many processes it has served. */
+const COUNTER = `let served = 0; exports.next = () => (served += 1);`;
+
+const server = (answer: string): string => `
+  const { createServer } = require('node:http');
+  process.env.STARTS = (process.env.STARTS ?? '') + 'x';
+  const mine = globalThis.mine ??= process.env.STARTS;
+  setInterval(() => {}, 700);
+  createServer((request, response) => response.end(JSON.stringify(${answer}))).listen(3000);`;
+
+let folder: string;
+const files = {
+  'node_modules/tidy/index.js': TIDY,
+  'node_modules/counter/index.js': COUNTER,
+  'tidy.js': `const tidy = require('tidy');${server(
+    `[mine, tidy.loads(), typeof globalThis.tidy, process.listenerCount('SIGTERM'), Math.random()]`,
+  )}`,
+  'counter.js': `const { next } = require('counter');${server('next()')}`,
+  'patching.js': `JSON.starts = (JSON.starts ?? 0) + 1;${server('JSON.starts')}`,
+  'subscribing.js': `
+    const channel = require('node:diagnostics_channel').channel('starts');
+    const heard = [];
+    channel.subscribe((list) => list.push(1));
+    channel.publish(heard);${server('heard.length')}`,
+};
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'splitbrain-kept-'));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+});
+
+afterAll(() => {
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** Two clients ask the service three times; a kill makes it start twice in each run. */
+async function scenarioWith(entry: string): Promise<Scenario> {
+  const own = simulation({
+    name: `kept-${entry}`,
+    services: { web: { entry: join(folder, `${entry}.js`) } },
+    clients: 2,
+    async client({ http, record, wait }) {
+      for (let asked = 0; asked < 3; asked += 1) {
+        await wait('400ms');
+        const reading = record('read', 'answer');
+        try {
+          reading.ok((await http.get('web', '/')).body);
+        } catch {
+          reading.fail();
+        }
+      }
+    },
+    faults: { profile: 'default', until: '1s' },
+    duration: '2s',
+  });
+  await servicesReady();
+  const { name } = own.protocol;
+  return compileScenario(JSON.stringify(own.scenario), `${name}.yaml`, {
+    [name]: defineProtocol(own.protocol),
+  });
+}
+
+const seeds = Array.from({ length: 12 }, (_, seed) => String(seed));
+
+/** As a campaign runs them. */
+function search(runs: SearchRuns, scenario: Scenario, options: RunOptions): Promise<RunResult> {
+  return inHostTurn(() => {
+    const steps = runs.run(scenario, options, () => false);
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
+    }
+  });
+}
+
+test.each(['tidy', 'counter'])(
+  'runs of a search are those of fresh processes, whatever a package keeps: %s',
+  async (entry) => {
+    const scenario = await scenarioWith(entry);
+    const runs = new SearchRuns();
+    for (const seed of seeds) {
+      const found = await search(runs, scenario, { seed });
+      const fresh = await inHostTurn(() => runScenario(scenario, { seed }));
+      expect([seed, found.hash]).toEqual([seed, fresh.hash]);
+      expect(found.history.operations()).toEqual(fresh.history.operations());
+    }
+  },
+);
+
+test('packages stay loaded from the first run on, until a comparison fails', async () => {
+  const scenario = await scenarioWith('tidy');
+  const packages = new KeptPackages();
+  const usedIn = (seed: string): Promise<boolean> =>
+    inHostTurn(() => {
+      runScenario(scenario, { seed, prepare: packages.prepare });
+      return packages.areUsed;
+    });
+  expect(await usedIn('1')).toBe(false);
+  expect(await usedIn('2')).toBe(true);
+  packages.compared(true);
+  expect(await usedIn('3')).toBe(true);
+  packages.compared(false);
+  expect(await usedIn('4')).toBe(false);
+});
+
+test.each(['patching', 'subscribing'])(
+  'a process is not reused if its next start would see the last one: %s',
+  async (entry) => {
+    const scenario = await scenarioWith(entry);
+    const { prepare } = new KeptPackages();
+    const run = (): Promise<RunResult> =>
+      inHostTurn(() => runScenario(scenario, { seed: '1', prepare }));
+    const first = await run();
+    expect((await run()).history.operations()).toEqual(first.history.operations());
+    expect(JSON.stringify(first.history.operations())).toContain('"ok"');
+  },
+);

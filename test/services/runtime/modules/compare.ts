@@ -1,0 +1,95 @@
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { runInThisContext } from 'node:vm';
+
+import { ModuleGraph } from '../../../../src/services/runtime/modules/module-graph.ts';
+
+/** Files that say what they do by `log(…)`, a global of theirs. The first one is the entry. */
+export type Story = Readonly<Record<string, string>>;
+
+/** What every process shares that runs a story: words for values and errors. */
+const WORDS = `
+  const word = (value) => typeof value === 'string' ? value : typeof value === 'function' ? 'function ' + value.name
+    : typeof value === 'symbol' ? String(value) : JSON.stringify(value) ?? 'undefined';
+  const told = (error) => 'failed: ' + (error instanceof Error ? error.name + ' ' + (error.code ?? error.message.split('\\n')[0]) : word(error));
+  const settled = (ms) => new Promise((done) => ms === 0 ? done() : setTimeout(done, ms));
+`;
+const { word, told, settled } = runInThisContext(`${WORDS}; ({ word, told, settled })`) as {
+  readonly word: (value: unknown) => string;
+  readonly told: (error: unknown) => string;
+  readonly settled: (ms: number) => Promise<void>;
+};
+
+const RUNNER = `
+  ${WORDS}
+  const { pathToFileURL } = require('node:url');
+  const answers = [];
+  (async () => {
+    for (const entry of JSON.parse(process.argv[2])) {
+      const lines = [];
+      globalThis.log = (...values) => lines.push(values.map(word).join(' '));
+      try { await import(pathToFileURL(entry).href); } catch (error) { lines.push(told(error)); }
+      await settled(Number(process.argv[3]));
+      answers.push(lines);
+    }
+    process.stdout.write(JSON.stringify(answers));
+  })();
+`;
+
+/**
+ * Runs stories in real Node (one process for all) and each in a graph of its own; returns what each of them said.
+ * `settleMs`: what a story may still take that does not await all it started.
+ */
+export async function playBoth(
+  stories: readonly Story[],
+  settleMs = 15,
+): Promise<{ readonly node: string[][]; readonly graph: string[][] }> {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'modules-')));
+  try {
+    const entries = stories.map((story, index) => {
+      for (const [name, text] of Object.entries(story))
+        write(join(folder, String(index), name), text);
+      return join(folder, String(index), Object.keys(story)[0]!);
+    });
+    write(join(folder, 'runner.cjs'), RUNNER);
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      ['--no-warnings', join(folder, 'runner.cjs'), JSON.stringify(entries), String(settleMs)],
+      { maxBuffer: 1 << 26 },
+    );
+    const graph: string[][] = [];
+    for (const entry of entries) graph.push(await playInGraph(entry, settleMs));
+    return { node: JSON.parse(stdout) as string[][], graph };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+async function playInGraph(entry: string, settleMs: number): Promise<string[]> {
+  const lines: string[] = [];
+  const log = (...values: unknown[]): void => {
+    lines.push(values.map(word).join(' '));
+  };
+  try {
+    await graphWith({ log }).import(entry, entry);
+  } catch (error) {
+    lines.push(told(error));
+  }
+  await settled(settleMs);
+  return lines;
+}
+
+/** A graph on the host's own built-ins. */
+export function graphWith(globals: Readonly<Record<string, unknown>>): ModuleGraph {
+  const require = createRequire(import.meta.url);
+  return new ModuleGraph({ globals, builtin: (name) => require(`node:${name}`) as unknown });
+}
+
+export function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+}

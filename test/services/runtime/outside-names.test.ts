@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+
+import { adviceOnOutside } from '../../../src/services/runtime/outside-names.ts';
+
+const env = {
+  DATABASE_URL: 'postgres://me:secret@10.0.0.5:5432/db',
+  PAYMENTS: 'https://api.stripe.com/v1',
+  QUEUE_HOST: 'queue.internal:5672',
+};
+
+it.each([
+  ['10.0.0.5', 'DATABASE_URL', 'such as postgres('],
+  ['api.stripe.com', 'PAYMENTS', 'such as http('],
+  ['queue.internal', 'QUEUE_HOST', 'splitbrain/services beside it, and'],
+])('says which variable led to %s, and what can stand there', (host, variable, server) => {
+  const advice = adviceOnOutside('shop', host, env);
+  expect(advice).toContain(`shop wants ${host}, by its variable ${variable}`);
+  expect(advice).toContain(server);
+  expect(advice).not.toContain('secret');
+});
+
+it('says nothing of a name that no variable has', () => {
+  expect(adviceOnOutside('shop', 'stripe.com', env)).toBeNull();
+});

@@ -1,0 +1,93 @@
+import { expect, it } from 'vitest';
+
+import { compileDocument } from '../../../src/search/documents/document.ts';
+import { describeRow } from '../../../src/report/text/describe-row.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import type { RunResult } from '../../../src/scenario/run/run-result.ts';
+import { servicesReady, type ServiceOptions } from '../../../src/scenario/spec/services.ts';
+import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+import { simTest } from '../../../src/api/vitest.ts';
+
+const office: ServiceOptions = {
+  services: { office: { entry: new URL('./programs/seats.cjs', import.meta.url) } },
+  clients: 2,
+  async client({ id, http, record, wait }) {
+    await wait('100ms');
+    const buying = record('acquire', 'seat 1', id);
+    const { status } = await http.post('office', '/seats/1', { who: id });
+    if (status === 201) buying.ok();
+    else buying.fail();
+  },
+};
+
+async function run(options: ServiceOptions, seed = '1'): Promise<RunResult> {
+  const { scenario, protocol } = simulation({ name: 'seats', duration: '1s', ...options });
+  await servicesReady();
+  const subject = { document: scenario, file: 'seats.sim.js', protocols: { seats: protocol } };
+  return inHostTurn(() => runScenario(compileDocument(subject), { seed, trace: 'full' }));
+}
+
+const sold = ({ history }: RunResult): number =>
+  history.operations().filter(({ status }) => status === 'ok').length;
+
+it('an unmodified service is asked by clients, and its history shows what it did wrong', async () => {
+  expect(sold(await run(office))).toBe(2);
+});
+
+it('reports speak of requests, and of what the service prints', async () => {
+  const { trace, scenario } = await run(office);
+  const names = [...scenario.servers, ...scenario.clients];
+  const words = Array.from({ length: trace.keptRows() }, (_, index) =>
+    describeRow(trace.row(index), names).trim(),
+  );
+  expect(words).toContain('office prints: the office is open');
+  expect(words).toContain('office gets :3000 POST /seats/1 {"who":1} from client2');
+  expect(words).toContain('client2 gets :3000 201 Created from office');
+});
+
+it('packed answers are no work of the host’s', async () => {
+  const answers: unknown[] = [];
+  await run({
+    services: { web: { entry: new URL('./programs/packed.cjs', import.meta.url) } },
+    client: async ({ http, wait }) => {
+      await wait('100ms');
+      answers.push((await http.get('web', '/a')).body);
+    },
+  });
+  expect(answers).toEqual(['/a /a /a ']);
+});
+
+it('a client that catches nothing is told what it asked for, and where', async () => {
+  const { properties } = await run({
+    ...office,
+    clients: 1,
+    client: async ({ http, wait }) => {
+      await wait('100ms');
+      await http.get('office:81', '/seats');
+    },
+  });
+  const crash = properties.find(({ name }) => name === 'no-exceptions');
+  expect(crash?.sentence).toMatch(/GET office:81 \/seats: connect ECONNREFUSED .*not on 81/);
+  expect(crash?.because).toEqual([
+    expect.stringMatching(/^at .*own-services\.test\.ts/),
+    expect.stringMatching(/^At event/),
+    'Any fault may leave a request without an answer: catch that.',
+  ]);
+});
+
+it('an entry file that does not exist is told with its path', async () => {
+  const { failures } = await run({ services: { api: { entry: './missing.js' } } });
+  expect(failures.map(({ error }) => error.message)).toEqual([
+    expect.stringContaining(`missing.js': the entry file does not exist`),
+  ]);
+});
+
+simTest(
+  'simTest runs services beside its nodes',
+  { ...office, clients: 1, seeds: 2 },
+  async (sim) => {
+    await sim.run('1s');
+    expect(sim.result!.history.operations().map(({ status }) => status)).toEqual(['ok']);
+  },
+);

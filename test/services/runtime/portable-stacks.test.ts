@@ -1,0 +1,101 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+
+import { afterAll, expect, it } from 'vitest';
+
+import { compileDocument } from '../../../src/search/documents/document.ts';
+import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import type { RunResult } from '../../../src/scenario/run/run-result.ts';
+import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { PRINT } from '../../../src/sim/engine/event-kind.ts';
+import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+import type { TraceLevel } from '../../../src/sim/engine/trace.ts';
+
+const root = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-stacks-')));
+afterAll(() => {
+  rmSync(root, { recursive: true });
+});
+
+/** Writes a project and returns its entry file. */
+function writeProject(name: string, source: string): string {
+  const files = {
+    'server.cjs': source,
+    'node_modules/failing/index.js': "exports.fail = () => { throw new Error('no stock'); };",
+  };
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, name, file)), { recursive: true });
+    writeFileSync(join(root, name, file), text);
+  }
+  return join(root, name, 'server.cjs');
+}
+
+async function run(entry: string, trace: TraceLevel = 'full'): Promise<RunResult> {
+  const { scenario, protocol } = simulation({
+    name: 'stacks',
+    duration: '1s',
+    services: { api: { entry } },
+    async client({ http, wait }) {
+      await wait('100ms');
+      await http.get('api', '/').catch(() => undefined);
+    },
+  });
+  await servicesReady();
+  const subject = { document: scenario, file: 'stacks.sim.js', protocols: { stacks: protocol } };
+  return inHostTurn(() => runScenario(compileDocument(subject), { seed: '1', trace }));
+}
+
+function logOf({ trace }: RunResult): unknown[] {
+  const rows = Array.from({ length: trace.keptRows() }, (_, index) => trace.row(index));
+  return rows.filter(({ kind }) => kind === PRINT).map(({ payload }) => payload);
+}
+
+it('the hash ignores what a service logs, and the trace still has the lines', async () => {
+  const source = "for (const part of __dirname.split('/')) console.log(part, __filename);";
+  const short = await run(writeProject('log', source));
+  const long = await run(writeProject('a much/longer path', source));
+  expect(long.hash).toBe(short.hash);
+  expect(logOf(long)).toHaveLength(logOf(short).length + 1);
+});
+
+const SENDS_STACK = `Error.stackTraceLimit = 100;
+require('node:http').createServer(async function handle(request, response) {
+  await null;
+  try { require('failing').fail(); } catch (error) { console.log(error.stack); response.end(error.stack); }
+}).listen(3000);`;
+
+it('a stack in a response is the same in any directory and at any trace level', async () => {
+  const first = await run(writeProject('send', SENDS_STACK));
+  expect(logOf(first)).toEqual([
+    'Error: no stock',
+    '    at exports.fail (node_modules/failing/index.js:1:30)',
+    '    at Server.handle (server.cjs:4:28)',
+  ]);
+  const moved = writeProject('moved (to) $& here', SENDS_STACK);
+  symlinkSync(dirname(moved), join(root, 'link'));
+  expect((await run(moved, 'off')).hash).toBe(first.hash);
+  expect((await run(join(root, 'link', 'server.cjs'), 'events')).hash).toBe(first.hash);
+  const changed = writeProject('changed', SENDS_STACK.replace('end(error.stack)', "end('other')"));
+  expect((await run(changed)).hash).not.toBe(first.hash);
+});
+
+it('code that finds its own file in a stack still can, and errors of Node.js keep their code', async () => {
+  const source = `console.log(new Error().stack.includes(__filename));
+    try { Buffer.alloc('1'); } catch (error) { console.log(error.stack.split(':')[0]); }`;
+  expect(logOf(await run(writeProject('locate', source)))).toEqual([
+    'true',
+    'TypeError [ERR_INVALID_ARG_TYPE]',
+  ]);
+});
+
+it('a crash is reported with its full stack, and the host formats stacks as before', async () => {
+  const before: unknown = Reflect.get(Error, 'prepareStackTrace');
+  const entry = writeProject(
+    'crash',
+    "const error = new Error('boom'); console.log(error.stack); throw error;",
+  );
+  const { failures } = await run(entry);
+  expect(failures[0]!.error.stack).toContain(`${entry}:1:15`);
+  expect(Reflect.get(Error, 'prepareStackTrace')).toBe(before);
+});

@@ -1,0 +1,78 @@
+import type { Server } from '../../../src/services/servers/server.ts';
+import type { NodeEnv } from '../../../src/sim/engine/env.ts';
+import { SimulatedFiles } from '../../../src/sim/files/simulated-files.ts';
+import { SimulatedTcp } from '../../../src/sim/tcp/simulated-tcp.ts';
+import { hostProject } from '../../../src/node-internals/fs/host-project.ts';
+import type { AskingLines } from '../../../src/services/runtime/asking-lines.ts';
+import type { Machines } from '../../../src/services/runtime/machines.ts';
+import { SharedRealm } from '../../../src/services/runtime/shared-realm.ts';
+import {
+  ServiceProcess,
+  type ServiceStart,
+} from '../../../src/services/runtime/service-process.ts';
+import { buildWorld, type BuiltWorld, type WorldOptions } from '../../sim/support/build-world.ts';
+import { expectUnchangedAfterTest } from './project-files.ts';
+
+export interface ServiceWorldOptions extends Omit<WorldOptions, 'nodes'> {
+  readonly services: Readonly<Record<string, ServiceStart>>;
+  /** Servers beside them. */
+  readonly servers?: Readonly<Record<string, Server>>;
+  /** Of the host, to be read by the services. */
+  readonly project: string;
+  /** More directories of the host that the services can read. */
+  readonly readable?: readonly string[];
+  /** Which lines of the services ask for what. */
+  readonly lines?: AskingLines | null;
+  /** A process is about to start. */
+  readonly onProcess?: (name: string, process: ServiceProcess) => void;
+}
+
+export interface ServiceWorld extends BuiltWorld {
+  /** `<ms> <node> <line>` */
+  readonly log: readonly string[];
+}
+
+/** A world of unmodified programs of Node's. */
+export function serviceWorld({
+  services,
+  servers = {},
+  project,
+  readable = [],
+  onProcess,
+  lines = null,
+  ...options
+}: ServiceWorldOptions): ServiceWorld {
+  expectUnchangedAfterTest(project);
+  const made: { machines?: Machines } = {};
+  const nodes = Object.entries(services).map(([name, start]) => [
+    name,
+    (env: NodeEnv) => {
+      const started = new ServiceProcess(made.machines!, env, { cwd: project, ...start });
+      onProcess?.(name, started);
+      return started;
+    },
+  ]);
+  const others = Object.entries(servers).map(([name, server]) => [
+    name,
+    (env: NodeEnv) => server(made.machines!, env),
+  ]);
+  const world = buildWorld({
+    ...options,
+    nodes: Object.fromEntries([...others, ...nodes]) as WorldOptions['nodes'],
+  });
+  const { simulation, disks } = world;
+  made.machines = {
+    tcp: new SimulatedTcp(simulation),
+    files: new SimulatedFiles(simulation, disks, { project: hostProject([project, ...readable]) }),
+    kept: null,
+    lines,
+  };
+  simulation.realm = lines ?? new SharedRealm();
+  const log: string[] = [];
+  simulation.observer = {
+    onLog: (node, text) => {
+      log.push(`${simulation.nowUs / 1_000} ${simulation.nameOf(node)} ${text}`);
+    },
+  };
+  return { ...world, log };
+}

@@ -1,0 +1,130 @@
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import { serviceWorld } from './service-world.ts';
+
+const project = join(import.meta.dirname, 'programs');
+
+function greeting() {
+  return serviceWorld({
+    project,
+    services: {
+      greeter: { entry: join(project, 'greeter.cjs') },
+      visitor: { entry: join(project, 'visitor.mjs') },
+    },
+  });
+}
+
+test('two programs of Node’s talk over http in simulated time', async () => {
+  const { simulation, log } = greeting();
+  await simulation.runAsync({ untilUs: 10_000_000 });
+  expect(simulation.failures).toEqual([]);
+  expect(log).toEqual([
+    '0 greeter listening',
+    '54 visitor Thu, 01 Jan 2026 00:00:00 GMT first 1 2026-01-01T00:00:00.053Z',
+    '1106 visitor Thu, 01 Jan 2026 00:00:01 GMT second 2 2026-01-01T00:00:01.105Z',
+    '2158 visitor Thu, 01 Jan 2026 00:00:02 GMT third 3 2026-01-01T00:00:02.157Z',
+  ]);
+});
+
+test('a killed program refuses, and has forgotten its memory when it is back', async () => {
+  const { simulation, hosts, log } = greeting();
+  simulation.control(900_000, 'kill', () => {
+    hosts[0]!.crash('process-kill');
+  });
+  simulation.start(0, 1_500_000);
+  await simulation.runAsync({ untilUs: 10_000_000 });
+  expect(log.filter((line) => line.includes('visitor'))).toEqual([
+    expect.stringContaining('first 1'),
+    expect.stringContaining('second TypeError ECONNREFUSED'),
+    expect.stringContaining('third 1'),
+  ]);
+});
+
+test('the same seed is the same run', async () => {
+  const hashes = [];
+  for (let run = 0; run < 3; run += 1) {
+    const { simulation } = greeting();
+    await simulation.runAsync({ untilUs: 10_000_000 });
+    hashes.push(simulation.trace.hash());
+  }
+  expect(new Set(hashes).size).toBe(1);
+});
+
+test('who reaches past its globals to the host’s is answered by its own', async () => {
+  const { simulation, log } = serviceWorld({
+    project,
+    services: { seeker: { entry: join(project, 'seeker.cjs') } },
+  });
+  await simulation.runAsync({ untilUs: 1_000_000 });
+  expect(simulation.failures).toEqual([]);
+  expect(log).toEqual([
+    '0 seeker 2026-01-01T00:00:00.000Z 2026-01-01T00:00:00.000Z 1767225600000',
+    '500 seeker later 500',
+  ]);
+});
+
+test('what is not simulated is refused with the node, the line and a way out', async () => {
+  const { simulation, log } = serviceWorld({
+    project,
+    services: { api: { entry: join(project, 'refused.cjs') } },
+  });
+  await simulation.runAsync({ untilUs: 1_000_000 });
+  expect(log).toEqual([
+    '0 api ERR_NOT_SIMULATED api uses worker_threads.Worker at test/services/runtime/programs/refused.cjs:4, which is not simulated. ' +
+      'Do the work in the same thread, or start it as a node of its own.',
+    '0 api ERR_NOT_SIMULATED api uses dgram.createSocket at test/services/runtime/programs/refused.cjs:5, which is not simulated. ' +
+      'Only TCP is simulated: use net or http.',
+    '0 api ERR_NOT_SIMULATED api uses child_process.fork at test/services/runtime/programs/refused.cjs:6, which is not simulated. ' +
+      'Start that file as a node of its own.',
+  ]);
+});
+
+test('what a program adds to the language is gone with its process', async () => {
+  const { simulation, hosts, log } = serviceWorld({
+    project,
+    services: { api: { entry: join(project, 'additions.cjs') } },
+  });
+  simulation.control(50_000, 'kill', () => {
+    hosts[0]!.crash('process-kill');
+  });
+  simulation.start(0, 200_000);
+  await simulation.runAsync({ untilUs: 1_000_000 });
+  expect(log).toEqual(['300 api later']);
+  expect(Object.keys(Promise)).toEqual([]);
+});
+
+test('a service may fetch more often than the host remembers', async () => {
+  const { simulation, log } = serviceWorld({
+    project,
+    services: { one: { entry: `${project}/many-fetches.mjs` } },
+  });
+  await simulation.runAsync({ untilUs: 60_000_000 });
+  expect(log.at(-1)).toMatch(/ one 300 answers$/);
+});
+
+test('what is assigned to the global object is seen by its bare name, and by no other process', async () => {
+  const { simulation, log } = serviceWorld({
+    project,
+    services: {
+      one: { entry: `${project}/assigned.cjs` },
+      two: { entry: `${project}/asking.cjs` },
+    },
+  });
+  await simulation.runAsync({ untilUs: 1_000_000 });
+  expect(log.map((line) => line.replace(/^\S+ /, ''))).toEqual([
+    'one mine number true',
+    'two function undefined undefined',
+  ]);
+  expect('ofOne' in Array.prototype).toBe(false);
+});
+
+test('what built-in modules give is of the types that a program knows', async () => {
+  const { simulation, log } = serviceWorld({
+    project,
+    services: { types: { entry: join(project, 'types.cjs') } },
+  });
+  await simulation.runAsync({ untilUs: 1_000_000 });
+  expect(log).toEqual(['0 types 11 checked, not so: none']);
+});

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+
+import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { http } from '../../../src/api/services.ts';
+import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+
+/** What a client hears that asks each 100 ms a service which takes 60 ms, under one fault from 200 ms to 500 ms. */
+async function heardUnder(fault: object) {
+  const heard: string[] = [];
+  const own = simulation({
+    name: 'sockets',
+    services: { web: http({ 'GET /': { status: 200 } }, { latencyMs: [60, 60] }) },
+    async client({ http: ask, wait }) {
+      for (let asked = 0; asked < 14; asked += 1) {
+        const error = await ask.get('web', '/').then(
+          () => 'answered',
+          (reason: unknown) => (reason as NodeJS.ErrnoException).code ?? String(reason),
+        );
+        heard.push(error);
+        await wait('30ms');
+      }
+    },
+    duration: '2s',
+  });
+  await servicesReady();
+  const document = {
+    ...own.scenario,
+    liveness: 'none',
+    network: { latency: '1ms' },
+    faults: [{ id: 'it', at: '200ms', for: '300ms', ...fault }],
+  };
+  const scenario = compileScenario(JSON.stringify(document), 'sockets.yaml', {
+    sockets: defineProtocol(own.protocol),
+  });
+  const { faults, failures } = await inHostTurn(() => runScenario(scenario, { seed: '1' }));
+  expect(failures).toEqual([]);
+  return { heard, effect: faults[0]!.effect };
+}
+
+test('connections are reset in the middle of an answer, and new ones work', async () => {
+  const { heard, effect } = await heardUnder({ kind: 'reset-connections', target: 'web' });
+  expect(heard.filter((one) => one !== 'answered')).toEqual(['ECONNRESET']);
+  expect(effect).toBe(1);
+});
+
+test('nobody is found by name while the name server does not answer', async () => {
+  const { heard, effect } = await heardUnder({ kind: 'failing-names', target: 'client1' });
+  expect(new Set(heard)).toEqual(new Set(['answered', 'EAI_AGAIN']));
+  expect(heard.at(-1)).toBe('answered');
+  expect(effect).toBe(heard.filter((one) => one === 'EAI_AGAIN').length);
+});

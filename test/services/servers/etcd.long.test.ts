@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+
+import { etcd } from '../../../src/services/servers/etcd/index.ts';
+import type { ServiceWorld } from '../runtime/service-world.ts';
+import { clusterWorld, linesOf } from './cluster-world.ts';
+
+const MEMBERS = ['etcd1', 'etcd2', 'etcd3'];
+
+const ENV = { ETCD: MEMBERS.map((name) => `http://${name}:2379`).join(',') };
+
+const clusterWith = (programs: readonly string[]): ServiceWorld =>
+  clusterWorld(MEMBERS, etcd({ members: MEMBERS.length }), ENV, programs);
+
+test('etcd3 finds what it is used for', async () => {
+  const world = clusterWith(['etcd-tour.cjs']);
+  await world.simulation.runAsync({ untilUs: 20_000_000 });
+  expect(linesOf(world)).toEqual([
+    'keys {"a":"1","b":"2"} ',
+    'put w/1 x',
+    'compared true false',
+    'delete w/1',
+    'put w/leased z',
+    'kept alive z',
+    'delete w/leased',
+    'ended ',
+    'locked EtcdLockFailedError',
+    'free true',
+    'leader first',
+    'leader next',
+    'in a transaction 2',
+    '12 UNIMPLEMENTED: etcdserver: the simulated etcd has no Auth/UserAdd',
+  ]);
+});
+
+test('no count is lost or doubled while each member is killed in turn, or loses its power', async () => {
+  const hashes = new Set<string>();
+  for (let run = 0; run < 2; run += 1) {
+    const world = clusterWith(['etcd-counter.cjs', 'etcd-counter.cjs']);
+    const { simulation, hosts, disks } = world;
+    for (const [id] of MEMBERS.entries()) {
+      const atUs = 4_000_000 + id * 8_000_000;
+      simulation.control(atUs, 'end', () => {
+        if (id === 1) disks.powerLoss(id);
+        else hosts[id]!.crash('process-kill');
+      });
+      simulation.start(id, atUs + 3_000_000);
+    }
+    await simulation.runAsync({ untilUs: 120_000_000 });
+    const counted = linesOf(world).filter((line) => line.startsWith('counted'));
+    expect(counted.at(-1)).toBe('counted 60');
+    hashes.add(simulation.trace.hash());
+  }
+  expect(hashes.size).toBe(1);
+});

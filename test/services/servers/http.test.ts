@@ -1,0 +1,77 @@
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import {
+  http,
+  type HttpOptions,
+  type HttpService,
+} from '../../../src/services/servers/http/index.ts';
+import { serviceWorld } from '../runtime/service-world.ts';
+
+const project = join(import.meta.dirname, 'programs');
+const CHARGE = 'POST /v1/charges';
+
+async function sells(
+  options: HttpOptions,
+  seed = 'test',
+): Promise<{
+  readonly payments: HttpService;
+  readonly log: readonly string[];
+  readonly hash: string;
+}> {
+  const payments = http(
+    {
+      [CHARGE]: ({ body }) => ({
+        status: 201,
+        body: { paid: (body as { amount: number }).amount },
+      }),
+    },
+    options,
+  );
+  const { simulation, log } = serviceWorld({
+    project,
+    guard: false,
+    seed,
+    servers: { payments },
+    services: { shop: { entry: join(project, 'shop.cjs') } },
+  });
+  await simulation.runAsync({ untilUs: 10_000_000 });
+  expect(simulation.failures).toEqual([]);
+  return { payments, log, hash: simulation.trace.hash() };
+}
+
+/** How often each order was charged. */
+function chargesOf(payments: HttpService): Readonly<Record<string, number>> {
+  const counts: Record<string, number> = {};
+  for (const { headers } of payments.done(CHARGE)) {
+    const key = headers['idempotency-key']!;
+    counts[key] = (counts[key] ?? 0) + 1;
+  }
+  return counts;
+}
+
+test('a service answers what it is told to answer', async () => {
+  const { payments, log } = await sells({ latencyMs: 10 });
+  expect(log[0]).toMatch(/201 {"paid":100}$/);
+  expect(Object.values(chargesOf(payments))).toEqual([1, 1, 1, 1, 1]);
+});
+
+test('a refused request has done nothing, and one whose answer is lost is done twice by who asks again', async () => {
+  const refusing = await sells({ errorRate: 0.5 });
+  expect(refusing.payments.requests.length).toBeGreaterThan(5);
+  expect(Object.values(chargesOf(refusing.payments))).toEqual([1, 1, 1, 1, 1]);
+  const losing = await sells({ lostAnswerRate: 0.5 });
+  expect(Math.max(...Object.values(chargesOf(losing.payments)))).toBeGreaterThan(1);
+});
+
+test('the seed draws what fails', async () => {
+  const options = { errorRate: 0.3, lostAnswerRate: 0.3 };
+  const [first, again, other] = [
+    await sells(options),
+    await sells(options),
+    await sells(options, 'another'),
+  ];
+  expect(again.hash).toBe(first.hash);
+  expect(other.log).not.toEqual(first.log);
+});

@@ -1,0 +1,98 @@
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import { kafka, type KafkaServerOptions } from '../../../src/services/servers/kafka/index.ts';
+import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
+
+const project = join(import.meta.dirname, '../../packages');
+const SECOND_US = 1_000_000;
+
+function worldWith(programs: readonly string[], options: KafkaServerOptions = {}): ServiceWorld {
+  return serviceWorld({
+    project,
+    guard: false,
+    servers: { kafka: kafka(options) },
+    services: Object.fromEntries(
+      programs.map((program, at) => [
+        `app${at + 1}`,
+        { entry: join(project, 'programs', `kafka-${program}.cjs`) },
+      ]),
+    ),
+  });
+}
+
+const linesOf = ({ log }: ServiceWorld): string[] =>
+  log.map((line) => line.split(' ').slice(2).join(' '));
+
+test('kafkajs finds what it is used for', async () => {
+  const world = worldWith(['tour']);
+  await world.simulation.runAsync({ untilUs: 60 * SECOND_US });
+  expect(linesOf(world)).toEqual([
+    'created true',
+    'again false',
+    'topics new orders',
+    'ends 9',
+    'read 9 a aé 1 b bé 1 c cé 1',
+    'committed 9',
+    'the simulated Kafka has no more than one broker',
+    'refused Replication-factor is invalid',
+    'the simulated Kafka has no transactions',
+    'refused Transactional Id authorization failed',
+    'the simulated Kafka has no request 16 in version 0',
+    'refused Closed connection',
+  ]);
+  expect(world.simulation.limits.unsupported.map(({ feature }) => feature)).toEqual([
+    'more than one broker (Kafka)',
+    'transactions (Kafka)',
+    'ListGroups (Kafka)',
+  ]);
+});
+
+/** Orders by what was said of them. */
+function ordersIn(world: ServiceWorld, word: string): ReadonlySet<string> {
+  const lines = linesOf(world).filter((line) => line.startsWith(word));
+  return new Set(lines.map((line) => line.split(' ').at(-1)!));
+}
+
+test('every acknowledged record is read, whoever is killed, where the log is flushed', async () => {
+  const hashes = new Set<string>();
+  for (let run = 0; run < 2; run += 1) {
+    const world = worldWith(['producer', 'consumer', 'consumer'], { flush: 'always' });
+    const { simulation, hosts, disks } = world;
+    simulation.control(5 * SECOND_US, 'end', () => {
+      hosts[0]!.crash('process-kill');
+    });
+    simulation.start(0, 6 * SECOND_US);
+    simulation.control(10 * SECOND_US, 'end', () => {
+      disks.powerLoss(0);
+    });
+    simulation.start(0, 11 * SECOND_US);
+    simulation.control(14 * SECOND_US, 'end', () => {
+      hosts[2]!.crash('process-kill');
+    });
+    await simulation.runAsync({ untilUs: 60 * SECOND_US });
+    expect(ordersIn(world, 'sent').size).toBe(100);
+    expect(ordersIn(world, 'read')).toEqual(ordersIn(world, 'sent'));
+    hashes.add(simulation.trace.hash());
+  }
+  expect(hashes.size).toBe(1);
+});
+
+test('as Kafka is installed, a power loss takes acknowledged records', async () => {
+  const world = worldWith(['producer', 'consumer']);
+  const { simulation, hosts, disks } = world;
+  // The consumer comes when all is over.
+  simulation.control(SECOND_US / 2, 'end', () => {
+    hosts[2]!.crash('process-kill');
+  });
+  simulation.control(6 * SECOND_US, 'end', () => {
+    disks.powerLoss(0);
+  });
+  simulation.start(0, 7 * SECOND_US);
+  simulation.start(2, 8 * SECOND_US);
+  await simulation.runAsync({ untilUs: 20 * SECOND_US });
+  const read = ordersIn(world, 'read');
+  const lost = [...ordersIn(world, 'sent')].filter((order) => !read.has(order));
+  expect(lost.length).toBeGreaterThan(0);
+});

@@ -1,0 +1,66 @@
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import { mysql } from '../../../src/services/servers/mysql/index.ts';
+import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
+
+/** Here is mysql2. */
+const project = join(import.meta.dirname, '../../conformance');
+const schema = `
+  create table account (id int auto_increment primary key, amount int not null);
+  create table transfer (id int auto_increment primary key, source int, at timestamp(6) default now(6));
+  insert into account (amount) values (100), (100), (100), (100);`;
+
+function world(program: string, names: readonly string[], seed = '1'): ServiceWorld {
+  const entry = join(project, 'programs', program);
+  return serviceWorld({
+    project,
+    seed,
+    guard: false,
+    servers: { db: mysql({ schema, database: 'bank' }) },
+    services: Object.fromEntries(names.map((name) => [name, { entry }])),
+  });
+}
+
+test('time and chance in MariaDB are those of the run', async () => {
+  const run = async (): Promise<readonly string[]> => {
+    const { simulation, log } = world('mysql-facts.cjs', ['app']);
+    await simulation.runAsync({ untilUs: 5_000_000 });
+    expect(simulation.failures).toEqual([]);
+    return [simulation.trace.hash(), ...log.map((line) => line.split(' ').slice(2).join(' '))];
+  };
+  const first = await run();
+  expect(await run()).toEqual(first);
+  const [, now, , ...others] = first;
+  expect(now).toBe('2026-01-01 00:00');
+  expect(others).toEqual(['2 2', '14', 'ER_BAD_FIELD_ERROR', 'ER_BAD_DB_ERROR']);
+});
+
+/** A replica is killed within its transactions, and then the database. */
+async function transfers(seed: string): Promise<readonly string[]> {
+  const { simulation, hosts, log } = world('mysql-transfers.cjs', ['app1', 'app2'], seed);
+  for (const [node, atUs] of [
+    [1, 150_000],
+    [0, 300_000],
+  ] as const) {
+    simulation.control(atUs, 'end', () => {
+      hosts[node]!.crash('process-kill');
+    });
+    simulation.start(node, atUs + 50_000);
+  }
+  await simulation.runAsync({ untilUs: 500_000 });
+  expect(simulation.failures).toEqual([]);
+  return [simulation.trace.hash(), ...log];
+}
+
+test('transactions of two replicas wait, deadlock and are killed in the same way each time', async () => {
+  const said: string[] = [];
+  for (let seed = 1; seed <= 10; seed += 1) {
+    const first = await transfers(String(seed));
+    expect(await transfers(String(seed))).toEqual(first);
+    said.push(...first);
+  }
+  expect(said.filter((line) => line.includes('ER_LOCK_DEADLOCK'))).not.toEqual([]);
+  expect(said.filter((line) => line.includes('moved')).length).toBeGreaterThan(100);
+});

@@ -1,0 +1,60 @@
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import { postgres } from '../../../src/services/servers/postgres/index.ts';
+import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
+
+const project = join(import.meta.dirname, 'programs');
+const schema = 'create table seat (id serial primary key, holder integer)';
+
+function worldWith(program: string, seed = 'a'): ServiceWorld {
+  return serviceWorld({
+    project,
+    seed,
+    guard: false,
+    servers: { db: postgres({ schema }) },
+    services: { app: { entry: join(project, program) } },
+  });
+}
+
+/** Without its time and node. */
+const wordsOf = (log: readonly string[]): string[] =>
+  log.map((line) => line.split(' ').slice(2).join(' '));
+
+test('time and chance in PostgreSQL are those of the run, whatever ran before', async () => {
+  const runs: { hash: string; words: string[] }[] = [];
+  for (const seed of ['a', 'b', 'a']) {
+    const { simulation, log } = worldWith('postgres-facts.cjs', seed);
+    await simulation.runAsync({ untilUs: 5_000_000 });
+    expect(simulation.failures).toEqual([]);
+    expect(Number(log.at(-1)!.split(' ')[0])).toBeGreaterThan(2_000);
+    runs.push({ hash: simulation.trace.hash(), words: wordsOf(log) });
+  }
+  const [first, other, again] = runs;
+  expect(first!.words[0]).toMatch(/^2026-01-01 00:00:00/);
+  expect(first!.words.slice(2, 4)).toEqual(['1|7', '22012']);
+  expect(other!.words[1]).not.toBe(first!.words[1]);
+  expect(again).toEqual(first);
+});
+
+test('after a crash what was committed is there, and nothing else', async () => {
+  const { simulation, hosts, log } = worldWith('postgres-crash.cjs');
+  simulation.control(500_000, 'kill', () => {
+    hosts[0]!.crash('process-kill');
+  });
+  simulation.start(0, 600_000);
+  await simulation.runAsync({ untilUs: 5_000_000 });
+  expect(wordsOf(log)).toEqual(['closed', '1']);
+});
+
+test('transactions wait for each other, and the run says so', async () => {
+  const { simulation, log } = worldWith('postgres-transactions.cjs');
+  await simulation.runAsync({ untilUs: 5_000_000 });
+  const words = wordsOf(log);
+  expect(words.filter((line) => /^. done$/.test(line))).toHaveLength(3);
+  expect(words.at(-1)).toBe('3');
+  expect(words).toContainEqual(
+    expect.stringContaining('app waits for app, which is in a transaction'),
+  );
+});

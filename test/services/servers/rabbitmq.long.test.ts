@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import { rabbitmq } from '../../../src/services/servers/rabbitmq/index.ts';
+import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
+
+const project = join(import.meta.dirname, '../../packages');
+const SECOND_US = 1_000_000;
+
+function worldWith(programs: readonly string[]): ServiceWorld {
+  return serviceWorld({
+    project,
+    guard: false,
+    servers: { rabbitmq: rabbitmq() },
+    services: Object.fromEntries(
+      programs.map((program, at) => [
+        `app${at + 1}`,
+        { entry: join(project, 'programs', `rabbitmq-${program}.cjs`) },
+      ]),
+    ),
+  });
+}
+
+const linesOf = ({ log }: ServiceWorld): string[] =>
+  log.map((line) => line.split(' ').slice(2).join(' '));
+
+test('amqplib finds what it is used for', async () => {
+  const world = worldWith(['tour']);
+  await world.simulation.runAsync({ untilUs: 10 * SECOND_US });
+  expect(linesOf(world)).toEqual([
+    'named true',
+    'got direct a.b é {"n":1.5,"s":"é"}',
+    'got topic a.b é {"n":1.5,"s":"é"}',
+    'got fanout a.b é {"n":1.5,"s":"é"}',
+    'returned NO_ROUTE a.b.c',
+    'got topic a.b.c é {"n":1.5,"s":"é"}',
+    'got fanout a.b.c é {"n":1.5,"s":"é"}',
+    'returned NO_ROUTE b',
+    'returned NO_ROUTE b',
+    'got fanout b é {"n":1.5,"s":"é"}',
+    'two at a time 2',
+    'then 1 true 3 false',
+    'dead 2 1 rejected 0',
+    'early false',
+    'late late',
+    expect.stringContaining("NOT_FOUND - no queue 'none' in vhost '/'"),
+    expect.stringContaining("inequivalent arg 'durable' for queue 'jobs' in vhost '/'"),
+    expect.stringContaining('the simulated RabbitMQ has no queues with x-max-priority'),
+    'Channel ended, no reply will be forthcoming',
+  ]);
+});
+
+/** What RabbitMQ 3.10.8 has answered: `AMQP=amqp://127.0.0.1 node rabbitmq-edges.cjs` prints it. */
+const answers = readFileSync(join(import.meta.dirname, '../../golden/rabbitmq-3.10.8.txt'), 'utf8');
+
+test('the edges are those of a real RabbitMQ', async () => {
+  const world = worldWith(['edges']);
+  await world.simulation.runAsync({ untilUs: 20 * SECOND_US });
+  expect(linesOf(world)).toEqual(answers.trimEnd().split('\n'));
+});
+
+test('what was confirmed is done, whoever is killed and whatever loses its power', async () => {
+  const hashes = new Set<string>();
+  for (let run = 0; run < 2; run += 1) {
+    const world = worldWith(['publisher', 'worker', 'worker']);
+    const { simulation, hosts, disks } = world;
+    simulation.control(2 * SECOND_US, 'end', () => {
+      hosts[0]!.crash('process-kill');
+    });
+    simulation.start(0, 3 * SECOND_US);
+    simulation.control(5 * SECOND_US, 'end', () => {
+      disks.powerLoss(0);
+    });
+    simulation.start(0, 6 * SECOND_US);
+    simulation.control(8 * SECOND_US, 'end', () => {
+      hosts[2]!.crash('process-kill');
+    });
+    await simulation.runAsync({ untilUs: 20 * SECOND_US });
+    const lines = linesOf(world);
+    const jobsIn = (words: RegExp): Set<string> =>
+      new Set(lines.filter((line) => words.test(line)).map((line) => line.split(' ').at(-1)!));
+    expect(jobsIn(/^confirmed/).size).toBe(100);
+    expect(jobsIn(/^done/)).toEqual(jobsIn(/^confirmed/));
+    expect(jobsIn(/^done again/).size).toBeGreaterThan(0);
+    hashes.add(simulation.trace.hash());
+  }
+  expect(hashes.size).toBe(1);
+});

@@ -1,0 +1,106 @@
+import { join } from 'node:path';
+
+import { expect, test } from 'vitest';
+
+import { redis } from '../../../src/services/servers/redis/index.ts';
+import type { Persistence } from '../../../src/services/servers/redis/index.ts';
+import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
+
+const project = join(import.meta.dirname, 'programs');
+
+function lockWorld(): ServiceWorld {
+  const entry = join(project, 'quorum-lock.cjs');
+  return serviceWorld({
+    project,
+    guard: false,
+    servers: Object.fromEntries(['r1', 'r2', 'r3', 'r4', 'r5'].map((name) => [name, redis()])),
+    services: { a: { entry, argv: ['a'] }, b: { entry, argv: ['b'] } },
+  });
+}
+
+test('a lock on most of five servers has one holder at a time, also while two of them are down', async () => {
+  const { simulation, hosts, log } = lockWorld();
+  for (const host of hosts.slice(0, 2))
+    simulation.control(50_000, 'kill', () => {
+      host.crash('process-kill');
+    });
+  await simulation.runAsync({ untilUs: 5_000_000 });
+  expect(simulation.failures).toEqual([]);
+  const steps = log.map((line) => line.replace(/^\S+ /, ''));
+  const takes = steps.filter((_, at) => at % 2 === 0);
+  expect(takes.filter((step) => step === 'a takes')).toHaveLength(3);
+  expect(takes.filter((step) => step === 'b takes')).toHaveLength(3);
+  expect(steps.filter((_, at) => at % 2 === 1)).toEqual(
+    takes.map((step) => step.replace('takes', 'gives back')),
+  );
+});
+
+test('the same seed is the same run', async () => {
+  const hashes = new Set<string>();
+  for (let run = 0; run < 3; run += 1) {
+    const { simulation } = lockWorld();
+    await simulation.runAsync({ untilUs: 2_000_000 });
+    hashes.add(simulation.trace.hash());
+  }
+  expect(hashes.size).toBe(1);
+});
+
+test('its clock is that of the services', async () => {
+  const { simulation, log } = serviceWorld({
+    project,
+    guard: false,
+    servers: { cache: redis() },
+    services: { app: { entry: join(project, 'expiry.cjs') } },
+  });
+  await simulation.runAsync({ untilUs: 5_000_000 });
+  expect(log.map((line) => line.split(' ').slice(2).join(' '))).toEqual(['there', 'gone']);
+});
+
+/** What a counter is told before and after its server dies and starts again. */
+async function around(
+  persistence: Persistence,
+  cause: 'process-kill' | 'power-loss',
+): Promise<readonly [before: number, after: number]> {
+  const { simulation, disks, hosts, log } = serviceWorld({
+    project,
+    guard: false,
+    disk: { syncLatency: { kind: 'constant', us: 100 }, unsynced: 'none' },
+    servers: { cache: redis({ persistence }) },
+    services: { app: { entry: join(project, 'counter.cjs') } },
+  });
+  simulation.control(5_550_000, 'end', () => {
+    if (cause === 'power-loss') disks.powerLoss(0);
+    else hosts[0]!.crash(cause);
+  });
+  simulation.start(0, 5_560_000);
+  await simulation.runAsync({ untilUs: 8_000_000 });
+  const words = log.map((line) => line.split(' ')[2]!);
+  const fall = words.findIndex((word) => word === 'fails');
+  const before = Number(words[fall - 1]!.slice(1));
+  return [
+    before,
+    Number(
+      words
+        .slice(fall)
+        .find((word) => word.startsWith(':'))!
+        .slice(1),
+    ),
+  ];
+}
+
+test.each([
+  { persistence: 'none', cause: 'process-kill', keeps: 'nothing' },
+  { persistence: 'snapshots', cause: 'process-kill', keeps: 'nothing' },
+  { persistence: 'everysec', cause: 'process-kill', keeps: 'all' },
+  { persistence: 'everysec', cause: 'power-loss', keeps: 'all but a second' },
+  { persistence: 'always', cause: 'power-loss', keeps: 'all' },
+] as const)('after a $cause a server with persistence $persistence has $keeps', async (row) => {
+  const [before, after] = await around(row.persistence, row.cause);
+  expect(before).toBeGreaterThan(40);
+  if (row.keeps === 'nothing') expect(after).toBe(1);
+  else if (row.keeps === 'all') expect(after).toBe(before + 1);
+  else {
+    expect(after).toBeLessThanOrEqual(before);
+    expect(after).toBeGreaterThan(before - 20);
+  }
+});

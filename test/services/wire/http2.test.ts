@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+
+import {
+  Http2Connection,
+  type ConnectionEvents,
+} from '../../../src/services/wire/http2/connection.ts';
+import { HeaderDecoder, HeaderEncoder } from '../../../src/services/wire/http2/header-codec.ts';
+import type { Header } from '../../../src/services/wire/http2/header-table.ts';
+import { huffmanDecode, huffmanEncode } from '../../../src/services/wire/http2/huffman.ts';
+
+/** RFC 7541, section C.4: three requests on one connection. */
+const REQUESTS: readonly (readonly [sent: string, more: readonly Header[]])[] = [
+  ['828684418cf1e3c2e5f23a6ba0ab90f4ff', []],
+  ['828684be5886a8eb10649cbf', [['cache-control', 'no-cache']]],
+  ['828785bf408825a849e95ba97d7f8925a849e95bb8e8b4bf', [['custom-key', 'custom-value']]],
+];
+
+test('headers are those of the standard in both directions', () => {
+  const encoder = new HeaderEncoder();
+  const decoder = new HeaderDecoder();
+  for (const [at, [sent, more]] of REQUESTS.entries()) {
+    const isLast = at === 2;
+    const headers: Header[] = [
+      [':method', 'GET'],
+      [':scheme', isLast ? 'https' : 'http'],
+      [':path', isLast ? '/index.html' : '/'],
+      [':authority', 'www.example.com'],
+      ...more,
+    ];
+    expect(encoder.encode(headers).toString('hex')).toBe(sent);
+    expect(decoder.decode(Buffer.from(sent, 'hex')).headers).toEqual(headers);
+  }
+});
+
+test('any byte can be in a text', () => {
+  const bytes = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
+  expect(huffmanDecode(huffmanEncode(bytes))).toEqual(bytes);
+  // Eight ones are no padding.
+  expect(huffmanDecode(Buffer.from([0xff]))).toBeNull();
+});
+
+function end(isServer: boolean, log: string[]): Http2Connection {
+  const tell =
+    (name: string) =>
+    (...given: unknown[]): void => {
+      log.push(`${name} ${given.map(String).join(' ')}`);
+    };
+  const events: ConnectionEvents = {
+    headers: (stream, { isEnd }) => {
+      log.push(`headers ${stream} ${isEnd}`);
+    },
+    data: tell('data'),
+    ended: tell('ended'),
+    closed: tell('closed'),
+    trailersDue: tell('trailersDue'),
+    settings: tell('settings'),
+    ping: tell('ping'),
+    goaway: tell('goaway'),
+    other: tell('other'),
+    foreign: tell('foreign'),
+  };
+  return new Http2Connection(isServer, events);
+}
+
+test('a connection survives any cut of its bytes, and ends on headers that make no sense', () => {
+  const heard: string[] = [];
+  const client = end(false, []);
+  const server = end(true, heard);
+  client.settings([]);
+  const stream = client.request([[':method', 'POST']], false);
+  stream.write(Buffer.from('hello'), () => undefined);
+  stream.isEnding = true;
+  for (const byte of client.take().bytes) server.receive(Buffer.from([byte]));
+  expect(heard).toEqual(['settings false', 'headers 1 false', 'data 1 hello', 'ended 1']);
+
+  server.receive(Buffer.from('00000101040000000380', 'hex'));
+  expect(server.wantsToRead).toBe(true);
+  expect(server.take().bytes.toString('hex')).toContain('00000009');
+  expect(server.wantsToRead).toBe(false);
+});

@@ -1,0 +1,363 @@
+import * as childProcess from 'node:child_process';
+import { spawn } from 'node:child_process';
+import cluster from 'node:cluster';
+import * as nodeCrypto from 'node:crypto';
+import { pbkdf2, randomBytes, randomUUID } from 'node:crypto';
+import { createSocket, type Socket as Datagrams } from 'node:dgram';
+import * as dns from 'node:dns';
+import { lookup } from 'node:dns';
+import * as dnsPromises from 'node:dns/promises';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { open, readFile, type FileHandle } from 'node:fs/promises';
+import * as http from 'node:http';
+import * as http2 from 'node:http2';
+import * as https from 'node:https';
+import { createRequire } from 'node:module';
+import * as net from 'node:net';
+import * as os from 'node:os';
+import { memoryUsage } from 'node:process';
+import { setTimeout as laterTimers } from 'node:timers';
+import { scheduler, setTimeout as later } from 'node:timers/promises';
+import * as tls from 'node:tls';
+import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { gzip } from 'node:zlib';
+
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+import { createSimTest } from '../../../src/testing/sim-test.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { runScenario } from '../../../src/scenario/run/run.ts';
+import { simulate, simulateAsync } from '../../../src/scenario/run/simulate.ts';
+import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
+import type { NodeEnv } from '../../../src/sim/engine/env.ts';
+
+const require = createRequire(import.meta.url);
+const HERE = import.meta.filename;
+const HOST = '127.0.0.1';
+/** Taken before any run, as libraries do. */
+const keptTimeout = globalThis.setTimeout;
+
+/** All that could be reached is here: nothing else is ever addressed. */
+const web = http.createServer((_, response) => response.end('reached'));
+const datagrams = createSocket('udp4');
+let port = 0;
+let datagramPort = 0;
+let ownDatagrams: Datagrams;
+let ownResolver: dns.Resolver;
+let ownSocket: net.Socket;
+let ownFile: FileHandle;
+let systemServers: string[];
+const heard: string[] = [];
+
+beforeAll(async () => {
+  web.on('connection', (socket) => heard.push(`tcp from ${String(socket.remotePort)}`));
+  datagrams.on('message', (message) => heard.push(`udp ${message.toString('latin1')}`));
+  web.listen(0, HOST);
+  datagrams.bind(0, HOST);
+  await Promise.all([once(web, 'listening'), once(datagrams, 'listening')]);
+  port = (web.address() as net.AddressInfo).port;
+  datagramPort = datagrams.address().port;
+  // Whatever asks a name server asks this one.
+  systemServers = dns.getServers();
+  dns.setServers([`${HOST}:${datagramPort}`]);
+  dnsPromises.setServers([`${HOST}:${datagramPort}`]);
+  ownResolver = new dns.Resolver();
+  ownResolver.setServers([`${HOST}:${datagramPort}`]);
+  ownDatagrams = createSocket('udp4');
+  ownSocket = net.connect(port, HOST);
+  await once(ownSocket, 'connect');
+  ownFile = await open(HERE);
+  while (heard.length === 0) await later(1);
+  heard.length = 0;
+  cluster.setupPrimary({ exec: '/dev/null' });
+});
+afterAll(async () => {
+  dns.setServers(systemServers);
+  dnsPromises.setServers(systemServers);
+  ownDatagrams.close();
+  ownSocket.destroy();
+  await ownFile.close();
+  web.close();
+  datagrams.close();
+});
+
+const quiet = <T extends { on(event: 'error', listener: () => void): unknown }>(thing: T): T => {
+  thing.on('error', () => undefined);
+  return thing;
+};
+const url = (): string => `http://${HOST}:${port}`;
+const nothing = (): void => undefined;
+
+type Door = readonly [name: string, open: () => unknown];
+
+const REFUSED: readonly Door[] = [
+  [
+    'dns.lookup, named',
+    () => {
+      lookup('localhost', nothing);
+    },
+  ],
+  [
+    'dns.lookup, of the namespace',
+    () => {
+      dns.lookup('localhost', nothing);
+    },
+  ],
+  [
+    'dns.lookup, required',
+    () => {
+      (require('node:dns') as typeof dns).lookup('localhost', nothing);
+    },
+  ],
+  ['dns.promises.lookup', () => dns.promises.lookup('localhost')],
+  ['dns/promises.lookup', () => dnsPromises.lookup('localhost')],
+  [
+    'dns.resolve4',
+    () => {
+      dns.resolve4('localhost', nothing);
+    },
+  ],
+  [
+    'dns.Resolver made before',
+    () => {
+      ownResolver.resolve4('localhost', nothing);
+    },
+  ],
+  [
+    'dns/promises.Resolver',
+    () => {
+      const resolver = new dnsPromises.Resolver();
+      resolver.setServers([`${HOST}:${datagramPort}`]);
+      return resolver.resolve4('localhost');
+    },
+  ],
+  ['net.connect', () => quiet(net.connect(port, HOST))],
+  ['net.Socket.connect', () => quiet(new net.Socket()).connect(port, HOST)],
+  ['net.Server.listen', () => quiet(net.createServer()).listen(0, HOST)],
+  ['a socket connected before', () => ownSocket.write('GET / HTTP/1.0\r\n\r\n')],
+  ['tls.connect', () => quiet(tls.connect(port, HOST))],
+  ['tls.TLSSocket', () => quiet(new tls.TLSSocket(new net.Socket())).connect(port, HOST)],
+  ['http.get', () => quiet(http.get(url()))],
+  ['http.ClientRequest', () => quiet(new http.ClientRequest(url()))],
+  ['http.request, required', () => quiet((require('http') as typeof http).request(url()))],
+  ['http.Server.listen', () => quiet(http.createServer()).listen(0, HOST)],
+  ['https.get', () => quiet(https.get({ host: HOST, port }))],
+  ['http2.connect', () => quiet(http2.connect(url()))],
+  ['fetch', () => fetch(url())],
+  ['dgram.createSocket', () => createSocket('udp4')],
+  [
+    'a datagram socket made before',
+    () => {
+      ownDatagrams.send('x', datagramPort, HOST);
+    },
+  ],
+  ['child_process.spawn, named', () => quiet(spawn(process.execPath, ['--version']))],
+  ['child_process.execFileSync', () => childProcess.execFileSync(process.execPath, ['--version'])],
+  [
+    'child_process, promisified',
+    () => promisify(childProcess.execFile)(process.execPath, ['--version']),
+  ],
+  ['cluster.fork', () => quiet(cluster.fork())],
+  ['worker_threads.Worker', () => quiet(new Worker('', { eval: true }))],
+  ['MessageChannel', () => new MessageChannel()],
+  ['BroadcastChannel', () => new BroadcastChannel('x')],
+  ['fs.readFileSync, named', () => readFileSync(HERE)],
+  ['fs.existsSync, of the namespace', () => fs.existsSync(HERE)],
+  ['fs.readFile, promisified', () => promisify(fs.readFile)(HERE)],
+  ['fs.promises.readFile', () => fs.promises.readFile(HERE)],
+  ['fs/promises.readFile', () => readFile(HERE)],
+  ['fs.createReadStream', () => quiet(fs.createReadStream(HERE))],
+  ['fs.ReadStream', () => quiet(new fs.ReadStream(HERE as never))],
+  ['a file opened before', () => ownFile.read(Buffer.alloc(1), 0, 1, 0)],
+  [
+    'process.nextTick',
+    () => {
+      process.nextTick(nothing);
+    },
+  ],
+  // The test runner's own line to its parent process; there is none in a thread.
+  ['process.send', () => process.send!({})],
+  ['WeakRef.deref', () => new WeakRef({}).deref()],
+  [
+    'FinalizationRegistry.register',
+    () => {
+      new FinalizationRegistry(nothing).register({}, 1);
+    },
+  ],
+  ['setImmediate', () => setImmediate(nothing)],
+  [
+    'queueMicrotask',
+    () => {
+      queueMicrotask(nothing);
+    },
+  ],
+  ['setTimeout', () => setTimeout(nothing, 1)],
+  ['setTimeout, kept from before', () => keptTimeout(nothing, 1)],
+  ['setTimeout of timers, promisified', () => promisify(laterTimers)(1)],
+  ['timers/promises.setTimeout', () => later(1)],
+  ['timers/promises.scheduler.wait', () => scheduler.wait(1)],
+  ['AbortSignal.timeout', () => AbortSignal.timeout(1)],
+  ['Atomics.wait', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)],
+  ['crypto.randomUUID', () => crypto.randomUUID()],
+  ['crypto.randomUUID, named', () => randomUUID()],
+  ['crypto.randomBytes', () => randomBytes(4)],
+  ['crypto.getRandomValues', () => crypto.getRandomValues(new Uint8Array(4))],
+  [
+    'crypto.webcrypto.getRandomValues',
+    () => nodeCrypto.webcrypto.getRandomValues(new Uint8Array(4)),
+  ],
+  ['crypto.generateKeyPairSync', () => nodeCrypto.generateKeyPairSync('ed25519')],
+  [
+    'crypto.pbkdf2, which ends later',
+    () => {
+      pbkdf2('a', 'b', 1, 8, 'sha256', nothing);
+    },
+  ],
+  [
+    'crypto.subtle.digest, which ends later',
+    () => crypto.subtle.digest('SHA-256', new Uint8Array(4)),
+  ],
+  [
+    'zlib.gzip, which ends later',
+    () => {
+      gzip('a', nothing);
+    },
+  ],
+  ['os.hostname', () => os.hostname()],
+  ['os.uptime', () => os.uptime()],
+  ['os.cpus', () => os.cpus()],
+  ['process.hrtime', () => process.hrtime.bigint()],
+  ['process.uptime', () => process.uptime()],
+  ['process.memoryUsage', () => process.memoryUsage()],
+  ['process.memoryUsage, named', () => memoryUsage()],
+  ['process.memoryUsage.rss', () => process.memoryUsage.rss()],
+  ['process.pid', () => process.pid],
+  ['performance.now', () => performance.now()],
+  ['performance.timeOrigin', () => performance.timeOrigin],
+  ['Date.now', () => Date.now()],
+  ['new Date()', () => new Date()],
+  ['Math.random', () => Math.random()],
+];
+
+/** What answers the same in every run, and on every machine. */
+const HARMLESS: readonly (readonly [name: string, open: () => unknown, answer: unknown])[] = [
+  ['structuredClone', () => structuredClone({ a: [1] }), { a: [1] }],
+  ['a hash', () => nodeCrypto.createHash('md5').update('a').digest('hex').slice(0, 4), '0cc1'],
+  ['local time', () => new Date(0).getHours(), 0],
+  [
+    'a local time in words',
+    () => new Date(0).toString(),
+    'Thu Jan 01 1970 00:00:00 GMT+0000 (Coordinated Universal Time)',
+  ],
+  [
+    'Intl with the time zone',
+    () => new Intl.DateTimeFormat('en').resolvedOptions().timeZone,
+    'UTC',
+  ],
+  ['the environment', () => process.env['NO_SUCH_VARIABLE'], undefined],
+];
+
+/** What ended the run; null: nothing did. */
+async function refusal(run: () => unknown): Promise<unknown> {
+  try {
+    await run();
+    return null;
+  } catch (error) {
+    return error;
+  }
+}
+
+const common = { seed: '1', durationUs: 1_000 };
+const FACES: readonly (readonly [name: string, run: (open: () => unknown) => unknown])[] = [
+  [
+    'a handler',
+    (open) => simulate({ ...common, nodes: { n: () => ({ onStart: () => void open() }) } }),
+  ],
+  [
+    'an async handler, after a wait',
+    (open) =>
+      simulateAsync({
+        ...common,
+        nodes: {
+          n: (env: NodeEnv) => ({
+            onStart: async () => {
+              await env.sleepAsync(10);
+              await open();
+            },
+          }),
+        },
+      }),
+  ],
+  [
+    'a simulation',
+    (open) => {
+      const nodes = { n: () => ({ onStart: () => void open() }) };
+      const { protocol, scenario } = simulation({ name: 'doors', nodes, duration: '1ms' });
+      const text = JSON.stringify(scenario);
+      return runScenario(compileScenario(text, 'doors.ts', { doors: protocol }), { seed: '1' });
+    },
+  ],
+  [
+    'simTest',
+    async (open) => {
+      let test: () => Promise<void> = () => Promise.resolve();
+      let thrown: unknown = null;
+      const simTest = createSimTest(
+        (_name, body) => (test = body),
+        ({ error }) => {
+          thrown = error;
+          return error.message;
+        },
+        { CI: 'true' },
+      );
+      const nodes = { n: () => ({ onStart: () => void open() }) };
+      simTest('doors', { nodes, seeds: 1 }, async (sim) => {
+        await sim.run('1ms');
+      });
+      await test().catch((error: unknown) => {
+        throw thrown ?? error;
+      });
+    },
+  ],
+];
+
+describe.each(FACES)('from %s', (_, run) => {
+  it.each(REFUSED)('%s ends the run, with the line that went there', async (_name, open) => {
+    const error = await refusal(() => run(open));
+    expect(error).toBeInstanceOf(AmbientAccessError);
+    expect((error as Error).stack).toContain('every-door.test.ts');
+  });
+
+  it.each(HARMLESS)('%s is answered alike everywhere', async (_name, open, answer) => {
+    let seen: unknown = 'nothing';
+    expect(await refusal(() => run(() => void (seen = open())))).toBeNull();
+    expect(seen).toEqual(answer);
+  });
+});
+
+it('import() of a module that is not loaded yet ends the run, and is told where it belongs', async () => {
+  const onStart = async (): Promise<void> => {
+    await import('../support/loaded-late.ts');
+  };
+  const error = await refusal(() =>
+    simulateAsync({ ...common, nodes: { n: () => ({ onStart }) } }),
+  );
+  expect(error).toBeInstanceOf(AmbientAccessError);
+  expect((error as Error).message).toContain('Import the module at the top of the file');
+});
+
+it('nothing ever came to where the doors led', async () => {
+  const last = net.connect(port, HOST);
+  await once(last, 'connect');
+  ownDatagrams.send('last', datagramPort, HOST);
+  while (heard.length < 2) await later(1);
+  last.destroy();
+  expect([...heard].sort((a, b) => a.localeCompare(b))).toEqual([
+    expect.stringMatching(/^tcp/),
+    'udp last',
+  ]);
+});
