@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   rmSync,
@@ -99,6 +100,7 @@ const sourcesOf = (names) =>
 /** The library once more, for `require`, with declarations that a compiler takes for CommonJS. */
 async function writeCommonJs() {
   const folder = join(dist, 'commonjs');
+  mkdirSync(folder, { recursive: true });
   for (const file of readdirSync(dist, { recursive: true }).map(String))
     if (file.endsWith('.d.ts')) cpSync(join(dist, file), join(folder, file));
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
@@ -127,8 +129,10 @@ if (existsSync(join(root, 'src'))) {
   const { bundle, writeLicences } = await import('./bundle.mjs');
   const { buildPages } = await import('./page/build-page.mjs');
   rmSync(dist, { recursive: true, force: true });
-  process.exitCode = declare();
-  pruneDeclarations();
+  // The compiler takes most of the build's time, and few tests need declarations.
+  const withTypes = !process.argv.includes('--no-types');
+  process.exitCode = withTypes ? declare() : 0;
+  if (withTypes) pruneDeclarations();
   const joined = await bundle(root, sourcesOf(ENTRIES), dist, dist, 'scripts');
   for (const name of PLAIN) joined.push(...(await bundle(root, sourcesOf([name]), dist)));
   writeLicences(joined, join(dist, 'LICENCES.txt'));
