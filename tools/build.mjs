@@ -2,26 +2,15 @@
 // silent when there is nothing to do: an installed package ships dist/ and has neither the sources nor the compilers.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { createRequire } from 'node:module';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** What people's programs import; also as CommonJS, which is all that jest loads before Node 24.9. */
-const LIBRARY = ['index', 'bun', 'jest', 'node-test', 'services'];
+import { API_ENTRIES, COMMONJS_ENTRIES } from './build/entries.mjs';
+
 /** What the package is entered by: the library, the command line, and the threads and processes that they start. */
 const ENTRIES = [
-  ...LIBRARY,
-  'vitest',
+  ...API_ENTRIES,
   'cli/main',
   'cli/background/worker',
   'cli/doctor/run-hash-worker',
@@ -42,7 +31,6 @@ const PLAIN = [
   'services/threads/worker-host',
   'services/runtime/self-test/program',
 ];
-const DECLARED = [...LIBRARY, 'vitest'];
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const dist = join(root, 'dist');
@@ -58,42 +46,11 @@ function installTools() {
     throw new Error('the compilers could not be installed: run `npm ci`, then try again');
 }
 
-function declare() {
-  const compiler = createRequire(import.meta.url).resolve('typescript/package.json');
-  const { status } = spawnSync(
-    process.execPath,
-    [join(dirname(compiler), 'bin/tsc'), '-p', 'tsconfig.build.json'],
-    { cwd: root, stdio: 'inherit' },
-  );
-  return status ?? 1;
-}
-
-/** Declarations that no entry leads to are of no use to anybody. */
-function pruneDeclarations() {
-  const reached = new Set();
-  const visit = (file) => {
-    if (reached.has(file)) return;
-    reached.add(file);
-    for (const [, path] of readFileSync(file, 'utf8').matchAll(/['"](\.\.?\/[^'"]+)\.[jt]s['"]/g))
-      if (existsSync(join(dirname(file), `${path}.d.ts`)))
-        visit(join(dirname(file), `${path}.d.ts`));
-  };
-  for (const name of DECLARED) {
-    writeFileSync(join(dist, `${name}.d.ts`), `export * from './api/${name}.ts';\n`);
-    visit(join(dist, `${name}.d.ts`));
-  }
-  for (const name of readdirSync(dist, { recursive: true }).map(String).sort().reverse()) {
-    const path = join(dist, name);
-    if (statSync(path).isDirectory() ? readdirSync(path).length === 0 : !reached.has(path))
-      rmSync(path, { recursive: true });
-  }
-}
-
 const sourcesOf = (names) =>
   Object.fromEntries(
     names.map((name) => [
       name,
-      join(root, 'src', DECLARED.includes(name) ? 'api' : '', `${name}.ts`),
+      join(root, 'src', API_ENTRIES.includes(name) ? 'api' : '', `${name}.ts`),
     ]),
   );
 
@@ -101,11 +58,9 @@ const sourcesOf = (names) =>
 async function writeCommonJs() {
   const folder = join(dist, 'commonjs');
   mkdirSync(folder, { recursive: true });
-  for (const file of readdirSync(dist, { recursive: true }).map(String))
-    if (file.endsWith('.d.ts')) cpSync(join(dist, file), join(folder, file));
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
-  const { bundle } = await import('./bundle.mjs');
-  await bundle(root, sourcesOf(LIBRARY), folder, dist, 'cjs');
+  const { bundle } = await import('./build/bundle.mjs');
+  await bundle(root, sourcesOf(COMMONJS_ENTRIES), folder, dist, 'cjs');
 }
 
 /** What `list` says of the scenarios, by the hash of their files; `src/cli/search/scenario-index.ts` reads it. */
@@ -126,13 +81,13 @@ function indexScenarios() {
 
 if (existsSync(join(root, 'src'))) {
   installTools();
-  const { bundle, writeLicences } = await import('./bundle.mjs');
-  const { buildPages } = await import('./page/build-page.mjs');
+  const { bundle, writeLicences } = await import('./build/bundle.mjs');
+  const { buildDeclarations } = await import('./build/declarations.mjs');
+  const { buildPages } = await import('./build/pages.mjs');
   rmSync(dist, { recursive: true, force: true });
   // The compiler takes most of the build's time, and few tests need declarations.
   const withTypes = !process.argv.includes('--no-types');
-  process.exitCode = withTypes ? declare() : 0;
-  if (withTypes) pruneDeclarations();
+  process.exitCode = withTypes ? buildDeclarations(root) : 0;
   const joined = await bundle(root, sourcesOf(ENTRIES), dist, dist, 'scripts');
   for (const name of PLAIN) joined.push(...(await bundle(root, sourcesOf([name]), dist)));
   writeLicences(joined, join(dist, 'LICENCES.txt'));

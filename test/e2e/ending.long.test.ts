@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { buildSource } from '../../tools/bundle.mjs';
+import { buildSource } from '../../tools/build/bundle.mjs';
 import { BIN, Workshop } from './cli.ts';
 
 const BUGGY = `

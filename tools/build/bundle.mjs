@@ -5,10 +5,10 @@ import { pathToFileURL } from 'node:url';
 
 import { rolldown } from 'rolldown';
 
-import { chunkGroups } from './chunks.mjs';
-import { asScripts, scriptOf } from './scripts.mjs';
-import { toldFields } from './told-fields.mjs';
-import { lateEntries, loadsWhenAsked, protocolEntries } from './when-asked.mjs';
+import { chunkGroups } from '../chunks.mjs';
+import { asScripts, scriptOf } from '../scripts.mjs';
+import { toldFields } from '../told-fields.mjs';
+import { lateEntries, loadsWhenAsked, protocolEntries } from '../when-asked.mjs';
 
 /** Node's own, and the runners whose tests import us: there must be one of each. */
 const NOT_JOINED = [/^node:/, 'vitest', '@jest/globals', 'bun:test'];

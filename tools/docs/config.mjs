@@ -3,7 +3,7 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { importSource } from '../bundle.mjs';
+import { importSource } from '../build/bundle.mjs';
 import { writeWholePage } from './pages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { importSource } from '../bundle.mjs';
+import { importSource } from '../build/bundle.mjs';
 import { fillBlocks } from './blocks.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');

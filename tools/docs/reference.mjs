@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { parse } from 'yaml';
 
-import { importSource } from '../bundle.mjs';
+import { importSource } from '../build/bundle.mjs';
 import { writeWholePage } from './pages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');

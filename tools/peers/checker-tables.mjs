@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { importSource } from '../bundle.mjs';
+import { importSource } from '../build/bundle.mjs';
 import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
 
 const ROUNDS = 3;

@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
-import { buildSource } from '../bundle.mjs';
+import { buildSource } from '../build/bundle.mjs';
 import { readGivenBinaries } from './node-binaries.mjs';
 
 const root = join(import.meta.dirname, '../..');
