@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
 
 import { plainExports } from './tools/plain-exports.mjs';
-import { toldFields } from './tools/told-fields.mjs';
+import { snapshotFields } from './tools/build/snapshot-fields.mjs';
 
 const SOURCE = join(import.meta.dirname, 'src');
 const QUICK = [...configDefaults.exclude, '**/*.long.test.ts'];
@@ -12,7 +12,7 @@ const ALONE = 'test/cli/**/*.test.ts';
 
 /** `npm test`: all that answers quickly. Searches, sweeps and many processes are in `*.long.test.ts`: `npm run test:long`. */
 export default defineConfig({
-  plugins: [toldFields(SOURCE), plainExports(SOURCE)],
+  plugins: [snapshotFields(SOURCE), plainExports(SOURCE)],
   test: {
     pool: 'forks',
     maxWorkers: 2,

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 import { plainExports } from '../tools/plain-exports.mjs';
-import { toldFields } from '../tools/told-fields.mjs';
+import { snapshotFields } from '../tools/build/snapshot-fields.mjs';
 
 const SOURCE = join(import.meta.dirname, '../src');
 
 /** `npm run test:services`: the tests that depend on the Node.js release. `.ci/run` repeats them on each supported one. */
 export default defineConfig({
-  plugins: [toldFields(SOURCE), plainExports(SOURCE)],
+  plugins: [snapshotFields(SOURCE), plainExports(SOURCE)],
   test: {
     pool: 'forks',
     maxWorkers: 2,

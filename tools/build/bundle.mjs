@@ -7,7 +7,7 @@ import { rolldown } from 'rolldown';
 
 import { chunkGroups } from '../chunks.mjs';
 import { asScripts, scriptOf } from '../scripts.mjs';
-import { toldFields } from '../told-fields.mjs';
+import { snapshotFields } from './snapshot-fields.mjs';
 import { lateEntries, loadsWhenAsked, protocolEntries } from '../when-asked.mjs';
 
 /** Node's own, and the runners whose tests import us: there must be one of each. */
@@ -35,7 +35,7 @@ export async function bundle(root, entries, folder, origin = folder, format = 'e
     plugins: [
       ...(isScripts ? [loadsWhenAsked(source), asScripts(Object.keys(entries))] : []),
       // The second copy explores nothing, and what makes it small writes characters as they are.
-      ...(format === 'cjs' ? [] : [toldFields(source), oneByteEach()]),
+      ...(format === 'cjs' ? [] : [snapshotFields(source), oneByteEach()]),
       staysInPlace(source, folder, origin, format),
     ],
   });

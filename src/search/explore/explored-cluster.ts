@@ -7,7 +7,7 @@ import type { DiskTrouble } from '../../sim/storage/disk-array.ts';
 import { argOf, kindOf, timerOf, type Action } from './action.ts';
 import type { Exploration } from './exploration.ts';
 import { HeldMessages, type SentMessage } from './held-messages.ts';
-import { WorldMemory, type SavedWorld } from './rewind/world-memory.ts';
+import { WorldMemory, type SavedWorld } from './snapshot/world-snapshots.ts';
 import { learnedFrom, monitorMemoryOf } from './state-space.ts';
 
 /** Virtual time from one step to the next: far below any timeout, far above a sync. */

@@ -1,7 +1,7 @@
 import { INNER_STATE, type WithInnerState } from '../../sim/engine/inner-state.ts';
 import { bagWordA, bagWordB, mixA, mixB, type Lanes } from './mix.ts';
 import { isConstant } from './constants.ts';
-import { toldFieldsOf, type ToldFields } from './rewind/told-fields.ts';
+import { toldFieldsOf, type ToldFields } from './snapshot/class-fields.ts';
 
 const scratch = new Float64Array(1);
 const scratchWords = new Int32Array(scratch.buffer);

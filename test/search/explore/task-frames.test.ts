@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { Region } from '../../../src/search/explore/rewind/region.ts';
 import { LocalVariables } from '../../../src/sim/engine/local-variables.ts';
 import { TaskFrame } from '../../../src/sim/engine/task-frame.ts';
-import { opened } from '../../../tools/told-fields.mjs';
+import { opened } from '../../../tools/build/snapshot-fields.mjs';
 
 type Running = Iterator<unknown, unknown, unknown>;
 

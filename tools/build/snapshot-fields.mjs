@@ -4,11 +4,11 @@ import { posix, relative, sep } from 'node:path';
 
 import { parseAst } from 'rolldown/parseAst';
 
-import { capturedVariableEdits } from './captured-variables.mjs';
-import { edited, nodesIn } from './syntax-tree.mjs';
-import { taskFrameEdits } from './task-frames.mjs';
+import { capturedVariableEdits } from '../captured-variables.mjs';
+import { edited, nodesIn } from '../syntax-tree.mjs';
+import { taskFrameEdits } from '../task-frames.mjs';
 
-/** `src/search/explore/rewind/told-fields.ts` finds them under it, and says what they mean. */
+/** `src/search/explore/snapshot/class-fields.ts` finds them under it, and says what they mean. */
 const TOLD_FIELDS = `Symbol.for('splitbrain: told fields')`;
 
 /** Where the classes are that a world is made of. */
@@ -24,7 +24,7 @@ const HELPERS = {
 };
 
 /** A plugin for the bundler and for the test runner. `source`: where the rooms are. */
-export function toldFields(source) {
+export function snapshotFields(source) {
   return {
     name: 'told-fields',
     enforce: 'pre',

@@ -1,6 +1,6 @@
 type Read = (object: object, into: unknown[], at: number) => number;
 
-/** What a class tells of the fields that it declares itself; the build adds it (`tools/told-fields.mjs`). */
+/** What a class tells of the fields that it declares itself; the build adds it (`tools/build/snapshot-fields.mjs`). */
 export interface ToldFields {
   /** Names of those that are read only, and of the others; private ones with their `#`. */
   readonly constants: readonly string[];

@@ -1,6 +1,6 @@
 import { EventQueue } from '../../../sim/engine/event-queue.ts';
 import { LocalVariables } from '../../../sim/engine/local-variables.ts';
-import { toldFieldsOf } from './told-fields.ts';
+import { toldFieldsOf } from './class-fields.ts';
 
 type Read = (object: object, into: unknown[], at: number) => number;
 
