@@ -129,15 +129,14 @@ async function inkShare(
 }
 
 describe('a report in unfriendly surroundings', () => {
-  it('unpacks itself where the browser has no DecompressionStream', async () => {
-    const { page, errors } = await browser.open(showcase, {
+  it('names the supported browsers where there is no DecompressionStream', async () => {
+    const { page } = await browser.open(showcase, {
       init: () => {
         Reflect.deleteProperty(globalThis, 'DecompressionStream');
       },
     });
     expect(await page.evaluate(() => typeof DecompressionStream)).toBe('undefined');
-    expect((await ask<{ events: number }>(page, 'facts()')).events).toBe(887);
-    expect(errors).toEqual([]);
+    expect(await page.getByTestId('failure').textContent()).toContain('Firefox 113');
   });
 
   it('that is cut off says so instead of staying blank', async () => {
@@ -145,13 +144,8 @@ describe('a report in unfriendly surroundings', () => {
     const data = /id="data">([^<]*)</.exec(whole)![1]!;
     const file = reports.workshop.path('cut.html');
     writeFileSync(file, whole.replace(data, data.slice(0, data.length / 2)));
-    for (const init of [
-      undefined,
-      () => Reflect.deleteProperty(globalThis, 'DecompressionStream'),
-    ]) {
-      const { page } = await browser.open(file, init === undefined ? {} : { init: init });
-      expect(await page.getByTestId('failure').textContent()).toMatch(/cut off|damaged/);
-    }
+    const { page } = await browser.open(file);
+    expect(await page.getByTestId('failure').textContent()).toMatch(/cut off|damaged/);
   });
 });
 

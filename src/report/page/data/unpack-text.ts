@@ -1,5 +1,3 @@
-import { inflateRaw } from './inflate.ts';
-
 /** Deflated bytes that stand in the page as base64. @throws Error with a sentence for people. */
 export async function unpackText(base64: string): Promise<Uint8Array> {
   return inflate(bytesOf(base64.trim()));
@@ -17,10 +15,20 @@ function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
-  if (typeof DecompressionStream === 'undefined') return inflateRaw(bytes);
+function createDecompressor(): DecompressionStream {
   try {
-    const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
+    return new DecompressionStream('deflate-raw');
+  } catch {
+    throw new Error(
+      'This browser cannot decompress the report. Use Chrome 103, Firefox 113, Safari 16.4 or later.',
+    );
+  }
+}
+
+async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
+  const decompressor = createDecompressor();
+  try {
+    const stream = new Blob([bytes]).stream().pipeThrough(decompressor);
     return new Uint8Array(await new Response(stream).arrayBuffer());
   } catch {
     throw new Error('The data of this report is damaged or cut off: it cannot be unpacked.');
