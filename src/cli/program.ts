@@ -27,6 +27,7 @@ import { addReplay } from './registration/replay.ts';
 import { addReport } from './registration/report.ts';
 import { addSeeingCommands } from './registration/seeing.ts';
 import { packageVersion } from '../report/package-version.ts';
+import { formatTable } from '../util/text/table.ts';
 import { needsCode, OWN_SCENARIOS } from './runs/service-files.ts';
 
 /** Runs the command line and returns its exit code. */
@@ -150,7 +151,7 @@ Examples:
     });
 }
 
-const MODEL_WIDTH = 2 + Math.max(...MODEL_TABLE.map(({ name }) => name.length));
+const MODEL_ROWS = MODEL_TABLE.map(({ name, rule }) => [name, rule]);
 
 function addCheck(program: Command, setExit: SetExit): void {
   program
@@ -201,7 +202,7 @@ Examples:
   $ splitbrain check history.jsonl --model ./account.ts (a data type of your own)
 
 Models:
-${MODEL_TABLE.map(({ name, rule }) => `  ${name.padEnd(MODEL_WIDTH)}${rule}`).join('\n')}
+${formatTable(MODEL_ROWS, { indent: 2 }).join('\n')}
 
 Consistencies:
 ${CONSISTENCIES.map((name) => `  ${name}`).join('\n')}`,

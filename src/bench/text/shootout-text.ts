@@ -1,5 +1,6 @@
 import { COLUMNS, type Column, SCHEMES } from '../speed/shootout-bench.ts';
 import { formatDuration } from '../../report/text/format.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 const HEADS: Readonly<Record<Column, string>> = {
   latencyP50Us: 'p50',
@@ -23,12 +24,7 @@ export function shootoutText(metrics: Readonly<Record<string, number>>): string[
       ...COLUMNS.map((column) => cell(column, metrics[`${name}.${column}`]!)),
     ]),
   ];
-  const widths = rows[0]!.map((_, at) => Math.max(...rows.map((row) => row[at]!.length)));
-  return rows.map((row) =>
-    row
-      .map((text, at) => (at === 0 ? text.padEnd(widths[at]!) : text.padStart(widths[at]!)))
-      .join('  '),
-  );
+  return formatTable(rows, { alignRightFrom: 1 });
 }
 
 function cell(column: Column, value: number): string {

@@ -1,4 +1,5 @@
 import { COLUMNS, type Column, type MeasuredStore } from '../stores/store-matrix.ts';
+import { alignLeft } from '../../util/text/table.ts';
 
 /** Short enough for a terminal of 80 columns. */
 const HEADS: Readonly<Record<Column, string>> = {
@@ -25,9 +26,9 @@ export const STORE_MATRIX_LEGEND: readonly string[] = [
 ];
 
 export const STORE_MATRIX_HEAD = [
-  'store'.padEnd(STORE_WIDTH),
-  ...COLUMNS.map((column) => HEADS[column].padEnd(COLUMN_WIDTH)),
-  'sides'.padEnd(SIDES_WIDTH),
+  alignLeft('store', STORE_WIDTH),
+  ...COLUMNS.map((column) => alignLeft(HEADS[column], COLUMN_WIDTH)),
+  alignLeft('sides', SIDES_WIDTH),
   'r/w ms',
 ].join('');
 
@@ -38,9 +39,9 @@ export function storeMatrixLine({ row, broken, divided, cost }: MeasuredStore): 
   const times =
     cost === null ? '-' : [cost.readUs, cost.writeUs].map((us) => Math.round(us / 1_000)).join('/');
   return [
-    row.id.padEnd(STORE_WIDTH),
-    ...COLUMNS.map((column) => marks(broken, column).padEnd(COLUMN_WIDTH)),
-    sides.padEnd(SIDES_WIDTH),
+    alignLeft(row.id, STORE_WIDTH),
+    ...COLUMNS.map((column) => alignLeft(marks(broken, column), COLUMN_WIDTH)),
+    alignLeft(sides, SIDES_WIDTH),
     times,
   ].join('');
 }

@@ -5,6 +5,7 @@ import type { Subject } from '../../search/documents/document.ts';
 import type { Metrics } from '../../bench/speed/engine-bench.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { print, printLines, tell } from '../io/output.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 export interface BenchOptions {
   readonly json?: boolean;
@@ -129,9 +130,7 @@ export async function bench(name: string, options: BenchOptions): Promise<void> 
     printLines(await textOf(metrics));
     return;
   }
-  const width = Math.max(...Object.keys(metrics).map((key) => key.length));
-  for (const [key, value] of Object.entries(metrics))
-    print(`${key.padEnd(width)}  ${figure(value)}`);
+  printLines(formatTable(Object.entries(metrics).map(([key, value]) => [key, figure(value)])));
 }
 
 async function bundledSubject(name: string, family = 'raft'): Promise<Subject> {

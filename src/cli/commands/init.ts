@@ -8,8 +8,9 @@ import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
 import { serviceFiles } from '../init/service-files.ts';
 import { writtenFiles } from '../init/written-files.ts';
-import { print } from '../io/output.ts';
+import { print, printLines } from '../io/output.ts';
 import { OWN_SCENARIOS } from '../runs/service-files.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 const FOLDER = 'simulation';
 const INSTALLED = join('node_modules', 'splitbrain');
@@ -71,10 +72,8 @@ export function init(folder: string): void {
 }
 
 function tellNext(commands: readonly (readonly [command: string, meaning: string])[]): void {
-  const width = Math.max(...commands.map(([command]) => command.length));
   print('\nNext:');
-  for (const [command, meaning] of commands)
-    print(`  ${command.padEnd(width)}   ${meaning}`.trimEnd());
+  printLines(formatTable(commands, { indent: 2, gap: 3 }));
 }
 
 function runTest({ runner, typescript, packages }: Project): string {

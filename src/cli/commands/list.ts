@@ -16,6 +16,7 @@ import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
 import { PRESET_GROUPS } from '../search/presets.ts';
 import { listScenarios } from '../search/list-scenarios.ts';
+import { alignLeft, formatTable, measureWidest } from '../../util/text/table.ts';
 
 export interface ListOptions {
   readonly protocols?: boolean;
@@ -117,11 +118,13 @@ function listBugs(pattern: string | undefined, json: boolean): void {
     print(JSON.stringify({ bugs }, null, 2));
     return;
   }
-  const width = Math.max(...bugs.map(({ id }) => id.length));
-  for (const { id, protocol, mutation, rarity, caughtBy } of bugs)
-    print(
-      `${protocol}  ${id.padEnd(width)}  ${rarity.padEnd(6)}  ${mutation} [${caughtBy.join(', ')}]`,
-    );
+  const rows = bugs.map(({ id, protocol, mutation, rarity, caughtBy }) => [
+    protocol,
+    id,
+    rarity,
+    `${mutation} [${caughtBy.join(', ')}]`,
+  ]);
+  printLines(formatTable(rows, { minWidths: [0, 0, 6] }));
 }
 
 function listPresets(pattern: string | undefined, json: boolean): void {
@@ -199,9 +202,13 @@ function listFigures(pattern: string | undefined, json: boolean): void {
     print(
       `${STORES}: ${stores.join(', ')}, and each protocol whose clients read and write registers`,
     );
-  const width = Math.max(...figures.map(({ name }) => name.length));
-  for (const { protocol, name, unit, sentence } of figures)
-    print(`${protocol}  ${name.padEnd(width)}  ${figureUnit(unit).padEnd(8)}  ${sentence}`);
+  const rows = figures.map(({ protocol, name, unit, sentence }) => [
+    protocol,
+    name,
+    figureUnit(unit),
+    sentence,
+  ]);
+  printLines(formatTable(rows, { minWidths: [0, 0, 8] }));
 }
 
 function listNemesis(pattern: string | undefined, json: boolean): void {
@@ -215,16 +222,16 @@ function listNemesis(pattern: string | undefined, json: boolean): void {
     print(JSON.stringify(data, null, 2));
     return;
   }
-  const width = Math.max(...allWords.map((word) => word.length));
+  const width = measureWidest(allWords);
   if (profiles.length > 0)
     print(
       'profiles, for `nemesis: default` or `nemesis: { profile: default, gap: [50ms, 200ms] }`',
     );
   for (const [name, { weights }] of profiles) {
     const drawn = Object.entries(weights).map(([word, weight]) => `${word} ${weight}`);
-    print(`  ${name.padEnd(width)}  ${drawn.join(', ')}`);
+    print(`  ${alignLeft(name, width)}  ${drawn.join(', ')}`);
   }
   if (words.length > 0)
     print('words, for `nemesis: { weights: { kill-one: 2, drop-clients: 1 } }`');
-  for (const [word, meaning] of words) print(`  ${word.padEnd(width)}  ${meaning}`);
+  for (const [word, meaning] of words) print(`  ${alignLeft(word, width)}  ${meaning}`);
 }

@@ -6,6 +6,7 @@ import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 export interface SweepOptions {
   /** `network.latency=1ms,10ms,100ms`. */
@@ -75,14 +76,8 @@ function tableOf(key: string, steps: readonly Step[], figures: readonly string[]
     [key, ...figures],
     ...steps.map((step) => [step.value, ...figures.map((name) => shown(step.figures.get(name)))]),
   ];
-  const widths = rows[0]!.map((_, at) => Math.max(...rows.map((row) => row[at]!.length)));
   return [
-    ...rows.map((row) =>
-      row
-        .map((cell, at) => cell.padEnd(widths[at]!))
-        .join('   ')
-        .trimEnd(),
-    ),
+    ...formatTable(rows, { gap: 3 }),
     '',
     ...figures.map((name) => cliffText(key, steps, name)),
   ];

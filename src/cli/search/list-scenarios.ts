@@ -9,6 +9,7 @@ import {
   type ScenarioEntry,
 } from '../inputs/find-scenarios.ts';
 import { print, printLines, stdoutWidth } from '../io/output.ts';
+import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { ScenarioIndex, type Described } from './scenario-index.ts';
 import { ScenarioSearch } from './search-scenarios.ts';
 
@@ -86,11 +87,11 @@ export function screenful(listed: readonly Listed[], columns: number, rows: numb
 
 /** Name and title of each, the title broken between words where the line ends. */
 function rowsOf(listed: readonly Listed[], columns: number, maxViolated: number): string[][] {
-  const width = Math.max(...listed.map(({ name }) => name.length)) + 2;
+  const width = measureWidest(listed.map(({ name }) => name)) + 2;
   return listed.map(({ name, title, declaredViolated }) => {
     const text = `${title}${violatedNote(declaredViolated, maxViolated)}`;
     const [first = '', ...rest] = wrap(text, Math.max(MIN_TITLE, columns - width), '');
-    return [name.padEnd(width) + first, ...rest.map((line) => ' '.repeat(width) + line)];
+    return [alignLeft(name, width) + first, ...rest.map((line) => ' '.repeat(width) + line)];
   });
 }
 

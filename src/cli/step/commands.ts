@@ -1,4 +1,5 @@
 import { StepError, type Stepper } from './stepper.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 /** One command of the debugger. */
 interface StepCommand {
@@ -126,12 +127,9 @@ export function runLine(stepper: Stepper, line: string): Iterable<string> {
 }
 
 function* helpLines(): Generator<string> {
-  const width = Math.max(...COMMANDS.map(({ usage }) => usage.length));
-  for (const { usage, about, names } of COMMANDS) {
-    const short = names[1] === undefined ? ' ' : names[1];
-    yield `  ${short}  ${usage.padEnd(width)}  ${about}`;
-  }
-  yield `  q  ${'quit'.padEnd(width)}  leave; an empty line repeats the last command`;
+  const rows = COMMANDS.map(({ usage, about, names }) => [names[1] ?? '', usage, about]);
+  rows.push(['q', 'quit', 'leave; an empty line repeats the last command']);
+  yield* formatTable(rows, { indent: 2 });
 }
 
 function countOf(text: string | undefined, otherwise: number): number {

@@ -1,6 +1,7 @@
 import { visible } from '../../util/text/visible.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import type { Status } from '../history.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 // How an operation reads, wherever people meet it: in terminals and reports, in a checker's reasons, in exports.
 
@@ -94,10 +95,5 @@ export function operationTable<Op extends Answered & { readonly index: number }>
     intervalOf(op),
     outcomeText(op, LONGEST_IN_TABLE),
   ]);
-  const widths = [0, 1, 2, 3].map((column) =>
-    Math.max(0, ...rows.map((row) => row[column]!.length)),
-  );
-  return rows.map((row) =>
-    `    ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ')}`.trimEnd(),
-  );
+  return formatTable(rows, { indent: 4 });
 }

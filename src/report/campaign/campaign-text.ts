@@ -13,6 +13,7 @@ import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
 import { projectPath, protocolOption, scenarioWord, type PathStyle } from '../reproduce.ts';
 import { shellWord } from '../reproduce-words.ts';
 import { SHORT_HASH_DIGITS } from '../short-hash.ts';
+import { alignLeft, formatTable } from '../../util/text/table.ts';
 
 const WIDTH = 100;
 
@@ -145,18 +146,29 @@ function tallyText(result: CampaignResult, style: Style): string[] {
   if (requests !== '') lines.push('', `  responses      ${requests}`);
   const operations = Object.entries(tally.operations);
   if (operations.length > 0) {
-    lines.push('', '  operations     ok       fail     unknown  ok during faults');
-    for (const [f, { ok, fail, info, okDuringFaults }] of operations)
-      lines.push(`    ${columns([f, ok, fail, info, okDuringFaults], [12, 8, 8, 8, 8])}`);
+    const rows = operations.map(([f, { ok, fail, info, okDuringFaults }]) => [
+      f,
+      ok,
+      fail,
+      info,
+      okDuringFaults,
+    ]);
+    lines.push(
+      '',
+      ...formatCounts(['operations', 'ok', 'fail', 'unknown', 'ok during faults'], rows),
+    );
   }
   const faults = Object.entries(tally.faults).sort(([a], [b]) => (a < b ? -1 : 1));
   if (faults.length > 0) {
-    const width = Math.max(12, ...faults.map(([kind]) => kind.length));
-    lines.push('', `  ${'faults'.padEnd(width + 2)} drawn    began    acted    effect`);
-    for (const [kind, { drawn, began, bit, effect }] of faults) {
-      const note = bit === 0 ? paint(style, 'yellow', '  <- never had an effect') : '';
-      lines.push(`    ${columns([kind, drawn, began, bit, effect], [width, 8, 8, 8, 0])}${note}`);
-    }
+    const warning = paint(style, 'yellow', '  <- never had an effect');
+    const rows = faults.map(([kind, { drawn, began, bit, effect }]) => [
+      kind,
+      drawn,
+      began,
+      bit,
+      `${effect}${bit === 0 ? warning : ''}`,
+    ]);
+    lines.push('', ...formatCounts(['faults', 'drawn', 'began', 'acted', 'effect'], rows));
   }
   const marks = markCounts(result);
   if (marks.length > 0)
@@ -177,19 +189,15 @@ function propertyTable({ tally, subjects }: CampaignResult): string[] {
     subjects.length === 1 ? name.slice(name.indexOf('/') + 1) : name;
   const names = told.map(nameOf);
   const others = rows.length - told.length - never.length;
-  const width = Math.max(12, ...names.map((name) => name.length));
   const excused = told.some(([, { notJudged = 0 }]) => notJudged > 0);
-  const head = columns(
-    ['held', 'violated', 'inconclusive', 'vacuous', ...(excused ? ['not judged'] : [])],
-    [8, 8, 12, 8, 0],
-  );
-  const lines = ['', `  ${'properties'.padEnd(width + 2)} ${head}`];
-  for (const [index, [, verdicts]] of told.entries()) {
+  const head = ['properties', 'held', 'violated', 'inconclusive', 'vacuous'];
+  if (excused) head.push('not judged');
+  const counts = told.map(([, verdicts], index) => {
     const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0, notJudged = 0 } = verdicts;
     const cells = [names[index]!, holds - notJudged, violated, inconclusive, vacuous];
-    if (excused) cells.push(notJudged);
-    lines.push(`    ${columns(cells, [width, 8, 8, 12, 8, 0])}`);
-  }
+    return excused ? [...cells, notJudged] : cells;
+  });
+  const lines = ['', ...formatCounts(head, counts)];
   if (others > 0)
     lines.push(`    ${others} ${told.length > 0 ? 'others' : 'properties'} held in every run`);
   if (Object.keys(tally.operations).length === 0 && isOnlyServices(rows.map(nameOf)))
@@ -213,7 +221,7 @@ function isOnlyServices(properties: readonly string[]): boolean {
 
 function comparisonText({ appeared, ongoing, gone }: CampaignComparison): string[] {
   const kinds = (names: readonly string[], word: string): string[] =>
-    names.map((name) => `    ${word.padEnd(8)} ${name}`);
+    names.map((name) => `    ${alignLeft(word, 8)} ${name}`);
   const all = [...kinds(appeared, 'new'), ...kinds(ongoing, 'ongoing'), ...kinds(gone, 'gone')];
   return all.length === 0 ? [] : ['', '  against the previous campaign', ...all];
 }
@@ -237,9 +245,11 @@ function knownText({ tally, plan: { known = [] } }: CampaignResult): string[] {
   ];
 }
 
-function columns(cells: readonly (string | number)[], widths: readonly number[]): string {
-  return cells
-    .map((cell, index) => String(cell).padEnd(widths[index] ?? 0))
-    .join(' ')
-    .trimEnd();
+/** Formats a table whose rows are a name and its counts, with the names indented below the head. */
+function formatCounts(
+  head: readonly string[],
+  rows: readonly (readonly (string | number)[])[],
+): string[] {
+  const cells = rows.map(([name, ...counts]) => [`  ${name!}`, ...counts.map(String)]);
+  return formatTable([head, ...cells], { indent: 2, gap: 1, minWidths: [14, 8, 8, 8, 8] });
 }

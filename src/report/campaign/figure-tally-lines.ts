@@ -3,6 +3,7 @@ import { valueWithin, type FigureTally } from '../../search/campaign/figure-tall
 import { figureText } from '../../scenario/metrics/figure-text.ts';
 import { figureTableOf } from '../../scenario/metrics/run-figures.ts';
 import { wrap } from '../text/format.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 const WIDTH = 100;
 const HEAD = ['figures', 'median', '99% within', 'worst', 'seed'] as const;
@@ -62,19 +63,10 @@ export function figureTallyLines(result: CampaignResult): string[] {
       const note = runs === result.tally.runs ? '' : `   (measured in ${runs} runs)`;
       return [nameOf(figure), ...values, seed + note];
     });
-  const widths = HEAD.map((head, column) =>
-    Math.max(head.length, ...rows.map((row) => (column === 4 ? 0 : row[column]!.length))),
-  );
-  const line = (cells: readonly string[]): string =>
-    cells
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd();
-  const [first, ...others] = HEAD;
+  const indented = rows.map(([name, ...cells]) => [`  ${name!}`, ...cells]);
   return [
     '',
-    `  ${line([first.padEnd(widths[0]! + 2), ...others])}`,
-    ...rows.map((row) => `    ${line(row)}`),
+    ...formatTable([HEAD, ...indented], { indent: 2, minWidths: [HEAD[0].length + 2] }),
     ...(zeros.length === 0
       ? []
       : wrap(`0 in every run: ${zeros.join(', ')}`, WIDTH - 4, '  ').map((text) => `    ${text}`)),

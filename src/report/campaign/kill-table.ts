@@ -1,5 +1,6 @@
 import type { HuntSummary, ZooBug, ZooResult } from '../../search/mutants/zoo.ts';
 import { paint, verdictSign, type Style } from '../text/format.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 /** Found by some search, or at least by the scenario made for it. */
 export function isFound(bug: ZooBug): boolean {
@@ -18,13 +19,7 @@ export function killTable(result: ZooResult, style: Style): string[] {
     'clients alone',
     'own scenario',
   ];
-  const all = [head, ...rows];
-  const widths = head.map((_, column) => Math.max(...all.map((row) => row[column]!.length)));
-  const lines = all.map((row, index) => {
-    const line = row
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd();
+  const lines = formatTable([head, ...rows]).map((line, index) => {
     if (index === 0) return paint(style, 'dim', line);
     return isFound(result.bugs[index - 1]!) ? line : paint(style, 'yellow', line);
   });

@@ -12,6 +12,7 @@ import {
 import { rowContext } from '../show/row-context.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
+import { alignLeft } from '../../util/text/table.ts';
 import { figureDifferenceLines } from './figure-diff.ts';
 import type { RowPair, RowStretch, RunDiff } from './run-diff.ts';
 import { whatDiffers } from './what-differs.ts';
@@ -133,7 +134,7 @@ class SideBySide {
   #line({ a, b }: RowPair, sign: string): string {
     const [left, right] = [this.#cell(this.#a, a), this.#cell(this.#b, b)];
     const { style } = this.#options;
-    const line = `${left.padEnd(this.#column)} ${sign} ${right}`.trimEnd();
+    const line = `${alignLeft(left, this.#column)} ${sign} ${right}`.trimEnd();
     return sign === '|' || sign === '<' || sign === '>' ? paint(style, 'yellow', line) : line;
   }
 

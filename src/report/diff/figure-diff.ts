@@ -1,5 +1,6 @@
 import type { Figure } from '../../protocols/kit/protocol.ts';
 import { figureText } from '../../scenario/metrics/figure-text.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 /** A figure that is not the same in two runs, as text; null: that run had nothing to measure it by. */
 export interface FigureDifference {
@@ -35,11 +36,5 @@ export function figureDifferenceLines(
     ['', 'A', 'B'],
     ...rows.map((row) => [row.name, row.a ?? 'not measured', row.b ?? 'not measured']),
   ];
-  const widths = [0, 1, 2].map((column) => Math.max(...cells.map((row) => row[column]!.length)));
-  return [
-    'Measured:',
-    ...cells.map((row) =>
-      `  ${row.map((cell, column) => cell.padEnd(widths[column]!)).join('  ')}`.trimEnd(),
-    ),
-  ];
+  return ['Measured:', ...formatTable(cells, { indent: 2 })];
 }

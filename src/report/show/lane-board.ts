@@ -3,6 +3,7 @@ import type { TraceRow } from '../../sim/engine/trace.ts';
 import { paint, type Style } from '../text/format.ts';
 import type { FaultSpan, RunSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
+import { alignLeft, measureWidest } from '../../util/text/table.ts';
 
 type Sign = readonly [sign: string, ascii: string];
 
@@ -81,7 +82,7 @@ export class LaneBoard {
     this.#style = style;
     this.#states = states;
     this.#spans = spans;
-    this.#width = Math.max(2, ...names.map((name) => name.length));
+    this.#width = measureWidest(names, 2);
     this.#slots = this.#assignSlots();
     this.#status = names.map(() => 'down');
     this.#next = names.map(() => 0);
@@ -90,7 +91,7 @@ export class LaneBoard {
   /** The heads of the columns. */
   heads(): string {
     const bands = this.#slots === 0 ? '' : `${' '.repeat(this.#slots)} `;
-    return bands + this.names.map((name) => name.padEnd(this.#width)).join(' ');
+    return bands + this.names.map((name) => alignLeft(name, this.#width)).join(' ');
   }
 
   /** Takes the next row, shown or not. */
@@ -122,7 +123,7 @@ export class LaneBoard {
   #lane(node: number, event: number): string {
     const status = this.#status[node]!;
     const leads = status === 'up' && this.#roleBefore(node, event) === 'leader';
-    const text = this.#pick(LANES[leads ? 'leader' : status]).padEnd(this.#width);
+    const text = alignLeft(this.#pick(LANES[leads ? 'leader' : status]), this.#width);
     return leads ? paint(this.#style, 'green', text) : paint(this.#style, 'dim', text);
   }
 

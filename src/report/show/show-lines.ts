@@ -16,6 +16,7 @@ import { belongsToStory, foldedRows } from '../text/story.ts';
 import { Causes } from '../trace/causes.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
+import { measureWidth } from '../../util/text/table.ts';
 import { LaneBoard, legend } from './lane-board.ts';
 import { clockText, rowContext } from './row-context.ts';
 
@@ -197,7 +198,7 @@ class Listing {
     const { style, width } = this.#options;
     const time = (timeUs / 1_000_000).toFixed(6);
     const before = `${String(event).padStart(7)}  ${time.padStart(9)} s  `;
-    const beside = before.length + this.#board.heads().length + 2;
+    const beside = before.length + measureWidth(this.#board.heads()) + 2;
     // A story is read: beside many lanes there is no room for a sentence, below them there is.
     const isBelow = this.#filter.story && width - beside < MIN_WORDS;
     const left = isBelow ? before.length : beside;

@@ -9,6 +9,7 @@ import type { RecordedRun } from '../trace/recorded-run.ts';
 import { tellingProperty, violationRow } from '../trace/violation-row.ts';
 import type { Why, WhyStep } from '../trace/why.ts';
 import { isPlumbing } from '../text/plumbing.ts';
+import { measureWidth } from '../../util/text/table.ts';
 import { comingAgain } from './coming-again.ts';
 import { rowContext } from './row-context.ts';
 import type { ShowOptions } from './show-lines.ts';
@@ -34,7 +35,7 @@ export function* whyLines(run: RecordedRun, why: Why, options: ShowOptions): Gen
   const line = (event: number, timeUs: number, words: string, after = ''): string => {
     const time = (timeUs / 1_000_000).toFixed(6).padStart(9);
     const text = `${String(event).padStart(7)}  ${time} s  ${visible(words)}`;
-    const room = width - text.length;
+    const room = width - measureWidth(text);
     const state = room < SHORTEST_STATE ? '' : clip(after, room, style);
     return clip(text, width, style) + paint(style, 'dim', state);
   };

@@ -1,5 +1,6 @@
 import type { Figure } from '../../protocols/kit/protocol.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
+import { formatTable } from '../../util/text/table.ts';
 import { grouped, type Style } from './format.ts';
 import { shortTime } from './measure-lines.ts';
 import { findPeaks } from './series-peaks.ts';
@@ -25,8 +26,8 @@ export function chartLines(result: RunResult, style: Style): string[] {
   const charts = [...requestCharts(result), ...seriesCharts(result)].filter(({ values }) =>
     values.some((value) => value > 0),
   );
-  const width = Math.max(...charts.map(({ name }) => name.length));
-  return charts.map((chart) => `    ${chart.name.padEnd(width)}  ${chartText(chart, style)}`);
+  const rows = charts.map((chart) => [chart.name, chartText(chart, style)]);
+  return formatTable(rows, { indent: 4 });
 }
 
 function chartText({ unit, values }: Chart, { ascii }: Style): string {

@@ -1,5 +1,6 @@
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Fault, FaultReport } from '../../sim/faults/fault.ts';
+import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { describeAction, describeMoment } from './describe-fault.ts';
 import { textWidth, wrapBeside, type Style } from './format.ts';
 
@@ -18,7 +19,7 @@ export function faultLines(result: RunResult, untilUs: number, style: Style): st
     return untilUs === Infinity || (startUs !== null && startUs <= untilUs);
   });
   const shown = matter.slice(0, MAX_FAULTS);
-  const idWidth = Math.max(0, ...shown.map(({ id }) => id.length));
+  const idWidth = measureWidest(shown.map(({ id }) => id));
   const lines = shown.flatMap((fault) => faultText(fault, reports.get(fault.id), idWidth, width));
   const left = [
     matter.length > shown.length ? `${matter.length - shown.length} more` : '',
@@ -41,7 +42,7 @@ function faultText(
   const trigger = 'when' in fault.start || !began ? `, ${describeMoment(fault.start)}` : '';
   const effect = began ? `: effect ${report.effect}${nodesText(report)}` : '';
   const words = report?.words === undefined ? '' : `, ${report.words}`;
-  const head = `    ${fault.id.padEnd(idWidth)}  ${when.padEnd(17)}  `;
+  const head = `    ${alignLeft(fault.id, idWidth)}  ${alignLeft(when, 17)}  `;
   return wrapBeside(head, `${describeAction(fault.action)}${trigger}${words}${effect}`, width);
 }
 

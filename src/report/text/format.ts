@@ -1,5 +1,6 @@
 import { visible } from '../../util/text/visible.ts';
 import { formatDuration } from '../../scenario/spec/units.ts';
+import { measureWidth, truncateToWidth } from '../../util/text/table.ts';
 
 /** Characters and colours for one output stream; `NO_COLOR`, TTY and `--ascii` decide (reference: no-color.org). */
 export interface Style {
@@ -43,11 +44,11 @@ export function verdictSign(style: Style, verdict: string): string {
 
 export { formatDuration, visible };
 
-/** At most `width` characters; what is cut off is marked. */
+/** Shortens `text` to at most `width` columns, and marks the cut. */
 export function clip(text: string, width: number, { ascii }: Pick<Style, 'ascii'>): string {
-  if (text.length <= width) return text;
+  if (measureWidth(text) <= width) return text;
   const mark = ascii ? '...' : '…';
-  return text.slice(0, Math.max(0, width - mark.length)) + mark;
+  return truncateToWidth(text, width - mark.length) + mark;
 }
 
 /** `12,345`: the same on every machine. */
@@ -65,7 +66,7 @@ export function wrapEntries(entries: readonly string[], width: number): string[]
   const lines: string[] = [];
   for (const entry of entries) {
     const longer = lines.length === 0 ? entry : `${lines.at(-1)!}   ${entry}`;
-    if (lines.length > 0 && longer.length > width) lines.push(entry);
+    if (lines.length > 0 && measureWidth(longer) > width) lines.push(entry);
     else lines.splice(-1, 1, longer);
   }
   return lines;
@@ -73,8 +74,9 @@ export function wrapEntries(entries: readonly string[], width: number): string[]
 
 /** Text behind a label: broken at spaces, all lines begin below its first word. */
 export function wrapBeside(label: string, text: string, width: number): string[] {
-  const [first = '', ...rest] = wrap(text, width - label.length, '');
-  return [label + first, ...rest.map((line) => ' '.repeat(label.length) + line)].map((line) =>
+  const labelWidth = measureWidth(label);
+  const [first = '', ...rest] = wrap(text, width - labelWidth, '');
+  return [label + first, ...rest.map((line) => ' '.repeat(labelWidth) + line)].map((line) =>
     line.trimEnd(),
   );
 }
@@ -84,7 +86,7 @@ export function wrap(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(' ')) {
-    if (line !== '' && line.length + 1 + word.length > width) {
+    if (line !== '' && measureWidth(line) + 1 + measureWidth(word) > width) {
       lines.push(line);
       line = indent + word;
     } else line = line === '' ? word : `${line} ${word}`;

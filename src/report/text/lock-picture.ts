@@ -3,6 +3,7 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import { formatDuration } from '../../scenario/spec/units.ts';
 import { COMPLETE, INVOKE } from '../../sim/engine/event-kind.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
+import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { textWidth, wrapEntries, type Style } from './format.ts';
 
 /** Of the time axis, when there is no terminal to fill. */
@@ -55,10 +56,13 @@ function keyLines(result: RunResult, timeline: LockTimeline, key: string, style:
     ...holds.map((hold) => hold.fromUs),
     ...[...waits.values()].flat().map((wait) => wait.fromUs),
   );
-  const width = Math.max(6, ...clients.map((client) => names[client]!.length));
+  const width = measureWidest(
+    clients.map((client) => names[client]!),
+    6,
+  );
   const columns = textWidth(style, USUAL_COLUMNS + width + 4) - width - 4;
   const scale = new Scale(fromUs, result.virtualUs, columns);
-  const lines = [`  lock ${key}`.padEnd(width + 4) + scale.heading()];
+  const lines = [alignLeft(`  lock ${key}`, width + 4) + scale.heading()];
   for (const client of clients) {
     const row = scale.row();
     for (const wait of waits.get(client) ?? []) scale.fill(row, wait, '·');
@@ -73,10 +77,10 @@ function keyLines(result: RunResult, timeline: LockTimeline, key: string, style:
     for (const write of timeline.writes)
       if (write.key === key && write.client === client)
         scale.put(row, write.atUs, WRITES[write.outcome]);
-    lines.push(`  ${names[client]!.padEnd(width)}  ${row.join('').trimEnd()}`);
+    lines.push(`  ${alignLeft(names[client]!, width)}  ${row.join('').trimEnd()}`);
   }
   const faults = faultRow(result, scale);
-  if (faults !== '') lines.push(`  ${'faults'.padEnd(width)}  ${faults}`);
+  if (faults !== '') lines.push(`  ${alignLeft('faults', width)}  ${faults}`);
   return [...lines, ''];
 }
 

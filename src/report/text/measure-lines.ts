@@ -1,5 +1,6 @@
 import type { StoreFigureName } from '../../scenario/metrics/store-figure-table.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
+import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { formatDuration, grouped, wrap } from './format.ts';
 
 const WIDTH = 80;
@@ -26,10 +27,10 @@ export function measureLines({ figures }: RunResult, latencies: boolean): string
     ['reads took', latencies ? latencyText(values, 'read') : ''],
     ['writes took', latencies ? latencyText(values, 'write') : ''],
   ].filter(([, text]) => text !== '');
-  const width = Math.max(...rows.map(([label]) => label!.length));
+  const width = measureWidest(rows.map(([label]) => label!));
   return rows.flatMap(([label, text]) =>
     wrap(text!, WIDTH - width - 6, '').map(
-      (part, at) => `    ${(at === 0 ? label! : '').padEnd(width)}  ${part}`,
+      (part, at) => `    ${alignLeft(at === 0 ? label! : '', width)}  ${part}`,
     ),
   );
 }

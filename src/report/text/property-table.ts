@@ -1,16 +1,17 @@
 import { verdictWord, type PropertyResult } from '../../scenario/run/run-result.ts';
+import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { textWidth, verdictSign, wrapBeside, type Style } from './format.ts';
 
 /** Every property of a run with its verdict. Those of which there is no more to say share lines where a terminal has room. */
 export function propertyTable(properties: readonly PropertyResult[], style: Style): string[] {
   const width = style.width === undefined ? Infinity : textWidth(style, 0);
-  const nameWidth = Math.max(...properties.map(({ name }) => name.length));
+  const nameWidth = measureWidest(properties.map(({ name }) => name));
   const cells: string[] = [];
   const told: string[] = [];
   for (const property of properties) {
     const { name, verdict, declared, sentence, notJudged } = property;
     const word = verdictWord(property);
-    const head = `    ${verdictSign(style, word)} ${name.padEnd(nameWidth)}  ${word}`;
+    const head = `    ${verdictSign(style, word)} ${alignLeft(name, nameWidth)}  ${word}`;
     const text = notJudged ?? (verdict === 'holds' ? sentence : '');
     const note = declared === 'violated' ? ' (declared violated)' : '';
     if (style.width === undefined) told.push(`${head}${note}${text === '' ? '' : `  ${text}`}`);
@@ -22,14 +23,14 @@ export function propertyTable(properties: readonly PropertyResult[], style: Styl
 
 /** Cells of about the same width, read from left to right. */
 function inColumns(cells: readonly string[], width: number): string[] {
-  const cellWidth = Math.max(0, ...cells.map((cell) => cell.length));
+  const cellWidth = measureWidest(cells);
   const columns = Math.max(1, Math.floor(width / cellWidth));
   const lines: string[] = [];
   for (let at = 0; at < cells.length; at += columns)
     lines.push(
       cells
         .slice(at, at + columns)
-        .map((cell) => cell.padEnd(cellWidth))
+        .map((cell) => alignLeft(cell, cellWidth))
         .join('')
         .trimEnd(),
     );

@@ -1,6 +1,7 @@
 import { meaningOf } from '../../protocols/kit/config/config-table.ts';
 import { modelNameOf, type Figure, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import { figureTableOf } from '../../scenario/metrics/run-figures.ts';
+import { alignLeft } from '../../util/text/table.ts';
 import { wrap } from './format.ts';
 
 const WIDTH = 80;
@@ -50,7 +51,7 @@ export function figureUnit(unit: Figure['unit']): string {
 
 function labelled(label: string, text: string): readonly string[] {
   return wrap(text, WIDTH - LABELS, '').map(
-    (line, at) => `${at === 0 ? `  ${label}`.padEnd(LABELS) : ' '.repeat(LABELS)}${line}`,
+    (line, at) => `${at === 0 ? alignLeft(`  ${label}`, LABELS) : ' '.repeat(LABELS)}${line}`,
   );
 }
 

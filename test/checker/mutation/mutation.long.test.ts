@@ -1,4 +1,12 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -45,6 +53,7 @@ describe('a rule taken out is noticed', () => {
   beforeAll(() => {
     root = mkdtempSync(join(tmpdir(), 'mutants-'));
     writeFileSync(join(root, 'package.json'), '{"type":"module"}');
+    symlinkSync(join(source, '../node_modules'), join(root, 'node_modules'));
     for (const room of ['util', 'history', 'checker'])
       for (const name of readdirSync(join(source, room), { recursive: true }).map(String)) {
         const file = `${room}/${name}`;
