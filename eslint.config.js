@@ -1,4 +1,6 @@
+import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';
+import globals from 'globals';
 import tseslint from 'typescript-eslint';
 import determinism from './tools/lint/determinism.js';
 
@@ -26,9 +28,22 @@ const ambientGlobals = [
 ];
 
 export default defineConfig(
-  { ignores: ['**/node_modules', '**/dist', '**/coverage', '.splitbrain'] },
+  { ignores: ['**/node_modules', '**/dist', '**/coverage', '**/.splitbrain', 'gallery'] },
   {
-    files: ['src/**/*.ts', 'test/**/*.ts', 'examples/**/*.ts'],
+    files: ['**/*.{js,mjs,cjs,ts,mts,cts}'],
+    extends: [js.configs.recommended],
+    languageOptions: { globals: globals.nodeBuiltin },
+    rules: {
+      // Terminal output and wire formats are matched by their control characters.
+      'no-control-regex': 'off',
+      'no-unused-vars': ['error', { argsIgnorePattern: '^_', ignoreRestSiblings: true }],
+    },
+  },
+  { files: ['**/*.cjs'], languageOptions: { globals: globals.node } },
+  { files: ['**/*.{ts,mts,cts}'], extends: [tseslint.configs.strict] },
+  {
+    // Rules that need types are slow, so they cover the source only.
+    files: ['src/**/*.ts'],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: {
       parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname },
@@ -40,10 +55,12 @@ export default defineConfig(
         'error',
         { allowNumber: true, allowBoolean: true },
       ],
-      // Typed arrays and checked indices: `!` states an invariant that the line above establishes.
-      '@typescript-eslint/no-non-null-assertion': 'off',
       '@typescript-eslint/no-unnecessary-type-parameters': 'off',
     },
+  },
+  {
+    // Typed arrays and checked indices: `!` states an invariant that the line above establishes.
+    rules: { '@typescript-eslint/no-non-null-assertion': 'off' },
   },
   {
     // The report's page runs in a browser: its own compiler options, with the DOM.
@@ -54,10 +71,8 @@ export default defineConfig(
   },
   {
     // What is evaluated in the page sees its DOM.
-    files: ['test/browser/**/*.ts'],
-    languageOptions: {
-      parserOptions: { projectService: false, project: 'test/browser/tsconfig.json' },
-    },
+    files: ['test/browser/**/*.{ts,mjs}'],
+    languageOptions: { globals: globals.browser },
     rules: {
       // A string is evaluated at every look; the page's policy allows the first alone, so a slow machine would fail.
       'no-restricted-syntax': [
@@ -76,7 +91,7 @@ export default defineConfig(
     },
   },
   {
-    files: ['src/{sim,protocols,redis,checker,history}/**/*.ts'],
+    files: ['src/{sim,protocols,redis,resilience,checker,history,services/servers}/**/*.ts'],
     plugins: { determinism },
     rules: {
       ...rules,
@@ -107,7 +122,7 @@ export default defineConfig(
     },
   },
   {
-    files: ['src/{sim,protocols,redis}/**/*.ts'],
+    files: ['src/{sim,protocols,redis,resilience}/**/*.ts'],
     rules: {
       'no-restricted-imports': [
         'error',
@@ -123,6 +138,38 @@ export default defineConfig(
       'no-restricted-properties': 'off',
       'no-restricted-imports': 'off',
       'determinism/no-async': 'off',
+      'determinism/no-ambient-clock': 'off',
+    },
+  },
+  {
+    // These run outside the simulation: they load servers, or drive a real database in a thread.
+    // The gateway is a Node.js program that runs as a simulated process, with simulated globals.
+    files: [
+      'src/services/servers/{catalogue,gateway/program}.ts',
+      'src/services/servers/**/steps/*.ts',
+      'src/services/servers/postgres/pglite/{start,surroundings,thread}.ts',
+    ],
+    rules: {
+      'no-restricted-globals': 'off',
+      'no-restricted-properties': 'off',
+      'determinism/no-async': 'off',
+      'determinism/no-ambient-clock': 'off',
+      'determinism/no-module-state': 'off',
+    },
+  },
+  {
+    // Lua's and MongoDB's math operators are the engine's. MessagePack sizes are powers of two.
+    files: [
+      'src/services/servers/lua/{cmsgpack,math-library,operators}.ts',
+      'src/services/servers/mongodb/expressions.ts',
+    ],
+    rules: { 'determinism/no-inexact-math': 'off' },
+  },
+  {
+    // These use Date to convert stored dates, not to read the clock.
+    files: ['src/services/servers/mongodb/{date-operators,expressions}.ts'],
+    rules: {
+      'no-restricted-globals': ['error', ...ambientGlobals.filter((name) => name !== 'Date')],
       'determinism/no-ambient-clock': 'off',
     },
   },

@@ -28,7 +28,6 @@ describe('a report opened by double click', () => {
     const { page, errors } = await browser.open(showcase, {
       init: () => {
         // Asked for by whoever calls the method, with its own `this`.
-        // eslint-disable-next-line @typescript-eslint/unbound-method
         const original = Response.prototype.arrayBuffer;
         Response.prototype.arrayBuffer = async function () {
           for (let frame = 0; frame < 30; frame++)

@@ -20,7 +20,6 @@ const MODULES = [
 export async function findGaps(): Promise<Map<string, Set<string>>> {
   const gaps = new Map<string, Set<string>>();
   const loaded: [NodeLibrary, string][] = [];
-  // eslint-disable-next-line @typescript-eslint/unbound-method
   const { resolve } = NodeLibrary.prototype;
   const isLoaded = (library: NodeLibrary, id: string): boolean =>
     loaded.some((entry) => entry[0] === library && entry[1] === id);

@@ -1,9 +1,11 @@
 import { spawnSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { Installed } from './installed.ts';
 
+const TSCONFIG = join(import.meta.dirname, '../../tsconfig.json');
 const PROGRAM = `import { check, simulate, simulation, type NodeEnv } from 'splitbrain';
 import * as bun from 'splitbrain/bun';
 import * as jest from 'splitbrain/jest';
@@ -40,14 +42,33 @@ it.each([
       'package.json': JSON.stringify({ type }),
       'program.ts': PROGRAM,
     });
-    const tsc = join(installed.folder, 'node_modules', compiler, 'bin', 'tsc');
     const options = `--noEmit --strict --esModuleInterop --skipLibCheck false --target es2022 --types node --module ${module} --moduleResolution ${resolution}`;
-    const args = [tsc, ...options.split(' '), 'program.ts'];
-    const { status, stdout } = spawnSync(process.execPath, args, {
-      cwd: project,
-      encoding: 'utf8',
-    });
-    expect(stdout).toBe('');
-    expect(status).toBe(0);
+    expectToCompile(compiler, project, [...options.split(' '), 'program.ts']);
   },
 );
+
+it('the shipped TypeScript examples and templates compile with our own strict options', () => {
+  const project = installed.project('examples', {
+    'package.json': JSON.stringify({ type: 'module' }),
+    'tsconfig.json': JSON.stringify({
+      extends: TSCONFIG,
+      include: ['examples', 'templates'],
+      exclude: [],
+    }),
+  });
+  for (const folder of ['examples', 'templates'])
+    cpSync(join(installed.folder, 'node_modules', 'splitbrain', folder), join(project, folder), {
+      recursive: true,
+    });
+  expectToCompile('typescript-newest', project, []);
+});
+
+function expectToCompile(compiler: string, project: string, args: readonly string[]): void {
+  const tsc = join(installed.folder, 'node_modules', compiler, 'bin', 'tsc');
+  const { status, stdout } = spawnSync(process.execPath, [tsc, ...args], {
+    cwd: project,
+    encoding: 'utf8',
+  });
+  expect(stdout).toBe('');
+  expect(status).toBe(0);
+}

@@ -135,6 +135,8 @@ export default {
           c.report({ node: n, message: 'Implementation-approximated: use sim/math.' });
       },
       'BinaryExpression[operator="**"]'(n) {
+        // A constant power of two is exact in every engine.
+        if (Number(n.left.value) === 2 && Number.isInteger(Number(n.right.value))) return;
         c.report({ node: n, message: '** is implementation-approximated for non-integers.' });
       },
     })),

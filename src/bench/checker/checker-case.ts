@@ -41,7 +41,7 @@ async function measure(name: string, file: string | undefined): Promise<CheckerC
   const transactions = transactionBenchCases().find((candidate) => candidate.name === name);
   if (transactions !== undefined)
     return { parseSeconds: 0, ...transactions.run(seconds), maxResidentMib: maxResidentMib() };
-  let verdict = '';
+  let verdict: string;
   let parseSeconds = 0;
   let begin = seconds();
   if (file !== undefined) {

@@ -23,6 +23,7 @@ export type Sentence = Fact | string;
 export const factOf = (said: Sentence): Fact => (typeof said === 'string' ? fact`${said}` : said);
 
 /** By the place in the code that says it. */
+// eslint-disable-next-line determinism/no-module-state -- caches a pure function
 const templates = new WeakMap<TemplateStringsArray, string>();
 
 /** Writes a fact as the sentence that it becomes: fact`${client} took out ${value}` */

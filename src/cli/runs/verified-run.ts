@@ -43,7 +43,7 @@ function partingText(recorded: readonly Checkpoint[], { checkpoints, events }: R
 /** The history is made again with the run; a file that says something else was cut short or edited. */
 function noteHistory(folder: string, { history }: RunResult): void {
   const file = join(folder, 'history.jsonl');
-  let text: string | null = null;
+  let text: string;
   try {
     text = readTextFile(file);
   } catch {

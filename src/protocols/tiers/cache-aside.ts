@@ -206,6 +206,7 @@ export class CacheAside implements Source {
 }
 
 /** Within the service: nobody waits for it. */
+// eslint-disable-next-line require-yield -- callers expect a task
 function* answerOf<Reply extends Message>(cache: CacheServer, request: CacheRequest): Task<Reply> {
   return cache.answered(request) as Message as Reply;
 }

@@ -17,6 +17,7 @@ export const MISSING = 'missing';
 
 // Modules and their sources are cached per thread, so a later run depends on what an earlier one read.
 const inputs: HostInput[] = [];
+// eslint-disable-next-line determinism/no-module-state -- see above
 const recorded = new Set<string>();
 
 /** Records the current state of an absolute path, the first time this thread uses it. */

@@ -6,7 +6,7 @@
 /** Points per table; a draw picks one cell, so a sample costs one draw and no interpolation. */
 export const QUANTILE_CELLS = 4096;
 
-const LN_2 = 0.693147180559945309;
+const LN_2 = 0.6931471805599453;
 
 /** e^x by halving the argument and a Taylor series. */
 export function exponential(x: number): number {

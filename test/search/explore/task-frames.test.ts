@@ -27,7 +27,6 @@ function built(body: string): (log: unknown[]) => Running {
   `;
   const typed = opened(source, 'protocols/sample.ts', true).replaceAll(/^ *import .*$/gm, '');
   const code = ts.transpile(typed, { target: ts.ScriptTarget.ESNext });
-  // eslint-disable-next-line @typescript-eslint/no-implied-eval
   const load = new Function('$LocalVariables', '$TaskFrame', `${code}; return task;`);
   return (load as (...helpers: unknown[]) => ReturnType<typeof built>)(LocalVariables, TaskFrame);
 }

@@ -210,7 +210,6 @@ describe('an exception in a node', () => {
     const { simulation, hosts } = buildWorld({
       nodes: {
         n1: (env) => {
-          // eslint-disable-next-line @typescript-eslint/only-throw-error
           if (env.incarnation === 1) throw 'a string';
           return {};
         },

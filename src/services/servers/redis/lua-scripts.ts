@@ -23,6 +23,7 @@ import { toLua, toReply } from './lua-replies.ts';
 import { VERSION } from './version.ts';
 
 /** A script's text is compiled once for all servers of all runs. */
+// eslint-disable-next-line determinism/no-module-state -- caches a pure function
 const compiled = new Map<string, ReturnType<typeof compile>>();
 
 export interface ScriptEvents {

@@ -17,7 +17,6 @@ export class ConnectionReader {
   /** Received before that: an HTTP/2 server may send its settings first. */
   #early: Buffer = Buffer.alloc(0);
   #hasData = false;
-  #isTls = false;
   readonly #sentHandshake = new HandshakeFilter();
   readonly #receivedHandshake = new HandshakeFilter();
 

@@ -1,0 +1,67 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+
+const SCRIPT = join(import.meta.dirname, '../../tools/lint/layers.mjs');
+
+/** Checks a source tree with these files, and returns the reported problems. */
+function checkLayers(files: Readonly<Record<string, string>>): string[] {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-layers-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text);
+  }
+  const { status, stderr } = spawnSync(process.execPath, [SCRIPT, folder], { encoding: 'utf8' });
+  expect(status).toBe(stderr === '' ? 0 : 1);
+  return stderr.split('\n').filter((line) => line !== '');
+}
+
+it('accepts imports of lower layers, of shared protocol code, and cycles of types', () => {
+  const files = {
+    'sim/a.ts': "import { b } from './b.ts';",
+    'sim/b.ts': "import type { A } from './a.ts';",
+    'protocols/kit/timer.ts': "import { a } from '../../sim/a.ts';",
+    'protocols/one/index.ts': "import { timer } from '../kit/timer.ts';",
+    'protocols/two/index.ts': "import { one } from '../one/index.ts';",
+  };
+  expect(checkLayers(files)).toEqual([]);
+});
+
+it.each([
+  "import { main } from '../cli/main.ts';",
+  "import type { Main } from '../cli/main.ts';",
+  "export * from '../cli/main.ts';",
+  "await import('../cli/main.ts');",
+])('rejects an import of a higher layer: %s', (text) => {
+  expect(checkLayers({ 'sim/a.ts': text, 'cli/main.ts': '' })).toEqual([
+    expect.stringContaining('sim may not import cli'),
+  ]);
+});
+
+it.each([
+  [
+    'a checker that depends on the simulator',
+    { 'checker/a.ts': "import '../sim/b.ts';", 'sim/b.ts': '' },
+    'checker may not import sim',
+  ],
+  [
+    'a deep import of another protocol',
+    {
+      'protocols/one/index.ts': '',
+      'protocols/one/node.ts': '',
+      'protocols/two/index.ts': "import '../one/node.ts';",
+    },
+    'through its index.ts',
+  ],
+  [
+    'a run-time cycle',
+    { 'sim/a.ts': "import './b.ts';", 'sim/b.ts': "import './a.ts';" },
+    'sim/a.ts -> sim/b.ts -> sim/a.ts',
+  ],
+  ['a file outside all layers', { 'misc/a.ts': '' }, 'src/misc/a.ts is in no layer'],
+])('rejects %s', (_, files, problem) => {
+  expect(checkLayers(files)).toEqual([expect.stringContaining(problem)]);
+});
