@@ -1,7 +1,21 @@
 import type { CheckAllOptions } from './consistency/lattice/check-all.ts';
-import { DEFAULT_MEMORY_BUDGET } from './consistency/lattice/memory-budget.ts';
 import { DEFAULT_BUDGET } from './linearizability/search/budget.ts';
 import { DEFAULT_ORDER_WORK } from './transactions/isolation.ts';
+import {
+  DEFAULT_SEQUENTIAL_BUDGET,
+  type SequentialBudget,
+} from './consistency/sequential/sequential-consistency.ts';
+
+/** Work limits of a judgement; every unit is the same on every machine. */
+export interface MemoryBudget extends SequentialBudget {
+  /** Steps over all ways to pair reads with writes, when values repeat. */
+  readonly pairingWork: number;
+}
+
+export const DEFAULT_MEMORY_BUDGET: MemoryBudget = {
+  ...DEFAULT_SEQUENTIAL_BUDGET,
+  pairingWork: 2_000_000,
+};
 
 /**
  * One number for the limits of every consistency: as many configurations for linearizability, and of the others' work as

@@ -1,5 +1,5 @@
 import { visible } from '../util/text/visible.ts';
-import { SHORT_HASH_DIGITS } from './short-hash.ts';
+import { SHORT_HASH_DIGITS } from './text/format.ts';
 
 /** The line that repeats a run; `scenario`: the word or path by which a command finds it. */
 export function reproduceWords(

@@ -1,5 +1,5 @@
 import type { BREAKER_PRESETS } from './breaker-presets.ts';
-import type { CACHE_PRESETS } from './cache-presets.ts';
+import type { CACHE_PRESETS } from './cache.ts';
 import type { EJECTION_PRESETS } from './outlier-ejection.ts';
 import type { REDELIVERY_PRESETS } from './redelivery.ts';
 

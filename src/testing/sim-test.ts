@@ -6,7 +6,7 @@ import { KeptPackages } from '../scenario/run/kept-packages.ts';
 import { nodeNamesOf } from '../scenario/compile/node-source.ts';
 import { resolveSettings } from '../scenario/spec/run-settings.ts';
 import { nodesOfServices, servicesReady, type ServiceOptions } from '../scenario/spec/services.ts';
-import { EndlessEventError } from '../sim/engine/endless-event.ts';
+import { EndlessEventError } from '../sim/engine/limits.ts';
 import { firstDivergence } from '../sim/engine/divergence.ts';
 import { inHostTurn } from '../sim/engine/promise-jobs.ts';
 import { visible } from '../util/text/visible.ts';

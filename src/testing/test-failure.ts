@@ -8,11 +8,10 @@ import { userFrames } from './user-frames.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
 import { fileOfProtocol, PROTOCOLS } from '../scenario/registry.ts';
 import { formatDuration } from '../scenario/spec/units.ts';
-import { PLAIN, wrap } from '../report/text/format.ts';
+import { PLAIN, wrap, SHORT_HASH_DIGITS } from '../report/text/format.ts';
 import { shellWord } from '../report/reproduce-words.ts';
 import { writeRunFiles } from '../report/run-files.ts';
 import { runStory } from '../report/text/run-text.ts';
-import { SHORT_HASH_DIGITS } from '../report/short-hash.ts';
 import { chainLines } from '../report/show/chain-lines.ts';
 import { shrinkStory } from '../report/campaign/shrink-text.ts';
 

@@ -19,11 +19,12 @@ import { readHistory } from '../../history/formats/read-history.ts';
 import { namedByClient } from '../../scenario/run/client-names.ts';
 import type { RunOutcome } from '../../scenario/run/run-result.ts';
 import { visible } from '../../util/text/visible.ts';
-import { clientsBehind } from '../inputs/clients-behind.ts';
 import { CODE_WORD } from '../inputs/code-word.ts';
 import { CommandError, EXIT, exitFor, summaryLine } from '../io/exit-codes.ts';
 import { print, tell } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
+import { basename, dirname, join } from 'node:path';
+import { readTextFile } from '../../util/text/decode-text.ts';
 
 export interface CheckCommandOptions {
   readonly consistency?: readonly string[];
@@ -263,4 +264,20 @@ const answerOf = ({ verdict, vacuous }: JudgedVerdict): string =>
 function verdictJson(verdict: JudgedVerdict): Record<string, unknown> {
   const told = Object.entries(verdict).filter(([field]) => field !== 'zone');
   return { ...Object.fromEntries(told), verdict: answerOf(verdict) };
+}
+
+/** The names of the clients behind a run's `history.jsonl`; undefined for any other file. */
+function clientsBehind(historyFile: string): readonly string[] | undefined {
+  if (basename(historyFile) !== 'history.jsonl') return undefined;
+  try {
+    const record = JSON.parse(readTextFile(join(dirname(historyFile), 'run.json'))) as {
+      readonly clients?: unknown;
+    };
+    const { clients } = record;
+    return Array.isArray(clients) && clients.every((name) => typeof name === 'string')
+      ? clients
+      : undefined;
+  } catch {
+    return undefined;
+  }
 }

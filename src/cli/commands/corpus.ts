@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readSubject, withDocument } from '../../search/documents/document.ts';
 import { withExplicitFaults } from '../../search/documents/explicit.ts';
 import { expectationOf, type Expectation, type Expected } from '../../search/corpus/entry.ts';
-import type { Strategy } from '../../search/campaign/strategy.ts';
+import type { Strategy } from '../../search/campaign/seeds.ts';
 import { Background } from '../background/background.ts';
 import { subjectData, type VerifiedEntry } from '../background/jobs.ts';
 import { corpusFiles, readPinned, type CorpusFile } from '../inputs/corpus-files.ts';

@@ -5,18 +5,18 @@ import { readSubject, type Subject } from '../../search/documents/document.ts';
 import { runCampaign, type CampaignResult } from '../../search/campaign/campaign.ts';
 import { compareCampaigns } from '../../search/campaign/compare.ts';
 import { readTally } from '../../search/campaign/ledger.ts';
-import type { Strategy } from '../../search/campaign/strategy.ts';
 import {
   endlessSeeds,
   parseSeeds,
   parseShard,
   seedsOfLines,
+  type Strategy,
   type SeedList,
 } from '../../search/campaign/seeds.ts';
 import { bucketsOf } from '../../search/campaign/tally.ts';
 import { judgeCampaign } from '../../search/campaign/verdict.ts';
 import { fileOfProtocol } from '../../scenario/registry.ts';
-import type { Hold } from '../../scenario/run/run.ts';
+import { runScenarioInTurns, type Hold } from '../../scenario/run/run.ts';
 import { campaignJson } from '../../report/campaign/campaign-json.ts';
 import { progressDisplay, progressLine } from '../../report/campaign/campaign-progress.ts';
 import { campaignSummary, campaignText } from '../../report/campaign/campaign-text.ts';
@@ -32,7 +32,6 @@ import { withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { knownFailures } from '../inputs/corpus-files.ts';
 import { loadScenario, readText, selectScenarios } from '../inputs/find-scenarios.ts';
-import { neverStarts } from '../inputs/never-starts.ts';
 import { printRun } from './run.ts';
 import { drawnFor, keepFailure, type KeptFailure } from '../runs/keep-failure.ts';
 import { isStdoutClosed, print, printLines, stdoutStyle, tell, tellCommand } from '../io/output.ts';
@@ -44,6 +43,8 @@ import { EventStream } from '../io/event-stream.ts';
 import { catchSignals } from '../io/signals.ts';
 import { shrunkWords } from './shrink.ts';
 import { SHRINK_TIME_MS, shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 export interface FuzzOptions {
   /** Keys of the scenario and their values for this time. */
@@ -278,4 +279,16 @@ function stateFile(
   const digest = createHash('sha256').update(JSON.stringify([about, options.strategy]));
   const name = subjects.length === 1 ? subjects[0]!.document.name : `${subjects.length}-scenarios`;
   return join('.splitbrain', 'campaigns', `${name}-${digest.digest('hex').slice(0, 8)}.jsonl`);
+}
+
+/**
+ * Starts the services of a scenario once, with no fault: the run, where one of them ends at that with an exception. Then no seed tells
+ * anything more. Null: all start.
+ */
+async function neverStarts(scenario: Scenario): Promise<RunResult | null> {
+  const { servers, clients, defaultSeed } = scenario;
+  const untilEvent = servers.length + clients.length;
+  const options = { seed: defaultSeed, schedule: [], untilEvent };
+  const result = await runScenarioInTurns(scenario, options, () => true);
+  return result !== null && result.failures.length > 0 ? result : null;
 }

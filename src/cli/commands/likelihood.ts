@@ -4,11 +4,31 @@ import { likelihoodText } from '../../report/campaign/likelihood-text.ts';
 import { tellingProperty, violationRow } from '../../report/trace/violation-row.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { openRun } from '../runs/open-run.ts';
-import { inTurns } from '../in-turns.ts';
 import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { catchSignals } from '../io/signals.ts';
 import { recordVerified } from '../runs/verified-run.ts';
+
+/** Real time between two turns of the host's event loop: signals get their chance. */
+const TURN_MS = 50;
+
+/** Goes on with a search until it ends or a signal comes; then what was known last is what there is. */
+async function inTurns<T>(
+  search: Generator<T, T>,
+  signal: AbortSignal,
+  onStep: (soFar: T) => void,
+): Promise<T> {
+  let turnAtMs = performance.now() + TURN_MS;
+  for (;;) {
+    const step = search.next();
+    if (step.done === true) return step.value;
+    if (performance.now() < turnAtMs) continue;
+    onStep(step.value);
+    await new Promise((resolve) => setImmediate(resolve));
+    if (signal.aborted) return step.value;
+    turnAtMs = performance.now() + TURN_MS;
+  }
+}
 
 export interface LikelihoodCommandOptions {
   readonly seed?: string;

@@ -1,4 +1,4 @@
-import { namePattern } from '../../search/documents/name-pattern.ts';
+import { namePattern } from '../../search/documents/scenario-names.ts';
 import { CONSISTENCY_LEVELS } from '../../checker/consistency/lattice/consistency.ts';
 import { modelNameOf } from '../../protocols/kit/protocol.ts';
 import { suggest } from '../../util/nearest.ts';

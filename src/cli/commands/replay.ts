@@ -1,4 +1,4 @@
-import type { Strategy } from '../../search/campaign/strategy.ts';
+import type { Strategy } from '../../search/campaign/seeds.ts';
 import { reproduceCommand, reproduceFolderCommand } from '../../report/reproduce.ts';
 import { runJson } from '../../report/export/run-json.ts';
 import { runScenario } from '../../scenario/run/run.ts';

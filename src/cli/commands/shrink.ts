@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readSubject, withDocument, type Subject } from '../../search/documents/document.ts';
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 import { DEFAULT_PLAN, planDocument } from '../../search/campaign/one-run.ts';
-import type { Strategy } from '../../search/campaign/strategy.ts';
+import type { Strategy } from '../../search/campaign/seeds.ts';
 import type { ShrunkRun } from '../../search/shrink/shrink.ts';
 import { projectPath, protocolOption } from '../../report/reproduce.ts';
 import { shellWord } from '../../report/reproduce-words.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 import { readTextFile } from '../../util/text/decode-text.ts';
-import { TextError } from '../../util/text/text-error.ts';
+import { TextError } from '../../util/text/text-stream.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { fileProblem } from '../io/file-error.ts';
 

@@ -16,7 +16,7 @@ import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
 import { hasServices } from '../../scenario/compile/has-services.ts';
 import { simulationOfFile } from '../../scenario/compile/service-file.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
-import { TextError } from '../../util/text/text-error.ts';
+import { TextError } from '../../util/text/text-stream.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { fileProblem } from '../io/file-error.ts';
 import { allOwnScenarios, ownScenarios, ownScenarioText, throwLoadFailure } from './own-code.ts';

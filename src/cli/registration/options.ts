@@ -1,6 +1,6 @@
 import { Option } from 'commander';
 
-import { STRATEGIES, type Strategy } from '../../search/campaign/strategy.ts';
+import { STRATEGIES, type Strategy } from '../../search/campaign/seeds.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
 export type SetExit = (code: number) => void;

@@ -1,7 +1,6 @@
 import { BALANCER_POLICIES } from '../../resilience/balancer.ts';
 import { BREAKER_PRESETS, type BreakerPreset } from '../../resilience/breaker-presets.ts';
-import { CACHE_PRESETS } from '../../resilience/cache-presets.ts';
-import { EVICTIONS } from '../../resilience/cache.ts';
+import { CACHE_PRESETS, EVICTIONS } from '../../resilience/cache.ts';
 import { EJECTION_PRESETS } from '../../resilience/outlier-ejection.ts';
 import { PLACEMENTS } from '../../resilience/placement.ts';
 import { RATE_POLICIES } from '../../resilience/rate-limiter.ts';

@@ -8,11 +8,17 @@ import { formatRequestCounts } from '../../scenario/checks/services/service-summ
 import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-watch.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
 import { figureTallyLines } from './figure-tally-lines.ts';
-import { formatDuration, paint, verdictSign, wrap, type Style } from '../text/format.ts';
+import {
+  formatDuration,
+  paint,
+  verdictSign,
+  wrap,
+  SHORT_HASH_DIGITS,
+  type Style,
+} from '../text/format.ts';
 import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
 import { projectPath, protocolOption, scenarioWord, type PathStyle } from '../reproduce.ts';
 import { shellWord } from '../reproduce-words.ts';
-import { SHORT_HASH_DIGITS } from '../short-hash.ts';
 import { alignLeft, formatTable } from '../../util/text/table.ts';
 
 const WIDTH = 100;

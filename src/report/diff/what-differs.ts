@@ -1,7 +1,7 @@
 import { figureText } from '../../scenario/metrics/figure-text.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Figure } from '../../protocols/kit/protocol.ts';
-import { asSentence } from '../../util/text/sentence.ts';
+import { asSentence } from '../../util/text/plain-text.ts';
 import { figureDifferences } from './figure-diff.ts';
 
 /** Figures that tell the most of a run, the most telling first, where its scenario names none. */

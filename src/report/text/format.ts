@@ -2,6 +2,9 @@ import { visible } from '../../util/text/visible.ts';
 import { formatDuration } from '../../scenario/spec/units.ts';
 import { measureWidth, truncateToWidth } from '../../util/text/table.ts';
 
+/** As many digits of a trace hash as people are shown. */
+export const SHORT_HASH_DIGITS = 8;
+
 /** Characters and colours for one output stream; `NO_COLOR`, TTY and `--ascii` decide (reference: no-color.org). */
 export interface Style {
   readonly color: boolean;

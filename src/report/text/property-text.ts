@@ -1,6 +1,6 @@
 import { askersOf } from '../../scenario/run/client-names.ts';
 import { STACK_FRAME, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
-import { asSentence } from '../../util/text/sentence.ts';
+import { asSentence } from '../../util/text/plain-text.ts';
 import { fact, factText, reasonLine } from '../../checker/verdict/fact.ts';
 import { paint, textWidth, wrap, type Style } from './format.ts';
 import { operationLines } from './operation-lines.ts';

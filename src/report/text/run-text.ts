@@ -10,10 +10,10 @@ import {
 import { chartLines } from './chart-lines.ts';
 import { evidenceLines, formatResponseLines } from './evidence-lines.ts';
 import { faultLines } from './fault-lines.ts';
-import { figureLines } from './figure-lines.ts';
 import {
   formatDuration,
   paint,
+  SHORT_HASH_DIGITS,
   textWidth,
   verdictSign,
   visible,
@@ -26,7 +26,8 @@ import { formatNotes } from './note-lines.ts';
 import { propertyTable } from './property-table.ts';
 import { propertyText, propertyLine } from './property-text.ts';
 import { reproduceCommand } from '../reproduce.ts';
-import { SHORT_HASH_DIGITS } from '../short-hash.ts';
+import { figureText } from '../../scenario/metrics/figure-text.ts';
+import { formatTable } from '../../util/text/table.ts';
 
 const WIDTH = 100;
 /** Of the whole text of a failure, unless everything is asked for. */
@@ -184,4 +185,12 @@ function lastMomentUs(result: RunResult, { operations }: PropertyResult): number
   if (operations.length === 0) return Infinity;
   const ends = operations.map((index) => result.history.operation(index).completeTimeUs);
   return ends.some((end) => Number.isNaN(end)) ? Infinity : Math.max(...ends);
+}
+
+/** What a run measured, a line each: what the scenario asks for; `all`: everything. */
+function figureLines({ figures, scenario }: RunResult, all: boolean): string[] {
+  const asked = Object.keys(scenario.required.figures);
+  const shown = figures.filter(({ name }) => all || asked.includes(name));
+  const rows = shown.map((figure) => [figure.name, figureText(figure)]);
+  return formatTable(rows, { indent: 4 });
 }

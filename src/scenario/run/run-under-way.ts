@@ -1,4 +1,4 @@
-import { EndlessEventError } from '../../sim/engine/endless-event.ts';
+import { EndlessEventError } from '../../sim/engine/limits.ts';
 import { AmbientAccessError } from '../../sim/guard/guard.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
 import { applyLimits } from '../checks/judge-limits.ts';

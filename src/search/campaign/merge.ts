@@ -5,8 +5,7 @@ import type { RecordedSubject, ScenarioDocument } from '../documents/document.ts
 import type { CampaignResult } from './campaign.ts';
 import { findDifferingInputs, formatInputList, type InputFingerprints } from './campaign-inputs.ts';
 import { DEFAULT_PLAN } from './one-run.ts';
-import { STRATEGIES } from './strategy.ts';
-import { CampaignError, parseShard } from './seeds.ts';
+import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
 import { emptyTally, mergeTally, type Tally } from './tally.ts';
 
 const recordedSubject = z.looseObject({

@@ -18,7 +18,7 @@ import {
 import { findDivergence } from './divergence.ts';
 import { SearchRuns } from './search-runs.ts';
 import type { KnownFailure } from './known-failure.ts';
-import type { Strategy } from './strategy.ts';
+import type { Strategy } from './seeds.ts';
 import { failuresOf, type Failure } from './signature.ts';
 
 /** How each seed of a campaign is turned into a run. */

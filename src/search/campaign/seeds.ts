@@ -1,3 +1,7 @@
+/** How a campaign's seeds become schedules. */
+export const STRATEGIES = ['random', 'pct', 'guided'] as const;
+export type Strategy = (typeof STRATEGIES)[number];
+
 /** A mistake in what a campaign was asked to do; the message says what was expected. */
 export class CampaignError extends Error {
   override readonly name = 'CampaignError';

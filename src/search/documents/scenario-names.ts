@@ -2,7 +2,6 @@ import { join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { nearestWord } from '../../util/nearest.ts';
-import { namePattern } from './name-pattern.ts';
 import { OWN_SCENARIOS, yamlFiles } from './yaml-files.ts';
 
 /** A scenario file and the names it answers to. */
@@ -87,4 +86,12 @@ export function nothingFound(arg: string, words: readonly string[]): string {
   const hint =
     nearest === null ? '`splitbrain list` shows all there are' : `did you mean "${nearest}"?`;
   return `no scenario, file or folder "${arg}": ${hint}`;
+}
+
+/** Whether a name is the one asked for; `*` in the pattern stands for anything. */
+export function namePattern(pattern: string): (name: string) => boolean {
+  if (!pattern.includes('*')) return (name) => name === pattern;
+  const parts = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
+  const expression = new RegExp(`^${parts.join('.*')}$`);
+  return (name) => expression.test(name);
 }

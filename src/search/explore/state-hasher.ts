@@ -1,6 +1,5 @@
 import { INNER_STATE, type WithInnerState } from '../../sim/engine/inner-state.ts';
 import { bagWordA, bagWordB, mixA, mixB, type Lanes } from './mix.ts';
-import { isConstant } from './constants.ts';
 import { toldFieldsOf, type ToldFields } from './snapshot/class-fields.ts';
 
 const scratch = new Float64Array(1);
@@ -327,3 +326,10 @@ const EMPTY_BAG: Lanes = { a: 0, b: 0 };
 const NULL: Lanes = { a: 0x4e554c4c, b: 0x6e756c6c };
 const TRUE: Lanes = { a: 0x74727565, b: 0x65757274 };
 const FALSE: Lanes = { a: 0x66616c73, b: 0x736c6166 };
+
+/** Whether it is a plain object with a field of one of these names. */
+export function isConstant(object: object, names: readonly string[]): boolean {
+  for (let index = 0; index < names.length; index += 1)
+    if (names[index]! in object) return Object.getPrototypeOf(object) === Object.prototype;
+  return false;
+}

@@ -1,5 +1,5 @@
 import { getInputs, recordInput, type HostInput } from '../../sim/guard/host-inputs.ts';
-import { EndlessEventError } from '../../sim/engine/endless-event.ts';
+import { EndlessEventError } from '../../sim/engine/limits.ts';
 import { AmbientAccessError } from '../../sim/guard/guard.ts';
 import type { NextStep } from '../../scenario/run/run.ts';
 import type { Subject } from '../documents/document.ts';

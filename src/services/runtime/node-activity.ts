@@ -1,5 +1,4 @@
-import type { ConnectionObserver } from '../../sim/tcp/connection-observer.ts';
-import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
+import type { ConnectionObserver, TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 import { LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
 import { ConnectionReader } from '../wire/exchanges/connection-reader.ts';

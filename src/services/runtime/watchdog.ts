@@ -2,7 +2,7 @@ import { executionAsyncId } from 'node:async_hooks';
 import { Script } from 'node:vm';
 
 import { withoutNewTicks } from '../../node-internals/host/tick-queue.ts';
-import { EndlessEventError } from '../../sim/engine/endless-event.ts';
+import { EndlessEventError } from '../../sim/engine/limits.ts';
 import { START, TIMER } from '../../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';

@@ -1,4 +1,4 @@
-import type { LatencyModel } from '../network/latency.ts';
+import { latencySampler, type LatencyModel, type LatencySampler } from '../network/latency.ts';
 import type { SlotQueueOptions } from './slot-queue.ts';
 
 /** How long one message is worked on. `list`: as recorded, one after the other, and from the start again. */
@@ -15,4 +15,16 @@ export interface Capacity extends Partial<SlotQueueOptions> {
   readonly messages?: Readonly<Record<string, ServiceTime | null>>;
   /** What has waited longer is thrown away when its turn comes. Default: nothing is. */
   readonly maxWaitUs?: number;
+}
+
+/** Draws the service time of one message after the other. */
+export function serviceSampler(time: ServiceTime): LatencySampler {
+  if (time.kind !== 'list') return latencySampler(time);
+  const { us } = time;
+  let next = 0;
+  return () => {
+    const takes = us[next]!;
+    next = (next + 1) % us.length;
+    return takes;
+  };
 }

@@ -5,8 +5,7 @@ import type { Intake } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { LatencySampler } from '../network/latency.ts';
-import type { Capacity, ServiceTime } from './capacity.ts';
-import { serviceSampler } from './service-time.ts';
+import { serviceSampler, type Capacity, type ServiceTime } from './capacity.ts';
 import { SlotQueue, type SlotQueueOptions } from './slot-queue.ts';
 
 /** A message that waits or is worked on. */

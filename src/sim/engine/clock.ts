@@ -1,3 +1,6 @@
+/** When simulated time begins, for who asks what day it is: 2026-01-01, in ms since 1970. */
+export const EPOCH_MS = 1_767_225_600_000;
+
 /** One million parts per million: a clock that runs at the true rate. */
 const NOMINAL_PPM = 1_000_000;
 

@@ -1,5 +1,5 @@
 import type { NodeEnv } from '../engine/env.ts';
-import { EPOCH_MS } from '../engine/epoch.ts';
+import { EPOCH_MS } from '../engine/clock.ts';
 import { FILE_CHANGE } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import type { Notices } from '../engine/notice.ts';

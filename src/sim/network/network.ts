@@ -11,7 +11,6 @@ import {
 import type { Transport } from '../engine/ports.ts';
 import { exclude } from '../engine/short-lists.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { freezeDeep } from './freeze.ts';
 import {
   Link,
   type EffectCounter,
@@ -22,7 +21,6 @@ import {
 } from './link.ts';
 import { latencySampler, type LatencySampler } from './latency.ts';
 import type { CutChange } from './partition.ts';
-import { wireSizeBytes } from './wire-size.ts';
 
 export interface NetworkOptions {
   /** Every link not named in `links`. */
@@ -365,4 +363,24 @@ export class Network implements Transport {
     link.refresh();
     this.changes += 1;
   }
+}
+
+/** Freezes plain data all the way down; what is frozen already is taken as frozen throughout. */
+function freezeDeep(value: unknown): void {
+  if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;
+  Object.freeze(value);
+  for (const part of Object.values(value)) freezeDeep(part);
+}
+
+/** How many bytes a message takes on the wire: its JSON text in UTF-8. */
+export function wireSizeBytes(message: Message): number {
+  const text = JSON.stringify(message);
+  let sizeBytes = text.length;
+  for (let index = 0; index < text.length; index += 1) {
+    const unit = text.charCodeAt(index);
+    if (unit < 0x80) continue;
+    // Two bytes up to 0x7ff, three beyond; a surrogate pair is two units and four bytes.
+    sizeBytes += unit < 0x800 || (unit & 0xf800) === 0xd800 ? 1 : 2;
+  }
+  return sizeBytes;
 }

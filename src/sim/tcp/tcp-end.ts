@@ -1,10 +1,20 @@
 import type { Notice } from '../engine/notice.ts';
 import { ByteQueue } from './byte-queue.ts';
-import type { ConnectionObserver } from './connection-observer.ts';
 import { RetryTimeout } from './retry-timeout.ts';
 import { Segment, type Route, type SegmentType } from './segment.ts';
 import type { TcpMachine } from './tcp-machine.ts';
 import { LONGEST_SEGMENT_PACKETS, PACKET_BYTES, type KeepAlive } from './tcp-options.ts';
+
+/** Sees what a process does on one connection that it opened. */
+export interface ConnectionObserver {
+  /** The process has learned whether the connection was established. */
+  connected(isOpen: boolean): void;
+  sent(bytes: Uint8Array): void;
+  /** The process is about to read these bytes. */
+  received(bytes: Uint8Array): void;
+  /** The peer's kernel has dropped the connection. This end may not know that. */
+  peerLost(): void;
+}
 
 /** What a system call on a connection fails with. */
 export type TcpFailure = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EPIPE';

@@ -4,11 +4,10 @@ import type { Notice } from '../engine/notice.ts';
 import type { SocketFaults } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
-import type { ConnectionObserver } from './connection-observer.ts';
+import { TcpEnd, type ConnectionObserver, type EndOwner } from './tcp-end.ts';
 import { ANY_ADDRESS, isLoopback, LOOPBACK, LOOPBACK_6 } from './addresses.ts';
 import { Segment, type Route, type SegmentNumbers } from './segment.ts';
 import type { TcpDoors } from './simulated-tcp.ts';
-import { TcpEnd, type EndOwner } from './tcp-end.ts';
 import { TcpListener, type ListenOptions } from './tcp-listener.ts';
 import type { TcpOptions } from './tcp-options.ts';
 

@@ -7,7 +7,7 @@ import { Axis } from '../../../src/report/page/layout/axis.ts';
 import { arcBetween, onCircle } from '../../../src/report/page/layout/circle.ts';
 import { faultRowsOf } from '../../../src/report/page/layout/fault-rows.ts';
 import { laneAt, layOutLanes, packRows } from '../../../src/report/page/layout/lanes.ts';
-import { ticksBetween, tickText } from '../../../src/report/page/layout/ticks.ts';
+import { ticksBetween, tickText } from '../../../src/report/page/draw/axis-line.ts';
 
 const times = fc
   .array(fc.integer({ min: 0, max: 5_000_000 }), { minLength: 1, maxLength: 60 })

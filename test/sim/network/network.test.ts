@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeEnv, NodeFactory } from '../../../src/sim/engine/env.ts';
 import { DROP, DROP_REASONS } from '../../../src/sim/engine/event-kind.ts';
 import type { LinkRule } from '../../../src/sim/network/link.ts';
-import { wireSizeBytes } from '../../../src/sim/network/wire-size.ts';
+import { wireSizeBytes } from '../../../src/sim/network/network.ts';
 import { buildWorld, rowsOf, type BuiltWorld, type WorldOptions } from '../support/build-world.ts';
 
 interface Pair extends BuiltWorld {

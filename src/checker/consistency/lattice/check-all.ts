@@ -31,7 +31,7 @@ import type { Verdict } from '../../verdict/verdict.ts';
 import { dataTypeOf } from '../../workloads/catalogue.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
 import { applyImplications } from './implications.ts';
-import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from './memory-budget.ts';
+import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
 import { MemoryVerdicts } from './memory-verdicts.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { judgeSequential } from './sequential-verdict.ts';

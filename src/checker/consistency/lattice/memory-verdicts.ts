@@ -14,7 +14,7 @@ import { sequentialConsistency } from '../sequential/sequential-consistency.ts';
 import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
 import type { Consistency } from './consistency.ts';
 import { MemoryWords } from './explain-memory.ts';
-import type { MemoryBudget } from './memory-budget.ts';
+import type { MemoryBudget } from '../../work-budgets.ts';
 import { judgeMemory, type MemoryModel, type MemoryOutcome } from './memory-judge.ts';
 import { minimalMemoryCore, suspectsOf, type MemoryCore } from './minimal-memory-core.ts';
 import type { ModelVerdict } from './model-verdict.ts';

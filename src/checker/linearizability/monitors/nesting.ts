@@ -1,5 +1,6 @@
 import { CoverTree } from './cover-tree.ts';
 import { ExtremeTree } from './extreme-tree.ts';
+import type { Passages } from './passages.ts';
 
 /** One value's time on a stack: positions of its push and pop; `Infinity` for what never came or never ended. */
 export interface Stay {
@@ -149,4 +150,16 @@ class Nesting {
 
 function ascending(a: number, b: number): number {
   return a === b ? 0 : a < b ? -1 : 1;
+}
+
+/** Last in, first out: values whose times on the stack cannot lie within one another as they must. */
+export function outOfNest({ held, begin, end }: Passages): readonly number[] | undefined {
+  return impossibleNesting(
+    held.map(({ put, take }) => ({
+      pushBegan: begin(put),
+      pushEnded: end(put),
+      popBegan: begin(take),
+      popEnded: end(take),
+    })),
+  );
 }

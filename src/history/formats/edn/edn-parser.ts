@@ -1,10 +1,9 @@
 import { canonicalJson } from '../../canonical-json.ts';
 import { characterOf, stringOf } from './edn-text.ts';
-import { exactNumber } from '../exact-number.ts';
+import { exactNumber, digitsEnd, integerOf } from '../exact-number.ts';
 import { HistoryError } from '../../history-error.ts';
 import { checkLength, DEEPEST, refuseDepth } from '../../limits.ts';
 import { setField } from '../set-field.ts';
-import { digitsEnd, integerOf } from '../json/small-integer.ts';
 
 /** Thrown by {@link EdnParser.form} when the text ends inside a form and more may come. */
 export class EdnNeedsMore extends Error {}

@@ -1,8 +1,7 @@
-import { exactNumber } from '../exact-number.ts';
+import { exactNumber, digitsEnd, integerOf } from '../exact-number.ts';
 import { HistoryError, type SourcePlace } from '../../history-error.ts';
 import { DEEPEST, refuseDepth } from '../../limits.ts';
 import { setField } from '../set-field.ts';
-import { digitsEnd, integerOf } from './small-integer.ts';
 
 /** `NaN` and the infinities are no JSON, but Python and JavaScript libraries write them. */
 const WORDS: readonly [word: string, value: unknown][] = [

@@ -1,13 +1,12 @@
 import type { ReportData, RunData } from '../../html/report-data.ts';
 import { mountCampaign } from '../view/campaign-panel.ts';
 import { mountCompare } from '../view/compare-panel.ts';
-import { byId } from '../view/dom.ts';
+import { byId, mountLiveRegion } from '../view/dom.ts';
 import { EventsTable } from '../view/events-table.ts';
 import { mountHeader } from '../view/header.ts';
 import { mountHelp } from '../view/help.ts';
 import { mountInspector } from '../view/inspector.ts';
 import { mountLegend } from '../view/legend.ts';
-import { mountLiveRegion } from '../view/live-region.ts';
 import { MetricsPanel } from '../view/metrics-panel.ts';
 import { mountOperations } from '../view/operations-panel.ts';
 import { Overview } from '../view/overview.ts';

@@ -1,4 +1,4 @@
-import { asSentence } from '../../../util/text/sentence.ts';
+import { asSentence } from '../../../util/text/plain-text.ts';
 import type { PropertyData, RunHead } from '../../html/report-data.ts';
 
 /** How a run looks at first sight; `shown`: something broke, and the scenario says that it must. */

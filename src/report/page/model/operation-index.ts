@@ -1,5 +1,6 @@
 import { firstAtLeast } from '../../../sim/engine/first-at-least.ts';
 import type { OperationData } from '../../html/report-data.ts';
+import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
 
 /** Finds the operations that were under way in a stretch of rows without looking at all of them. */
 export class OperationIndex {
@@ -33,4 +34,10 @@ export class OperationIndex {
         found.push(sorted[at]!);
     return found;
   }
+}
+
+/** `#3 c2: read x ok -> 1`. */
+export function operationText(operation: OperationData, names: readonly string[]): string {
+  const who = names[operation.node] ?? String(operation.process);
+  return `#${operation.index} ${who}: ${requestText(operation)} ${outcomeText(operation)}`;
 }

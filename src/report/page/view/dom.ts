@@ -1,3 +1,4 @@
+import type { Store } from '../app/store.ts';
 type Child = Node | string | null | false;
 
 interface Attributes {
@@ -46,4 +47,15 @@ export function byId(id: string): HTMLElement {
 
 export function replace(parent: Element, ...children: readonly Child[]): void {
   parent.replaceChildren(...children.filter((child) => child !== null && child !== false));
+}
+
+/** Says where the cursor went, for those who hear the page. */
+export function mountLiveRegion(store: Store): void {
+  const element = byId('live');
+  store.listen((state, before) => {
+    if (state.cursor === before.cursor || state.cursor < 0) return;
+    const { model } = store.current;
+    const event = model.data.rows.event[state.cursor]!;
+    element.textContent = `event ${event} of ${model.data.head.events}, ${visible(model.describe(state.cursor).slice(0, 200))}`;
+  });
 }

@@ -1,5 +1,5 @@
 import type { ReportData } from '../../html/report-data.ts';
-import { SHORT_HASH_DIGITS } from '../../short-hash.ts';
+import { SHORT_HASH_DIGITS } from '../../text/format.ts';
 import type { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
 import { headlineOf } from '../model/headline.ts';

@@ -5,7 +5,7 @@ import { operationExtent, operationsInView } from '../draw/operations.ts';
 import { faultExtent } from '../draw/bands.ts';
 import { laneAt, FAULT_ROW_HEIGHT } from '../layout/lanes.ts';
 import { rowX, type Scene } from '../draw/scene.ts';
-import { operationText } from '../model/operation-words.ts';
+import { operationText } from '../model/operation-index.ts';
 
 /** Something drawn: the row it stands for (-1: none), the operation (-1: none), and what it says. */
 export interface Hit {

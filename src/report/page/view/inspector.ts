@@ -7,9 +7,21 @@ import { effectsOf, whyChain } from '../model/causality.ts';
 import { guessRelatedFault, faultOfLoss } from '../model/related-faults.ts';
 import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
-import { operationText } from '../model/operation-words.ts';
+import { operationText } from '../model/operation-index.ts';
 import { byId, foreign, h, replace, visible } from './dom.ts';
-import { longText } from './long-text.ts';
+
+const SHOWN = 2_000;
+
+/** A foreign text; of a very long one the beginning, how much there is, and a button for the rest. */
+function longText(text: string): HTMLElement {
+  if (text.length <= SHOWN) return h('bdi', {}, visible(text));
+  const rest = h('button', { class: 'small' }, `show all ${text.length} characters`);
+  const element = h('bdi', {}, visible(text.slice(0, SHOWN)), '… ', rest);
+  rest.addEventListener('click', () => {
+    element.replaceChildren(visible(text));
+  });
+  return element;
+}
 
 const EFFECTS = 6;
 

@@ -9,7 +9,7 @@ import { FaultEngine } from '../../../sim/faults/fault-engine.ts';
 import { TriggerHub } from '../../../sim/faults/trigger-hub.ts';
 import { Network } from '../../../sim/network/network.ts';
 import { HeldMessages, SentMessage } from '../held-messages.ts';
-import { isConstant } from '../constants.ts';
+import { isConstant } from '../state-hasher.ts';
 import { leaveAlone } from './layout.ts';
 import { Region, type Saved } from './region.ts';
 

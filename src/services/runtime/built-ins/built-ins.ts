@@ -11,7 +11,6 @@ import type { TimersBinding } from '../../../node-internals/library/timers-bindi
 import { createQueueMicrotask } from '../isolation/job-queues.ts';
 import { messagePorts } from '../globals/message-ports.ts';
 import { osOf } from './os.ts';
-import { consoleOf } from '../globals/console.ts';
 import { clusterOf } from './cluster.ts';
 import { createPerfHooks } from './perf-hooks.ts';
 import { Refusals } from './refusals.ts';
@@ -19,6 +18,7 @@ import { createTls } from './tls.ts';
 import type { Site } from '../site.ts';
 import { childProcesses } from './missing-programs.ts';
 import { moduleWith } from './module-with.ts';
+import { Console } from 'node:console';
 
 type Exports = Record<string, unknown>;
 
@@ -139,4 +139,9 @@ export class BuiltIns {
 
 function hostWith(name: string, own: Exports): Exports {
   return moduleWith(hostRequire(`node:${name}`) as Exports, own);
+}
+
+/** `console` of one process, also as the module. */
+function consoleOf({ stdout, stderr }: NodeJS.Process): Console {
+  return moduleWith(new Console({ stdout, stderr }), { Console });
 }

@@ -1,4 +1,4 @@
-import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import { ProcessExit } from '../../../sim/engine/ports.ts';
 import { HostDate } from '../../../node-internals/host/originals.ts';
 import type { Site } from '../site.ts';

@@ -2,11 +2,12 @@ import vm from 'node:vm';
 
 import { moduleWith } from '../built-ins/module-with.ts';
 import { markServiceScript } from '../modules/source-unit.ts';
-import { findGlobalDeclarations } from '../modules/syntax/global-declarations.ts';
 import type { Boundary } from './boundary.ts';
 import { pinDefaultLocale } from './default-locale.ts';
 import { Replacements } from './replacements.ts';
 import { serviceGlobal } from './service-global.ts';
+import { blockNames, variableNames } from '../modules/syntax/declared-names.ts';
+import { parseProgram } from '../modules/syntax/es-module.ts';
 
 type Options = (vm.RunningCodeInNewContextOptions & vm.CreateContextOptions) | string | undefined;
 
@@ -127,4 +128,14 @@ function withoutHostLoader<T>(options: T): T {
   const { importModuleDynamically } = Object(options) as { importModuleDynamically?: unknown };
   if (typeof importModuleDynamically !== 'symbol') return options;
   return { ...options, importModuleDynamically: undefined };
+}
+
+/** The names that a script declares at its top level. */
+function findGlobalDeclarations(script: string): string[] {
+  try {
+    const { body } = parseProgram(script, '', 'script');
+    return [...new Set([...blockNames(body), ...body.flatMap((node) => variableNames(node))])];
+  } catch {
+    return []; // V8 accepted syntax that the parser does not know yet.
+  }
 }

@@ -1,5 +1,4 @@
-import { membersOf } from '../members.ts';
-import type { Server } from '../server.ts';
+import { membersOf, type Server } from '../server.ts';
 import { EtcdMember } from './etcd-member.ts';
 
 export interface EtcdServerOptions {

@@ -1,5 +1,5 @@
 import type { NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
-import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import { PRINT } from '../../../sim/engine/event-kind.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
@@ -7,10 +7,41 @@ import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import { rejectPort } from '../unsupported.ts';
-import type { HttpSettings } from './options.ts';
-import type { HttpRecord } from './record.ts';
 import { BadRequest, RequestReader, type RawRequest } from './request-reader.ts';
 import { routeOf, type HttpAnswer, type HttpRequest, type HttpRoutes } from './routes.ts';
+
+/** A request and what became of it. */
+export interface HttpRecord extends HttpRequest {
+  /** Null: there is none for it. */
+  readonly route: string | null;
+  /** By the service's clock. */
+  readonly atMs: number;
+  /** The number of the event in which it was worked on. */
+  readonly event: number;
+  readonly status: number;
+  /** `refused`: nothing was done. `answer lost`: it was done, and the client does not know. */
+  readonly outcome: 'answered' | 'refused' | 'answer lost';
+  /** Whether the client has read the answer by now. */
+  readonly isHeard?: () => boolean;
+}
+
+export interface HttpOptions {
+  /** Time until the work is done and answered: always so many ms, or drawn between two. Default: 5 to 50. */
+  readonly latencyMs?: number | readonly [least: number, greatest: number];
+  /** Share of requests that are refused with 503 before anything is done, 0 to 1. Default: 0. */
+  readonly errorRate?: number;
+  /** Share of requests whose work is done and whose answer is lost: the connection breaks. 0 to 1. Default: 0. */
+  readonly lostAnswerRate?: number;
+  /** Default: 80. */
+  readonly port?: number;
+}
+
+export interface HttpSettings {
+  readonly latencyMs: readonly [least: number, greatest: number];
+  readonly errorRate: number;
+  readonly lostAnswerRate: number;
+  readonly port: number;
+}
 
 const HTTPS_PORT = 443;
 const HTTP2_PREFACE = 'PRI * HTTP/2.0';

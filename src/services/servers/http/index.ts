@@ -1,11 +1,9 @@
 import type { Server } from '../server.ts';
-import { HttpServer } from './http-server.ts';
-import type { HttpOptions } from './options.ts';
-import type { HttpRecord } from './record.ts';
+import { HttpServer, type HttpOptions, type HttpRecord } from './http-server.ts';
 import { ROUTE, type HttpRoutes } from './routes.ts';
 
-export type { HttpOptions } from './options.ts';
-export type { HttpRecord } from './record.ts';
+export type { HttpOptions } from './http-server.ts';
+export type { HttpRecord } from './http-server.ts';
 export type { HttpAnswer, HttpRequest, HttpRoutes } from './routes.ts';
 
 /** Somebody else's service, and what it did in the latest run. */

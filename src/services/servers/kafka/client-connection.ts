@@ -3,6 +3,13 @@ import { FramedConnection } from '../framed-connection.ts';
 import { KafkaReader, KafkaWriter } from './records.ts';
 import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
 
+/** One kind of request, in the one version that this broker speaks. */
+export interface Api {
+  readonly key: number;
+  readonly version: number;
+  readonly serve: (request: Request, answer: Answer) => void;
+}
+
 /** `socket.request.max.bytes` */
 const LONGEST_REQUEST = 104_857_600;
 

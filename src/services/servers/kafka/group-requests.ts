@@ -1,4 +1,4 @@
-import type { Api } from './api.ts';
+import type { Api } from './client-connection.ts';
 import { Group, type Joining } from './group.ts';
 import type { Offsets } from './offsets.ts';
 import { ERROR, type ErrorCode, type KafkaReader } from './records.ts';

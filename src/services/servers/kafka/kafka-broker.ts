@@ -1,8 +1,13 @@
 import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
-import type { Api } from './api.ts';
-import { ClientConnection, type Answer, type Doors, type Request } from './client-connection.ts';
+import {
+  ClientConnection,
+  type Api,
+  type Answer,
+  type Doors,
+  type Request,
+} from './client-connection.ts';
 import { GroupRequests } from './group-requests.ts';
 import { LogRequests } from './log-requests.ts';
 import { Offsets } from './offsets.ts';

@@ -1,5 +1,4 @@
-import type { Api } from './api.ts';
-import type { Answer, Request } from './client-connection.ts';
+import type { Api, Answer, Request } from './client-connection.ts';
 import { topicsIn } from './group-requests.ts';
 import { ERROR, type ErrorCode, type KafkaWriter } from './records.ts';
 import type { Topics } from './topics.ts';

@@ -1,5 +1,5 @@
 import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
-import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
@@ -14,7 +14,6 @@ import { greeting, serverCommands, watchUs } from './greeting.ts';
 import { Journal } from './journal.ts';
 import { answerTo, MessageReader } from './messages.ts';
 import type { Request } from './messages.ts';
-import type { MongodbSettings } from './options.ts';
 import { readingCommands } from './reading-commands.ts';
 import { REAL_COMMANDS } from './real-names.ts';
 import { Store } from './store.ts';
@@ -22,6 +21,15 @@ import { Held, Transactions } from './transactions.ts';
 import { dateOf, documentOf, isDocument, isNumber, keyOf } from './values.ts';
 import type { Document, Value } from './values.ts';
 import { writingCommands } from './writing-commands.ts';
+
+export interface MongodbOptions {
+  /** The name of its replica set, as `?replicaSet=` has it. Default: rs0. */
+  readonly replicaSet?: string;
+  /** Default: 27017. */
+  readonly port?: number;
+}
+
+export type MongodbSettings = Required<MongodbOptions>;
 
 const BACKLOG = 128;
 /** With a number behind it. */

@@ -3,12 +3,11 @@ import type { Server } from '../server.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
 import { Engines } from '../steps/engines.ts';
 import { textOf } from '../steps/schema.ts';
-import type { PostgresOptions } from './options.ts';
+import { PostgresServer, type PostgresOptions } from './postgres-server.ts';
 import { findPglite, startPglite } from './pglite/start.ts';
-import { PostgresServer } from './postgres-server.ts';
 import { findPrograms, startServer } from './steps/start.ts';
 
-export type { PostgresOptions } from './options.ts';
+export type { PostgresOptions } from './postgres-server.ts';
 
 const engines = new Engines<SimulatedTcp>();
 

@@ -1,5 +1,5 @@
 import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
-import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';

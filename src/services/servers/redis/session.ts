@@ -2,7 +2,7 @@ import type { Connection } from '../connection.ts';
 import type { ClientLink } from '../unsupported.ts';
 import { RespReader } from './resp-reader.ts';
 import { respText, type Protocol, type TypedReply } from './resp-writer.ts';
-import type { Waiting } from './waiting.ts';
+import type { Waiting } from './waiting-clients.ts';
 
 /** What the server knows of one client. */
 export class Session {

@@ -1,5 +1,5 @@
 import type { NodeEnv } from '../../../sim/engine/env.ts';
-import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { Connection } from '../connection.ts';
 import type { DatabaseEngine, Told } from './engine.ts';
 

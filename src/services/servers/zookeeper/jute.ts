@@ -1,4 +1,4 @@
-import { EPOCH_MS } from '../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { Stat } from '../../../protocols/locks/zookeeper/index.ts';
 import { BytesReader, BytesWriter } from '../../wire/bytes.ts';
 

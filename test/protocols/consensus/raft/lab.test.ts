@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wireSizeBytes } from '../../../../src/sim/network/wire-size.ts';
+import { wireSizeBytes } from '../../../../src/sim/network/network.ts';
 import { Lab } from './lab.ts';
 
 // The behaviours that MIT 6.5840 asks of its Lab 3, on a network and disks of ours.

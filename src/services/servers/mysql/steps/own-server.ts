@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { EPOCH_MS } from '../../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../../sim/engine/clock.ts';
 import { WatchedProgram } from '../../steps/watched-program.ts';
 import { RealSession } from './real-session.ts';
 import type { MariadbPrograms } from './start.ts';

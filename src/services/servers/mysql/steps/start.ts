@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 import { HostThread } from '../../../threads/host-thread.ts';
-import { NotInstalledError } from '../../not-installed-error.ts';
+import { NotInstalledError } from '../../server.ts';
 import { ServerEngine } from '../../steps/server-engine.ts';
 import type { MysqlStart } from './thread.ts';
 

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 
 import { recordInput } from '../../../../sim/guard/host-inputs.ts';
 import { HostThread } from '../../../threads/host-thread.ts';
-import { NotInstalledError } from '../../not-installed-error.ts';
+import { NotInstalledError } from '../../server.ts';
 import { PgliteEngine } from './engine.ts';
 import type { PgliteCall } from './thread.ts';
 

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { threadId } from 'node:worker_threads';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
-import { EPOCH_MS } from '../../../../sim/engine/epoch.ts';
+import { EPOCH_MS } from '../../../../sim/engine/clock.ts';
 import { serveThread } from '../../../threads/serve-thread.ts';
 import { PgliteImage, type Emscripten } from './image.ts';
 import { Surroundings } from './surroundings.ts';
