@@ -1,3 +1,4 @@
+// Not a completion library: the script is derived from the commander program in a few functions.
 import type { Command } from 'commander';
 
 /** The shells that completion is written for. */

@@ -1,3 +1,4 @@
+// Not lru-cache: simulations compare eviction policies, and `explore` snapshots the cache's fields.
 import { FrequencySketch } from './frequency-sketch.ts';
 
 /** How libraries use a cache when nobody says anything, in the words of `protocol: tiers`. */

@@ -1,3 +1,4 @@
+// Not opossum or cockatiel: they use the real clock, and this class takes a simulated one.
 import { callWindow, type CallCounts, type CallWindow, type WindowOptions } from './call-window.ts';
 
 export interface CircuitBreakerOptions {

@@ -1,3 +1,4 @@
+// Not log-update: redrawing a few lines does not justify its six dependencies.
 import type { CampaignProgress } from '../../search/campaign/campaign.ts';
 import { bucketsOf } from '../../search/campaign/tally.ts';
 import { missedGoals } from '../../search/campaign/verdict.ts';

@@ -1,3 +1,5 @@
+// Not jsdiff: its Myers algorithm takes quadratic time on two long traces that differ a lot.
+
 /** A stretch of equal items: `length` items from `a` in one list and from `b` in the other. */
 export interface Stretch {
   readonly a: number;

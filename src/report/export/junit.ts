@@ -1,3 +1,4 @@
+// Not an XML library: the file has a few fixed elements, and only needs escaping.
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import { bucketsOf, type VerdictCounts } from '../../search/campaign/tally.ts';
 import { judgeCampaign } from '../../search/campaign/verdict.ts';

@@ -1,3 +1,4 @@
+// Not plain JSON: values of one field are stored together, so that deflate compresses them better.
 import {
   columnCount,
   INTEGER_TAG,

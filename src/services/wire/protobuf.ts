@@ -1,4 +1,5 @@
 // Protocol buffers, as far as gRPC services of servers need them (protobuf.dev/programming-guides/encoding).
+// Not protobufjs: it would add 4 MB to replace 200 lines, and lose the inferred message types.
 
 const WIRE = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
 const SAFE_BYTES = 7;

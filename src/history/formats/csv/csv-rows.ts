@@ -1,3 +1,4 @@
+// Not csv-parse: most of this reader detects headers and maps columns, which would still be needed.
 import { scanRow } from './csv-cells.ts';
 import { HistoryError } from '../../history-error.ts';
 import { JsonParser } from '../json/json-parser.ts';

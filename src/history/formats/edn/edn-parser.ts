@@ -1,3 +1,4 @@
+// Not edn-data: it rounds 64-bit integers, and returns null for malformed input without an error.
 import { canonicalJson } from '../../canonical-json.ts';
 import { characterOf, stringOf } from './edn-text.ts';
 import { exactNumber, digitsEnd, integerOf } from '../exact-number.ts';

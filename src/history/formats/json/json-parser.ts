@@ -1,3 +1,4 @@
+// Not JSON.parse: histories have 64-bit integers and NaN, and errors must name the line and column.
 import { exactNumber, digitsEnd, integerOf } from '../exact-number.ts';
 import { HistoryError, type SourcePlace } from '../../history-error.ts';
 import { DEEPEST, refuseDepth } from '../../limits.ts';

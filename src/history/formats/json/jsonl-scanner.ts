@@ -1,3 +1,4 @@
+// Not JSON.parse: this scanner allocates no object for a line, which makes large files load faster.
 import type { Buffer } from 'node:buffer';
 
 import { ByteStrings } from './byte-strings.ts';

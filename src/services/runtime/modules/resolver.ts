@@ -1,3 +1,4 @@
+// Not import-meta-resolve: it reads the real file system, and this resolver reads `ModuleFiles`.
 import { builtinModules } from 'node:module';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';

@@ -1,3 +1,4 @@
+// Not node:crypto: OpenSSL generates keys from the host's randomness, which no seed can replace.
 import { createECDH, createPrivateKey, createPublicKey, type JsonWebKey } from 'node:crypto';
 
 import { toInteger, type RandomBytes } from './integers.ts';

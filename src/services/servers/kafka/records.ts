@@ -1,3 +1,4 @@
+// Not KafkaJS's codec: it is no public API, and the tests use KafkaJS as an independent client.
 import { BytesReader, BytesWriter } from '../../wire/bytes.ts';
 
 /** Kafka's fields, in the versions before its compact ones. Bytes are text of one character each. */

@@ -1,3 +1,4 @@
+// Not fengari or wasmoon: they implement Lua 5.3 and 5.4, and Redis scripts need 5.1's numbers.
 import type { Compiled } from './operators.ts';
 import { parse, type Syntax } from './syntax.ts';
 

@@ -1,3 +1,4 @@
+// Not the bson package: it reorders integer-like keys, and a server must keep the field order.
 import { notSimulated } from './errors.ts';
 import { isInt32, isDocument, isList } from './values.ts';
 import type { Document, Special, Value } from './values.ts';

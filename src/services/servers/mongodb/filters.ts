@@ -1,3 +1,4 @@
+// Not mingo: it does not compare BSON's number types by value, as MongoDB does.
 import { badValue, notSimulated } from './errors.ts';
 import { expressionOf } from './expressions.ts';
 import type { Variables } from './expressions.ts';

@@ -1,3 +1,4 @@
+// Not amqplib's codec: it is no public API, and the tests use amqplib as an independent client.
 import { AmqpReader, AmqpWriter, type Table } from './tables.ts';
 
 interface Field<T> {

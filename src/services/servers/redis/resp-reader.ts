@@ -1,3 +1,5 @@
+// Not redis-parser: it parses replies for clients, and a server needs Redis's own request errors.
+
 /** More than this in one word is refused, as with Redis' `proto-max-bulk-len`. */
 const LONGEST_WORD_BYTES = 512 * 1024 * 1024;
 const MOST_WORDS = 1_024 * 1_024;

@@ -1,3 +1,4 @@
+// Not Node's HTTP parser: it is a private API, and this reader needs only a few headers.
 import type { Exchange, ExchangeReader } from './exchange.ts';
 
 const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]\r\n/;

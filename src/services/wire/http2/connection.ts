@@ -1,5 +1,6 @@
 // One end of an HTTP/2 connection (RFC 9113): bytes come in, are told as events, and go out when they are asked for. It knows no
 // sockets and no time.
+// Not node:http2: it is native code that does its own I/O on the real event loop.
 
 import {
   ERROR,

@@ -1,4 +1,5 @@
 // HPACK: headers as HTTP/2 sends them (RFC 7541).
+// Not hpack.js: it has been unmaintained since 2016, and it only offers an asynchronous stream API.
 
 import { HeaderTable, type Header } from './header-table.ts';
 import { huffmanDecode, huffmanEncode, huffmanLength } from './huffman.ts';
