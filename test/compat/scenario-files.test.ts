@@ -17,13 +17,18 @@ interface Stored {
   readonly invariants: readonly { readonly protocol: string; readonly name: string }[];
 }
 
+/** Most scenarios are the same in several releases, and are compiled only once. */
+const compiled = new Set<string>();
+
 describe.each(RELEASES)('scenario files written for %s', (release) => {
   const stored = packed<Stored>(release, 'scenarios');
 
   it('open: every scenario that was shipped', () => {
     const refused = Object.entries(stored.files).flatMap(([file, text]) => {
+      if (compiled.has(text)) return [];
       try {
         compileScenario(text, file, PROTOCOLS);
+        compiled.add(text);
         return [];
       } catch (error) {
         return [String(error)];

@@ -1,9 +1,10 @@
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fieldsOf, flagsOf } from '../../tools/compat/surface.mjs';
-import { cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
-import { recorded, RELEASES, workshopOf } from './release.ts';
+import { BIN, cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
+import { packed, readPrograms, RELEASES, workshopOf } from './release.ts';
 
 interface CommandLine {
   readonly flags: Readonly<Record<string, readonly string[]>>;
@@ -16,6 +17,12 @@ interface CommandLine {
 /** The exit codes from here on say that a file or an option was refused, or that we failed. */
 const REFUSED = 64;
 
+/** These commands read the stored files, so they run for each release. */
+const STORED = /^(?:replay|check|merge|corpus|shrink)$/;
+
+/** The fields that the other commands print. Each runs once for all releases. */
+const printedFields = new Map<string, Record<string, string>>();
+
 requireBuild();
 
 describe.each(RELEASES)('what people stored with %s', (release) => {
@@ -24,7 +31,9 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     rmSync(folder, { recursive: true });
   });
   const cli = async (args: readonly string[]): Promise<CliResult> => {
-    const { code, stdout, stderr } = await cliIn(folder, args);
+    const { code, stdout, stderr } = /with-servers|\.sim\.|^examples/.test(args[1] ?? '')
+      ? spawnIn(folder, args)
+      : await cliIn(folder, args);
     if (code === null || code >= REFUSED)
       throw new Error(`splitbrain ${args.join(' ')} ended with ${code}: ${stderr}`);
     return { code, stdout, stderr };
@@ -71,13 +80,22 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     const { entries } = JSON.parse((await cli(['corpus', 'verify', '--json'])).stdout) as {
       entries: { name: string; status: string }[];
     };
-    expect(entries.map(({ name, status }) => `${name}: ${status}`)).toEqual([
-      'answers-from-a-cache: still failing',
-      'votes-twice: still failing',
-    ]);
+    const names = readdirSync(join(folder, 'corpus')).filter((file) => file.endsWith('.yaml'));
+    expect(names).toContain('votes-twice.yaml');
+    expect(entries.map(({ name, status }) => `${name}.yaml: ${status}`)).toEqual(
+      names.map((name) => `${name}: still failing`),
+    );
   });
 
-  const { flags, json } = recorded<CommandLine>(release, 'command-line.json');
+  it.each(Object.entries(readPrograms(release).scenarios))('runs %s', async (file, names) => {
+    const { runs } = JSON.parse((await cli(['run', file, '--json'])).stdout) as {
+      runs: { scenario: string; properties: { judged: boolean }[] }[];
+    };
+    const checked = runs.filter(({ properties }) => properties.some(({ judged }) => judged));
+    expect(checked.map(({ scenario }) => scenario)).toEqual(names);
+  });
+
+  const { flags, json } = packed<CommandLine>(release, 'command-line');
 
   it('knows every option of every command', async () => {
     const now = flagsOf((await cli(['completion', 'fish'])).stdout);
@@ -88,7 +106,9 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
   });
 
   it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
-    const now = fieldsOf(JSON.parse((await cli(args)).stdout));
+    const key = [STORED.test(args[0]!) ? release : '', ...args].join(' ');
+    const now = printedFields.get(key) ?? fieldsOf(JSON.parse((await cli(args)).stdout));
+    printedFields.set(key, now);
     const lost = Object.entries(fields).filter(([path, types]) => {
       const kinds = now[path]?.split('|');
       return !types.split('|').some((type) => kinds?.includes(type));
@@ -96,3 +116,10 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     expect(lost).toEqual([]);
   });
 });
+
+/** Runs a command in a new process, because a process loads a user's module only once. */
+function spawnIn(cwd: string, args: readonly string[]): CliResult {
+  const options = { cwd, encoding: 'utf8', maxBuffer: Infinity } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [BIN, ...args], options);
+  return { code: status, stdout, stderr };
+}

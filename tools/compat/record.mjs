@@ -1,20 +1,25 @@
-// Records what programs and files may expect of a released version: node tools/compat/record.mjs <release> <checkout>
-// `checkout` is a built checkout of that version. Everything goes to test/compat/<release>/, where the tests hold
-// the present version against it.
-import { execFileSync, spawnSync } from 'node:child_process';
+// Records what programs and files may expect of a released version:
+//
+//   node tools/compat/record.mjs <release> <built checkout of that release>
+//
+// The record goes to test/compat/<release>/, where the tests compare the current version with it.
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
-import { fieldsOf, flagsOf } from './surface.mjs';
+import { fieldsOf, flagsOf, listExports } from './surface.mjs';
 
-const [release, checkout] = process.argv.slice(2);
-if (release === undefined || checkout === undefined || !existsSync(join(checkout, 'dist')))
+const [release, path = ''] = process.argv.slice(2);
+const checkout = resolve(path);
+if (path === '' || !existsSync(join(checkout, 'dist')))
   throw new Error('usage: node tools/compat/record.mjs <release> <built checkout>');
 const target = fileURLToPath(new URL(`../../test/compat/${release}/`, import.meta.url));
+/** Code that the release gave to users. It is stored compressed, in programs.json.gz. */
+const SOURCE_FOLDERS = ['examples', 'templates'];
 const workshop = mkdtempSync(join(tmpdir(), 'splitbrain-record-'));
 const run = (...args) => {
   const { stdout, status, stderr } = spawnSync(
@@ -40,9 +45,36 @@ liveness: 5s
 workload: { mix: { read: 1, write: 1 }, keys: 2 }
 nemesis: default
 `;
+const WITH_SERVERS = `name: with-servers
+services:
+  shop: { entry: ./examples/orders/mended.js, replicas: 1, env: { MODE: test }, argv: [--quiet] }
+  cache: { redis: { persistence: always } }
+  registry: { etcd: { members: 3 } }
+  events: kafka
+  jobs: rabbitmq
+  locks: zookeeper
+  payments: { http: { 'POST /v1/charges': { status: 201 }, lostAnswerRate: 0.1 } }
+clients: { entry: ./examples/orders/client.js, count: 2 }
+duration: 8s
+faults: [{ id: restart, kind: kill, target: cache, at: 1s, for: 500ms }]
+model: set
+`;
+/** Scenarios with services, and modules that define simulations. */
+const PROGRAMS = [
+  'with-servers.yaml',
+  'examples/orders.yaml',
+  'examples/accounts.yaml',
+  'examples/payments.sim.js',
+  'examples/job-queue.sim.ts',
+  'templates/order-numbers.sim.ts',
+];
 const shard = (part) =>
   run('fuzz', 'votes-twice.yaml', '--seeds', '1..12', '-j', '0', '--no-shrink', '--json', ...part);
 writeFileSync(join(workshop, 'votes-twice.yaml'), FAILING);
+writeFileSync(join(workshop, 'with-servers.yaml'), WITH_SERVERS);
+for (const folder of SOURCE_FOLDERS)
+  cpSync(join(checkout, folder), join(workshop, folder), { recursive: true });
+run('run', 'with-servers.yaml');
 run('run', 'default-faults', 'redlock-faults', 'zk-faults', '2pc-nemesis', 'showcase');
 for (const part of [1, 2])
   writeFileSync(
@@ -69,13 +101,21 @@ const JSON_COMMANDS = [
   ['list', '--bugs', 'raft', '--json'],
   ['list', '--properties', 'raft', '--json'],
   ['list', '--nemesis', '--json'],
+  ['list', '--figures', 'raft', '--json'],
+  ['list', '--presets', '--json'],
+  ['run', 'with-servers.yaml', '--json'],
+  'sweep inconsistency-window --over config.shipEvery=0s,20ms --figure window-max --seeds 1 --json'.split(
+    ' ',
+  ),
+  ['bench', 'engine', '--quick', '--json'],
+  ['corpus', 'prune', '--json'],
   ['doctor', '--json'],
   ['explore', 'smallest.yaml', '--bounds', 'timeouts=1,requests=1', '--json'],
   ['likelihood', 'last-failed', '--cuts', '2', '--runs', '2', '--json'],
   ['zoo', 'raft', '--bug', 'double-vote', '--budget', '3', '--no-black-box', '-j', '1', '--json'],
 ];
 // Before the commands below leave runs of their own.
-for (const name of readdirSync(workshop))
+for (const name of readdirSync(workshop).filter((name) => !SOURCE_FOLDERS.includes(name)))
   cpSync(
     join(workshop, name),
     join(target, 'files', name.replace('.splitbrain', 'dot-splitbrain')),
@@ -83,9 +123,28 @@ for (const name of readdirSync(workshop))
       recursive: true,
     },
   );
+// A stored run names its bundled scenario by an absolute path, which only exists on this machine.
+for (const [file, text] of Object.entries(textsOf(join(target, 'files'), 'run.json')))
+  writeFileSync(join(target, 'files', file), text.replaceAll(checkout, 'node_modules/splitbrain'));
 const json = JSON_COMMANDS.map((args) => ({ args, fields: fieldsOf(JSON.parse(run(...args))) }));
 const flags = flagsOf(run('completion', 'fish'));
-writeFileSync(join(target, 'command-line.json'), `${JSON.stringify({ flags, json }, null, 1)}\n`);
+pack('command-line', { flags, json });
+pack('programs', {
+  files: Object.fromEntries(
+    SOURCE_FOLDERS.flatMap((folder) =>
+      Object.entries(textsOf(join(checkout, folder), '')).map(([file, text]) => [
+        `${folder}/${file}`,
+        text,
+      ]),
+    ),
+  ),
+  scenarios: Object.fromEntries(
+    PROGRAMS.map((file) => [
+      file,
+      JSON.parse(run('run', file, '--json')).runs.map(({ scenario }) => scenario),
+    ]),
+  ),
+});
 
 // What scenario files may say, and every scenario that was shipped.
 const schema = JSON.parse(run('scenario', 'schema'));
@@ -96,13 +155,8 @@ const files = textsOf(join(checkout, 'scenarios'), '.yaml');
 pack('scenarios', { schema, protocols, bugs, builtIn, invariants, files });
 // What programs import.
 const dist = join(checkout, 'dist');
-pack('library', {
-  values: { index: valuesOf('index.js'), vitest: valuesOf('vitest.js') },
-  files: textsOf(dist, '.d.ts', reachable(dist)),
-});
-execFileSync('npx', ['prettier', '--write', join(target, 'command-line.json')], {
-  stdio: 'inherit',
-});
+const { import: values, require: required } = listExports(checkout);
+pack('library', { values, required, files: textsOf(dist, '.d.ts', reachable(dist)) });
 rmSync(workshop, { recursive: true });
 
 function historyOf(scenario) {
@@ -117,25 +171,15 @@ function pack(name, data) {
 function textsOf(folder, ending, only = null) {
   const texts = {};
   for (const entry of readdirSync(folder, { recursive: true }).map(String).sort())
-    if (entry.endsWith(ending) && (only === null || only.has(entry)))
+    if (entry.endsWith(ending) && (only?.has(entry) ?? statSync(join(folder, entry)).isFile()))
       texts[entry] = readFileSync(join(folder, entry), 'utf8');
   return texts;
 }
 
-/** What an entry exports at run time; its declarations name types as well. */
-function valuesOf(entry) {
-  const text = readFileSync(join(dist, entry), 'utf8');
-  const listed = [...text.matchAll(/^export \{([^}]+)\}/gm)].flatMap(([, names]) =>
-    names.split(',').map((name) => name.trim().split(' as ').at(-1)),
-  );
-  const declared = [...text.matchAll(/^export (?:const|function|class) (\w+)/gm)];
-  return [...listed, ...declared.map(([, name]) => name)].filter((name) => name !== '').sort();
-}
-
-/** The declarations that the two entries of the package lead to. */
+/** The declarations that the entry points lead to. */
 function reachable(folder) {
   const found = new Set();
-  const todo = ['index.d.ts', 'vitest.d.ts'];
+  const todo = Object.keys(values).map((entry) => `${entry}.d.ts`);
   for (let file = todo.pop(); file !== undefined; file = todo.pop()) {
     if (found.has(file)) continue;
     found.add(file);

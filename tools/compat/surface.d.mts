@@ -1,2 +1,3 @@
 export function flagsOf(completion: string): Record<string, string[]>;
 export function fieldsOf(value: unknown): Record<string, string>;
+export function listExports(root: string): Record<'import' | 'require', Record<string, string[]>>;

@@ -1,14 +1,36 @@
-// What a program that runs the command line holds on to: flags by command, and the fields of JSON outputs.
+// Extracts what programs depend on: exports, commands and their flags, and the fields of JSON output.
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
 
-/** `{ run: ['--ascii', '-q', ...] }` of the completion script for fish, which names every option. */
+/** Returns the run-time exports of a built package: `{ import: { index: [...] }, require: ... }`. */
+export function listExports(root) {
+  const script = fileURLToPath(new URL('print-exports.mjs', import.meta.url));
+  const args = ['--no-experimental-require-module', script, root];
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }));
+}
+
+/**
+ * Reads the completion script for fish and returns what each command accepts: its subcommands,
+ * flags and flag values, as in `{ export: ['--format', '-f', '--format=dot', ...] }`.
+ */
 export function flagsOf(completion) {
   const flags = {};
   for (const line of completion.split('\n')) {
-    const command = /-n '__fish_seen_subcommand_from ([\w -]+)'/.exec(line)?.[1];
-    const long = / -l ([\w-]+)/.exec(line)?.[1];
-    if (command === undefined || long === undefined) continue;
-    const short = / -s (\w)/.exec(line)?.[1];
-    (flags[command] ??= []).push(`--${long}`, ...(short === undefined ? [] : [`-${short}`]));
+    const [, condition, rest] = / -n '([^']+)'(.*?)(?: -d '|$)/.exec(line) ?? [];
+    if (condition === undefined) continue;
+    const path = [...condition.matchAll(/(?<!not )__fish_seen_subcommand_from ([\w-]+)/g)];
+    const long = / -l ([\w-]+)/.exec(rest)?.[1];
+    const short = / -s (\w)/.exec(rest)?.[1];
+    const subcommand = condition.includes('not ') ? /^ -a ([\w-]+)$/.exec(rest)?.[1] : undefined;
+    const choices = / -x -a '([\w -]+)'/.exec(rest)?.[1].split(' ') ?? [];
+    const words = [
+      subcommand,
+      long && `--${long}`,
+      short && `-${short}`,
+      ...(long === undefined ? [] : choices.map((choice) => `--${long}=${choice}`)),
+    ];
+    const command = path.map(([, name]) => name).join(' ') || 'splitbrain';
+    (flags[command] ??= []).push(...words.filter((word) => word !== undefined));
   }
   return flags;
 }

@@ -65,6 +65,8 @@ export class NodeHost {
   onQuiet?: (() => void) | undefined = undefined;
   /** What its program has in place of the host's globals; absent: nothing, and it must not use those. */
   ownGlobals?: object | undefined = undefined;
+  /** @deprecated Always undefined: each process has its own built-in objects. */
+  declare readonly additions?: { within(work: () => void): void } | undefined;
   /** Absent: nobody on this machine talks over TCP. */
   sockets?: SocketFaults | undefined = undefined;
   /** Absent: waiting events are delivered in the order of their arrival. */
