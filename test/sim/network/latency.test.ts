@@ -9,6 +9,7 @@ import {
   normalQuantiles,
   QUANTILE_CELLS,
 } from '../../../src/sim/network/quantiles.ts';
+import type * as Quantiles from '../../../src/sim/network/quantiles.ts';
 
 const SAMPLES = 20_000;
 
@@ -113,13 +114,19 @@ describe('the quantile tables', () => {
     expectNear(normals[Math.floor(0.975 * QUANTILE_CELLS)]!, 1.959964, 0.002);
   });
 
-  it('are built without Math.log and Math.exp, which differ between engines', () => {
+  it('are built without Math.log and Math.exp, which differ between engines', async () => {
+    // The module caches its tables, which other tests have built. The query loads it again.
+    const uncached = '../../../src/sim/network/quantiles.ts?uncached';
+    const quantiles = (await import(uncached)) as typeof Quantiles;
+    const cached = [exponentialQuantiles(), normalQuantiles()];
     const real = { log: Math.log, exp: Math.exp, pow: Math.pow };
     const refuse = (): never => {
       throw new Error('a transcendental function was used');
     };
     Object.assign(Math, { log: refuse, exp: refuse, pow: refuse });
     try {
+      expect(quantiles.exponentialQuantiles()).not.toBe(cached[0]);
+      expect(quantiles.normalQuantiles()).not.toBe(cached[1]);
       latencySampler({ kind: 'exponential', minUs: 0, meanUs: 10 });
       latencySampler({ kind: 'lognormal', medianUs: 10, sigmaPpm: 700_000 });
     } finally {
