@@ -3,6 +3,7 @@ import { defineConfig } from 'eslint/config';
 import globals from 'globals';
 import tseslint from 'typescript-eslint';
 import determinism from './tools/lint/determinism.js';
+import snapshots from './tools/lint/snapshots.js';
 
 const rules = Object.fromEntries(
   Object.keys(determinism.rules).map((name) => [`determinism/${name}`, 'error']),
@@ -103,23 +104,18 @@ export default defineConfig(
     },
   },
   {
-    // V8 allocates these functions in its old generation: all that they know would stay until the next full collection.
-    files: ['src/{sim,protocols,scenario,checker,history}/**/*.ts'],
-    rules: {
-      'no-restricted-syntax': [
-        'error',
-        {
-          selector:
-            "AssignmentExpression[left.type='MemberExpression'] > :matches(ArrowFunctionExpression, FunctionExpression).right",
-          message:
-            'Give the function a name first: written straight into a property, it keeps the memory of its run.',
-        },
-        {
-          selector: "ObjectExpression > Property:matches([kind='get'], [kind='set'])",
-          message: 'Write a class: the getter of a single object keeps the memory of its run.',
-        },
-      ],
-    },
+    // The state of a world that `explore` snapshots. Such a world has no faults.
+    files: [
+      'src/{protocols,redis,resilience,sim,history}/**/*.ts',
+      'src/scenario/{run,checks}/**/*.ts',
+    ],
+    ignores: [
+      'src/sim/{faults,guard}/**',
+      'src/sim/engine/promise-jobs.ts',
+      'src/history/formats/**',
+    ],
+    plugins: { snapshots },
+    rules: { 'snapshots/no-closure-state': 'error' },
   },
   {
     files: ['src/{sim,protocols,redis,resilience}/**/*.ts'],
@@ -132,7 +128,10 @@ export default defineConfig(
   },
   {
     // The places whose job is the host: the guard patches its globals, promise jobs run between events.
-    files: ['src/sim/guard/*.ts', 'src/sim/engine/{async-tasks,promise-jobs,simulation}.ts'],
+    files: [
+      'src/sim/guard/*.ts',
+      'src/sim/engine/{async-tasks,invariant,promise-jobs,simulation}.ts',
+    ],
     rules: {
       'no-restricted-globals': 'off',
       'no-restricted-properties': 'off',

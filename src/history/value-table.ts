@@ -107,6 +107,7 @@ export class ValueTable {
 
   #internTransaction(transaction: readonly Step[]): number {
     // `undefined` is the same value as null, but would not be unpacked as it was given.
+    // eslint-disable-next-line snapshots/no-closure-state -- the callback is synchronous
     let kept: readonly Step[] | undefined;
     const id = this.transactions.pack(transaction, (part) => {
       if (part === undefined) kept = transaction;

@@ -25,21 +25,29 @@ const SECOND_US = 1_000_000;
 
 /** The times of arrivals, one after the other. They depend on the plan and the stream alone: what is asked does not move them. */
 export class Arrivals {
-  readonly #next: () => number;
+  readonly #source: Recorded | Paced;
 
   constructor(plan: ArrivalPlan, stream: RandomStream) {
-    this.#next = plan.kind === 'recorded' ? recorded(plan.atUs) : new Paced(plan, stream).next;
+    this.#source = plan.kind === 'recorded' ? new Recorded(plan.atUs) : new Paced(plan, stream);
   }
 
   /** In virtual µs; Infinity: nobody comes any more. */
   nextUs(): number {
-    return this.#next();
+    return this.#source.nextUs();
   }
 }
 
-function recorded(atUs: readonly number[]): () => number {
-  let next = 0;
-  return () => atUs[next++] ?? Infinity;
+class Recorded {
+  readonly #timesUs: readonly number[];
+  #next = 0;
+
+  constructor(timesUs: readonly number[]) {
+    this.#timesUs = timesUs;
+  }
+
+  nextUs(): number {
+    return this.#timesUs[this.#next++] ?? Infinity;
+  }
 }
 
 class Paced {
@@ -56,14 +64,14 @@ class Paced {
     this.#atUs = plan.steps[0]?.fromUs ?? Infinity;
   }
 
-  readonly next = (): number => {
+  nextUs(): number {
     if (this.#left === 0) {
       this.#advance();
       this.#left = this.#plan.burst;
     }
     this.#left -= 1;
     return Math.floor(this.#atUs);
-  };
+  }
 
   /** Goes on until as many could have come, at the rates on the way, as the gap stands for. */
   #advance(): void {

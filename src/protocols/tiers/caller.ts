@@ -157,8 +157,10 @@ export class Caller {
   *#askAll(request: Request): Task<Answer> {
     const { servers } = this.#target;
     const meeting = this.#meetings.begin();
+    /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */
     let left = servers.length;
     let whole: Answer | null = null;
+    /* eslint-enable snapshots/no-closure-state */
     const answered = (part: Answer): void => {
       if (whole === null || part.status !== 'ok') whole = part;
       left -= 1;
@@ -192,8 +194,10 @@ export class Caller {
   /** The first good answer, of one who is asked now, and of another who is asked when that takes long (Dean and Barroso 2013). */
   *#first(now: () => Task<Answer>, later: () => Task<Answer>): Task<Answer> {
     const meeting = this.#meetings.begin();
+    /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */
     let asked = 1;
     let isOver = false;
+    /* eslint-enable snapshots/no-closure-state */
     const answered = (answer: Answer): void => {
       asked -= 1;
       if (isOver || (answer.status !== 'ok' && asked > 0)) return;

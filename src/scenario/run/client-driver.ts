@@ -5,6 +5,7 @@ import { COMPLETE, INVOKE } from '../../sim/engine/event-kind.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import { Numbered } from '../../sim/engine/numbered.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { HistoryValues } from '../spec/told-value.ts';
 import type { OperationSource, WorkloadState } from './workload.ts';
 
 /** What becomes of an operation whose client dies: it may have happened. */
@@ -20,8 +21,7 @@ export interface DriverListener {
     process: number,
     told: unknown,
   ): void;
-  /** The operation's value as the history tells it. */
-  toldValue(operation: OperationRequest): unknown;
+  readonly values: HistoryValues;
   onComplete(
     client: NodeHost,
     id: string | null,
@@ -236,7 +236,7 @@ export class ClientDriver {
       simulation.digester.of(operation),
       operation,
     );
-    const told = this.#listener.toldValue(operation);
+    const told = this.#listener.values.select(operation);
     this.#history.invoke(
       asked.process,
       operation.f,

@@ -47,7 +47,7 @@ import { RequestPartners } from '../checks/services/request-partners.ts';
 import { RequirementWatch } from '../checks/requirement-watch.ts';
 import { isStore } from '../metrics/run-figures.ts';
 import type { Scenario } from '../scenario.ts';
-import { toldValues } from '../spec/told-value.ts';
+import { HistoryValues } from '../spec/told-value.ts';
 import { OperationSource, type WorkloadState } from './workload.ts';
 
 export interface WorldOptions {
@@ -333,7 +333,7 @@ export class World {
         const known = id ?? ownName(operation);
         if (known !== null) this.#hub.onOperation(known, 'invoke');
       },
-      toldValue: toldValues(scenario.protocol),
+      values: new HistoryValues(scenario.protocol),
       onComplete: (client, id, operation, outcome, process) => {
         this.partners?.ends(client.id);
         this.#count(operation, outcome);

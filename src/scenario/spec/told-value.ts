@@ -1,14 +1,20 @@
 import type { OperationRequest, ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 
-/** The values of operations as a history tells them: one that the operation does not take would mislead a checker. */
-export function toldValues(protocol: ProtocolDefinition): (operation: OperationRequest) => unknown {
-  /** Operations that were given a value that fits: they take one, and need not be looked at again. */
-  const taking = new Set<string>();
-  return ({ f, key, value }) => {
+/** Drops the value of an operation that takes none: in a history it would mislead a checker. */
+export class HistoryValues {
+  readonly #protocol: ProtocolDefinition;
+  /** Operations that are known to take a value, so the protocol need not be asked again. */
+  readonly #takesValue = new Set<string>();
+
+  constructor(protocol: ProtocolDefinition) {
+    this.#protocol = protocol;
+  }
+
+  select({ f, key, value }: OperationRequest): unknown {
     if (f === 'read') return undefined;
-    if (taking.has(f)) return value;
-    const misfit = protocol.unfitValue?.(f, key ?? 'x', value) ?? null;
-    if (misfit === null && value !== null && value !== undefined) taking.add(f);
+    if (this.#takesValue.has(f)) return value;
+    const misfit = this.#protocol.unfitValue?.(f, key ?? 'x', value) ?? null;
+    if (misfit === null && value !== null && value !== undefined) this.#takesValue.add(f);
     return misfit?.takesNone === true ? undefined : value;
-  };
+  }
 }

@@ -7,7 +7,7 @@ import type { DiskTrouble } from '../../sim/storage/disk-array.ts';
 import { argOf, kindOf, timerOf, type Action } from './action.ts';
 import type { Exploration } from './exploration.ts';
 import { HeldMessages, type SentMessage } from './held-messages.ts';
-import { WorldMemory, type SavedWorld } from './snapshot/world-snapshots.ts';
+import { WorldSnapshots, type WorldSnapshot } from './snapshot/world-snapshots.ts';
 import { learnedFrom, monitorMemoryOf } from './state-space.ts';
 
 /** Virtual time from one step to the next: far below any timeout, far above a sync. */
@@ -34,7 +34,7 @@ export interface StepEffect {
 
 /** A state to come back to. */
 export interface SavedCluster {
-  readonly world: SavedWorld;
+  readonly world: WorldSnapshot;
   readonly sent: number;
   readonly begun: readonly number[];
   readonly stalls: readonly (DiskTrouble | null)[];
@@ -59,29 +59,26 @@ export class ExploredCluster {
   #steps = 0;
   /** By node: something has happened to it in the latest step. */
   readonly #touched: boolean[];
-  /** Null: there is no way back. */
-  readonly #memory: WorldMemory | null;
+  readonly #snapshots: WorldSnapshots | null;
 
-  /** The cluster after `path`. `remembers`: it can go back to states that were saved. */
-  constructor(exploration: Exploration, path: readonly Action[], remembers = false) {
+  /** Creates the cluster and runs `path`. {@link save} works only with `withSnapshots`. */
+  constructor(exploration: Exploration, path: readonly Action[], withSnapshots = false) {
     this.#exploration = exploration;
     const { scenario, seed, bounds } = exploration;
-    const build = (): World =>
-      new World(scenario, {
-        seed,
-        trace: 'off',
-        invariants: true,
-        schedule: [],
-        freeze: false,
-        stopAtViolation: false,
-      });
-    this.#memory = remembers ? new WorldMemory(build) : null;
-    this.world = this.#memory?.world ?? build();
+    this.world = new World(scenario, {
+      seed,
+      trace: 'off',
+      invariants: true,
+      schedule: [],
+      freeze: false,
+      stopAtViolation: false,
+    });
+    this.#snapshots = withSnapshots ? new WorldSnapshots(this.world) : null;
     const { simulation, servers } = this.world;
     this.#messages = new HeldMessages(simulation, this.#beginEffect().sent);
     this.#begun = exploration.operations.map(() => 0);
     this.#touched = simulation.hosts.map(() => true);
-    simulation.guard.staysUp = remembers;
+    simulation.guard.staysUp = withSnapshots;
     simulation.beforeEvents((slot) => {
       this.#beforeEvent(slot);
     });
@@ -108,9 +105,9 @@ export class ExploredCluster {
     this.#run();
   }
 
-  /** Null: nobody could come back to this state. */
+  /** Returns null if this state cannot be restored. */
   save(): SavedCluster | null {
-    const world = this.#memory?.save() ?? null;
+    const world = this.#snapshots?.snapshot() ?? null;
     if (world === null) return null;
     const sent = this.#messages.sent.length;
     return { world, sent, begun: [...this.#begun], stalls: [...this.#stalls] };
@@ -118,8 +115,7 @@ export class ExploredCluster {
 
   /** Goes back to what was saved of this cluster after so many steps; false: that is not possible any more. */
   restore({ world, sent, begun, stalls }: SavedCluster, steps: number): boolean {
-    if (this.#memory?.keeps(world) !== true) return false;
-    this.#memory.restore(world);
+    if (this.#snapshots?.restore(world) !== true) return false;
     while (this.#messages.sent.length > sent) this.#messages.sent.pop();
     for (let client = 0; client < begun.length; client += 1) this.#begun[client] = begun[client]!;
     for (let server = 0; server < stalls.length; server += 1)
@@ -145,7 +141,7 @@ export class ExploredCluster {
 
   #changes(node: number): void {
     this.#touched[node] = true;
-    this.#memory?.changed(node);
+    this.#snapshots?.markChanged(node);
   }
 
   /** All messages of the story, in the order of sending. */
@@ -214,13 +210,9 @@ export class ExploredCluster {
 
   #run(): void {
     const { simulation } = this.world;
-    try {
-      simulation.run({ untilUs: (this.#steps + 1) * STEP_US - 1 });
-    } finally {
-      this.#memory?.rest();
-    }
+    simulation.run({ untilUs: (this.#steps + 1) * STEP_US - 1 });
     // Events that no story comes to would be saved and written back at every step.
-    if (this.#memory !== null && this.isQuiet) simulation.queue.replaceBy([], 0, 0);
+    if (this.#snapshots !== null && this.isQuiet) simulation.queue.replaceBy([], 0, 0);
   }
 
   #take(step: Action): void {

@@ -1,6 +1,6 @@
 import { INNER_STATE, type WithInnerState } from '../../sim/engine/inner-state.ts';
 import { bagWordA, bagWordB, mixA, mixB, type Lanes } from './mix.ts';
-import { toldFieldsOf, type ToldFields } from './snapshot/class-fields.ts';
+import { findClassFields, type Read } from './snapshot/class-fields.ts';
 
 const scratch = new Float64Array(1);
 const scratchWords = new Int32Array(scratch.buffer);
@@ -16,7 +16,7 @@ interface FieldName extends Lanes {
 interface HashedFields {
   /** The hashes of their names; null: the field is left out. */
   readonly names: readonly (FieldName | null)[];
-  readonly read: ToldFields['readConstants'];
+  readonly read: Read;
 }
 
 interface HashedClass {
@@ -194,7 +194,7 @@ export class StateHasher {
     const showsPrivate = this.#detail === 'whole' && !hasInnerState;
     const ofField = (name: string): FieldName | null =>
       name.startsWith('#') && !showsPrivate ? null : this.#ofName(name);
-    const fields = toldFieldsOf(prototype)?.flatMap(
+    const fields = findClassFields(prototype)?.flatMap(
       ({ constants, variables, readConstants, readVariables }): HashedFields[] => [
         { names: constants.map(ofField), read: readConstants },
         { names: variables.map(ofField), read: readVariables },

@@ -28,7 +28,7 @@ export class Way {
 
   constructor(exploration: Exploration) {
     this.#exploration = exploration;
-    // Code of people's own may keep its state where nobody can write it back. The build opens ours; a test wanders through every protocol.
+    // A user-defined protocol is not instrumented, and may keep its state in closures.
     this.#goesBack = isShipped(exploration.scenario.protocol);
     this.#cluster = new ExploredCluster(exploration, [], this.#goesBack);
   }
@@ -58,7 +58,7 @@ export class Way {
     this.#cluster.rest();
   }
 
-  /** Where generators that the build has left as they are wait everywhere, to save states would be in vain. */
+  /** Stops taking snapshots if most of them expire, as they do while generators are suspended. */
   #lookBack(): void {
     this.#stories += 1;
     if (this.#stories % TRIED !== 0) return;

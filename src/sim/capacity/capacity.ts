@@ -1,4 +1,5 @@
-import { latencySampler, type LatencyModel, type LatencySampler } from '../network/latency.ts';
+import type { RandomStream } from '../engine/random.ts';
+import { latencySampler, type LatencyModel } from '../network/latency.ts';
 import type { SlotQueueOptions } from './slot-queue.ts';
 
 /** How long one message is worked on. `list`: as recorded, one after the other, and from the start again. */
@@ -17,14 +18,27 @@ export interface Capacity extends Partial<SlotQueueOptions> {
   readonly maxWaitUs?: number;
 }
 
-/** Draws the service time of one message after the other. */
-export function serviceSampler(time: ServiceTime): LatencySampler {
-  if (time.kind !== 'list') return latencySampler(time);
-  const { us } = time;
-  let next = 0;
-  return () => {
-    const takes = us[next]!;
-    next = (next + 1) % us.length;
-    return takes;
-  };
+/** Draws the service time of each message. */
+export interface ServiceSampler {
+  sampleUs(stream: RandomStream): number;
+}
+
+export function createServiceSampler(time: ServiceTime): ServiceSampler {
+  return time.kind === 'list' ? new ListSampler(time.us) : { sampleUs: latencySampler(time) };
+}
+
+/** Cycles through a list of times. */
+class ListSampler implements ServiceSampler {
+  readonly #timesUs: readonly number[];
+  #next = 0;
+
+  constructor(timesUs: readonly number[]) {
+    this.#timesUs = timesUs;
+  }
+
+  sampleUs(): number {
+    const timeUs = this.#timesUs[this.#next]!;
+    this.#next = (this.#next + 1) % this.#timesUs.length;
+    return timeUs;
+  }
 }

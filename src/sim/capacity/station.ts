@@ -4,8 +4,12 @@ import type { NodeHost } from '../engine/node-host.ts';
 import type { Intake } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import type { LatencySampler } from '../network/latency.ts';
-import { serviceSampler, type Capacity, type ServiceTime } from './capacity.ts';
+import {
+  createServiceSampler,
+  type ServiceSampler,
+  type Capacity,
+  type ServiceTime,
+} from './capacity.ts';
 import { SlotQueue, type SlotQueueOptions } from './slot-queue.ts';
 
 /** A message that waits or is worked on. */
@@ -44,8 +48,8 @@ export class Station implements Intake {
   readonly #options: SlotQueueOptions;
   #queue: SlotQueue<Job>;
   readonly #maxWaitUs: number;
-  readonly #usual: LatencySampler | null;
-  readonly #byType: ReadonlyMap<string, LatencySampler | null>;
+  readonly #usual: ServiceSampler | null;
+  readonly #byType: ReadonlyMap<string, ServiceSampler | null>;
   /** Of its own, and drawn at the arrival: another discipline gives no message another service time. */
   readonly #stream: RandomStream;
 
@@ -84,7 +88,7 @@ export class Station implements Intake {
       digest,
       message,
       arrivedUs: simulation.nowUs,
-      serviceUs: sampler(this.#stream),
+      serviceUs: sampler.sampleUs(this.#stream),
       cause: simulation.trace.lastCause,
     };
     this.count.arrived += 1;
@@ -96,7 +100,7 @@ export class Station implements Intake {
     }
   }
 
-  #samplerOf(type: string): LatencySampler | null {
+  #samplerOf(type: string): ServiceSampler | null {
     const own = this.#byType.get(type);
     return own === undefined ? this.#usual : own;
   }
@@ -142,8 +146,8 @@ export class Station implements Intake {
   }
 }
 
-function samplerOf(time: ServiceTime | null): LatencySampler | null {
-  return time === null ? null : serviceSampler(time);
+function samplerOf(time: ServiceTime | null): ServiceSampler | null {
+  return time === null ? null : createServiceSampler(time);
 }
 
 /** Gives nodes a capacity; all others answer at once, whatever they are asked. By node, in the order of the nodes. */

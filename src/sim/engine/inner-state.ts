@@ -8,3 +8,9 @@ export const INNER_STATE: unique symbol = Symbol('inner state');
 export interface WithInnerState {
   [INNER_STATE](): unknown;
 }
+
+/**
+ * A static field that marks a class whose objects keep mutable state that only closures refer to.
+ * A snapshot cannot restore that state, so `explore` replays a world that has such an object.
+ */
+export const STATE_IN_CLOSURES: unique symbol = Symbol('state in closures');

@@ -17,7 +17,7 @@ function subjectOf(name: string): Subject {
   return readSubject(readFileSync(file, 'utf8'), file);
 }
 
-/** As people's own: every story is executed from its beginning, by generators as they were written. */
+/** A copy of a protocol counts as user-defined, so each path is replayed from its start. */
 function asOwn(subject: Subject): Subject {
   const { protocol } = subject.document;
   return { ...subject, protocols: { [protocol]: { ...PROTOCOLS[protocol]! } } };

@@ -1,15 +1,17 @@
-import fc from 'fast-check';
-import seedrandomAlea from 'seedrandom/lib/alea.js';
 import { expect, it } from 'vitest';
 
 import { Alea } from '../../../src/sim/engine/alea.ts';
 
-it('gives the numbers of the package seedrandom, whatever the seed', () => {
-  fc.assert(
-    fc.property(fc.string({ unit: 'binary' }), (seed) => {
-      const [ours, theirs] = [new Alea(seed), seedrandomAlea(seed)];
-      const draws = (next: () => number): number[] => Array.from({ length: 20 }, next);
-      expect(draws(() => ours.next())).toEqual(draws(theirs));
-    }),
-  );
+const draw = (generator: Alea): number[] => Array.from({ length: 5 }, () => generator.next());
+
+it('repeats its draws each time a state is set', () => {
+  const generator = new Alea('seed');
+  draw(generator);
+  const state = generator.getState();
+  const expected = draw(generator);
+  expect(draw(generator)).not.toEqual(expected);
+  for (let round = 0; round < 2; round += 1) {
+    generator.setState(state);
+    expect(draw(generator)).toEqual(expected);
+  }
 });

@@ -19,9 +19,11 @@ export interface Round<M extends Message> {
 /** Asks several copies at once. */
 export function askCopies<M extends Message>(env: NodeEnv, round: Round<M>): void {
   const answers = new Map<NodeId, M>();
+  /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */
   let left = round.copies.length;
   let counted = 0;
   let isOver = false;
+  /* eslint-enable snapshots/no-closure-state */
   const answered = (copy: NodeId, result: CallResult<M>): void => {
     left -= 1;
     if (!result.ok) round.silent?.(copy);

@@ -240,6 +240,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
       if (newestOf([answer.stored, newest]) === newest)
         this.env.send<Store>(copy, { type: 'Store', stored: newest, keepFor: null });
     };
+    // eslint-disable-next-line snapshots/no-closure-state -- only suspended tasks change it
     let found: Stored | undefined;
     this.ask<Fetched>({
       copies: this.copiesOf(key),

@@ -1,47 +1,46 @@
-type Read = (object: object, into: unknown[], at: number) => number;
+/** Copies values of `object` into `into`, starting at `at`. Returns the index after the last one. */
+export type Read = (object: object, into: unknown[], at: number) => number;
 
-/** What a class tells of the fields that it declares itself; the build adds it (`tools/build/snapshot-fields.mjs`). */
-export interface ToldFields {
-  /** Names of those that are read only, and of the others; private ones with their `#`. */
+/** Access to the fields that one class declares. tools/build/snapshot-fields.mjs generates it. */
+export interface ClassFields {
+  /** Names of the `readonly` fields. Private names include the `#`. */
   readonly constants: readonly string[];
+  /** Names of the other fields. */
   readonly variables: readonly string[];
-  /** Put them into `into` from `at` on, and return where they end. */
   readonly readConstants: Read;
   readonly readVariables: Read;
   readonly writeVariables: (object: object, from: readonly unknown[], at: number) => void;
 }
 
-type Told = readonly [
+type Generated = readonly [
   constants: string,
   variables: string,
-  readConstants: ToldFields['readConstants'],
-  readVariables: ToldFields['readVariables'],
-  writeVariables: ToldFields['writeVariables'],
+  readConstants: Read,
+  readVariables: Read,
+  writeVariables: ClassFields['writeVariables'],
 ];
 
-const TOLD_FIELDS: unique symbol = Symbol.for('splitbrain: told fields');
+const SNAPSHOT_FIELDS: unique symbol = Symbol.for('splitbrain.snapshotFields');
 
 /**
- * What the classes of objects with this prototype tell, the base class first. Null: one of them may keep fields that nobody knows
- * of.
+ * Lists the fields of each class in a prototype chain, base class first. Returns null if one of
+ * the classes is not instrumented.
  */
-export function toldFieldsOf(prototype: object): readonly ToldFields[] | null {
-  const all: ToldFields[] = [];
-  let at = prototype;
-  while (at !== Object.prototype) {
-    const { constructor } = at;
-    if (!Object.hasOwn(constructor, TOLD_FIELDS)) return null;
-    all.unshift(parse((constructor as unknown as { readonly [TOLD_FIELDS]: Told })[TOLD_FIELDS]));
-    at = Object.getPrototypeOf(at) as object;
+export function findClassFields(prototype: object): readonly ClassFields[] | null {
+  const chain: ClassFields[] = [];
+  for (let at = prototype; at !== Object.prototype; at = Object.getPrototypeOf(at) as object) {
+    if (!Object.hasOwn(at.constructor, SNAPSHOT_FIELDS)) return null;
+    chain.unshift(parse(Reflect.get(at.constructor, SNAPSHOT_FIELDS) as Generated));
   }
-  return all;
+  return chain;
 }
 
-function parse([constants, variables, readConstants, readVariables, writeVariables]: Told) {
-  const namesIn = (text: string): string[] => text.split(' ').filter((name) => name !== '');
+function parse([constants, variables, ...accessors]: Generated): ClassFields {
+  const split = (names: string): string[] => (names === '' ? [] : names.split(' '));
+  const [readConstants, readVariables, writeVariables] = accessors;
   return {
-    constants: namesIn(constants),
-    variables: namesIn(variables),
+    constants: split(constants),
+    variables: split(variables),
     readConstants,
     readVariables,
     writeVariables,

@@ -1,25 +1,24 @@
+import { Alea, type AleaState } from '../../../sim/engine/alea.ts';
 import { EventQueue } from '../../../sim/engine/event-queue.ts';
-import { LocalVariables } from '../../../sim/engine/local-variables.ts';
-import { toldFieldsOf } from './class-fields.ts';
+import { STATE_IN_CLOSURES } from '../../../sim/engine/inner-state.ts';
+import { findClassFields, type Read } from './class-fields.ts';
 
-type Read = (object: object, into: unknown[], at: number) => number;
-
-/** How the contents of an object are read and written back. */
+/** Reads and restores the contents of one kind of object. */
 export interface Layout {
-  /** As `read`, what never changes in the object, but may lead to what does; absent: nothing. */
+  /** Reads the references that never change. The objects behind them may. */
   readonly readConstants?: Read;
-  /** Puts what may change into `into` from `at` on, and returns where it ends; null: nothing changes. */
+  /** Reads the values that can change. It is null if there are none. */
   readonly read: Read | null;
-  /** What is read are copies, and leads nowhere. */
+  /** The values are private copies, so the snapshot does not follow them. */
   readonly copies?: true;
-  /** Makes the object what it was when `from` was read, its contents standing from `start` to before `end`. */
+  /** Restores the object from `from[start .. end)`. */
   readonly write: (object: object, from: readonly unknown[], start: number, end: number) => void;
 }
 
 const CONSTANT: Layout = { read: null, write: () => undefined };
 
-/** Of generators and iterators: they go on from where they are, whoever goes back. */
-export const ONE_WAY: Layout = { ...CONSTANT };
+/** A generator or an iterator, which cannot be restored. Compared by identity. */
+export const ITERATOR: Layout = { ...CONSTANT };
 
 export const ARRAY: Layout = {
   read: (object, into, at) => {
@@ -31,7 +30,7 @@ export const ARRAY: Layout = {
   write: (object, from, start, end) => {
     const items = object as unknown[];
     const length = end - start;
-    // To set the length takes longer.
+    // Faster than setting the length.
     while (items.length > length) items.pop();
     for (let index = 0; index < length; index += 1) {
       const item = from[start + index];
@@ -55,7 +54,7 @@ export const MAP: Layout = {
   write: (object, from, start, end) => {
     const map = object as Map<unknown, unknown>;
     if (isSameMap(map, from, start, end)) return;
-    // In their order, too: a map is walked in it.
+    // Rebuild it, because the iteration order is part of the state.
     map.clear();
     for (let at = start; at < end; at += 2) map.set(from[at], from[at + 1]);
   },
@@ -114,11 +113,11 @@ function isSameSet(
 
 type Fields = Record<string, unknown>;
 
-/** Objects without a class, by their names: these may come and go. */
+/** A plain object. Its keys are saved too, because they can be added and deleted. */
 const PLAIN: Layout = {
   read: (object, into, at) => {
     let end = at;
-    // The one way to walk fields without building a list of their names.
+    // `for...in` allocates no array of keys.
     for (const name in object) {
       into[end] = name;
       into[end + 1] = (object as Fields)[name];
@@ -127,45 +126,50 @@ const PLAIN: Layout = {
     return end;
   },
   write: (object, from, start, end) => {
-    if (writeNamed(object as Fields, from, start, end)) return;
+    if (writeValues(object as Fields, from, start, end)) return;
     for (const name of Object.keys(object)) Reflect.deleteProperty(object, name);
     for (let at = start; at < end; at += 2) (object as Fields)[from[at] as string] = from[at + 1];
   },
 };
 
-/** False: it has other fields than then, or in another order. */
-function writeNamed(object: Fields, from: readonly unknown[], start: number, end: number): boolean {
+/** Returns false if the keys or their order have changed. */
+function writeValues(
+  object: Fields,
+  from: readonly unknown[],
+  start: number,
+  end: number,
+): boolean {
   let at = start;
   for (const name in object) {
     if (at >= end || from[at] !== name) return false;
     const value = from[at + 1];
-    // Most never change, and some may not.
+    // Writing an unchanged value would throw if the object is frozen.
     if (object[name] !== value) object[name] = value;
     at += 2;
   }
   return at === end;
 }
 
-type Numbers = Int32Array | Float64Array;
+type TypedArray = Int32Array | Float64Array;
 
-const NUMBERS: Layout = {
+const TYPED_ARRAY: Layout = {
   copies: true,
   read: (object, into, at) => {
-    into[at] = (object as Numbers).slice();
+    into[at] = (object as TypedArray).slice();
     return at + 1;
   },
   write: (object, from, start) => {
-    (object as Numbers).set(from[start] as Numbers);
+    (object as TypedArray).set(from[start] as TypedArray);
   },
 };
 
-/** Null: one of its classes may keep fields that it does not tell. */
-function ofClass(prototype: object): Layout | null {
-  const told = toldFieldsOf(prototype);
-  if (told === null) return null;
+function createClassLayout(prototype: object): Layout | null {
+  if (STATE_IN_CLOSURES in prototype.constructor) return null;
+  const chain = findClassFields(prototype);
+  if (chain === null) return null;
   const readConstants: Read = (object, into, at) =>
-    told.reduce((end, fields) => fields.readConstants(object, into, end), at);
-  const changing = told.filter(({ variables }) => variables.length > 0);
+    chain.reduce((end, fields) => fields.readConstants(object, into, end), at);
+  const changing = chain.filter(({ variables }) => variables.length > 0);
   const [first, ...others] = changing;
   if (first === undefined) return { ...CONSTANT, readConstants };
   if (others.length === 0)
@@ -187,7 +191,7 @@ function ofClass(prototype: object): Layout | null {
   };
 }
 
-/** Most of its places are free. */
+/** Copies only the slots in use: most are free. */
 const QUEUE: Layout = {
   read: (object, into, at) => (object as EventQueue).copyTo(into, at),
   write: (object, from, start, end) => {
@@ -195,16 +199,26 @@ const QUEUE: Layout = {
   },
 };
 
-const VARIABLES: Layout = {
-  read: (object, into, at) => (object as LocalVariables).copyTo(into, at),
+const ALEA: Layout = {
+  copies: true,
+  read: (object, into, at) => {
+    into[at] = (object as Alea).getState();
+    return at + 1;
+  },
   write: (object, from, start) => {
-    (object as LocalVariables).replaceBy(from, start);
+    (object as Alea).setState(from[start] as AleaState);
   },
 };
 
-const ARRAYS_OF_NUMBERS = [
-  ...[Int8Array, Uint8Array, Int16Array, Uint16Array, Int32Array, Uint32Array],
-  ...[Float32Array, Float64Array],
+const TYPED_ARRAYS = [
+  Int8Array,
+  Uint8Array,
+  Int16Array,
+  Uint16Array,
+  Int32Array,
+  Uint32Array,
+  Float32Array,
+  Float64Array,
 ];
 
 const layouts = new Map<object | null, Layout | null>([
@@ -214,22 +228,22 @@ const layouts = new Map<object | null, Layout | null>([
   [Map.prototype, MAP],
   [Set.prototype, SET],
   [EventQueue.prototype, QUEUE],
-  [LocalVariables.prototype, VARIABLES],
-  ...ARRAYS_OF_NUMBERS.map(({ prototype }): [object, Layout] => [prototype, NUMBERS]),
+  [Alea.prototype, ALEA],
+  ...TYPED_ARRAYS.map(({ prototype }): [object, Layout] => [prototype, TYPED_ARRAY]),
 ]);
 
-/** Objects of these classes are left as they are. */
-export function leaveAlone(...classes: readonly { readonly prototype: object }[]): void {
+/** Excludes objects of these classes from snapshots. */
+export function skipClasses(...classes: readonly { readonly prototype: object }[]): void {
   for (const { prototype } of classes) layouts.set(prototype, CONSTANT);
 }
 
-/** Null: nobody can write back all that such an object is. */
-export function layoutOf(object: object): Layout | null {
+/** Returns null if the object cannot be restored. */
+export function findLayout(object: object): Layout | null {
   const prototype = Object.getPrototypeOf(object) as object | null;
   let layout = layouts.get(prototype);
   if (layout === undefined) {
-    const isOneWay = /Generator]|Iterator]/.test(Object.prototype.toString.call(object));
-    layout = isOneWay ? ONE_WAY : ofClass(prototype!);
+    const isIterator = /Generator]|Iterator]/.test(Object.prototype.toString.call(object));
+    layout = isIterator ? ITERATOR : createClassLayout(prototype!);
     layouts.set(prototype, layout);
   }
   return layout;

@@ -1,38 +1,37 @@
-import { ARRAY, layoutOf, MAP, ONE_WAY, SET, type Layout } from './layout.ts';
+import { ARRAY, findLayout, ITERATOR, MAP, SET, type Layout } from './layout.ts';
 
-/** The objects of a region that may change, in the order in which they were found. */
+/** The objects of a region, in the order in which they were found. */
 interface Members {
+  /** The objects that can change, and the layout of each. */
   readonly objects: object[];
   readonly layouts: Layout[];
-  /** Those, and whoever was met and is none of them; in their order, too. */
-  readonly met: Set<unknown>;
-  readonly order: object[];
-  /** Those that were met and cannot be written back. */
-  readonly oneWay: Set<unknown>;
-  /** How many of them were needed when they were looked for. */
-  needed: number;
+  /** Every object that was reached, including constant and excluded ones. */
+  readonly visited: Set<unknown>;
+  readonly visitOrder: object[];
+  /** Generators and iterators, which cannot be restored. */
+  readonly iterators: Set<unknown>;
+  /** `objects.length` after the first scan. */
+  initialCount: number;
 }
 
-/** What a region was at some time. */
-export interface Saved {
+export interface RegionSnapshot {
   readonly members: Members;
-  /** Of all members, one after another. */
+  /** The contents of all members, concatenated. */
   readonly contents: readonly unknown[];
-  /** By member: where its contents begin; and where the last ones end. */
+  /** Member `i` occupies `contents[starts[i] .. starts[i + 1])`. */
   readonly starts: readonly number[];
-  /** How many objects had been met. */
-  readonly met: number;
-  /** It held a generator or an iterator: there is no way back here once that has gone on. */
-  readonly isOneWay: boolean;
+  readonly visitedCount: number;
+  /** If true, the snapshot is valid only until a generator or an iterator in it advances. */
+  readonly hasIterator: boolean;
 }
 
-/** Where contents are laid out: a list that grows with them is copied again and again. */
-const desk: unknown[] = new Array<unknown>(4_096).fill(undefined);
+/** Reused by every snapshot, because a growing array is copied repeatedly. */
+const buffer: unknown[] = new Array<unknown>(4_096).fill(undefined);
 
-/** So many times as many members as are needed may there be before they are looked for anew. */
-const MOST_LEFT = 2;
+/** Unreachable objects stay members. Scan again when the members have grown by this factor. */
+const MAX_GROWTH = 2;
 
-/** Half of all members are empty collections: to see that here takes less time than to call their layouts. */
+/** A fast path: about half of all members are empty collections. */
 function isEmpty(object: object, layout: Layout): boolean {
   if (layout === MAP) return (object as Map<unknown, unknown>).size === 0;
   if (layout === SET) return (object as Set<unknown>).size === 0;
@@ -40,31 +39,31 @@ function isEmpty(object: object, layout: Layout): boolean {
 }
 
 /**
- * Some objects and all that they lead to, as far as it does not stand apart. Saved states are like a stack: to go back to one
- * forgets those that were saved after it.
+ * The objects that are reachable from some roots through fields and collections. Snapshots form a
+ * stack: restoring one invalidates those taken after it.
  */
 export class Region {
   readonly #roots: readonly object[];
-  readonly #isApart: (object: object) => boolean;
-  /** What was saved or restored last: most of it is as it was. Null: all has to be looked through. */
-  #last: Saved | null = null;
+  readonly #isExcluded: (object: object) => boolean;
+  /** The snapshot that was taken or restored last. If null, the next one scans from the roots. */
+  #last: RegionSnapshot | null = null;
 
-  constructor(roots: readonly object[], isApart: (object: object) => boolean) {
+  constructor(roots: readonly object[], isExcluded: (object: object) => boolean) {
     this.#roots = roots;
-    this.#isApart = isApart;
+    this.#isExcluded = isExcluded;
   }
 
-  /** Others stand apart than before. */
-  lookAgain(): void {
+  /** Call this when the set of excluded objects has changed. */
+  invalidate(): void {
     this.#last = null;
   }
 
-  /** Null: of some object nobody knows all that it is. */
-  save(): Saved | null {
+  /** Returns null if the region contains an object that has no layout. */
+  snapshot(): RegionSnapshot | null {
     const last = this.#last;
-    const members = last?.members ?? this.#begin();
+    const members = last?.members ?? this.#visitRoots();
     if (members === null) return null;
-    const { objects, layouts, met } = members;
+    const { objects, layouts, visited, iterators } = members;
     const known = last?.contents ?? [];
     const knownStarts = last?.starts ?? [];
     const starts: number[] = [0];
@@ -77,47 +76,46 @@ export class Region {
         starts.push(end);
         continue;
       }
-      end = layout.read!(object, desk, start);
-      // Most of it stands where it stood, and whatever stood anywhere was met.
+      end = layout.read!(object, buffer, start);
+      // A value that is unchanged since the last snapshot has been visited already.
       let before = index < knownStarts.length ? knownStarts[index]! : 0;
       for (let at = layout.copies ? end : start; at < end; at += 1, before += 1) {
-        const value = desk[at];
+        const value = buffer[at];
         if (known[before] !== value && typeof value === 'object' && value !== null)
-          if (!met.has(value) && !this.#meet(members, value)) return null;
+          if (!visited.has(value) && !this.#visit(members, value)) return null;
       }
       starts.push(end);
     }
-    const contents = desk.slice(0, end);
-    if (last === null) members.needed = objects.length;
-    const { oneWay } = members;
-    const isOneWay = oneWay.size > 0 && contents.some((value) => oneWay.has(value));
-    const saved = { members, contents, starts, met: members.order.length, isOneWay };
-    this.#last = objects.length > MOST_LEFT * members.needed ? null : saved;
-    return saved;
+    const contents = buffer.slice(0, end);
+    if (last === null) members.initialCount = objects.length;
+    const hasIterator = iterators.size > 0 && contents.some((value) => iterators.has(value));
+    const visitedCount = members.visitOrder.length;
+    const snapshot = { members, contents, starts, visitedCount, hasIterator };
+    this.#last = objects.length > MAX_GROWTH * members.initialCount ? null : snapshot;
+    return snapshot;
   }
 
-  /** Null, as {@link save}. */
-  #begin(): Members | null {
+  #visitRoots(): Members | null {
     const members: Members = {
       objects: [],
       layouts: [],
-      met: new Set(),
-      order: [],
-      oneWay: new Set(),
-      needed: 0,
+      visited: new Set(),
+      visitOrder: [],
+      iterators: new Set(),
+      initialCount: 0,
     };
-    return this.#roots.every((root) => this.#meet(members, root)) ? members : null;
+    return this.#roots.every((root) => this.#visit(members, root)) ? members : null;
   }
 
-  /** Adds the object, and what it always leads to. False: nobody knows all that it is. */
-  #meet(members: Members, object: object): boolean {
-    const { objects, layouts, met } = members;
-    met.add(object);
-    members.order.push(object);
-    if (this.#isApart(object) && !this.#roots.includes(object)) return true;
-    const layout = layoutOf(object);
+  /** Adds an object and the values of its `readonly` fields. Returns false if one has no layout. */
+  #visit(members: Members, object: object): boolean {
+    const { objects, layouts, visited, iterators } = members;
+    visited.add(object);
+    members.visitOrder.push(object);
+    if (this.#isExcluded(object) && !this.#roots.includes(object)) return true;
+    const layout = findLayout(object);
     if (layout === null) return false;
-    if (layout === ONE_WAY) members.oneWay.add(object);
+    if (layout === ITERATOR) iterators.add(object);
     if (layout.read !== null) {
       objects.push(object);
       layouts.push(layout);
@@ -125,16 +123,17 @@ export class Region {
     if (layout.readConstants === undefined) return true;
     const constants: unknown[] = [];
     layout.readConstants(object, constants, 0);
-    return constants.every(
-      (value) =>
-        typeof value !== 'object' || value === null || met.has(value) || this.#meet(members, value),
-    );
+    return constants.every((value) => {
+      if (typeof value !== 'object' || value === null) return true;
+      // Constants are not part of `contents`, so `hasIterator` would miss an iterator here.
+      return (visited.has(value) || this.#visit(members, value)) && !iterators.has(value);
+    });
   }
 
-  /** Makes the objects what they were. They stay the same objects: whoever holds one of them sees it as it was. */
-  restore(saved: Saved): void {
-    const { members, contents, starts } = saved;
-    const { objects, layouts, met, order } = members;
+  /** Restores the objects in place, so references to them stay valid. */
+  restore(snapshot: RegionSnapshot): void {
+    const { members, contents, starts } = snapshot;
+    const { objects, layouts, visited, visitOrder } = members;
     const count = starts.length - 1;
     for (let index = 0; index < count; index += 1) {
       const layout = layouts[index]!;
@@ -147,7 +146,7 @@ export class Region {
       objects.pop();
       layouts.pop();
     }
-    while (order.length > saved.met) met.delete(order.pop());
-    this.#last = saved;
+    while (visitOrder.length > snapshot.visitedCount) visited.delete(visitOrder.pop());
+    this.#last = snapshot;
   }
 }

@@ -1,173 +1,162 @@
+// Snapshots of a world, so that `explore` can return to a state without replaying the path to it.
+//
+// A snapshot copies what is reachable through fields and collections. It cannot see into a closure
+// or a generator. Therefore:
+// - A closure must not assign to a captured variable (the lint rule `no-closure-state`), or change
+//   an object that no field leads to (test/search/explore/snapshot/closures.test.ts).
+// - A snapshot of a node with a suspended generator expires at that node's next event.
+// - A world has no snapshot if it contains an object that is marked `STATE_IN_CLOSURES`, or whose
+//   class is not instrumented.
 import { RequirementWatch } from '../../../scenario/checks/requirement-watch.ts';
 import type { World } from '../../../scenario/run/world.ts';
 import { NodeClock } from '../../../sim/engine/clock.ts';
 import { Digester } from '../../../sim/engine/digest.ts';
 import type { NodeProgram } from '../../../sim/engine/env.ts';
-import { LocalVariables } from '../../../sim/engine/local-variables.ts';
-import { RunGuard } from '../../../sim/guard/run-guard.ts';
 import { FaultEngine } from '../../../sim/faults/fault-engine.ts';
 import { TriggerHub } from '../../../sim/faults/trigger-hub.ts';
+import { RunGuard } from '../../../sim/guard/run-guard.ts';
 import { Network } from '../../../sim/network/network.ts';
-import { HeldMessages, SentMessage } from '../held-messages.ts';
 import { isConstant } from '../state-hasher.ts';
-import { leaveAlone } from './layout.ts';
-import { Region, type Saved } from './region.ts';
+import { HeldMessages, SentMessage } from '../held-messages.ts';
+import { skipClasses } from './layout.ts';
+import { Region, type RegionSnapshot } from './region.ts';
 
-// Caches, and what belongs to the host.
-leaveAlone(Digester, RunGuard);
-// An explored world has no faults, no clock that is set, no links and no requirements of its own.
-leaveAlone(
-  FaultEngine,
-  NodeClock,
-  TriggerHub,
-  Network,
-  RequirementWatch,
-  HeldMessages,
-  SentMessage,
-);
+// A cache, and state of the host.
+skipClasses(Digester, RunGuard);
+// An explored world has no faults, clock changes, links or requirements.
+skipClasses(FaultEngine, TriggerHub, NodeClock, Network, RequirementWatch);
+// `ExploredCluster` restores the list of messages itself.
+skipClasses(HeldMessages, SentMessage);
 
-/** A world as it was. */
-export interface SavedWorld {
-  /** By node: its process and its disk. */
-  readonly nodes: readonly Saved[];
-  /** What clients asked for and were told. */
-  readonly history: Saved;
-  readonly rest: Saved;
-  /** By node: the number of its events, if the next one changes what cannot be written back: a generator. */
-  readonly untilEvent: readonly (number | null)[];
+export interface WorldSnapshot {
+  /** The process and the disk of each node. */
+  readonly nodes: readonly RegionSnapshot[];
+  /** The history and the client drivers. */
+  readonly history: RegionSnapshot;
+  /** Everything else: the engine and the monitor. */
+  readonly shared: RegionSnapshot;
+  /** For each node with a suspended generator, its event count; otherwise null. */
+  readonly validAtEventCount: readonly (number | null)[];
 }
 
-/** Something of a world that is as it was as long as nothing happens to it. */
-class Part {
+/** A region that is copied and restored only if it was marked as changed. */
+class CachedRegion {
   readonly #region: Region;
-  /** Null: it has changed since it was saved. */
-  #saved: Saved | null = null;
+  /** The snapshot that equals the current state, if there is one. */
+  #current: RegionSnapshot | null = null;
 
   constructor(region: Region) {
     this.#region = region;
   }
 
-  changed(): void {
-    this.#saved = null;
+  markChanged(): void {
+    this.#current = null;
   }
 
-  save(): Saved | null {
-    return (this.#saved ??= this.#region.save());
+  snapshot(): RegionSnapshot | null {
+    return (this.#current ??= this.#region.snapshot());
   }
 
-  restore(saved: Saved): void {
-    if (this.#saved !== saved) this.#region.restore(saved);
-    this.#saved = saved;
+  restore(snapshot: RegionSnapshot): void {
+    if (this.#current !== snapshot) this.#region.restore(snapshot);
+    this.#current = snapshot;
   }
 }
 
 /**
- * Keeps states of one world and brings them back, in place: objects stay the same ones, so that closures hold. Nodes share
- * nothing but what the rest of the world keeps, so that those without an event since then are left as they are.
+ * Takes and restores snapshots of one world, in place. Nodes share only what the shared region
+ * holds, so a node that has had no event since a snapshot is skipped.
  */
-export class WorldMemory {
-  readonly world: World;
-  readonly #nodes: readonly Part[];
-  readonly #history: Part;
-  readonly #rest: Region;
-  /** What nodes and the history keep for themselves, although others know of it. */
-  #apart: ReadonlySet<object> = new Set();
-  /** By node: the process for which this is so; null: nobody has looked yet. */
+export class WorldSnapshots {
+  readonly #world: World;
+  readonly #nodes: readonly CachedRegion[];
+  readonly #history: CachedRegion;
+  readonly #shared: Region;
+  /** Objects that the shared region refers to, but that never change or belong to another region. */
+  #excluded: ReadonlySet<object> = new Set();
+  /** The program of each node when `#excluded` was computed. */
   #programs: readonly (NodeProgram | null)[] | null = null;
-  /** By node; never goes back. */
-  readonly #events: number[];
-  /** By node: the variables that closures made in its events keep. */
-  readonly #captured: readonly LocalVariables[][];
+  /** For each node. A restore does not reset them. */
+  readonly #eventCounts: number[];
 
-  /** `build` makes the world, and lets no event happen. */
-  constructor(build: () => World) {
-    const captured: LocalVariables[] = [];
-    LocalVariables.captured = captured;
-    try {
-      this.world = build();
-    } finally {
-      this.rest();
-    }
-    const { world } = this;
+  /** `world` must not have run an event yet. */
+  constructor(world: World) {
+    this.#world = world;
     const { simulation, disks, history, drivers } = world;
-    this.#events = simulation.hosts.map(() => 0);
-    this.#captured = simulation.hosts.map(() => []);
+    this.#eventCounts = simulation.hosts.map(() => 0);
     const { constants = [] } = world.scenario.protocol.states ?? {};
-    this.#rest = new Region(
-      [world, captured],
-      (object) => this.#apart.has(object) || isConstant(object, constants),
+    this.#shared = new Region(
+      [world],
+      (object) => this.#excluded.has(object) || isConstant(object, constants),
     );
-    this.#lookForPrograms();
-    // What was there before the first event is no node's own.
-    const common = new Set([...this.#apart, ...(this.#rest.save()?.members.order ?? [])]);
+    this.#updateExcluded();
+    // An object that exists before the first event belongs to no node.
+    const initial = this.#shared.snapshot()?.members.visitOrder ?? [];
+    const common = new Set([...this.#excluded, ...initial]);
     const isCommon = (object: object): boolean =>
       common.has(object) || isConstant(object, constants);
-    this.#history = new Part(new Region([history, ...drivers], isCommon));
+    this.#history = new CachedRegion(new Region([history, ...drivers], isCommon));
     this.#nodes = simulation.hosts.map(
-      (host) =>
-        new Part(new Region([host, disks.partsOf(host.id), this.#captured[host.id]!], isCommon)),
+      (host) => new CachedRegion(new Region([host, disks.partsOf(host.id)], isCommon)),
     );
   }
 
-  /** The node is about to change. Until {@link rest}, what begins is made so that it can be set back. */
-  changed(node: number): void {
-    LocalVariables.captured = this.#captured[node]!;
-    this.#nodes[node]!.changed();
-    this.#events[node]! += 1;
-    if (this.#asks(node)) this.#history.changed();
+  /** Call this before anything changes the node. */
+  markChanged(node: number): void {
+    this.#nodes[node]!.markChanged();
+    this.#eventCounts[node]! += 1;
+    if (this.#writesHistory(node)) this.#history.markChanged();
   }
 
-  /** No code of this world runs until the next change. */
-  rest(): void {
-    LocalVariables.captured = null;
-  }
-
-  #asks(node: number): boolean {
-    const { servers, protocol } = this.world.scenario;
+  #writesHistory(node: number): boolean {
+    const { servers, protocol } = this.#world.scenario;
     return node >= servers.length || protocol.asksItself === true;
   }
 
-  /** Null: nobody could come back to this state. */
-  save(): SavedWorld | null {
-    this.#lookForPrograms();
-    const nodes = this.#nodes.map((node) => node.save());
-    const history = this.#history.save();
-    const rest = this.#rest.save();
-    if (history === null || rest === null || !nodes.every((node) => node !== null)) return null;
-    const untilEvent = nodes.map(({ isOneWay }, node) => (isOneWay ? this.#events[node]! : null));
-    return { nodes, history, rest, untilEvent };
+  /** Returns null if the world contains an object that cannot be restored. */
+  snapshot(): WorldSnapshot | null {
+    this.#updateExcluded();
+    const nodes = this.#nodes.map((node) => node.snapshot());
+    const history = this.#history.snapshot();
+    const shared = this.#shared.snapshot();
+    if (history === null || shared === null || !nodes.every((node) => node !== null)) return null;
+    const validAtEventCount = nodes.map(({ hasIterator }, node) =>
+      hasIterator ? this.#eventCounts[node]! : null,
+    );
+    return { nodes, history, shared, validAtEventCount };
   }
 
-  #lookForPrograms(): void {
-    const { simulation, disks, scenario, history, drivers, servers } = this.world;
+  #updateExcluded(): void {
+    const { simulation, disks, scenario, history, drivers, servers } = this.#world;
     const { hosts } = simulation;
     if (this.#programs?.every((program, node) => program === hosts[node]!.program) === true) return;
-    const apart = new Set<object>([scenario, scenario.protocol, scenario.config as object]);
-    // These never change.
-    for (const fixed of [hosts, drivers, servers, simulation.observer!]) apart.add(fixed);
-    apart.add(history);
-    for (const driver of drivers) apart.add(driver);
-    for (const { id, program } of simulation.hosts) {
-      apart.add(simulation.hosts[id]!).add(disks.partsOf(id));
+    const immutable = [scenario, scenario.protocol, scenario.config as object];
+    const excluded = new Set<object>([...immutable, hosts, drivers, servers, simulation.observer!]);
+    excluded.add(history);
+    for (const driver of drivers) excluded.add(driver);
+    for (const host of hosts) {
+      const { id, program } = host;
+      excluded.add(host).add(disks.partsOf(id));
       if (program === null) continue;
-      apart.add(program);
+      excluded.add(program);
       const state = id < scenario.servers.length && scenario.protocol.states?.server(program);
-      if (typeof state === 'object' && state !== null) apart.add(state);
+      if (typeof state === 'object' && state !== null) excluded.add(state);
     }
     this.#programs = hosts.map(({ program }) => program);
-    this.#apart = apart;
-    this.#rest.lookAgain();
+    this.#excluded = excluded;
+    this.#shared.invalidate();
   }
 
-  /** Whether the state can be brought back. */
-  keeps({ untilEvent }: SavedWorld): boolean {
-    return untilEvent.every((event, node) => event === null || event === this.#events[node]);
-  }
-
-  restore(saved: SavedWorld): void {
+  /** Returns false, and changes nothing, if the snapshot has expired. */
+  restore(snapshot: WorldSnapshot): boolean {
+    const isValid = snapshot.validAtEventCount.every(
+      (count, node) => count === null || count === this.#eventCounts[node],
+    );
+    if (!isValid) return false;
     for (let node = 0; node < this.#nodes.length; node += 1)
-      this.#nodes[node]!.restore(saved.nodes[node]!);
-    this.#history.restore(saved.history);
-    this.#rest.restore(saved.rest);
+      this.#nodes[node]!.restore(snapshot.nodes[node]!);
+    this.#history.restore(snapshot.history);
+    this.#shared.restore(snapshot.shared);
+    return true;
   }
 }

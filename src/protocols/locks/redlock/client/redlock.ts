@@ -1,4 +1,5 @@
 import type { NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
+import { STATE_IN_CLOSURES } from '../../../../sim/engine/inner-state.ts';
 import { andThen } from '../../../kit/and-then.ts';
 import type { LockService } from '../../common/index.ts';
 import { isOk, releaseChannel } from '../../../../redis/index.ts';
@@ -22,6 +23,8 @@ export type ThenLock = (lock: Lock | null) => void;
  * with a majority and time left after the time spent and the drift margin; otherwise release on all nodes.
  */
 export class RedLock extends RedLockRules implements LockService<Lock> {
+  /** Only callbacks refer to a lock or to a quorum call in progress. */
+  static readonly [STATE_IN_CLOSURES] = true;
   /** Those that have not failed, by their values. */
   readonly #attempts = new Map<string, Attempt>();
   readonly #caller: RedisCaller;
