@@ -1,3 +1,4 @@
+import { CHECK_INVARIANTS, invariant } from './invariant.ts';
 import type { WakeLane } from './wake-lane.ts';
 
 /**
@@ -149,7 +150,23 @@ export class EventQueue {
     if (slot === this.#heap[0] && this.#heapSize > 0) this.#takeFromHeap();
     else this.#takeFromWheel(slot, span & (SPANS - 1));
     if (span > this.#span) this.#span = span;
+    if (CHECK_INVARIANTS) this.#checkInvariants(slot);
     return slot;
+  }
+
+  /** Takes constant time: disorder deeper in the heap is found when it reaches the top. */
+  #checkInvariants(popped: number): void {
+    invariant(this.kind[popped] !== FREE, 'event queue: the popped slot is in use');
+    invariant(this.size + this.#freeCount < this.#capacity, 'event queue: size + free < capacity');
+    invariant(this.#heapSize <= this.size, 'event queue: heap size <= size');
+    for (let child = 1; child <= 2 && child < this.#heapSize; child += 1)
+      invariant(
+        !this.#isBefore(this.#heap[child]!, this.#heap[0]!),
+        'event queue: heap root <= its children',
+      );
+    const next = this.#findFirst();
+    invariant(next < 0 === (this.size === 0), 'event queue: size = 0 iff there is no next event');
+    invariant(next < 0 || !this.#isBefore(next, popped), 'event queue: popped <= next event');
   }
 
   #takeFromWheel(slot: number, place: number): void {

@@ -4,6 +4,7 @@ import type { Step } from './computing.ts';
 import { BUSY, CONTROL, DELIVER, HANDOVER, START, TIMER, WAKE } from './event-kind.ts';
 import { EventQueue } from './event-queue.ts';
 import { AmbientGuard } from '../guard/guard.ts';
+import { CHECK_INVARIANTS, invariant } from './invariant.ts';
 import { SimulatorLimits } from './limits.ts';
 import { NodeHost } from './node-host.ts';
 
@@ -294,6 +295,7 @@ export class Simulation {
   async runAsync(limits: RunLimits = {}): Promise<void> {
     this.#stopRequested = false;
     const slice = (): boolean => {
+      // eslint-disable-next-line snapshots/no-closure-state -- the callback is synchronous
       let goesOn = true;
       this.#guarded(() => {
         goesOn = this.#part(limits, WAITS_A_TURN);
@@ -351,6 +353,7 @@ export class Simulation {
       const before = trace.events;
       if (atUs > untilUs || before >= maxEvents) return false;
       if (watchdog?.isDue === true) return true;
+      if (CHECK_INVARIANTS) invariant(this.nowUs <= atUs, 'engine: now <= time of the next event');
       this.nowUs = atUs;
       const slot = queue.pop();
       this.#lastSlot = slot;

@@ -1,3 +1,4 @@
+import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { RandomStream } from '../engine/random.ts';
 
 /** Linux commits what is older than this (`commit=5`). */
@@ -48,6 +49,13 @@ export class Journal {
   }
 
   commit(through: number): void {
+    if (CHECK_INVARIANTS) {
+      invariant(through <= this.#written, 'journal: committed <= written');
+      invariant(
+        this.#entries.length === this.#written - this.#committed,
+        'journal: entries = written - committed',
+      );
+    }
     const count = through - this.#committed;
     if (count <= 0) return;
     for (const entry of this.#entries.splice(0, count)) entry.commit();

@@ -1,5 +1,6 @@
 import { TORN_RECORD, type Disk } from '../engine/env.ts';
 import { INNER_STATE, type WithInnerState } from '../engine/inner-state.ts';
+import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { RandomStream } from '../engine/random.ts';
 
 /** What the page cache had not written out when the power went. */
@@ -59,10 +60,20 @@ export class NodeDisk implements WithInnerState {
     this.#written += 1;
     this.#pending.push(operation);
     apply(this.#cached, operation);
+    if (CHECK_INVARIANTS) this.#checkInvariants(this.#settled);
+  }
+
+  #checkInvariants(synced: number): void {
+    invariant(synced <= this.#written, 'disk: synced <= written');
+    invariant(
+      this.#pending.length === this.#written - this.#settled,
+      'disk: pending = written - synced',
+    );
   }
 
   /** The first `through` writes reach the platter. */
   settle(through: number): void {
+    if (CHECK_INVARIANTS) this.#checkInvariants(through);
     const count = through - this.#settled;
     if (count <= 0) return;
     this.isNew = false;
@@ -79,6 +90,7 @@ export class NodeDisk implements WithInnerState {
    * leaves a hole, a lost put or truncate the old content.
    */
   fail(through: number): void {
+    if (CHECK_INVARIANTS) this.#checkInvariants(through);
     const count = through - this.#settled;
     if (count <= 0) return;
     for (const operation of this.#pending.splice(0, count))
@@ -88,6 +100,7 @@ export class NodeDisk implements WithInnerState {
 
   /** The power goes: what was not synced survives as `survival` says. Returns how many writes were lost. */
   losePower(survival: UnsyncedSurvival, tornPpm: number, stream: RandomStream): number {
+    if (CHECK_INVARIANTS) this.#checkInvariants(this.#settled);
     const pending = this.#pending;
     let lost = pending.length;
     if (survival === 'subset') {

@@ -1,3 +1,4 @@
+import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { Notice } from '../engine/notice.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { RetryTimeout } from './retry-timeout.ts';
@@ -214,6 +215,28 @@ export class TcpEnd implements Notice {
       this.#acknowledge(segment);
       if (segment.type !== 'tcp-ack') this.#take(segment);
     }
+    if (CHECK_INVARIANTS) this.#checkInvariants();
+  }
+
+  /** Sequence numbers count a FIN as one byte. */
+  #checkInvariants(): void {
+    if (this.#state !== 'open') return;
+    const { sendBufferBytes, receiveBufferBytes } = this.#machine.options;
+    const sentBytes = this.#next - Number(this.#finSent);
+    const receivedBytes = this.#expected - Number(this.#peerShut);
+    invariant(this.#oldest <= this.#next, 'TCP: acknowledged <= sent');
+    invariant(sentBytes <= this.bytesWritten, 'TCP: sent <= written');
+    invariant(sentBytes <= this.#windowEnd, 'TCP: sent <= end of the send window');
+    invariant(
+      this.#unacknowledged.length === Math.max(0, this.bytesWritten - this.#oldest),
+      'TCP: send buffer = written - acknowledged',
+    );
+    invariant(this.#unacknowledged.length <= sendBufferBytes, 'TCP: send buffer <= its limit');
+    invariant(this.#unread.length <= receiveBufferBytes, 'TCP: receive buffer <= its limit');
+    invariant(
+      this.#unread.length === receivedBytes - this.bytesRead,
+      'TCP: receive buffer = received - read',
+    );
   }
 
   #open({ windowBytes }: Segment): void {
@@ -320,6 +343,7 @@ export class TcpEnd implements Notice {
     if (!waits) this.#retryAtUs = Infinity;
     else if (this.#retryAtUs === Infinity) this.#retryAtUs = this.#machine.nowUs + this.#timeout.us;
     this.#setTimer();
+    if (CHECK_INVARIANTS) this.#checkInvariants();
   }
 
   /** What fits one packet stays whole; more is cut after a drawn one. */
