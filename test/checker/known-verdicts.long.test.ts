@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import type { CheckOptions } from '../../src/checker/check-options.ts';
 import { readHistory } from '../../src/history/formats/read-history.ts';
-import { knownVerdicts, sharedHistories } from './shared-histories.ts';
+import { EXTERNAL_HISTORIES, knownVerdicts, NEEDS_EXTERNAL_HISTORIES } from './shared-histories.ts';
 import type { KnownVerdict } from './shared-histories.ts';
 
 /** How the wording of a VERDICTS.tsv row is said to the checker. */
@@ -26,18 +26,17 @@ const expected = { ok: 'holds', violation: 'violated' };
 const isLinearizability = (row: KnownVerdict): boolean => row.model.startsWith('linearizable');
 
 describe('recorded histories get the verdict that is known for them', () => {
-  const shared = sharedHistories();
-  const rows = shared === undefined ? [] : knownVerdicts(shared).filter(isLinearizability);
-  it.skipIf(shared === undefined)(
-    `the linearizability verdicts of ../shared/histories (${rows.length}; skipped where it is not there)`,
-    async () => {
-      const wrong: string[] = [];
-      for (const row of rows) {
-        const verdict = await judge(shared!, row);
-        if (verdict !== expected[row.expected]) wrong.push(`${row.file}: ${verdict}`);
-      }
-      expect(wrong).toEqual([]);
-      expect(rows.length).toBeGreaterThan(150);
-    },
-  );
+  const rows =
+    EXTERNAL_HISTORIES === undefined
+      ? []
+      : knownVerdicts(EXTERNAL_HISTORIES).filter(isLinearizability);
+  it('the linearizability verdicts of other projects', NEEDS_EXTERNAL_HISTORIES, async () => {
+    const wrong: string[] = [];
+    for (const row of rows) {
+      const verdict = await judge(EXTERNAL_HISTORIES!, row);
+      if (verdict !== expected[row.expected]) wrong.push(`${row.file}: ${verdict}`);
+    }
+    expect(wrong).toEqual([]);
+    expect(rows.length).toBeGreaterThan(150);
+  });
 });

@@ -1,20 +1,17 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/**
- * The folder of other projects' histories beside this one, when there is one: `../shared/histories`, or a level further up. They
- * are not ours to pass on; tests that read them are skipped without it.
- */
-export function sharedHistories(): string | undefined {
-  let folder = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-  for (let up = 0; up < 4; up++) {
-    folder = dirname(folder);
-    const candidate = join(folder, 'shared', 'histories');
-    if (existsSync(join(candidate, 'VERDICTS.tsv'))) return candidate;
-  }
-  return undefined;
-}
+import { skipUnless } from '../support/skip.ts';
+
+/** Histories from other projects, which we may not redistribute. See test/histories/README.md. */
+export const EXTERNAL_HISTORIES = process.env['SPLITBRAIN_TEST_HISTORIES'] || undefined;
+
+/** Options for a test that reads them. */
+export const NEEDS_EXTERNAL_HISTORIES = skipUnless(
+  EXTERNAL_HISTORIES !== undefined,
+  'needs histories from other projects: set SPLITBRAIN_TEST_HISTORIES',
+);
 
 /** What the project has recorded itself. */
 export const OWN_HISTORIES = join(dirname(fileURLToPath(import.meta.url)), '..', 'histories');

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -18,6 +19,9 @@ const CODES: Readonly<Record<number, string>> = {
   1440: 'DUPID',
   1205: 'locked',
 };
+
+const OTHER_CONNECTIONS = `SELECT id FROM information_schema.processlist
+  WHERE user = 'root' AND id <> CONNECTION_ID()`;
 
 /** A MariaDB server of our own on loopback, and a connection for each branch. */
 export class MariaDb {
@@ -69,6 +73,8 @@ export class MariaDb {
         '--bind-address=127.0.0.1',
         '--user=root',
         '--innodb-buffer-pool-size=16M',
+        // Only the process is killed, so what it wrote survives.
+        '--innodb-flush-log-at-trx-commit=2',
       ],
       { stdio: 'ignore' },
     );
@@ -78,14 +84,21 @@ export class MariaDb {
         await (await this.#connect()).end();
         return;
       } catch (error) {
-        if (tries === 100) throw error;
+        if (tries === 600) throw error;
         await pause(200);
       }
     }
   }
 
-  #connect(): Promise<Connection> {
-    return mysql().createConnection({ host: '127.0.0.1', port: this.#port, user: 'root' });
+  async #connect(): Promise<Connection> {
+    const connection = await mysql().createConnection({
+      host: '127.0.0.1',
+      port: this.#port,
+      user: 'root',
+    });
+    // Killing the server closes its idle connections with an error event.
+    connection.on('error', () => undefined);
+    return connection;
   }
 
   /** All rows as they were in the beginning, nothing prepared. */
@@ -93,6 +106,8 @@ export class MariaDb {
     for (const connection of this.#threads.values()) connection.destroy();
     this.#threads.clear();
     const root = await this.#connect();
+    // The name of a branch stays taken until the server has noticed that its connection closed.
+    while ((await root.query<RowDataPacket[]>(OTHER_CONNECTIONS))[0].length > 0) await pause(1);
     await root.query('DELETE FROM bank.rows_');
     for (const row of ROWS)
       await root.query('INSERT INTO bank.rows_ VALUES (?, ?)', [row, BALANCE]);
@@ -153,9 +168,10 @@ export class MariaDb {
     return 'up';
   }
 
-  stop(): void {
+  /** Waits for the exit, so that the caller can remove the data folder. */
+  async stop(): Promise<void> {
     for (const connection of this.#threads.values()) connection.destroy();
-    this.#server?.kill('SIGKILL');
+    if (this.#server?.kill('SIGKILL')) await once(this.#server, 'exit');
   }
 }
 

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { chmodSync, chownSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -29,6 +30,7 @@ export class Postgres {
   readonly #user: User | null;
   #server: ChildProcess | null = null;
   readonly #threads = new Map<string, Client>();
+  #idle: Client[] = [];
   /** Who has begun and not ended: `BEGIN` twice is no error in PostgreSQL, and commit means two different things. */
   readonly #open = new Set<string>();
 
@@ -65,6 +67,8 @@ export class Postgres {
       unix_socket_directories: this.#folder,
       max_prepared_transactions: '20',
       shared_buffers: '16MB',
+      // Only the process is killed, so what it wrote survives.
+      fsync: 'off',
     };
     const settings = Object.entries(options).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
     this.#server = spawn(
@@ -77,7 +81,7 @@ export class Postgres {
         await (await this.#connect()).end();
         return;
       } catch (error) {
-        if (tries === 100) throw error;
+        if (tries === 600) throw error;
         await pause(200);
       }
     }
@@ -96,21 +100,21 @@ export class Postgres {
     return client;
   }
 
-  /** All rows as they were in the beginning, nobody connected. */
+  /** Ends all transactions and restores the rows. Connections stay: each new one costs a process. */
   async reset(): Promise<void> {
-    for (const client of this.#threads.values()) await client.end().catch(() => undefined);
+    for (const client of this.#threads.values()) await client.query('ROLLBACK');
+    this.#idle.push(...this.#threads.values());
     this.#threads.clear();
     this.#open.clear();
-    const root = await this.#connect();
+    const root = await this.#thread('');
     await root.query('DELETE FROM bank');
     for (const row of ROWS) await root.query('INSERT INTO bank VALUES ($1, $2)', [row, BALANCE]);
-    await root.end();
   }
 
   async #thread(name: string): Promise<Client> {
     const known = this.#threads.get(name);
     if (known !== undefined) return known;
-    const client = await this.#connect();
+    const client = this.#idle.pop() ?? (await this.#connect());
     this.#threads.set(name, client);
     return client;
   }
@@ -200,6 +204,7 @@ export class Postgres {
     // An immediate shutdown: no checkpoint, recovery from the write-ahead log.
     server.kill('SIGQUIT');
     await gone;
+    this.#idle = [];
     this.#threads.clear();
     this.#open.clear();
     await this.#start();
@@ -207,7 +212,8 @@ export class Postgres {
   }
 
   async stop(): Promise<void> {
-    for (const client of this.#threads.values()) await client.end().catch(() => undefined);
-    this.#server?.kill('SIGQUIT');
+    for (const client of [...this.#threads.values(), ...this.#idle])
+      await client.end().catch(() => undefined);
+    if (this.#server?.kill('SIGQUIT')) await once(this.#server, 'exit');
   }
 }

@@ -1,14 +1,9 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-
 import { expect, test } from 'vitest';
 
 import { splitbrain } from '../examples/splitbrain.ts';
 
-const isInstalled = existsSync(join(import.meta.dirname, 'node_modules'));
-
 /** Programs of others, as they are installed: what is wrong in each, and that the cure beside it helps. */
-test.skipIf(!isInstalled).each([
+test.each([
   // Killed between the archive and the list of versions.
   [
     'verdaccio.sim.js:verdaccio',
@@ -21,7 +16,7 @@ test.skipIf(!isInstalled).each([
   expect(text).toContain(sentence);
 });
 
-test.skipIf(!isInstalled).each([
+test.each([
   ['verdaccio.sim.js:verdaccio-cleaned', '21'],
   ['bullmq.sim.js:bullmq-longer-lock', '1'],
 ])('%s passes with seed %s', (scenario, seed) => {

@@ -43,6 +43,8 @@ export class OneRedis {
           { onMessage: (_from, message) => this.heard.push(message as Published) },
         ),
       },
+      // Tests advance a millisecond at a time, and each step would install the guard again.
+      guard: false,
       disk: { syncLatency: { kind: 'constant', us: syncMs * 1_000 }, unsynced },
     });
     this.wait(1);

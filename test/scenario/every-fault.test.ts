@@ -12,6 +12,7 @@ import { scenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
 import { faultEntry } from '../../src/scenario/spec/write-fault.ts';
 import type { FaultKeys, KeyValues } from '../../src/sim/faults/fault-keys.ts';
 import { FAULT_DEFINITIONS } from '../../src/sim/faults/fault-kinds.ts';
+import { skipUnless } from '../support/skip.ts';
 
 /** What a file may write, such that it matters in the world below: n1 leads, n2 follows, c1 takes locks. */
 const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
@@ -86,9 +87,12 @@ describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
       expect(schema).toContain(says);
   });
 
-  // Nobody here talks over TCP: `test/services/runtime/net/faults.test.ts` has those.
-  it.skipIf(definition.on === 'sockets')(
+  it(
     'begins, has an effect, ends, and has a band in the report',
+    skipUnless(
+      definition.on !== 'sockets',
+      'needs TCP: test/services/runtime/net/faults.test.ts covers it',
+    ),
     () => {
       const probe = new RunProbe();
       const result = runScenario(scenario, { seed: '1', trace: 'full', prepare: probe.attach });

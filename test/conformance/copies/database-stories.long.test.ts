@@ -38,6 +38,8 @@ tellOnRealServers(MARIADB_STORIES, {
 
 tellOnRealServers(MONGO_STORIES, {
   areInstalled: hasMongoDb,
+  // Debian has no MongoDB. `.ci/run` sets the variable whenever it installs one.
+  isRequired: process.env['MONGOD'] !== undefined,
   missing:
     'mongod does not run: install MongoDB (conda-forge: mongodb), or name the program in MONGOD',
   serversOf: (story) => new RealMongoCopies(story),

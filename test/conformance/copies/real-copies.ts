@@ -83,12 +83,13 @@ export abstract class RealCopies implements Copies {
     await gone;
   }
 
-  protected abstract disconnect(): void;
+  protected abstract disconnect(): void | Promise<void>;
 
   /** `signal`: what ends a server with all its processes. */
   async end(signal?: NodeJS.Signals): Promise<void> {
-    this.disconnect();
+    const disconnected = this.disconnect();
     await Promise.all(this.#processes.map((server) => this.stop(server, signal)));
+    await disconnected;
     // A child that a killed server had forked, as Redis does to rewrite its log, may still write there.
     await until('the folder is gone', () => {
       rmSync(this.folder, { recursive: true, force: true });

@@ -164,8 +164,8 @@ export class RealMongoCopies extends RealCopies {
     );
   }
 
-  protected override disconnect(): void {
-    for (const { client } of this.#servers.values()) void client.close();
+  protected override async disconnect(): Promise<void> {
+    await Promise.allSettled(Array.from(this.#servers.values(), ({ client }) => client.close()));
   }
 }
 

@@ -233,7 +233,11 @@ export class RealRedisCopies extends RealCopies {
 }
 
 function connect(port: number): Redis {
-  const client = new (ioredis().Redis)(port, HOST, { retryStrategy: () => 20 });
+  // A minute to start. The default allows 400 ms, which a busy machine exceeds.
+  const client = new (ioredis().Redis)(port, HOST, {
+    retryStrategy: () => 20,
+    maxRetriesPerRequest: 3_000,
+  });
   // Until it listens, every try is an error event.
   client.on('error', () => undefined);
   return client;

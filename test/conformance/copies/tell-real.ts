@@ -1,5 +1,6 @@
 import { it } from 'vitest';
 
+import { IS_COMPARING } from '../mode.ts';
 import type { RealCopies } from './real-copies.ts';
 import type { Story } from './story.ts';
 
@@ -7,6 +8,8 @@ interface RealServers {
   readonly areInstalled: () => boolean;
   /** What to install. */
   readonly missing: string;
+  /** Fail instead of skipping if they are missing. Default: whether `CONFORMANCE` is set. */
+  readonly isRequired?: boolean;
   readonly serversOf: (story: Story) => RealCopies;
 }
 
@@ -14,7 +17,10 @@ interface RealServers {
 export function tellOnRealServers(stories: readonly Story[], servers: RealServers): void {
   for (const story of stories)
     it.concurrent(`real ${story.system}: ${story.title}`, async ({ expect, skip }) => {
-      skip(!servers.areInstalled(), servers.missing);
+      if (!servers.areInstalled()) {
+        if (servers.isRequired ?? IS_COMPARING) throw new Error(servers.missing);
+        skip(servers.missing);
+      }
       const copies = servers.serversOf(story);
       try {
         await copies.start();

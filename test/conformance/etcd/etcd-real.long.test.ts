@@ -10,9 +10,8 @@ import type {
 import { SEQUENCES, sequence, simulated, told, withLeases } from './etcd-sequences.ts';
 import { pack } from '../packed.ts';
 import { decoded, encoded, RealEtcd, revisionOf, type Json } from './real-etcd.ts';
+import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
 
-/** `npm run conformance` compares with a real server; `CONFORMANCE=record` also writes what it answered to test/golden. */
-const MODE = process.env['CONFORMANCE'] ?? '';
 const GOLDEN = new URL('../../golden/etcd-3.4.23.json', import.meta.url);
 
 function wire(operation: Operation): Json {
@@ -88,14 +87,14 @@ async function perform(server: RealEtcd, change: Change, lease: number): Promise
   }
 }
 
-describe.skipIf(MODE === '')('a real etcd server', () => {
+describe('a real etcd server', REAL_SERVER, () => {
   const server = new RealEtcd(19_041);
 
-  beforeAll(() => server.start(), 60_000);
+  beforeAll(() => server.start());
 
   afterAll(() => server.stop());
 
-  it('answers every random sequence as the simulated one does', { timeout: 600_000 }, async () => {
+  it('answers every random sequence as the simulated one does', async () => {
     const real: string[][] = [];
     for (let index = 0; index < SEQUENCES; index += 1) {
       const start = revisionOf(await server.ask('kv/range', { key: encoded('x') }));
@@ -108,7 +107,7 @@ describe.skipIf(MODE === '')('a real etcd server', () => {
       }
       real.push(lines);
     }
-    if (MODE === 'record') writeFileSync(GOLDEN, pack(real));
+    if (IS_RECORDING) writeFileSync(GOLDEN, pack(real));
     const different = real.flatMap((lines, index) => {
       const ours = simulated(index);
       return lines.flatMap((line, at) =>

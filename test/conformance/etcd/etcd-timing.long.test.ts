@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { SimulatedEtcd } from './etcd-simulated.ts';
 import { CHECK_MS, ELECTION_MS, etcdTiming, TTL_MS, type EtcdTiming } from './etcd-timing.ts';
 import { RealEtcd } from './real-etcd.ts';
+import { IS_RECORDING, REAL_TIMING } from '../mode.ts';
 
-const MODE = process.env['CONFORMANCE'] ?? '';
 const GOLDEN = new URL('../../golden/etcd-3.4.23-timing.json', import.meta.url);
 const recorded = JSON.parse(readFileSync(GOLDEN, 'utf8')) as EtcdTiming;
 
@@ -42,12 +42,12 @@ it('a lease of one second is longer than asked for, and a revoked one takes its 
   expect(recorded.revoked).toEqual({ keysLeft: 0, revisions: 1 });
 });
 
-it.skipIf(MODE === '')('a real etcd server keeps the same times', { timeout: 90_000 }, async () => {
+it('a real etcd server keeps the same times', REAL_TIMING, async () => {
   const server = new RealEtcd(19_043);
   try {
     await server.start();
     const real = await etcdTiming(server);
-    if (MODE === 'record') writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
+    if (IS_RECORDING) writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
     expectTimes(real);
     const { leastTtlMs, keepAliveOfUnknown, revoked } = recorded;
     expect(real).toMatchObject({ leastTtlMs, keepAliveOfUnknown, revoked });

@@ -77,6 +77,8 @@ export class RealRedis {
     this.#server = spawn('/bin/sh', [...command, ...this.#options], { stdio: 'ignore' });
     this.#client = new (ioredis().Redis)(this.port, '127.0.0.1', {
       retryStrategy: () => 50,
+      // A minute to start. The default allows a second, which a busy machine exceeds.
+      maxRetriesPerRequest: 1_200,
       protocol: 2,
       // As numbers, ioredis would round them beyond 2^53.
       stringNumbers: true,

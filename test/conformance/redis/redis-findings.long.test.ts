@@ -6,8 +6,8 @@ import type { AofMode } from '../../../src/redis/persistence/append-only-file.ts
 import { OneRedis } from '../../redis/one-redis.ts';
 import { AOF_OPTIONS, RealRedis } from './real-redis.ts';
 import { findings, type FindingsServer, type RedisFindings } from './redis-findings.ts';
+import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
-const MODE = process.env['CONFORMANCE'] ?? '';
 const GOLDEN = new URL('../../golden/redis-7.0.15-findings.json', import.meta.url);
 const recorded = (): RedisFindings => JSON.parse(readFileSync(GOLDEN, 'utf8')) as RedisFindings;
 
@@ -58,30 +58,26 @@ it('EVALSHA answers NOSCRIPT until the script is loaded, and again after a resta
   expect((await shown()).evalsha).toEqual(recorded().evalsha);
 });
 
-it.skipIf(MODE === '')(
-  'a real Redis server shows the same findings',
-  { timeout: 60_000 },
-  async () => {
-    const servers: RealRedis[] = [];
-    try {
-      const real = await findings(async (aof) => {
-        const server = new RealRedis(19_010 + servers.length, ...AOF_OPTIONS[aof]);
-        servers.push(server);
-        await server.start();
-        return {
-          send: (command) => server.send(command),
-          wait: (ms) => pause(ms),
-          restart: async (downMs) => {
-            await server.kill();
-            await pause(downMs);
-            await server.start();
-          },
-        };
-      });
-      if (MODE === 'record') writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
-      expect(await shown()).toEqual(real);
-    } finally {
-      for (const server of servers) await server.stop();
-    }
-  },
-);
+it('a real Redis server shows the same findings', REAL_SERVER_WITH_EXPIRY, async () => {
+  const servers: RealRedis[] = [];
+  try {
+    const real = await findings(async (aof) => {
+      const server = new RealRedis(19_010 + servers.length, ...AOF_OPTIONS[aof]);
+      servers.push(server);
+      await server.start();
+      return {
+        send: (command) => server.send(command),
+        wait: (ms) => pause(ms),
+        restart: async (downMs) => {
+          await server.kill();
+          await pause(downMs);
+          await server.start();
+        },
+      };
+    });
+    if (IS_RECORDING) writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
+    expect(await shown()).toEqual(real);
+  } finally {
+    for (const server of servers) await server.stop();
+  }
+});

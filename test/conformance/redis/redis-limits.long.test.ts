@@ -18,8 +18,8 @@ import {
 } from './redis-limits.ts';
 import { beforeAndAfter } from './redis-refusals.ts';
 import { SHORT_MS, normalised } from './redis-replies.ts';
+import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
-const MODE = process.env['CONFORMANCE'] ?? '';
 const GOLDEN = new URL('../../golden/redis-7.0.15-limits.json', import.meta.url);
 const SEQUENCES = Array.from({ length: LIMITED_SEQUENCES }, (_, index) => index);
 const DATABASES = ['--databases', String(LIMITED_SEQUENCES)];
@@ -36,8 +36,9 @@ const simulated = (): string[][] => [
 async function withServer<T>(
   options: readonly string[],
   use: (server: RealRedis) => Promise<T>,
+  port = 19_040,
 ): Promise<T> {
-  const server = new RealRedis(19_040, ...options);
+  const server = new RealRedis(port, ...options);
   server.savesAsInstalled = options.length === 0;
   try {
     await server.start();
@@ -96,30 +97,34 @@ function changesInReal(): Promise<string[][]> {
   });
 }
 
-function evictedByReal(policy: string): Promise<string[]> {
-  return withServer(['--maxmemory-policy', policy], async (server) => {
-    const usedBytes = async (): Promise<number> =>
-      Number(/used_memory:(\d+)/.exec(JSON.stringify(await server.send(['INFO', 'memory'])))![1]);
-    for (const { key, ttlS } of EVICTED_KEYS) {
-      const life = ttlS === null ? [] : ['EX', String(ttlS)];
-      await server.send(['SET', key, EVICTED_VALUE, ...life]);
-      await pause(1_500);
-    }
-    for (const { key, readAgain } of EVICTED_KEYS) if (readAgain) await server.send(['GET', key]);
-    const gone: string[] = [];
-    for (let round = 0; round < EVICTED_KEYS.length; round += 1) {
-      const bytes = Math.round((await usedBytes()) - EVICTED_VALUE.length / 2);
-      await server.send(['CONFIG', 'SET', 'maxmemory', String(bytes)]);
-      await server.send(['PING']);
-      await pause(50);
-      for (const { key } of EVICTED_KEYS)
-        if (!gone.includes(key) && (await server.send(['EXISTS', key])) === 0) gone.push(key);
-    }
-    if (policy.startsWith('allkeys')) return gone;
-    await server.send(['CONFIG', 'SET', 'maxmemory', '1']);
-    const last = await server.send(['SET', 'e', 'x']);
-    return [...gone, JSON.stringify(last).includes('OOM') ? 'refused' : 'stored'];
-  });
+function evictedByReal(policy: string, index: number): Promise<string[]> {
+  return withServer(
+    ['--maxmemory-policy', policy],
+    async (server) => {
+      const usedBytes = async (): Promise<number> =>
+        Number(/used_memory:(\d+)/.exec(JSON.stringify(await server.send(['INFO', 'memory'])))![1]);
+      for (const { key, ttlS } of EVICTED_KEYS) {
+        const life = ttlS === null ? [] : ['EX', String(ttlS)];
+        await server.send(['SET', key, EVICTED_VALUE, ...life]);
+        await pause(1_500);
+      }
+      for (const { key, readAgain } of EVICTED_KEYS) if (readAgain) await server.send(['GET', key]);
+      const gone: string[] = [];
+      for (let round = 0; round < EVICTED_KEYS.length; round += 1) {
+        const bytes = Math.round((await usedBytes()) - EVICTED_VALUE.length / 2);
+        await server.send(['CONFIG', 'SET', 'maxmemory', String(bytes)]);
+        await server.send(['PING']);
+        await pause(50);
+        for (const { key } of EVICTED_KEYS)
+          if (!gone.includes(key) && (await server.send(['EXISTS', key])) === 0) gone.push(key);
+      }
+      if (policy.startsWith('allkeys')) return gone;
+      await server.send(['CONFIG', 'SET', 'maxmemory', '1']);
+      const last = await server.send(['SET', 'e', 'x']);
+      return [...gone, JSON.stringify(last).includes('OOM') ? 'refused' : 'stored'];
+    },
+    19_050 + index,
+  );
 }
 
 function presetsOfReal(): Promise<string[]> {
@@ -135,16 +140,16 @@ it('refusals, changes and evictions of the simulated server are those of a real 
   expect(simulated()).toEqual(unpack(readFileSync(GOLDEN, 'utf8')));
 });
 
-it.skipIf(MODE === '')(
+it(
   'a real server refuses, counts and evicts as the simulated one does',
-  { timeout: 300_000 },
+  REAL_SERVER_WITH_EXPIRY,
   async () => {
     const real: string[][] = [];
     for (const reason of REASONS) real.push(...(await refusedByReal(reason)));
     real.push(...(await changesInReal()));
-    for (const policy of CHOOSING_POLICIES) real.push(await evictedByReal(policy));
+    real.push(...(await Promise.all(CHOOSING_POLICIES.map(evictedByReal))));
     real.push(await presetsOfReal());
-    if (MODE === 'record') writeFileSync(GOLDEN, pack(real));
+    if (IS_RECORDING) writeFileSync(GOLDEN, pack(real));
     expect(simulated()).toEqual(real);
   },
 );

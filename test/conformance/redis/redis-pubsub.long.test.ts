@@ -1,15 +1,17 @@
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 
 import type { Reply } from '../../../src/redis/index.ts';
 import { OneRedis } from '../../redis/one-redis.ts';
 import { RealRedis } from './real-redis.ts';
 import { bytes, pubSubStory, type PubSubServer, type PubSubStory } from './redis-pubsub.ts';
+import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
 
-const MODE = process.env['CONFORMANCE'] ?? '';
 const GOLDEN = new URL('../../golden/redis-7.0.15-pubsub.json', import.meta.url);
+/** The reply to PING, without and with a subscription. */
+const PONG = /(?:\+PONG|\*2\r\n\$4\r\npong\r\n\$0\r\n)\r\n$/;
 
 /** ioredis tells a status like a string. */
 const plain = (reply: unknown): unknown =>
@@ -46,26 +48,32 @@ it('a listener hears, byte for byte, what a real server told one', async () => {
   expect(await pubSubStory(simulated())).toEqual(recorded);
 });
 
-it.skipIf(MODE === '')('a real Redis server tells the same', { timeout: 30_000 }, async () => {
+it('a real Redis server tells the same', REAL_SERVER, async () => {
   const server = new RealRedis(19_020);
   await server.start();
   const socket = connect(19_020, '127.0.0.1');
   let text = '';
   socket.setEncoding('utf8').on('data', (part: string) => (text += part));
+  /** The reply to PING arrives after everything that the server sent before it. */
+  const flush = async (): Promise<void> => {
+    socket.write('PING\r\n');
+    while (!PONG.test(text)) await once(socket, 'data');
+    text = text.replace(PONG, '');
+  };
   try {
     const real = await pubSubStory({
       send: async (command) => {
         const reply = await server.send(command);
-        await pause(50);
+        await flush();
         return reply;
       },
       listen: async (line) => {
         socket.write(`${line}\r\n`);
-        await pause(50);
+        await flush();
       },
       heard: () => text,
     });
-    if (MODE === 'record') writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
+    if (IS_RECORDING) writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
     expect(await pubSubStory(simulated())).toEqual(real);
   } finally {
     socket.destroy();

@@ -10,11 +10,8 @@ import { EDGE_SEQUENCES, edgeSequence } from './redis-edge-sequences.ts';
 import { bytes } from './redis-pubsub.ts';
 import { SHORT_MS, normalised } from './redis-replies.ts';
 import { SEQUENCES, sequence, simulated } from './redis-sequences.ts';
+import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
-/**
- * `npm run conformance` compares with a real server; `CONFORMANCE=record` also writes what it answered to test/golden.
- */
-const MODE = process.env['CONFORMANCE'] ?? '';
 /** What the server writes for these lines, as it stands on the wire. */
 function wire(port: number, lines: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
@@ -30,7 +27,7 @@ function wire(port: number, lines: readonly string[]): Promise<string> {
   });
 }
 
-describe.skipIf(MODE === '')('a real Redis server', () => {
+describe('a real Redis server', REAL_SERVER_WITH_EXPIRY, () => {
   // A database for each sequence: whatever word is taken for a key, sequences do not meet.
   const server = new RealRedis(19_001, '--databases', String(Math.max(SEQUENCES, EDGE_SEQUENCES)));
   beforeAll(() => server.start());
@@ -39,27 +36,23 @@ describe.skipIf(MODE === '')('a real Redis server', () => {
   it.each([
     { file: 'redis-7.0.15', count: SEQUENCES, drawn: sequence },
     { file: 'redis-7.0.15-edges', count: EDGE_SEQUENCES, drawn: edgeSequence },
-  ])(
-    'answers all sequences of $file as the simulated one does',
-    { timeout: 120_000 },
-    async (set) => {
-      await server.send(['FLUSHALL']);
-      const sequences = Array.from({ length: set.count }, (_, index) => set.drawn(index));
-      const real: string[][] = sequences.map(() => []);
-      for (let block = 0; block < sequences[0]!.length; block += 1) {
-        for (const [index, blocks] of sequences.entries()) {
-          const commands = blocks[block]!;
-          await server.send(['SELECT', String(index)]);
-          const replies = await Promise.all(commands.map((words) => server.send(words)));
-          real[index]!.push(...replies.map((reply, at) => normalised(commands[at]!, reply)));
-        }
-        await pause(SHORT_MS + 100);
+  ])('answers all sequences of $file as the simulated one does', async (set) => {
+    await server.send(['FLUSHALL']);
+    const sequences = Array.from({ length: set.count }, (_, index) => set.drawn(index));
+    const real: string[][] = sequences.map(() => []);
+    for (let block = 0; block < sequences[0]!.length; block += 1) {
+      for (const [index, blocks] of sequences.entries()) {
+        const commands = blocks[block]!;
+        await server.send(['SELECT', String(index)]);
+        const replies = await Promise.all(commands.map((words) => server.send(words)));
+        real[index]!.push(...replies.map((reply, at) => normalised(commands[at]!, reply)));
       }
-      if (MODE === 'record')
-        writeFileSync(new URL(`../../golden/${set.file}.json`, import.meta.url), pack(real));
-      expect(sequences.map(simulated)).toEqual(real);
-    },
-  );
+      await pause(SHORT_MS + 100);
+    }
+    if (IS_RECORDING)
+      writeFileSync(new URL(`../../golden/${set.file}.json`, import.meta.url), pack(real));
+    expect(sequences.map(simulated)).toEqual(real);
+  });
 
   it('writes the same bytes, statuses and strings told apart', async () => {
     const lines = [

@@ -11,8 +11,8 @@ import {
   withoutReason,
 } from './redis-refusals.ts';
 import { SHORT_MS } from './redis-replies.ts';
+import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
-const MODE = process.env['CONFORMANCE'] ?? '';
 const GOLDEN = new URL('../../golden/redis-7.0.15-refusals.json', import.meta.url);
 const SEQUENCES = Array.from({ length: REFUSED_SEQUENCES }, (_, index) => index);
 
@@ -28,9 +28,9 @@ it('a server whose append-only file fails refuses what a real one refuses', () =
   expect(SEQUENCES.map(refusedBySimulated)).toEqual(recorded);
 });
 
-it.skipIf(MODE === '')(
+it(
   'a real server that cannot write its file refuses what the simulated one refuses',
-  { timeout: 60_000 },
+  REAL_SERVER_WITH_EXPIRY,
   async () => {
     const databases = ['--databases', String(REFUSED_SEQUENCES)];
     const server = new RealRedis(19_034, ...AOF_OPTIONS.everysec, ...databases);
@@ -53,7 +53,7 @@ it.skipIf(MODE === '')(
     } finally {
       await server.stop();
     }
-    if (MODE === 'record') writeFileSync(GOLDEN, pack(real));
+    if (IS_RECORDING) writeFileSync(GOLDEN, pack(real));
     expect(SEQUENCES.map(refusedBySimulated)).toEqual(real);
   },
 );

@@ -7,8 +7,8 @@ import { AOF_OPTIONS, RealRedis } from './real-redis.ts';
 import { pack, unpack } from '../packed.ts';
 import { normalised } from './redis-replies.ts';
 import { AWAY_MS, MODES, RESTART_SEQUENCES, keptBySimulated, lives } from './redis-restarts.ts';
+import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
-const MODE = process.env['CONFORMANCE'] ?? '';
 const GOLDEN = new URL('../../golden/redis-7.0.15-restarts.json', import.meta.url);
 const SEQUENCES = Array.from({ length: RESTART_SEQUENCES }, (_, index) => index);
 
@@ -31,8 +31,9 @@ async function keptByReal(server: RealRedis): Promise<string[][]> {
     await server.start();
     for (const [index, of] of all.entries()) {
       await server.send(['SELECT', String(index)]);
-      for (const words of of[life]!.look)
-        kept[index]!.push(normalised(words, await server.send(words)));
+      const { look } = of[life]!;
+      const replies = await Promise.all(look.map((words) => server.send(words)));
+      kept[index]!.push(...replies.map((reply, at) => normalised(look[at]!, reply)));
     }
   }
   return kept;
@@ -47,9 +48,9 @@ it.each(MODES)('after kill -9, aof %s: a simulated server has what a real one ha
   expect(simulated(aof)).toEqual(recorded.slice(from, from + RESTART_SEQUENCES));
 });
 
-it.skipIf(MODE === '')(
-  'after kill -9 a real Redis server has what the simulated one has',
-  { timeout: 120_000 },
+it(
+  'after kill -9 a real Redis server has what the recording has',
+  REAL_SERVER_WITH_EXPIRY,
   async () => {
     const real: string[][] = [];
     for (const [at, aof] of MODES.entries()) {
@@ -62,7 +63,8 @@ it.skipIf(MODE === '')(
         await server.stop();
       }
     }
-    if (MODE === 'record') writeFileSync(GOLDEN, pack(real));
-    expect(MODES.flatMap(simulated)).toEqual(real);
+    if (IS_RECORDING) writeFileSync(GOLDEN, pack(real));
+    // The tests above compare the simulated server with the same recording.
+    expect(real).toEqual(unpack(readFileSync(GOLDEN, 'utf8')));
   },
 );

@@ -51,7 +51,7 @@ export class RealServer {
       '',
     ];
     this.#process = spawn(BINARY, options, { stdio: 'ignore' });
-    for (let tries = 0; tries < 200; tries += 1) {
+    for (let tries = 0; tries < 3_000; tries += 1) {
       await pause(20);
       if ((await this.answers([]).catch(() => null)) !== null) return;
     }

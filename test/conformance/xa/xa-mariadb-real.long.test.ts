@@ -5,37 +5,32 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { MariaDb } from '../mariadb.ts';
 import { answersOf, MARIADB, packed } from './xa-golden.ts';
+import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
 
-/** `npm run conformance` compares with a real server; `CONFORMANCE=record` also writes what it answered to test/golden. */
-const MODE = process.env['CONFORMANCE'] ?? '';
 const PORT = 19_306;
 
-describe.skipIf(MODE === '')('a real MariaDB server', () => {
+describe('a real MariaDB server', REAL_SERVER, () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-mariadb-'));
   const server = new MariaDb(folder, PORT);
 
   beforeAll(async () => {
     await server.create();
-  }, 120_000);
+  });
 
-  afterAll(() => {
-    server.stop();
+  afterAll(async () => {
+    await server.stop();
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it(
-    'answers the XA verbs as the simulated resource manager does',
-    { timeout: 300_000 },
-    async () => {
-      const real: string[][] = [];
-      for (const calls of MARIADB.sequences()) {
-        await server.reset();
-        const answers: string[] = [];
-        for (const call of calls) answers.push(await server.call(call));
-        real.push(answers);
-      }
-      if (MODE === 'record') writeFileSync(MARIADB.golden, packed(real));
-      expect(answersOf(MARIADB)).toEqual(real);
-    },
-  );
+  it('answers the XA verbs as the simulated resource manager does', async () => {
+    const real: string[][] = [];
+    for (const calls of MARIADB.sequences()) {
+      await server.reset();
+      const answers: string[] = [];
+      for (const call of calls) answers.push(await server.call(call));
+      real.push(answers);
+    }
+    if (IS_RECORDING) writeFileSync(MARIADB.golden, packed(real));
+    expect(answersOf(MARIADB)).toEqual(real);
+  });
 });

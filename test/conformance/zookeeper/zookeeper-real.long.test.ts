@@ -1,21 +1,19 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
+import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY, REAL_TIMING } from '../mode.ts';
 import { pack } from '../packed.ts';
 import { SEQUENCES, TICK_MS, TIMEOUT_MS, sequence, type Step } from './zookeeper-sequences.ts';
 import { simulated } from './zookeeper-simulated.ts';
 import { transcript, type Observed } from './zookeeper-transcript.ts';
 import { WireClient, type WireReply } from './zookeeper-wire.ts';
 
-/**
- * `npm run conformance` compares with a real server; `CONFORMANCE=record` also writes what it answered to
- * test/golden. `ZOOKEEPER_CLASSPATH` says where the jars are when they are not in /usr/share/java.
- */
-const MODE = process.env['CONFORMANCE'] ?? '';
+/** Where the jars are. */
 const CLASSPATH = process.env['ZOOKEEPER_CLASSPATH'] ?? '/usr/share/java/*';
 const PORT = 19_021;
 const GOLDEN = new URL('../../golden/zookeeper-3.8.0.json', import.meta.url);
@@ -89,11 +87,43 @@ function multiResults({ status, results }: WireReply): Observed['results'] & obj
   return results ?? [{ status }];
 }
 
-describe.skipIf(MODE === '')('a real ZooKeeper server', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-zookeeper-'));
+/** Plays the sequences with these numbers, `wave` at a time, and returns their transcripts. */
+async function playSequences(indices: readonly number[], wave: number) {
+  const real: (readonly string[])[] = [];
+  for (let from = 0; from < indices.length; from += wave) {
+    const played = indices.slice(from, from + wave).map(async (index) => {
+      const fromMs = Date.now();
+      const player = new Player();
+      await player.play(sequence(index));
+      await player.end();
+      return transcript(player.observed, player.sessions, { fromMs, toMs: Date.now() });
+    });
+    real.push(...(await Promise.all(played)));
+  }
+  return real;
+}
+
+function findDifferences(indices: readonly number[], real: readonly (readonly string[])[]) {
+  return indices.flatMap((index, position) => {
+    const steps = sequence(index);
+    const ours = simulated(index, steps);
+    return real[position]!.flatMap((line, at) =>
+      line === ours[at]
+        ? []
+        : [
+            `sequence ${index}, step ${at} (${JSON.stringify(steps[at])}): ${ours[at]}, ZooKeeper: ${line}`,
+          ],
+    );
+  });
+}
+
+describe('a real ZooKeeper server', () => {
+  const all = Array.from({ length: SEQUENCES }, (_, index) => index);
+  let folder: string;
   let server: ChildProcess | undefined;
 
-  beforeAll(async () => {
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'splitbrain-zookeeper-'));
     if (spawnSync('java', ['-version']).status !== 0)
       throw new Error(
         'java does not run. Install it (Debian: apt-get install default-jre-headless).',
@@ -116,40 +146,29 @@ describe.skipIf(MODE === '')('a real ZooKeeper server', () => {
     server = spawn('java', options, { stdio: 'ignore' });
     const first = new WireClient(`127.0.0.1:${PORT}`, TIMEOUT_MS);
     for (let attempt = 0; !first.isConnected; attempt += 1) {
-      if (attempt === 60) throw new Error(`ZooKeeper does not answer on port ${PORT}.`);
+      if (attempt === 180) throw new Error(`ZooKeeper does not answer on port ${PORT}.`);
       await Promise.race([first.open(), pause(1_000)]);
     }
     await first.close();
-  }, 90_000);
+  });
 
-  afterAll(() => {
-    server?.kill('SIGKILL');
+  afterEach(async () => {
+    if (server?.kill('SIGKILL')) await once(server, 'exit');
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('answers every random sequence as the simulated one does', { timeout: 600_000 }, async () => {
-    const real: (readonly string[])[] = [];
-    for (let from = 0; from < SEQUENCES; from += WAVE) {
-      const played = Array.from({ length: Math.min(WAVE, SEQUENCES - from) }, async (_, at) => {
-        const fromMs = Date.now();
-        const player = new Player();
-        await player.play(sequence(from + at));
-        await player.end();
-        return transcript(player.observed, player.sessions, { fromMs, toMs: Date.now() });
-      });
-      real.push(...(await Promise.all(played)));
-    }
-    if (MODE === 'record') writeFileSync(GOLDEN, pack(real));
-    const ours = real.map((_, index) => simulated(index, sequence(index)));
-    const different = real.flatMap((lines, index) =>
-      lines.flatMap((line, at) =>
-        line === ours[index]![at]
-          ? []
-          : [
-              `sequence ${index}, step ${at} (${JSON.stringify(sequence(index)[at])}): ${ours[index]![at]}, ZooKeeper: ${line}`,
-            ],
-      ),
-    );
-    expect(different).toEqual([]);
+  it(
+    'answers sequences in which no session expires as the simulated one does',
+    REAL_SERVER_WITH_EXPIRY,
+    async () => {
+      const indices = all.filter((index) => sequence(index).every(({ does }) => does !== 'expire'));
+      expect(findDifferences(indices, await playSequences(indices, 10))).toEqual([]);
+    },
+  );
+
+  it('also expires sessions when the simulated one does', REAL_TIMING, async () => {
+    const real = await playSequences(all, WAVE);
+    if (IS_RECORDING) writeFileSync(GOLDEN, pack(real));
+    expect(findDifferences(all, real)).toEqual([]);
   });
 });

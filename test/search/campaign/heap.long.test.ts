@@ -8,6 +8,7 @@ import { Workshop } from '../../e2e/cli.ts';
 const LEAKY = `
 import { simulation } from 'splitbrain';
 import { postgres } from 'splitbrain/services';
+import { skipUnless } from '../../support/skip.ts';
 
 const { LEAK_MB = '0', GREEDY, DATABASE } = process.env;
 const kept = [];
@@ -91,16 +92,20 @@ describe('a campaign whose runs leak memory', () => {
     expect(stdout).toContain('Smallest run that still fails');
   });
 
-  it.skipIf(!existsSync('/usr/lib/postgresql'))("stops a dead worker's database", async () => {
-    // PostgreSQL runs as another user when the tests run as root.
-    const temporary = workshop.path('tmp');
-    mkdirSync(temporary);
-    workshop.shell('chmod a+rwx . tmp');
-    const env = { GREEDY: 'gradually', DATABASE: '1', TMPDIR: temporary };
-    const { stdout } = runWithSmallHeap(`${FUZZ.replace('14', '7..10')} --json -j 1`, env);
-    const { passed, inconclusive } = JSON.parse(stdout) as Fuzzed;
-    expect([passed > 0, inconclusive > 0]).toEqual([true, true]);
-    // A server's directory is removed only after the server has exited.
-    await expect.poll(() => readdirSync(temporary), { timeout: 20_000 }).toEqual([]);
-  });
+  it(
+    "stops a dead worker's database",
+    skipUnless(existsSync('/usr/lib/postgresql'), 'needs PostgreSQL'),
+    async () => {
+      // PostgreSQL runs as another user when the tests run as root.
+      const temporary = workshop.path('tmp');
+      mkdirSync(temporary);
+      workshop.shell('chmod a+rwx . tmp');
+      const env = { GREEDY: 'gradually', DATABASE: '1', TMPDIR: temporary };
+      const { stdout } = runWithSmallHeap(`${FUZZ.replace('14', '7..10')} --json -j 1`, env);
+      const { passed, inconclusive } = JSON.parse(stdout) as Fuzzed;
+      expect([passed > 0, inconclusive > 0]).toEqual([true, true]);
+      // A server's directory is removed only after the server has exited.
+      await expect.poll(() => readdirSync(temporary), { timeout: 20_000 }).toEqual([]);
+    },
+  );
 });

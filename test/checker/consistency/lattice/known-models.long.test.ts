@@ -6,7 +6,12 @@ import {
   type Consistency,
 } from '../../../../src/checker/consistency/lattice/consistency.ts';
 import { readHistory } from '../../../../src/history/formats/read-history.ts';
-import { knownVerdicts, sharedHistories, type KnownVerdict } from '../../shared-histories.ts';
+import {
+  EXTERNAL_HISTORIES,
+  knownVerdicts,
+  NEEDS_EXTERNAL_HISTORIES,
+  type KnownVerdict,
+} from '../../shared-histories.ts';
 
 /** The consistency models that a row of VERDICTS.tsv speaks of; none for linearizability, which has a test of its own. */
 function modelsOf(row: KnownVerdict): Consistency[] {
@@ -19,19 +24,21 @@ function modelsOf(row: KnownVerdict): Consistency[] {
   });
 }
 
-const shared = sharedHistories();
-const rows = (shared === undefined ? [] : knownVerdicts(shared)).flatMap((row) => {
-  const models = modelsOf(row);
-  return models.length === 0 ? [] : [{ ...row, models }];
-});
+const rows = (EXTERNAL_HISTORIES === undefined ? [] : knownVerdicts(EXTERNAL_HISTORIES)).flatMap(
+  (row) => {
+    const models = modelsOf(row);
+    return models.length === 0 ? [] : [{ ...row, models }];
+  },
+);
 const files = new Set(rows.map(({ file }) => file));
 
-test.skipIf(shared === undefined)(
-  `agrees with the verdicts of ../shared/histories on causal and transactional models (${String(rows.length)}; skipped where it is not there)`,
+test(
+  'agrees with the verdicts of other projects on causal and transactional models',
+  NEEDS_EXTERNAL_HISTORIES,
   async () => {
     const wrong: string[] = [];
     for (const file of files) {
-      const { history } = await readHistory(join(shared!, file));
+      const { history } = await readHistory(join(EXTERNAL_HISTORIES!, file));
       const { verdicts } = checkAll(history);
       for (const { models, expected } of rows.filter((row) => row.file === file))
         for (const model of models) {
@@ -45,13 +52,14 @@ test.skipIf(shared === undefined)(
   },
 );
 
-test.skipIf(shared === undefined)(
-  'register histories of ../shared/histories: linearizability holds together with all that it implies',
+test(
+  'register histories of other projects: linearizability holds together with all that it implies',
+  NEEDS_EXTERNAL_HISTORIES,
   async () => {
     let judged = 0;
-    for (const { file, model, expected } of knownVerdicts(shared!)) {
+    for (const { file, model, expected } of knownVerdicts(EXTERNAL_HISTORIES!)) {
       if (!model.startsWith('linearizable: read/write register')) continue;
-      const { history } = await readHistory(join(shared!, file));
+      const { history } = await readHistory(join(EXTERNAL_HISTORIES!, file));
       const { verdicts } = checkAll(history);
       const violated = verdicts.filter(({ verdict }) => verdict === 'violated');
       expect(violated.length > 0, file).toBe(expected === 'violation');

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 import { runProject } from './run-project.ts';
+import { skipUnless } from '../../../support/skip.ts';
 
 const packages = join(import.meta.dirname, '../../../packages/node_modules');
 /** better-sqlite3 13 needs it. */
@@ -60,7 +61,7 @@ test('libsql works in memory', async () => {
   expect({ lines, rejected }).toEqual({ lines: ['app 2'], rejected: [] });
 });
 
-describe.runIf(hasNode22)('better-sqlite3', () => {
+describe('better-sqlite3', skipUnless(hasNode22, 'needs Node.js 22 or later'), () => {
   const Database = `require('better-sqlite3')`;
 
   test.each([

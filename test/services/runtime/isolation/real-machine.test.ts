@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 
 import { runProject } from './run-project.ts';
+import { skipUnless } from '../../../support/skip.ts';
 
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -187,7 +188,9 @@ test('V8 flags do not reach the host', async () => {
   expect(notes[1]).toContain('--allow-natives-syntax');
 });
 
-describe.runIf(process.getBuiltinModule('node:sqlite') !== undefined)('node:sqlite', () => {
+const hasSqlite = process.getBuiltinModule('node:sqlite') !== undefined;
+
+describe('node:sqlite', skipUnless(hasSqlite, 'needs Node.js 22 or later'), () => {
   const open = `const sqlite = require('node:sqlite'); const memory = () => new sqlite.DatabaseSync(':memory:');`;
 
   test.each([
