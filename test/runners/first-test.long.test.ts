@@ -20,7 +20,12 @@ interface Output {
   readonly text: string;
 }
 
+/** Skips npx, which takes half a second to find a command that is on the PATH here. */
 function run(project: string, line: string): Output {
+  return runAsTyped(project, `npx() { "$@"; }; ${line}`);
+}
+
+function runAsTyped(project: string, line: string): Output {
   // Set by the runner of these tests, some would make another runner behave as part of it.
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^(?:VITEST|NODE_TEST|FORCE_COLOR|NODE_ENV$|TEST$)/.test(name),
@@ -96,7 +101,7 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
     const { code, text } = run(project, 'npx splitbrain init');
     expect(text).toContain(line);
     expect(code).toBe(0);
-    first = run(project, line);
+    first = runAsTyped(project, line);
   });
 
   it('the first test finds the bug, the same run in every runner', () => {

@@ -48,6 +48,8 @@ function compile(text: string): string {
 describe('a rule taken out is noticed', () => {
   let root: string;
   const files = new Map<string, string>();
+  /** The brute-force verdicts by seed: every mutant gets the same histories. */
+  const truths: boolean[] = [];
   let copies = 0;
 
   beforeAll(() => {
@@ -115,7 +117,7 @@ describe('a rule taken out is noticed', () => {
         type.dialect,
         4 + draw(5),
       );
-      const truth = bruteForce(history, type.initial, type.step, type.role);
+      const truth = (truths[seed] ??= bruteForce(history, type.initial, type.step, type.role));
       try {
         if ((judges.check(history, { model: type.model }).verdict === 'holds') !== truth)
           return seed;

@@ -25,9 +25,17 @@ function worldWith(programs: readonly string[], options: KafkaServerOptions = {}
 const linesOf = ({ log }: ServiceWorld): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));
 
+/** Stops a second after `isDone`, or after a minute. Idle time is slow: kafkajs polls every 1 ms. */
+async function runUntil({ simulation }: ServiceWorld, isDone: () => boolean): Promise<void> {
+  let untilUs = 0;
+  while (!isDone() && untilUs < 60 * SECOND_US)
+    await simulation.runAsync({ untilUs: (untilUs += SECOND_US) });
+  await simulation.runAsync({ untilUs: untilUs + SECOND_US });
+}
+
 test('kafkajs finds what it is used for', async () => {
   const world = worldWith(['tour']);
-  await world.simulation.runAsync({ untilUs: 60 * SECOND_US });
+  await runUntil(world, () => linesOf(world).includes('refused Closed connection'));
   expect(linesOf(world)).toEqual([
     'created true',
     'again false',
@@ -71,7 +79,10 @@ test('every acknowledged record is read, whoever is killed, where the log is flu
     simulation.control(14 * SECOND_US, 'end', () => {
       hosts[2]!.crash('process-kill');
     });
-    await simulation.runAsync({ untilUs: 60 * SECOND_US });
+    await runUntil(
+      world,
+      () => simulation.nowUs > 14 * SECOND_US && ordersIn(world, 'read').size === 100,
+    );
     expect(ordersIn(world, 'sent').size).toBe(100);
     expect(ordersIn(world, 'read')).toEqual(ordersIn(world, 'sent'));
     hashes.add(simulation.trace.hash());

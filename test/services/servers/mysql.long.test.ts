@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { mysql } from '../../../src/services/servers/mysql/index.ts';
+import { IS_FULL_RUN } from '../../support/full-run.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
 /** Here is mysql2. */
@@ -56,11 +57,12 @@ async function transfers(seed: string): Promise<readonly string[]> {
 
 test('transactions of two replicas wait, deadlock and are killed in the same way each time', async () => {
   const said: string[] = [];
-  for (let seed = 1; seed <= 10; seed += 1) {
+  const seeds = IS_FULL_RUN ? 10 : 4;
+  for (let seed = 1; seed <= seeds; seed += 1) {
     const first = await transfers(String(seed));
     expect(await transfers(String(seed))).toEqual(first);
     said.push(...first);
   }
   expect(said.filter((line) => line.includes('ER_LOCK_DEADLOCK'))).not.toEqual([]);
-  expect(said.filter((line) => line.includes('moved')).length).toBeGreaterThan(100);
+  expect(said.filter((line) => line.includes('moved')).length).toBeGreaterThan(10 * seeds);
 });
