@@ -1,7 +1,8 @@
-/** The face for Bun's test runner: `simTest` for people's own nodes, `campaign` for scenarios. */
+/** `splitbrain/bun`: `simTest` and `campaign` for Bun's test runner. */
 import { expect, test } from 'bun:test';
 
-import { campaignWith, simTestWith, type RunnerFace } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith } from '../testing/runner-adapter.ts';
+import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
 import { testLine } from '../testing/test-line.ts';
 
 const face: RunnerFace = {
@@ -11,7 +12,34 @@ const face: RunnerFace = {
   rerun: (name) => testLine(['bun', 'test', '-t'], name, expect.getState().testPath),
 };
 
-export const simTest: ReturnType<typeof simTestWith> = simTestWith(face);
-export const campaign: ReturnType<typeof campaignWith> = campaignWith(face);
+/**
+ * Registers a test that runs `body` in a new simulation for each seed. If a seed fails, the test
+ * reports the smallest failing run. `SPLITBRAIN_SEED` and `SPLITBRAIN_SEEDS` override the seeds.
+ *
+ * @example
+ * simTest('survives faults', { nodes: { n: [Server, 3] }, faults: 'default' }, async (sim) => {
+ *   await sim.run('5s');
+ * });
+ */
+export const simTest: SimTest = simTestWith(face);
 
-export type * from '../testing/runner-adapter.ts';
+/**
+ * Registers a test that runs a scenario file with many seeds. If a seed fails, the test reports the
+ * smallest failing run. `SPLITBRAIN_SEED` and `SPLITBRAIN_SEEDS` override the seeds.
+ *
+ * @example
+ * campaign('Raft survives faults', 'scenarios/raft.yaml', { seeds: 200 });
+ */
+export const campaign: CampaignTest = campaignWith(face);
+
+export type {
+  CampaignTestOptions,
+  FaultPlan,
+  Happening,
+  NodeSource,
+  RunnerFace,
+  SimTestOptions,
+  SimWorld,
+  campaignWith,
+  simTestWith,
+} from '../testing/runner-adapter.ts';

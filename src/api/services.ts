@@ -1,4 +1,4 @@
-/** Servers to stand beside people's services: `services: { api: { entry: './server.js' }, cache: redis() }`. */
+/** `splitbrain/services`: databases, brokers and HTTP stubs for the services under test. */
 
 import { machinesOf } from '../services/runtime/machines.ts';
 import type { NodeBuilder } from '../scenario/compile/node-source.ts';
@@ -7,11 +7,7 @@ import { checkRoutes, checkServerOptions } from '../services/servers/check-optio
 import type { EtcdServerOptions } from '../services/servers/etcd/index.ts';
 import type { GatewayOptions } from '../services/servers/gateway/index.ts';
 import { http as httpServer } from '../services/servers/http/index.ts';
-import type {
-  HttpOptions,
-  HttpRoutes,
-  HttpService as Recorded,
-} from '../services/servers/http/index.ts';
+import type { HttpOptions, HttpRecord, HttpRoutes } from '../services/servers/http/index.ts';
 import type { KafkaServerOptions } from '../services/servers/kafka/index.ts';
 import { mongodb as mongodbServer } from '../services/servers/mongodb/index.ts';
 import type { MongodbOptions } from '../services/servers/mongodb/index.ts';
@@ -41,41 +37,54 @@ export type { RabbitmqServerOptions } from '../services/servers/rabbitmq/index.t
 export type { Persistence, RedisServerOptions } from '../services/servers/redis/index.ts';
 export type { ZookeeperServerOptions } from '../services/servers/zookeeper/index.ts';
 
-/** Somebody else's service, and what it did in the latest run. */
-export type HttpService = NodeBuilder & Pick<Recorded, 'requests' | 'done'>;
+/** An HTTP stub, with the requests that it received in the latest run. */
+export type HttpService = NodeBuilder & {
+  /** All requests, in the order in which the stub handled them. */
+  readonly requests: readonly HttpRecord[];
+  /** Returns the requests that took effect, even if the client did not receive the response. */
+  readonly done: (route?: string) => readonly HttpRecord[];
+};
 
 /** As a source of nodes. */
 function beside(server: Server): NodeBuilder {
   return (env) => server(machinesOf(env), env);
 }
 
-/** A Redis server, found at `redis://<its name>:6379`. */
+/**
+ * Creates a Redis server. Services connect to `redis://<name>:6379`.
+ *
+ * @example
+ * const services = {
+ *   api: { entry: './server.js', env: { REDIS_URL: 'redis://cache:6379' } },
+ *   cache: redis({ persistence: 'always' }),
+ * };
+ */
 export function redis(options: RedisServerOptions = {}): NodeBuilder {
   checkServerOptions('redis', options);
   return beside(redisServer(options));
 }
 
-/** A PostgreSQL server, found at `postgres://<its name>`. */
+/** Creates a PostgreSQL server. Services connect to `postgres://<name>`. */
 export function postgres(options: PostgresOptions = {}): NodeBuilder {
   checkServerOptions('postgres', options);
   return beside(postgresServer(options));
 }
 
-/** The MariaDB server that is installed, found at `mysql://<its name>/test`. */
+/** Runs the installed MariaDB server. Services connect to `mysql://<name>/test`. */
 export function mysql(options: MysqlOptions = {}): NodeBuilder {
   checkServerOptions('mysql', options);
   return serverNamed('mysql', options);
 }
 
-/** A MongoDB server, found at `mongodb://<its name>`. */
+/** Creates a MongoDB server. Services connect to `mongodb://<name>`. */
 export function mongodb(options: MongodbOptions = {}): NodeBuilder {
   checkServerOptions('mongodb', options);
   return beside(mongodbServer(options));
 }
 
 /**
- * An etcd server, found at `http://<its name>:2379`. `etcd({ members: 3 })` under `etcd` is a cluster of the nodes etcd1, etcd2 and
- * etcd3, each of which can be killed and cut off.
+ * Creates an etcd server. Services connect to `http://<name>:2379`. With `members: 3`, it creates a
+ * cluster of the nodes `<name>1` to `<name>3`, which can fail one by one.
  */
 export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
   checkServerOptions('etcd', options);
@@ -83,35 +92,45 @@ export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
 }
 
 /**
- * A gateway, found at `http://<its name>`: `gateway({ to: 'http://api:3000', breaker: 'hystrix' })`. It spreads requests over the
- * replicas of a service, and has the parts that `protocol: tiers` has between its tiers.
+ * Creates an API gateway that spreads requests over the replicas of a service. It can also retry,
+ * limit rates and break circuits. Clients connect to `http://<name>`.
+ *
+ * @example
+ * gateway({ to: 'http://api:3000', breaker: 'hystrix' });
  */
 export function gateway(options: GatewayOptions): NodeBuilder {
   checkServerOptions('gateway', options);
   return serverNamed('gateway', options);
 }
 
-/** A Kafka broker, found at `<its name>:9092`. */
+/** Creates a Kafka broker. Services connect to `<name>:9092`. */
 export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
   checkServerOptions('kafka', options);
   return serverNamed('kafka', options);
 }
 
-/** A RabbitMQ server, found at `amqp://<its name>`. */
+/** Creates a RabbitMQ server. Services connect to `amqp://<name>`. */
 export function rabbitmq(options: RabbitmqServerOptions = {}): NodeBuilder {
   checkServerOptions('rabbitmq', options);
   return serverNamed('rabbitmq', options);
 }
 
-/** A ZooKeeper server, found at `<its name>:2181`. With `members: 3` an ensemble, as {@link etcd}'s. */
+/**
+ * Creates a ZooKeeper server. Services connect to `<name>:2181`. With `members: 3`, it creates an
+ * ensemble of the nodes `<name>1` to `<name>3`.
+ */
 export function zookeeper(options: ZookeeperServerOptions = {}): NodeBuilder {
   checkServerOptions('zookeeper', options);
   return serverNamed('zookeeper', options);
 }
 
 /**
- * A service of others: `http({ 'POST /v1/charges': { status: 201 } }, { lostAnswerRate: 0.1 })`. `done('POST /v1/charges')` tells
- * afterwards what it did, whether or not anybody heard of it.
+ * Creates an HTTP stub for a third-party service, such as a payment provider.
+ *
+ * @example
+ * const payments = http({ 'POST /v1/charges': { status: 201 } }, { lostAnswerRate: 0.1 });
+ * // After the run: the charges that were made, including those whose response was lost.
+ * const charges = payments.done('POST /v1/charges');
  */
 export function http(routes: HttpRoutes, options: HttpOptions = {}): HttpService {
   checkRoutes(routes);

@@ -1,12 +1,12 @@
 /**
- * The vitest face: `simTest` for people's own nodes, `campaign` for scenarios, and matchers for histories, which are
- * registered by importing this module: `expect(history).toBeLinearizable()`, `.toSatisfy('causal')`, `.toHaveAnomaly('G1c')`.
- * Other runners have entries of their own (`splitbrain/jest`), or take `simTestWith` and `campaignWith` from `splitbrain`.
+ * `splitbrain/vitest`: `simTest` and `campaign` for vitest. Importing this module also registers the
+ * matchers `toBeLinearizable`, `toSatisfy` and `toHaveAnomaly`.
  */
 import { expect, test } from 'vitest';
 
 import { historyMatchers, type MatcherOptions } from '../testing/matchers/history-matchers.ts';
-import { campaignWith, simTestWith, type RunnerFace } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith } from '../testing/runner-adapter.ts';
+import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
 import { testLine } from '../testing/test-line.ts';
 
 expect.extend(historyMatchers);
@@ -50,16 +50,24 @@ const face: RunnerFace = {
 };
 
 /**
- * `simTest('never two leaders', { nodes: { n: [Server, 3] }, seeds: 50 }, async (sim) => { ... })`: one test, the body run
- * for every seed. Pinned seeds under CI, fresh ones besides elsewhere; `SPLITBRAIN_SEED` and `SPLITBRAIN_SEEDS` replace them.
+ * Registers a test that runs `body` in a new simulation for each seed. If a seed fails, the test
+ * reports the smallest failing run. `SPLITBRAIN_SEED` and `SPLITBRAIN_SEEDS` override the seeds.
+ *
+ * @example
+ * simTest('survives faults', { nodes: { n: [Server, 3] }, faults: 'default' }, async (sim) => {
+ *   await sim.run('5s');
+ * });
  */
-export const simTest: ReturnType<typeof simTestWith> = simTestWith(face);
+export const simTest: SimTest = simTestWith(face);
 
 /**
- * `campaign('raft survives', 'scenarios/raft.yaml', { seeds: 200 })`: one test that runs a scenario under many seeds and
- * fails with the smallest story of the first failure. Seeds as for {@link simTest}.
+ * Registers a test that runs a scenario file with many seeds. If a seed fails, the test reports the
+ * smallest failing run. `SPLITBRAIN_SEED` and `SPLITBRAIN_SEEDS` override the seeds.
+ *
+ * @example
+ * campaign('Raft survives faults', 'scenarios/raft.yaml', { seeds: 200 });
  */
-export const campaign: ReturnType<typeof campaignWith> = campaignWith(face);
+export const campaign: CampaignTest = campaignWith(face);
 
 export type {
   CampaignTestOptions,

@@ -1,25 +1,50 @@
-import { createCampaignTest } from './campaign-test.ts';
+import { createCampaignTest, type CampaignTestOptions } from './campaign-test.ts';
 import type { RegisterTest } from './runner.ts';
-import { createSimTest } from './sim-test.ts';
+import { createSimTest, type SimTestOptions } from './sim-test.ts';
+import type { SimWorld } from './sim-world.ts';
 import { campaignFailure, seedFailure, type RerunTest } from './test-failure.ts';
 import { AmbientGuard } from '../sim/guard/guard.ts';
 
 // Every way into the library comes through here, and people's files that are loaded after it take out guarded functions.
 AmbientGuard.prepare();
 
-/** What a test runner is to splitbrain: how a test is registered, and how one is run again by hand. */
+/** Connects splitbrain to a test runner. */
 export interface RunnerFace {
+  /** Registers one test with the runner. */
   readonly register: RegisterTest;
+  /** Returns the shell command that runs the named test again. */
   readonly rerun: RerunTest;
 }
 
-/** `simTest` for any runner: `simTestWith({ register: (name, body, timeout) => test(name, { timeout }, body), rerun })`. */
-export function simTestWith(face: RunnerFace): ReturnType<typeof createSimTest> {
+/** The type of `simTest`. */
+export type SimTest = (
+  name: string,
+  options: SimTestOptions,
+  body: (sim: SimWorld) => Promise<void>,
+) => void;
+
+/** The type of `campaign`. */
+export type CampaignTest = (
+  name: string,
+  scenario: string | URL,
+  options?: CampaignTestOptions,
+) => void;
+
+/**
+ * Creates `simTest` for a test runner that has no entry point in splitbrain.
+ *
+ * @example
+ * const simTest = simTestWith({
+ *   register: (name, body, timeoutMs) => it(name, body).timeout(timeoutMs),
+ *   rerun: (name) => `npx mocha --grep '${name}'`,
+ * });
+ */
+export function simTestWith(face: RunnerFace): SimTest {
   return createSimTest(face.register, (failed) => seedFailure(failed, face.rerun), process.env);
 }
 
-/** `campaign` for any runner. */
-export function campaignWith(face: RunnerFace): ReturnType<typeof createCampaignTest> {
+/** Creates `campaign` for a test runner that has no entry point in splitbrain. */
+export function campaignWith(face: RunnerFace): CampaignTest {
   return createCampaignTest(
     face.register,
     (failed) => campaignFailure(failed, face.rerun),
