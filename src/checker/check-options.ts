@@ -1,6 +1,7 @@
 import type { Model } from './models/model.ts';
 import type { Budget } from './linearizability/search/budget.ts';
 
+/** The options of `check()`. */
 export interface CheckOptions {
   /** The one consistency that this function judges data types for. Given by name, it also has a grow-only set or a counter with bounds judged as the data type. */
   readonly consistency?: 'linearizable';

@@ -23,9 +23,15 @@ const OPTION_NAMES: readonly (keyof CheckOptions)[] = [
 ];
 
 /**
- * Judges a history: a data type for linearizability, transactions for serializability, a workload by its own rules. Exact: `holds`
- * and `violated` are never guesses; when the budget runs out the verdict is `inconclusive`.
- * @throws CheckError when the history is empty, or has operations or values that the model does not know, or an option does not apply.
+ * Checks a history against a model. It checks data types for linearizability, transactions for
+ * serializability, and workloads against their own rules. The verdicts `holds` and `violated` are
+ * exact. If the search budget runs out, the verdict is `inconclusive`.
+ * @throws CheckError if the history is empty or does not fit the model, or if an option does not
+ *   apply.
+ *
+ * @example
+ * const { history } = await readHistory('history.jsonl');
+ * const { verdict } = check(history, { model: 'register' });
  */
 export function check(history: History, options: CheckOptions = {}): Verdict {
   validateOptionNames('check', options, OPTION_NAMES);

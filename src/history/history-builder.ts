@@ -32,8 +32,8 @@ function grown<A extends Column>(array: A, length: number): A {
 }
 
 /**
- * Collects a history event by event into columns. It enforces what makes a history one: a process has one operation open
- * at a time, a completion answers an invocation, and a process whose operation ended `info` never acts again.
+ * Builds a `History` event by event. It enforces that a process has one open operation at a time,
+ * that each completion follows an invocation, and that a process does nothing after an `info`.
  */
 export class HistoryBuilder {
   readonly values: ValueTable;

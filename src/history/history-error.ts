@@ -6,8 +6,8 @@ export interface SourcePlace {
 }
 
 /**
- * A history that cannot be judged because it is not a history: the place, what was found, what was expected there, and
- * what to do about it. The command line turns it into exit code 64.
+ * Thrown for a malformed history. The message gives the position, the problem and the fix, and the
+ * command line exits with code 64.
  */
 export class HistoryError extends Error {
   readonly file: string | undefined;

@@ -73,7 +73,10 @@ export const DEFAULT_DIALECT: Dialect = {
   casFail: 'compare-if-said',
 };
 
-/** One operation as a plain object, for slow paths: explanations, tests, reports. */
+/**
+ * One operation of a `History` as a plain object. Creating these is slower than reading the
+ * history's columns.
+ */
 export interface Operation {
   readonly index: number;
   readonly process: number | string;
@@ -99,7 +102,7 @@ export interface Operation {
   readonly completeLine: number;
 }
 
-/** A recorded history: what clients asked, what they were told, and in which order. Immutable. */
+/** An immutable record of the operations of clients, with their results and their order. */
 export class History {
   readonly columns: HistoryColumns;
   /** How many operations there are. */

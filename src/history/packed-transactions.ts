@@ -27,6 +27,7 @@ export function isPackable(value: unknown): value is readonly Step[] {
 /**
  * Transactions as sequences of codes. Hardly two in a history are equal, and the reads of list-append repeat all that
  * came before: as arrays, each with its text to be found by, they would take ten times the memory.
+ * @internal
  */
 export class PackedTransactions {
   readonly steps = new SequenceTable();

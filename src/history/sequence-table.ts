@@ -2,7 +2,11 @@ const FIRST_SLOTS = 16;
 /** Odd, and far from any pattern that codes have. */
 const SPREAD = 0x9e3779b1;
 
-/** Numbers sequences of 32-bit integers in order of first appearance, and keeps each of them once, all in one array. */
+/**
+ * Numbers sequences of 32-bit integers in order of first appearance, and keeps each of them once,
+ * all in one array.
+ * @internal
+ */
 export class SequenceTable {
   #items = new Int32Array(FIRST_SLOTS);
   /** Where each sequence begins, and where the next one will. */

@@ -7,7 +7,7 @@ export interface RateStep {
   readonly perSecond: number;
 }
 
-/** Who comes when, whatever becomes of those before: an open loop. */
+/** An open-loop load: requests arrive at these times even if earlier ones have not completed. */
 export type ArrivalPlan =
   | {
       readonly kind: 'rate';
@@ -23,7 +23,7 @@ export type ArrivalPlan =
 
 const SECOND_US = 1_000_000;
 
-/** The times of arrivals, one after the other. They depend on the plan and the stream alone: what is asked does not move them. */
+/** Generates the arrival times of requests. They depend only on the plan and the random stream. */
 export class Arrivals {
   readonly #source: Recorded | Paced;
 

@@ -8,15 +8,20 @@ export const BALANCER_POLICIES = [
   'least-requests',
   'two-choices',
 ] as const;
+/** The algorithm that a `Balancer` uses to choose a server. */
 export type BalancerPolicy = (typeof BALANCER_POLICIES)[number];
 
+/** How a `Balancer` chooses a server, and when it ejects one. */
 export interface BalancerOptions {
   readonly policy: BalancerPolicy;
   /** Null: a server that fails gets as many requests as any other. */
   readonly ejection: EjectionOptions | null;
 }
 
-/** Spreads requests over servers that can all do the same. It knows only what its own caller has sent and got back. */
+/**
+ * Distributes requests over equivalent servers. It knows only the requests and responses of its own
+ * caller.
+ */
 export class Balancer {
   /** By server: requests under way. */
   readonly active: number[];

@@ -1,5 +1,6 @@
 import { keyNumber, otherNumber } from './key-number.ts';
 
+/** The size of a `BloomFilter`. */
 export interface BloomFilterOptions {
   /** How many keys it is made for. */
   readonly keys: number;
@@ -7,7 +8,10 @@ export interface BloomFilterOptions {
   readonly bitsPerKey: number;
 }
 
-/** Remembers keys in a few bits each. It may take a key for known that it was never told of, and never the other way round (Bloom 1970). */
+/**
+ * A set that needs a few bits for each key. It can report false positives, but never false
+ * negatives (Bloom 1970).
+ */
 export class BloomFilter {
   readonly #bits: Uint8Array;
   readonly #size: number;

@@ -2,7 +2,7 @@ import type { CircuitBreakerOptions } from './circuit-breaker.ts';
 
 const SECOND_US = 1_000_000;
 
-/** Breakers as libraries configure them when nobody says anything. */
+/** The default circuit breaker settings of well-known libraries. */
 export const BREAKER_PRESETS = {
   /** resilience4j 2, CircuitBreakerConfig.java, `DEFAULT_*`. */
   resilience4j: {

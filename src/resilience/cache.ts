@@ -20,8 +20,13 @@ export const CACHE_PRESETS = {
 
 /** Who goes when there is no room: the longest unused; nobody, and new entries are refused; or whoever is wanted less often. */
 export const EVICTIONS = ['lru', 'nothing', 'tiny-lfu'] as const;
+/**
+ * What a full `Cache` evicts: the least recently used entry (`lru`), the less frequently used entry
+ * (`tiny-lfu`), or `nothing`, which rejects new entries.
+ */
 export type Eviction = (typeof EVICTIONS)[number];
 
+/** The capacity, eviction policy and lease time of a `Cache`. */
 export interface CacheOptions {
   /** Infinity: any number. */
   readonly maxEntries: number;
@@ -40,8 +45,8 @@ interface Entry<Value> {
 const LOOKED_AT = 20;
 
 /**
- * Values by key, each for a while. A lease is leave to fill in a key that was missing: it is void as soon as the key is changed or
- * deleted, so that nobody puts back what they read before.
+ * A key-value cache with expiry and leases. A lease permits its holder to fill a missing key. A
+ * write or delete of the key cancels the lease, so a stale read cannot refill the cache.
  */
 export class Cache<Value> {
   hits = 0;

@@ -1,6 +1,7 @@
 // Not opossum or cockatiel: they use the real clock, and this class takes a simulated one.
 import { callWindow, type CallCounts, type CallWindow, type WindowOptions } from './call-window.ts';
 
+/** When a `CircuitBreaker` opens, and how it recovers. */
 export interface CircuitBreakerOptions {
   readonly window: WindowOptions;
   /** With fewer calls in the window it stays closed. */
@@ -18,9 +19,10 @@ export interface CircuitBreakerOptions {
   readonly probes: number;
 }
 
+/** The state of a `CircuitBreaker`. */
 export type BreakerState = 'closed' | 'open' | 'half-open';
 
-/** Leave to make one call; to be given back with how it went. */
+/** Permission from a `CircuitBreaker` to make one call. Pass it to `end()` with the outcome. */
 export interface Permit {
   /** How often the state had changed: what a call from before says is about another time. */
   readonly changes: number;
@@ -28,8 +30,17 @@ export interface Permit {
 }
 
 /**
- * Stops calls to somebody who does not answer well, so that callers fail at once in place of waiting. Closed, it lets all through
- * and counts. Open, it refuses all, for a while. Half-open, it lets a few through, and they decide.
+ * Rejects calls to a failing dependency, so that callers fail fast. While closed, it admits all
+ * calls and counts failures. While open, it rejects all calls. While half-open, it admits a few
+ * probes, which decide the next state.
+ *
+ * @example
+ * const breaker = new CircuitBreaker(BREAKER_PRESETS.resilience4j, () => env.monotonicUs());
+ * const permit = breaker.begin();
+ * if (permit !== null) {
+ *   const reply = await env.callAsync(database, { type: 'read' }, 1_000_000);
+ *   breaker.end(permit, reply.ok ? 'well' : 'wrong');
+ * }
  */
 export class CircuitBreaker {
   state: BreakerState = 'closed';

@@ -5,8 +5,13 @@ import { callWindow, type CallWindow } from './call-window.ts';
  * only the essential is done. `critical`: answers are wrong, and what to do is for people to say.
  */
 export const LEVELS = ['normal', 'warning', 'error', 'critical'] as const;
+/**
+ * How far a service is degraded. At `warning` it skips optional work, at `error` it does only
+ * essential work, and at `critical` its results are wrong and an operator must act.
+ */
 export type DegradationLevel = (typeof LEVELS)[number];
 
+/** The time window and the thresholds of a `Degradation`. */
 export interface DegradationOptions {
   /** The time over which requests are counted. */
   readonly windowUs: number;
@@ -16,7 +21,7 @@ export interface DegradationOptions {
   readonly holdUs: number;
 }
 
-/** What is known of a while. */
+/** The success rate and the overload state of a service during one time window. */
 export interface Reading {
   /** The share of requests that went well. */
   readonly successPercent: number;
@@ -25,15 +30,15 @@ export interface Reading {
 }
 
 /**
- * Full success is normal, from 95 % on it is a warning, below 90 % an error. Between the two stands what the usual table leaves open:
- * here a warning, too, for it is worse than one and no error yet.
+ * Returns the degradation level for a reading. It is `normal` at 100% success, `warning` from 90%,
+ * and `error` below 90% or under overload.
  */
 export function levelOf({ successPercent, isOverrun }: Reading): DegradationLevel {
   if (isOverrun || successPercent < 90) return 'error';
   return successPercent < 100 ? 'warning' : 'normal';
 }
 
-/** Watches how requests go, and says how much is to be done without. */
+/** Tracks the outcomes of requests and reports how far a service should degrade. */
 export class Degradation {
   level: DegradationLevel = 'normal';
   protected readonly options: DegradationOptions;

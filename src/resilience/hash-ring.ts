@@ -5,8 +5,8 @@ import { keyNumber, otherNumber } from './key-number.ts';
 const POINTS = 160;
 
 /**
- * Keys and servers on one ring: a key belongs to the next server. When one comes or goes, only the keys before its points move
- * (Karger et al. 1997). More points make shares more equal.
+ * Assigns keys to servers by consistent hashing (Karger et al. 1997). When a server joins or
+ * leaves, only its own keys move. More points for each server give a more even distribution.
  */
 export class HashRing {
   /** Where the points stand on the ring, rising, and whose each is. */

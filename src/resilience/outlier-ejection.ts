@@ -1,5 +1,6 @@
 const SECOND_US = 1_000_000;
 
+/** When a `Balancer` stops using a failing server, and for how long. */
 export interface EjectionOptions {
   /** So many failures in a row take a server out. */
   readonly failures: number;
@@ -11,6 +12,7 @@ export interface EjectionOptions {
   readonly maxPercent: number;
 }
 
+/** The default outlier ejection settings of well-known proxies. */
 export const EJECTION_PRESETS = {
   /** Envoy's outlier_detection.proto: `consecutive_5xx`, `base_ejection_time`, `max_ejection_time`, `max_ejection_percent`. */
   envoy: { failures: 5, baseUs: 30 * SECOND_US, maxUs: 300 * SECOND_US, maxPercent: 10 },

@@ -3,9 +3,10 @@ import { keyNumber } from './key-number.ts';
 
 /** `modulo`: by the number of servers, which moves nearly all keys when it changes. */
 export const PLACEMENTS = ['modulo', 'ring'] as const;
+/** How a `Placement` assigns keys: `modulo` the number of servers, or on a hash `ring`. */
 export type PlacementPolicy = (typeof PLACEMENTS)[number];
 
-/** Says which of several servers has a key. */
+/** Assigns each key to one of several servers. */
 export class Placement {
   readonly #ring: HashRing | null;
   readonly #all: readonly number[];

@@ -4,7 +4,10 @@ import { exponential, naturalLog } from '../sim/network/quantiles.ts';
 
 const ALL = 2 ** 32;
 
-/** Draws one of so many things, where few are wanted by many: the n-th of them 1 / n^skew times as often as the first (Zipf's law). */
+/**
+ * Draws keys from a Zipf distribution. The key of rank n is drawn 1 / n^skew times as often as the
+ * first.
+ */
 export class Popularity {
   /** Up to which number of 2^32 each is drawn. */
   readonly #upTo: Float64Array;

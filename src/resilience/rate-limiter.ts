@@ -1,7 +1,9 @@
 export const RATE_POLICIES = ['token-bucket', 'sliding-window', 'fixed-window', 'paced'] as const;
 
+/** The algorithm that a `RateLimiter` uses. */
 export type RatePolicy = (typeof RATE_POLICIES)[number];
 
+/** The algorithm and the rate of a `RateLimiter`. */
 export interface RateLimiterOptions {
   readonly policy: RatePolicy;
   /** So many requests in each window; a token bucket is filled at that rate. */
@@ -12,9 +14,9 @@ export interface RateLimiterOptions {
 }
 
 /**
- * Says whether a request may pass. In any stretch of time a token bucket lets through at most its burst and what the rate gives;
- * a sliding window never more than its limit; a fixed one up to twice as many, around the moment at which it begins anew; and paced
- * requests keep an equal distance.
+ * Admits or rejects requests to enforce a rate. In any interval, a token bucket admits at most its
+ * burst plus its rate. A sliding window never exceeds its limit. A fixed window can admit twice its
+ * limit around a window boundary. Pacing admits requests at equal intervals.
  */
 export class RateLimiter {
   readonly #options: RateLimiterOptions;

@@ -1,7 +1,7 @@
 const SECOND_US = 1_000_000;
 const MINUTE_US = 60 * SECOND_US;
 
-/** What a queue does with a message that its consumer cannot take. */
+/** How a queue retries a message that its consumer fails to process. */
 export interface RedeliveryOptions {
   /** How often it is delivered in all. */
   readonly attempts: number;
@@ -15,6 +15,7 @@ export interface RedeliveryOptions {
 
 const RETRY_SOON_US = 50_000;
 
+/** The default redelivery settings of well-known message brokers and clients. */
 export const REDELIVERY_PRESETS = {
   /** A Kafka consumer that commits only what is done, and begins again where it was. */
   kafka: { attempts: Infinity, pausesUs: [RETRY_SOON_US], keepsPlace: true, atLast: 'dropped' },
@@ -35,13 +36,18 @@ export const REDELIVERY_PRESETS = {
   rabbitmq: { attempts: 21, pausesUs: [0], keepsPlace: true, atLast: 'set-aside' },
 } as const satisfies Record<string, RedeliveryOptions>;
 
+/** The name of an entry in `REDELIVERY_PRESETS`. */
 export type RedeliveryPreset = keyof typeof REDELIVERY_PRESETS;
 
-/** What becomes of a message after so many failures. */
+/**
+ * The result of `nextDelivery()`: deliver the message again after a pause, set it aside in a
+ * dead-letter queue, or drop it.
+ */
 export type NextDelivery =
   | { readonly kind: 'again'; readonly pauseUs: number }
   | { readonly kind: RedeliveryOptions['atLast'] };
 
+/** Returns what a queue does with a message after `failed` delivery attempts. */
 export function nextDelivery(
   { attempts, pausesUs, atLast }: RedeliveryOptions,
   failed: number,

@@ -1,5 +1,6 @@
 import type { RandomStream } from '../sim/engine/random.ts';
 
+/** The attempts, backoff and budget of a `Retry`. */
 export interface RetryOptions {
   /** How often something is tried in all. */
   readonly attempts: number;
@@ -15,7 +16,10 @@ export interface RetryOptions {
   readonly budgetPercent: number;
 }
 
-/** resilience4j 2, RetryConfig.java: `DEFAULT_MAX_ATTEMPTS`, `DEFAULT_WAIT_DURATION`. */
+/**
+ * The default retry settings of resilience4j 2. The source is `DEFAULT_MAX_ATTEMPTS` and
+ * `DEFAULT_WAIT_DURATION` in RetryConfig.java.
+ */
 export const RESILIENCE4J_RETRY: RetryOptions = {
   attempts: 3,
   pauseUs: 500_000,
@@ -27,7 +31,10 @@ export const RESILIENCE4J_RETRY: RetryOptions = {
 /** So many retries may be saved up. */
 const BUDGET_SIZE = 10;
 
-/** Says whether and when something that failed is tried again. One for all calls of a caller: they share the budget. */
+/**
+ * Decides whether and when to retry a failed call. Use one instance for all calls of a client, so
+ * that they share the retry budget.
+ */
 export class Retry {
   readonly #options: RetryOptions;
   readonly #stream: RandomStream;

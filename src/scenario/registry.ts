@@ -33,7 +33,7 @@ const all: Record<string, ProtocolDefinition> = {
   [replication.name]: replication,
 };
 
-/** Every protocol a scenario can name. */
+/** The bundled protocols, by the name that a scenario uses. */
 export const PROTOCOLS: Readonly<Record<string, ProtocolDefinition>> = all;
 
 /** Where protocols of people's own came from, by their names. */

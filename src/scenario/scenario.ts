@@ -66,7 +66,9 @@ export type HealPlan =
 
 export type Declared = 'holds' | 'violated';
 
-/** A scenario with every name resolved, every default filled in and every duration in µs. */
+/**
+ * A compiled scenario. Names are resolved, defaults are applied, and durations are in microseconds.
+ */
 export interface Scenario {
   readonly name: string;
   readonly title: string;

@@ -6,7 +6,7 @@ import { log } from './log.ts';
 import type { Model } from './model.ts';
 import { casRegisterDefinition, plainStoreDefinition, registerDefinition } from './register.ts';
 
-/** Every data type by its name on the command line. */
+/** The built-in data types that a history can be checked against. */
 export const MODELS: readonly Model[] = [
   registerDefinition,
   casRegisterDefinition,

@@ -22,8 +22,8 @@ export interface Call {
 }
 
 /**
- * A sequential specification: what one object does when operations come one at a time. States are immutable plain data.
- * Write one in a few lines to judge an object of your own.
+ * A sequential specification: how one object behaves when operations run one at a time. States are
+ * immutable plain data. Write one to check a data type of your own.
  */
 export interface Model<S = unknown> {
   readonly name: string;

@@ -2,8 +2,8 @@
 export type Parameter = string | number | boolean | null | Fact | readonly Parameter[];
 
 /**
- * A sentence as data: a template with the places `{0}`, `{1}`, ..., and what fills them. Programs compare the kind and read
- * the parameters; {@link factText} alone makes words of it.
+ * A message as data: a template with the placeholders `{0}`, `{1}`, and so on, and their values.
+ * Programs should read `kind` and `parameters`, and use `factText()` for the text.
  */
 export interface Fact {
   /** Which fact it is, where others have to tell it apart; never changed with the words. */
@@ -12,7 +12,10 @@ export interface Fact {
   readonly parameters: readonly Parameter[];
 }
 
-/** What went wrong. Two verdicts of one kind show one and the same mistake: `stale read`, `election-safety`. */
+/**
+ * Describes a violation. Violations with the same `kind`, such as `stale read`, count as the same
+ * failure.
+ */
 export interface Anomaly extends Fact {
   readonly kind: string;
 }
@@ -47,7 +50,7 @@ export function anomaly(kind: string, { template, parameters }: Fact): Anomaly {
   return { kind, template: `${title}: ${template}`, parameters };
 }
 
-/** The one renderer: what is data becomes a sentence here. */
+/** Formats a `Fact` as a sentence. */
 export function factText({ template, parameters }: Fact): string {
   return template.replace(/\{(\d+)\}/g, (_place, number: string) =>
     parameterText(parameters[Number(number)]!),

@@ -36,6 +36,7 @@ export type Certificate =
       readonly settledBefore?: number | undefined;
     };
 
+/** The result of `check()`, with the evidence for a violation. */
 export interface Verdict {
   readonly verdict: 'holds' | 'violated' | 'inconclusive';
   readonly consistency: string;

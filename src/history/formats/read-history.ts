@@ -105,8 +105,8 @@ const READERS: Readonly<Record<HistoryFormat, ReaderClass>> = {
 };
 
 /**
- * Reads a history file of any supported format, gzipped or not, in one pass over its chunks.
- * @throws HistoryError naming file, line and column when it is not a history.
+ * Reads a history file in any supported format, which may be gzipped. It streams the file once.
+ * @throws HistoryError with the file, line and column if the history is malformed.
  */
 export async function readHistory(path: string, options: ReadOptions = {}): Promise<ReadResult> {
   const named = { ...options, file: options.file ?? path };
@@ -132,7 +132,10 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
   }
 }
 
-/** Reads a history from memory; `text` may be the bytes of a file, gzipped or not. Errors as {@link readHistory}. */
+/**
+ * Parses a history from a string or from bytes, which may be gzipped.
+ * @throws HistoryError if the history is malformed.
+ */
 export function parseHistory(text: string | Uint8Array, options: ReadOptions = {}): ReadResult {
   const reading = new Reading(options);
   const bytes = typeof text === 'string' ? Buffer.from(text) : Buffer.from(text);

@@ -5,7 +5,10 @@ import { INFO } from '../history.ts';
 /** Of a microsecond: clocks tell no more. */
 const FRACTION_DIGITS = 6;
 
-/** The history as JSON lines, in the order of its positions; reading it back gives an equal history. */
+/**
+ * Formats a history as JSON Lines, in event order. `parseHistory()` returns an equal history for
+ * the result.
+ */
 export function writeJsonl(history: History): string {
   let text = '';
   for (const line of jsonlLines(history)) text += line;

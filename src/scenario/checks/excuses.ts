@@ -11,6 +11,7 @@ interface Excusable {
 /**
  * What correct code broke in this run because a rule of its protocol, or its configuration, lets it: no alarm, and no proof
  * either. Whatever a scenario declares violated needs no excuse.
+ * @internal
  */
 export class Excuses {
   /** By property: the reason. */

@@ -2,7 +2,10 @@ import { IncrementalChecker } from '../../checker/linearizability/stream/increme
 import type { Model } from '../../checker/models/model.ts';
 import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
 
-/** Follows what clients ask and are told while the run goes on. */
+/**
+ * Follows what clients ask and are told while the run goes on.
+ * @internal
+ */
 export class HistoryFollower {
   readonly #checker: IncrementalChecker;
 

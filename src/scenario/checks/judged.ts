@@ -13,16 +13,17 @@ import {
 } from '../run/run-result.ts';
 import type { SimulatedRun } from '../run/simulate.ts';
 
-/** What judging came to, as plain data: the same for a scenario's run, one's own nodes, and a history from anywhere. */
+/** The result of `judge()`: the overall outcome and the verdict on each property. */
 export interface Judged {
   readonly outcome: RunOutcome;
   readonly properties: readonly PropertyResult[];
 }
 
 /**
- * Judges whatever has happened. `options` say what the history is of, as for `check`; a run of a scenario knows it, and of one's
- * own nodes the history is judged only when they are given.
- * @throws CheckError when the history does not fit the model.
+ * Returns the verdicts on a run or a history as plain data.
+ * @param options How to check the history, as for `check()`. A scenario run does not need them. The
+ *   history of a `simulate()` run is checked only if they are given.
+ * @throws CheckError if the history does not fit the model.
  */
 export function judge(what: RunResult | SimulatedRun | History, options?: CheckOptions): Judged {
   const properties = propertiesOf(what, options);

@@ -27,6 +27,7 @@ export interface QuorumSurroundings {
  * While faults go on: servers that suffice, that no fault touches and that hear each other, while all others are down,
  * paused or cut off from every one of them, must get on with what they have to do. Only looks, so that a run which is
  * watched has the same hash.
+ * @internal
  */
 export class QuorumWatch {
   /** How long such servers may get nowhere. */

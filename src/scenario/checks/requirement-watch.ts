@@ -15,7 +15,10 @@ interface Now {
   readonly timeUs: number;
 }
 
-/** Counts, while a run goes on, what its `require:` speaks of; says at the end what was not as told. */
+/**
+ * Counts, while a run goes on, what its `require:` speaks of; says at the end what was not as told.
+ * @internal
+ */
 export class RequirementWatch {
   readonly #required: Requirements;
   readonly #counts: number[];

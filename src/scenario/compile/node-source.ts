@@ -2,7 +2,7 @@ import type { Recorder } from '../../protocols/kit/recorder.ts';
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
 import { isCalled } from '../../sim/engine/node-names.ts';
 
-/** Builds one node: an incarnation's env, and a recorder for nodes that are clients. */
+/** Creates the program of a node. Client nodes use `record` to add operations to the history. */
 export type NodeBuilder = (env: NodeEnv, record: Recorder) => NodeProgram;
 
 /** Of several nodes: under `etcd` etcd1, etcd2, ... */
@@ -16,7 +16,7 @@ export function clusterOf(
   return members === 1 ? build : Object.assign(build, { members });
 }
 
-/** A node's class, or the function that makes one. */
+/** The class of a node, or a function that creates its program. */
 export type NodeSource = NodeBuilder | (new (env: NodeEnv, record: Recorder) => NodeProgram);
 
 /** Nodes by name; `[Client, 2]` under `c` are the nodes c1 and c2. */

@@ -5,6 +5,7 @@ import type { NodeHost } from '../../sim/engine/node-host.ts';
  * Who leads among people's own nodes, for faults that aim at the leader: a node's role is its public field `role`, or else
  * its last mark (`env.mark('leader')`), and the latest leader counts. Where nobody ever says who leads, the node that has
  * heard the most messages stands for it: the one that the others depend on.
+ * @internal
  */
 export class OwnRoles {
   readonly #hosts: readonly NodeHost[];

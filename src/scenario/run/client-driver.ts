@@ -49,6 +49,7 @@ const RETRY_US = 10_000;
 /**
  * Makes one client node perform operations, one at a time unless its program can do more, and records what it was told. After an
  * unknown outcome the client goes on under a new process number: the old one never acts again.
+ * @internal
  */
 export class ClientDriver {
   readonly host: NodeHost;

@@ -14,7 +14,7 @@ export type PropertyVerdict = 'holds' | 'violated' | 'inconclusive' | 'vacuous';
 /** The kind of a reason that is a line of a stack, not a sentence. */
 export const STACK_FRAME = 'stack frame';
 
-/** One property of one run, judged. */
+/** The verdict on one property of a run, with its explanation. */
 export interface PropertyResult {
   readonly name: string;
   readonly verdict: PropertyVerdict;

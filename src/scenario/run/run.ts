@@ -12,6 +12,7 @@ import { RunUnderWay } from './run-under-way.ts';
 import type { Scenario } from '../scenario.ts';
 import type { World } from './world.ts';
 
+/** The options of `runScenario()`. */
 export interface RunOptions {
   readonly seed: string;
   /** Default `off`: only the hash. `full` is for `show`: it keeps payloads. */
@@ -46,9 +47,13 @@ export interface RunOptions {
 }
 
 /**
- * Runs a scenario once: the fault phase, the heal, the liveness phase, the verdicts. Same scenario, seed and schedule:
- * same hash.
- * @throws AmbientAccessError when simulated code touched ambient time, chance or timers.
+ * Runs a scenario once and checks its properties. The run has a fault phase, a heal and a liveness
+ * phase. The same scenario, seed and schedule give the same trace hash.
+ * @throws AmbientAccessError if simulated code uses the real clock, randomness or timers.
+ *
+ * @example
+ * const scenario = compileScenario(readFileSync('raft.yaml', 'utf8'), 'raft.yaml', PROTOCOLS);
+ * const { outcome } = judge(runScenario(scenario, { seed: '1' }));
  */
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
   const run = new RunUnderWay(scenario, options);

@@ -20,7 +20,10 @@ export function problemText(
   return `${place}: ${where}${message}${fix === '' ? '' : `\n    fix: ${fix}`}`;
 }
 
-/** A scenario file that cannot be run (exit 64). Its message lists every problem as `file:line:column`. */
+/**
+ * Thrown for an invalid scenario. The message lists each problem with `file:line:column`, and the
+ * command line exits with code 64.
+ */
 export class ScenarioError extends Error {
   readonly file: string;
   readonly problems: readonly ScenarioProblem[];

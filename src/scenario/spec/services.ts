@@ -18,7 +18,7 @@ import type { Kernel, Watched } from '../checks/services/service-watch.ts';
 import { parseDurationUs } from './units.ts';
 import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 
-/** An unmodified program of Node's: what `node` is given, and in which surroundings. */
+/** An unmodified Node.js program that runs in the simulation. */
 export interface Service {
   /** Relative to the working directory, or a `file:` URL. JavaScript or TypeScript, no build needed. */
   readonly entry: string | URL;
@@ -28,7 +28,7 @@ export interface Service {
   readonly argv?: readonly string[];
 }
 
-/** What a client of services works with. */
+/** The argument of a `client` function, for sending requests and recording their results. */
 export interface ServiceClient {
   /** Its number among the clients, from 0. */
   readonly id: number;
@@ -39,7 +39,7 @@ export interface ServiceClient {
   readonly wait: (time: string | number) => Promise<void>;
 }
 
-/** A simulation with services. */
+/** The services of a simulation and their clients. */
 export interface ServiceOptions {
   /** Unmodified programs by the names under which they find each other, and servers beside them: `redis()`. */
   readonly services?: Readonly<

@@ -12,6 +12,7 @@ import type { Machines } from './machines.ts';
 import { getActivity, type NodeActivity } from './node-activity.ts';
 import { serviceProcess } from './service-process.ts';
 
+/** The response that `HttpClient` returns. */
 export interface HttpAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
@@ -22,8 +23,9 @@ export interface HttpAnswer {
 type Ask = (service: string, path: string, body?: unknown) => Promise<HttpAnswer>;
 
 /**
- * Asks a service by its name, one of its replicas in turn, on the first port on which it listens, or as `web:8080`. Rejects where no
- * answer comes, after 30 s of simulated time at the latest.
+ * Sends HTTP requests to a service by name, such as `web` or `web:8080`. It rotates through the
+ * replicas, and uses the first listening port by default. A request rejects if no response arrives,
+ * at the latest after 30 simulated seconds.
  */
 export interface HttpClient {
   readonly get: Ask;

@@ -2,12 +2,15 @@ import type { RandomStream } from '../engine/random.ts';
 import { latencySampler, type LatencyModel } from '../network/latency.ts';
 import type { SlotQueueOptions } from './slot-queue.ts';
 
-/** How long one message is worked on. `list`: as recorded, one after the other, and from the start again. */
+/**
+ * The time that a node needs to process one message. A `list` of times is used in order and then
+ * repeated.
+ */
 export type ServiceTime = LatencyModel | { readonly kind: 'list'; readonly us: readonly number[] };
 
 /**
- * How much a node can do. A message that arrives waits for a slot, is worked on for its service time, and only then reaches the
- * program. Nothing takes it back: it is worked on, too, when who sent it has given up long ago.
+ * Limits how many messages a node can process. A message waits for a free slot, occupies it for its
+ * service time, and then reaches the program, even if its sender has timed out.
  */
 export interface Capacity extends Partial<SlotQueueOptions> {
   /** Null: messages take no time and no slot, but for those of {@link messages}. */

@@ -1,6 +1,10 @@
-/** Who goes first of those that wait. `lifo`: the newest, whose client is the likeliest to wait still. */
+/**
+ * The order in which a `SlotQueue` starts queued jobs. `lifo` starts the newest, whose client is
+ * the least likely to have timed out.
+ */
 export type Discipline = 'fifo' | 'lifo';
 
+/** The number of slots, the queue length and the queue order of a `SlotQueue`. */
 export interface SlotQueueOptions {
   /** How many are worked on at a time. */
   readonly slots: number;
@@ -9,13 +13,13 @@ export interface SlotQueueOptions {
   readonly discipline?: Discipline;
 }
 
-/** What becomes of a job that arrives. */
+/** What a `SlotQueue` does with a new job: start it, queue it, or reject it. */
 export type Admission = 'begins' | 'waits' | 'refused';
 
 /** How much is taken from the front of the line before it is moved up. */
 const GAP = 1024;
 
-/** Slots, and a bounded line before them: what a server, a thread pool and a connection pool have in common. */
+/** A fixed number of slots with a bounded queue, as in a thread pool or a connection pool. */
 export class SlotQueue<Job> {
   /** Slots that are taken. */
   busy = 0;

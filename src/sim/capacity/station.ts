@@ -37,7 +37,11 @@ export interface StationCount {
   lost: number;
 }
 
-/** The capacity of one machine: stands before its program and lets messages through when they have been worked on. */
+/**
+ * The capacity of one machine: stands before its program and lets messages through when they have
+ * been worked on.
+ * @internal
+ */
 export class Station implements Intake {
   readonly count: StationCount = { arrived: 0, served: 0, refused: 0, expired: 0, lost: 0 };
   /** Of all slots together. */

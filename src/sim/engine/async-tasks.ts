@@ -7,6 +7,7 @@ import type { NodeHost } from './node-host.ts';
  * Promises over virtual time, for people's own code. After an event that woke a promise the loop lets all promise jobs run
  * before it takes the next event. No `await` of anything but these promises is allowed in simulated code; a foreign promise
  * would settle in real time.
+ * @internal
  */
 export class AsyncTasks {
   readonly #host: NodeHost;

@@ -5,6 +5,7 @@ const scratchWords = new Int32Array(scratch.buffer);
 /**
  * 32-bit digests of plain data, for the trace hash: equal data give equal digests on every machine. Strings are hashed
  * once and remembered while they repeat (field names and message types do for ever).
+ * @internal
  */
 export class Digester {
   /** Strings seen lately, and those of the generation before: what is asked for goes on, what never repeats is dropped. */

@@ -1,20 +1,21 @@
 import type { RandomStream } from './random.ts';
 
-/** A node's number: its index in the topology, 0-based. Names are for people ({@link NodeEnv.nameOf}). */
+/** The index of a node in the topology, from 0. `env.nameOf()` returns its name. */
 export type NodeId = number;
 
 /**
- * A message: plain data (numbers, strings, booleans, null, arrays, plain objects) with a `type`. It is passed by
- * reference and must never be changed once sent; checking runs freeze it.
+ * A message between nodes: plain data with a `type`. It is passed by reference, so do not modify it
+ * after you send it. Runs that check for this freeze it.
  */
 export interface Message {
   readonly type: string;
 }
 
 /**
- * What a node runs: a state machine. One object lives for one incarnation; a crash drops it. Handlers return nothing, or a
- * promise: an async handler goes on before the next event, and may await nothing but `env.sleepAsync` and `env.callAsync`.
- * Worlds with such handlers are run by `simulateAsync`, `simTest` or `Simulation.runAsync`.
+ * The event handlers of a node. A crash discards the object, and a restart creates a new one.
+ *
+ * A handler may be async. It then continues before the next event, and may await only
+ * `env.sleepAsync()` and `env.callAsync()`. Run such nodes with `simulateAsync()` or `simTest()`.
  */
 export interface NodeProgram {
   /** Called once when the incarnation starts, first boot or restart; recover from `env.disk` here. */
@@ -40,18 +41,22 @@ export interface NodeProgram {
   onStop?(): unknown;
 }
 
-/** Builds the program of one incarnation of a node. */
+/** Creates the program of a node each time that the node starts. */
 export type NodeFactory = (env: NodeEnv) => NodeProgram;
 
-/** Why a sync failed. After `io-error` the writes it covered are lost for good: retrying the sync does not bring them back. */
+/**
+ * The reason that a sync failed. After `io-error`, the writes that it covered are lost, and a retry
+ * does not restore them.
+ */
 export type DiskError = 'io-error';
 
-/** What a torn write leaves as a file's last record: a checksum mismatch, in a real log. */
+/** The last record of a file after a torn write. In a real log, it would be a checksum mismatch. */
 export const TORN_RECORD: unique symbol = Symbol('torn record');
 
 /**
- * A node's disk: named files of immutable records. Writes go to the page cache at once and are seen by this process;
- * they survive a process kill, and survive a power loss only if a sync issued after them has completed.
+ * The disk of a node, which holds named files of immutable records. A write goes to the page cache,
+ * so the process sees it at once and it survives a process kill. It is certain to survive a power
+ * loss only after a later sync has completed.
  */
 export interface Disk {
   /** Nothing was ever synced here: whoever runs the machine sets it up anew, as before its first boot. */
@@ -70,7 +75,10 @@ export interface Disk {
   sync(token: number): void;
 }
 
-/** What became of a call: an answer, or silence for `timeoutUs`. Silence never means that nothing happened. */
+/**
+ * The result of `env.call()`: a reply or a timeout. After a timeout, the request may still have
+ * taken effect.
+ */
 export type CallResult<M extends Message = Message> =
   { readonly ok: true; readonly message: M } | { readonly ok: false; readonly reason: 'timeout' };
 
@@ -84,12 +92,20 @@ export type TaskStep =
       readonly timeoutUs: number;
     };
 
-/** A sequence over virtual time: `function* (): Task<number> { yield* env.sleep(5_000); return 1; }`. */
+/**
+ * A generator that can wait in simulated time.
+ *
+ * @example
+ * function* ping(env: NodeEnv): Task<number> {
+ *   yield* env.sleep(5_000);
+ *   return 1;
+ * }
+ */
 export type Task<T = void> = Generator<TaskStep, T, unknown>;
 
 /**
- * The world as one incarnation of a node sees it; the only door to time, chance, network and disk.
- * After the incarnation has ended every effect of a kept `env` is refused silently: the process is gone.
+ * Gives a node access to time, randomness, the network and its disk. Each incarnation (one life of
+ * a node, from start to crash) has its own. After the crash, its methods have no effect.
  */
 export interface NodeEnv {
   readonly id: NodeId;

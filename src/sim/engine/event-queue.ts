@@ -8,6 +8,7 @@ import type { WakeLane } from './wake-lane.ts';
  *
  * Most events come soon, as messages do: for these there is a wheel of short spans of time, each with its events in order, in
  * which a place is found at once. The others wait in a binary heap, and so do those that find their span crowded.
+ * @internal
  */
 export class EventQueue {
   size = 0;

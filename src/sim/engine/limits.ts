@@ -8,7 +8,7 @@ export class EndlessEventError extends Error {
   }
 }
 
-/** Something that simulated code asked for and that splitbrain does not simulate. */
+/** A feature that simulated code used and that splitbrain does not simulate. */
 export interface UnsupportedFeature {
   /** The node that asked for it. */
   readonly node: string;
@@ -18,7 +18,7 @@ export interface UnsupportedFeature {
   readonly message: string;
 }
 
-/** A caveat that the summary shows. It does not change the verdict. */
+/** A caveat that is shown in the summary of a run. It does not change the verdict. */
 export interface RunNote {
   /** A stable name for programs and tests: `native-add-on`. */
   readonly kind: string;
@@ -47,6 +47,7 @@ export interface SuspectPeriod extends UnsupportedFeature, RunPosition {
 /**
  * Collects the places where one run reached a limit of the simulator. They are recorded here, and not
  * only thrown, because the user's code may catch the error.
+ * @internal
  */
 export class SimulatorLimits {
   readonly unsupported: UnsupportedFeature[] = [];

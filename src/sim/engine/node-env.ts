@@ -7,7 +7,11 @@ import { CallStep, SleepStep } from './tasks.ts';
 
 const NO_DETAIL: Readonly<Record<string, unknown>> = Object.freeze({});
 
-/** The {@link NodeEnv} of one incarnation. Once the host has another env, this one's effects are refused silently. */
+/**
+ * The {@link NodeEnv} of one incarnation. Once the host has another env, this one's effects are
+ * refused silently.
+ * @internal
+ */
 export class IncarnationEnv implements NodeEnv {
   readonly id: NodeId;
   readonly name: string;

@@ -28,7 +28,10 @@ export interface BacklogEvent {
   readonly cause: number;
 }
 
-/** The event loop of a program that has one of its own, such as a Node.js service. */
+/**
+ * The event loop of a program that has one of its own, such as a Node.js service.
+ * @internal
+ */
 export interface ProgramLoop {
   /** How long the program has computed since it started. */
   readonly busyUs: number;

@@ -13,7 +13,11 @@ export interface DiskProvider {
   open(node: NodeId, incarnation: number): Disk;
 }
 
-/** What stands before a node's program: messages reach it when {@link Simulation.reach} is called for them. */
+/**
+ * What stands before a node's program: messages reach it when {@link Simulation.reach} is called
+ * for them.
+ * @internal
+ */
 export interface Intake {
   /** `call` as in {@link Transport.send}; never an answer: what a node has asked for itself reaches it at once. */
   arrive(from: NodeId, call: number, digest: number, message: Message): void;
@@ -67,7 +71,10 @@ export interface NodeFailure {
 /** What befalls a node from outside; its program is told of none. A clock-step is one of the wall clock. */
 export type NodeChange = 'crash' | 'pause' | 'resume' | 'clock-step';
 
-/** What faults do to the sockets of a machine. */
+/**
+ * What faults do to the sockets of a machine.
+ * @internal
+ */
 export interface SocketFaults {
   /** Returns how many there were. */
   resetConnections(): number;
@@ -75,7 +82,10 @@ export interface SocketFaults {
   failNames(effect: { count: number }, isOn: boolean): void;
 }
 
-/** Breaks off a program that does not come to the end of an event. Only the host's clock can tell. */
+/**
+ * Breaks off a program that does not come to the end of an event. Only the host's clock can tell.
+ * @internal
+ */
 export interface Watchdog {
   /** The part that is watched should end, between two events. */
   readonly isDue: boolean;

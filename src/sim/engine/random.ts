@@ -2,8 +2,8 @@ import { Alea } from './alea.ts';
 import type { DrawTally } from './trace.ts';
 
 /**
- * One named stream of chance. Draws are integers or comparisons with integers, so that no rounding differs between
- * machines; every draw is counted, and the counters are part of the trace hash.
+ * A named, seeded random number generator. It uses only integers, so its results are the same on
+ * every machine. The number of draws is part of the trace hash.
  */
 export class RandomStream {
   readonly name: string;

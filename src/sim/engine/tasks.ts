@@ -4,7 +4,10 @@ import type { NodeHost } from './node-host.ts';
 import { Numbered } from './numbered.ts';
 import { WakeLane } from './wake-lane.ts';
 
-/** Something that waits for time or for a reply: a generator task, or one promise of an async task. */
+/**
+ * Something that waits for time or for a reply: a generator task, or one promise of an async task.
+ * @internal
+ */
 export interface RunningTask {
   readonly id: number;
   generator: Task<unknown> | null;
@@ -87,7 +90,11 @@ const TIMED_OUT: CallResult = Object.freeze({ ok: false, reason: 'timeout' });
 /** Timeouts are mostly constants. */
 const MOST_LANES = 16;
 
-/** The tasks of one incarnation; dropped whole with it: a promise of a dead incarnation never settles. */
+/**
+ * The tasks of one incarnation; dropped whole with it: a promise of a dead incarnation never
+ * settles.
+ * @internal
+ */
 export class TaskRunner {
   readonly #host: NodeHost;
   /** Those that go on, in the order in which they began. */

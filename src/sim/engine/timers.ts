@@ -21,6 +21,7 @@ export interface NamedTimer {
  * The named timers of one incarnation. A timer set later than before keeps its old event, which on arrival finds the
  * deadline moved and goes back into the queue: protocols that push an election timeout ahead at every heartbeat then
  * cost one queue operation a timeout, not one a heartbeat.
+ * @internal
  */
 export class NamedTimers {
   readonly #host: NodeHost;

@@ -1,6 +1,9 @@
 import { FIRST_INNER_KIND } from './event-kind.ts';
 
-/** `off`: only the rolling hash; `events`: rows too; `full`: rows with their payloads, for the story. */
+/**
+ * How much of a run is recorded: only its hash (`off`), its events (`events`), or its events with
+ * their payloads (`full`).
+ */
 export type TraceLevel = 'off' | 'events' | 'full';
 
 /** Events between two checkpoints of the trace hash. */
@@ -9,7 +12,7 @@ const CHUNK_ROWS = 4096;
 /** Room in the first chunk of a run, which grows: most runs of a test with many seeds are short. */
 const FIRST_ROWS = 128;
 
-/** One row of the trace, read back. `event` is the number of the event it happened in, from 1. */
+/** One row of a trace. `event` is the number of the event that produced it, from 1. */
 export interface TraceRow {
   readonly event: number;
   readonly timeUs: number;

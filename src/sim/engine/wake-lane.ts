@@ -15,6 +15,7 @@ const FEW = 64;
 /**
  * The timeouts of a node's calls that wait equally long: they end in the order in which they began. Only the first stands in the queue
  * of events, for hardly any is still needed when its time comes.
+ * @internal
  */
 export class WakeLane {
   readonly node: NodeId;

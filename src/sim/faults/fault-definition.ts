@@ -7,7 +7,10 @@ import type { FaultKeys, FieldsOf } from './fault-keys.ts';
 import type { FaultWorld } from './fault-world.ts';
 import type { NodeHolds } from './holds.ts';
 
-/** Where one fault begins. */
+/**
+ * Where one fault begins.
+ * @internal
+ */
 export interface FaultSite {
   readonly world: FaultWorld;
   /** What keeps nodes down, paused or frozen, over all faults of the run. */
@@ -25,14 +28,20 @@ export interface Ending {
   readonly endAmong: (nodes: ReadonlySet<NodeId>) => void;
 }
 
-/** What a begun fault is about, and how to end it. */
+/**
+ * What a begun fault is about, and how to end it.
+ * @internal
+ */
 export interface BegunFault extends Ending {
   readonly targets: readonly NodeId[];
   /** The directed links it is about; absent: none. */
   readonly links?: Cuts;
 }
 
-/** A word of a nemesis profile: it stands for this kind of fault with drawn details. */
+/**
+ * A word of a nemesis profile: it stands for this kind of fault with drawn details.
+ * @internal
+ */
 export interface DrawnFault<Fields> {
   /** What it does, for `splitbrain list --nemesis`. */
   readonly says: string;

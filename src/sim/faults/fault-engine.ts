@@ -23,6 +23,7 @@ interface RunningFault {
  * Executes a schedule: begins and ends each fault at its moment, counts its effect, and heals everything at the end.
  * To be made before nodes are started, and armed after: a link that is cut from the beginning is so for the first message, while
  * a node that is killed at the beginning has started.
+ * @internal
  */
 export class FaultEngine {
   readonly #world: FaultWorld;

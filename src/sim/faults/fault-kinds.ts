@@ -23,7 +23,10 @@ export const FAULT_KINDS = {
 type Kinds = typeof FAULT_KINDS;
 export type FaultKind = keyof Kinds;
 
-/** What a fault does, as data. Times are in µs, chances in millionths. */
+/**
+ * The kind and the parameters of a fault. Times are in microseconds, and probabilities in parts per
+ * million.
+ */
 export type FaultAction = {
   [Kind in FaultKind]: { readonly kind: Kind } & FieldsOf<Kinds[Kind]['keys']>;
 }[FaultKind];

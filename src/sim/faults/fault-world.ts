@@ -5,7 +5,10 @@ import type { Network } from '../network/network.ts';
 import type { DiskArray } from '../storage/disk-array.ts';
 import type { TargetSelector } from './fault.ts';
 
-/** What faults act on. */
+/**
+ * What faults act on.
+ * @internal
+ */
 export interface FaultWorld {
   readonly simulation: Simulation;
   readonly network: Network;

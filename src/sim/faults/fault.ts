@@ -1,7 +1,10 @@
 import type { Cuts } from '../network/partition.ts';
 import type { FaultAction, FaultKind } from './fault-kinds.ts';
 
-/** Which nodes a fault is about; resolved when the fault begins, any choice drawn from the fault's own stream. */
+/**
+ * Selects the nodes that a fault affects. It is resolved when the fault starts, with the fault's
+ * own random stream.
+ */
 export type TargetSelector =
   | { readonly kind: 'nodes'; readonly names: readonly string[] }
   /** The server that claims the role with the highest rank (the Raft leader of the highest term). */
@@ -19,7 +22,10 @@ export type TargetSelector =
   | { readonly kind: 'servers' }
   | { readonly kind: 'clients' };
 
-/** What a fault or a script step waits for. Counting starts when the run does, or when its `afterFault` has begun. */
+/**
+ * The event that starts a fault or a script step. Occurrences are counted from the start of the
+ * run, or from the start of `afterFault`.
+ */
 export type Trigger =
   | {
       readonly kind: 'mark';
@@ -71,7 +77,7 @@ export type FaultEnd = { readonly forUs: number } | { readonly until: Moment } |
 
 export type { FaultAction, FaultKind };
 
-/** One line of a schedule. A run is fully described by scenario + seed + schedule. */
+/** One fault of a schedule. The scenario, the seed and the schedule determine a run. */
 export interface Fault {
   readonly id: string;
   readonly start: Moment;
@@ -102,7 +108,7 @@ export class FaultBegun {
   }
 }
 
-/** What became of a fault in a run. */
+/** When a fault was active in a run, which nodes it affected, and what effect it had. */
 export interface FaultReport {
   readonly id: string;
   readonly kind: FaultKind;

@@ -2,7 +2,10 @@ import { suspendStrictRejections } from '../../node-internals/host/strict-reject
 import { AmbientAccessError, AmbientGuard } from './guard.ts';
 import { forgetRejections, listenToRejections } from '../engine/promise-jobs.ts';
 
-/** What programs share beyond the world: put in place while their simulation goes on. */
+/**
+ * What programs share beyond the world: put in place while their simulation goes on.
+ * @internal
+ */
 export interface Realm {
   enter(): void;
   leave(): void;
@@ -10,7 +13,11 @@ export interface Realm {
   switchTo?(globals: object | null): void;
 }
 
-/** Keeps the host's time, chance and I/O out of a simulation while it runs, and the simulation's realm in place. */
+/**
+ * Keeps the host's time, chance and I/O out of a simulation while it runs, and the simulation's
+ * realm in place.
+ * @internal
+ */
 export class RunGuard {
   /** It stays up between runs: for many short ones in a row, each of which takes less time than to put it up. */
   staysUp = false;

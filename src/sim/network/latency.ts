@@ -1,7 +1,7 @@
 import type { RandomStream } from '../engine/random.ts';
 import { exponential, exponentialQuantiles, normalQuantiles, QUANTILE_CELLS } from './quantiles.ts';
 
-/** How long a message travels, as data. All times in virtual µs, whole numbers, 0 or more. */
+/** A distribution of delays. All times are whole, non-negative microseconds. */
 export type LatencyModel =
   | { readonly kind: 'constant'; readonly us: number }
   | { readonly kind: 'uniform'; readonly minUs: number; readonly maxUs: number }

@@ -2,7 +2,10 @@ import type { Message, NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
 import { latencySampler, type LatencyModel, type LatencySampler } from './latency.ts';
 
-/** What a link does by itself, faults apart. Chances are in millionths (50000 is 5 %). */
+/**
+ * The behavior of a network link when no fault affects it. Probabilities are in parts per million,
+ * so 50000 is 5%.
+ */
 export interface LinkProfile {
   readonly latency: LatencyModel;
   readonly lossPpm?: number;
@@ -67,7 +70,10 @@ export interface Journey {
   readonly effect: EffectCounter;
 }
 
-/** One direction between two nodes. */
+/**
+ * One direction between two nodes.
+ * @internal
+ */
 export class Link {
   readonly profile: LinkProfile;
   readonly latency: LatencySampler;

@@ -6,6 +6,7 @@ import type { Simulation } from '../engine/simulation.ts';
 import { latencySampler, type LatencyModel, type LatencySampler } from '../network/latency.ts';
 import { IncarnationDisk, NodeDisk, type DiskCopy, type UnsyncedSurvival } from './node-disk.ts';
 
+/** The sync latency of a disk, and what happens to unsynced writes in a power loss. */
 export interface DiskOptions {
   /** How long a sync takes. */
   readonly syncLatency: LatencyModel;

@@ -5,7 +5,10 @@ import { DEFAULT_DIALECT, History } from '../../history/history.ts';
 import { recordEvent } from '../../history/formats/event-record.ts';
 import { parseHistory } from '../../history/formats/read-history.ts';
 
-/** One line of a history as a plain object. `time` in microseconds; without it the order of the array counts. */
+/**
+ * One event of a history as a plain object. `time` is in microseconds. Without it, the order in the
+ * array is used.
+ */
 export interface HistoryEvent {
   readonly process: number | string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
@@ -16,7 +19,10 @@ export interface HistoryEvent {
   readonly error?: unknown;
 }
 
-/** What the matchers take: a history, its events, or the path of a file (JSON lines, Jepsen EDN, logs; gzip or not). */
+/**
+ * A value that the history matchers accept: a `History`, an array of events, or the path of a
+ * history file.
+ */
 export type HistoryInput = History | readonly HistoryEvent[] | string;
 
 /** @throws HistoryError when it is no history. */

@@ -16,12 +16,13 @@ import type { Untested } from '../../checker/verdict/untested.ts';
 import { WORKLOADS, workloadNamed } from '../../checker/workloads/catalogue.ts';
 import { historyOf } from './history-input.ts';
 
+/** The value that a history matcher returns to the test runner. */
 export interface MatcherResult {
   readonly pass: boolean;
   readonly message: () => string;
 }
 
-/** As for `checkAll`; `model` names a data type or is a sequential specification. */
+/** The options of the history matchers, which are mostly those of `checkAll()`. */
 export type MatcherOptions = Omit<CheckAllOptions, 'only' | 'independently'> &
   Pick<CheckOptions, 'allowNegative'>;
 
@@ -38,8 +39,9 @@ const ANOMALIES: readonly string[] = [
 ];
 
 /**
- * For `expect.extend(historyMatchers)`. Each takes a History, an array of events or a path. The failure message is the
- * checker's explanation. A verdict that is not definite fails the assertion and its negation alike.
+ * The matchers for histories, for use with `expect.extend()`. Each accepts a `HistoryInput` and
+ * fails with the checker's explanation. An inconclusive verdict fails both the assertion and its
+ * negation.
  */
 export const historyMatchers = {
   /** Every object of the history is linearizable under its data type. */

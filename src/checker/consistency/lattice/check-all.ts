@@ -38,6 +38,7 @@ import { judgeSequential } from './sequential-verdict.ts';
 import { TransactionVerdicts, transactionWords } from './transaction-verdicts.ts';
 import { VerdictWords } from './verdict-words.ts';
 
+/** The options of `checkAll()`. */
 export interface CheckAllOptions {
   /** Which consistencies; default: all. */
   readonly only?: readonly Consistency[];
@@ -73,6 +74,7 @@ const OPTION_NAMES: readonly (keyof CheckAllOptions)[] = [
   ] as const),
 ];
 
+/** The result of `checkAll()`: one verdict for each consistency model. */
 export interface LatticeReport {
   readonly operations: number;
   /** The data type that was judged. */
@@ -86,10 +88,11 @@ export interface LatticeReport {
 }
 
 /**
- * Judges a history under every consistency model at once. What a model cannot judge is reported as `not judged`, with the
- * reason. The implications between models are checked on the results.
- * @throws CheckError or HistoryError when the history is empty or has values of the wrong shape.
- * @throws LatticeContradiction when two verdicts contradict each other, which is a mistake in the checker.
+ * Checks a history against every consistency model. A model that does not apply is reported as `not
+ * judged`, with the reason.
+ * @throws CheckError or HistoryError if the history is empty or has malformed values.
+ * @throws LatticeContradiction if two verdicts contradict each other, which is a bug in the
+ *   checker.
  */
 export function checkAll(history: History, options: CheckAllOptions = {}): LatticeReport {
   validateOptionNames('checkAll', options, OPTION_NAMES);

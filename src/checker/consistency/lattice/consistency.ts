@@ -13,7 +13,9 @@ export const CONSISTENCY_LEVELS = [
   'quiescent-convergence',
 ] as const;
 
-/** Everything that {@link checkAll} judges, strongest first within a family. */
+/**
+ * The consistency models that `checkAll()` checks, from strongest to weakest within each family.
+ */
 export const CONSISTENCIES = [
   ...CONSISTENCY_LEVELS,
   'strict-serializable',
@@ -28,6 +30,7 @@ export const CONSISTENCIES = [
   'read-uncommitted',
 ] as const;
 
+/** The name of a consistency model. */
 export type Consistency = (typeof CONSISTENCIES)[number];
 export type ConsistencyLevel = (typeof CONSISTENCY_LEVELS)[number];
 

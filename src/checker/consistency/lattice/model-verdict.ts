@@ -4,8 +4,8 @@ import type { VacuousCause } from '../../verdict/untested.ts';
 import type { Consistency } from './consistency.ts';
 
 /**
- * The verdict on one consistency model; the fields that {@link Verdict} has too mean the same. `not judged` comes with the
- * reason why the model says nothing about this history: never read it as "holds".
+ * The verdict on one consistency model. Members that `Verdict` also has mean the same. `not judged`
+ * means that the model does not apply to the history, not that it holds.
  */
 export interface ModelVerdict {
   readonly verdict: 'holds' | 'violated' | 'inconclusive' | 'not judged';

@@ -1,6 +1,9 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 
-/** Which node each request was last talked about with: who answered it, or was asked in vain. */
+/**
+ * Which node each request was last talked about with: who answered it, or was asked in vain.
+ * @internal
+ */
 export class RequestPartners {
   /** By node: whom it last sent something to, or heard from. */
   readonly #partner: NodeId[] = [];

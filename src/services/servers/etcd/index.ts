@@ -1,6 +1,7 @@
 import { membersOf, type Server } from '../server.ts';
 import { EtcdMember } from './etcd-member.ts';
 
+/** The options of `etcd()`. */
 export interface EtcdServerOptions {
   /** Under `etcd` the nodes etcd1, etcd2, ... (default: one node, etcd). */
   readonly members?: number;

@@ -2,7 +2,7 @@ import type { BalancerPolicy } from '../../../resilience/balancer.ts';
 import type { BreakerPreset } from '../../../resilience/breaker-presets.ts';
 import type { EJECTION_PRESETS } from '../../../resilience/outlier-ejection.ts';
 
-/** What stands between those who ask a gateway and the service behind it. */
+/** The options of `gateway()`. */
 export interface GatewayOptions {
   /** The service behind it, and its port: `http://api:3000`; with replicas each of them. */
   readonly to: string;

@@ -10,7 +10,7 @@ import { rejectPort } from '../unsupported.ts';
 import { BadRequest, RequestReader, type RawRequest } from './request-reader.ts';
 import { routeOf, type HttpAnswer, type HttpRequest, type HttpRoutes } from './routes.ts';
 
-/** A request and what became of it. */
+/** A request that an HTTP stub received, with its outcome. */
 export interface HttpRecord extends HttpRequest {
   /** Null: there is none for it. */
   readonly route: string | null;
@@ -25,6 +25,7 @@ export interface HttpRecord extends HttpRequest {
   readonly isHeard?: () => boolean;
 }
 
+/** The latency, failure rates and port of an `http()` stub. */
 export interface HttpOptions {
   /** Time until the work is done and answered: always so many ms, or drawn between two. Default: 5 to 50. */
   readonly latencyMs?: number | readonly [least: number, greatest: number];

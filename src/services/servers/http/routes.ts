@@ -1,4 +1,4 @@
-/** What a request gets. */
+/** The response of an HTTP stub. */
 export interface HttpAnswer {
   /** Default: 200. */
   readonly status?: number;
@@ -7,6 +7,7 @@ export interface HttpAnswer {
   readonly body?: unknown;
 }
 
+/** The request that a route handler of an HTTP stub receives. */
 export interface HttpRequest {
   readonly method: string;
   /** Without its query. */
@@ -20,7 +21,10 @@ export interface HttpRequest {
   readonly body: unknown;
 }
 
-/** By method and path: `'GET /users/:id'`. An answer is data, or made of the request. */
+/**
+ * The routes of an HTTP stub, by method and path, such as `'GET /users/:id'`. Each value is a
+ * response, or a function that returns one.
+ */
 export type HttpRoutes = Readonly<
   Record<string, HttpAnswer | ((request: HttpRequest) => HttpAnswer)>
 >;

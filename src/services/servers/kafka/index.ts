@@ -1,6 +1,7 @@
 import type { Server } from '../server.ts';
 import { KafkaBroker } from './kafka-broker.ts';
 
+/** The options of `kafka()`. */
 export interface KafkaServerOptions {
   /**
    * When records are forced to the disk: `system` (default), as Kafka is installed, leaves it to the system, so that a power loss takes

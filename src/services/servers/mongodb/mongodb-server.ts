@@ -22,6 +22,7 @@ import { dateOf, documentOf, isDocument, isNumber, keyOf } from './values.ts';
 import type { Document, Value } from './values.ts';
 import { writingCommands } from './writing-commands.ts';
 
+/** The options of `mongodb()`. */
 export interface MongodbOptions {
   /** The name of its replica set, as `?replicaSet=` has it. Default: rs0. */
   readonly replicaSet?: string;

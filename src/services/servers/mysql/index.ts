@@ -5,6 +5,7 @@ import { textOf } from '../steps/schema.ts';
 import { MysqlServer } from './mysql-server.ts';
 import { findPrograms, startServer } from './steps/start.ts';
 
+/** The options of `mysql()`. */
 export interface MysqlOptions {
   /** What the database has when a run begins: SQL, or a file of it (a path that ends with `.sql`, or a URL). */
   readonly schema?: string | URL;

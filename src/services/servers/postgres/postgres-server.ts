@@ -19,6 +19,7 @@ import { PgliteEngine } from './pglite/engine.ts';
 import { PgliteLimits } from './pglite/limits.ts';
 import { checkStartupParameters, describeTlsUse, TLS_FALLBACK_US } from './startup-limits.ts';
 
+/** The options of `postgres()`. */
 export interface PostgresOptions {
   /** What the database has when a run begins: SQL, or a file of it (a path that ends with `.sql`, or a URL). */
   readonly schema?: string | URL;

@@ -1,6 +1,7 @@
 import type { Server } from '../server.ts';
 import { RabbitmqServer } from './rabbitmq-server.ts';
 
+/** The options of `rabbitmq()`. */
 export interface RabbitmqServerOptions {
   /** Of every user (default: any is good). */
   readonly password?: string;

@@ -1,11 +1,12 @@
 /**
- * What a Redis server keeps of its data.
- * - `snapshots`: what the last snapshot had, as Redis is installed (`save 3600 1 300 100 60 10000`)
- * - `everysec`, `always`, `no`: an append-only file with that `appendfsync`
- * - `none`: nothing
+ * How a Redis server persists its data.
+ * - `snapshots`: RDB snapshots with the default settings (`save 3600 1 300 100 60 10000`)
+ * - `everysec`, `always`, `no`: an append-only file with that `appendfsync` setting
+ * - `none`: no persistence
  */
 export type Persistence = 'snapshots' | 'everysec' | 'always' | 'no' | 'none';
 
+/** The options of `redis()`. */
 export interface RedisServerOptions {
   /** Default: `snapshots`. */
   readonly persistence?: Persistence;

@@ -1,6 +1,7 @@
 import { membersOf, type Server } from '../server.ts';
 import { ZookeeperMember } from './zookeeper-member.ts';
 
+/** The options of `zookeeper()`. */
 export interface ZookeeperServerOptions {
   /** Under `zookeeper` the nodes zookeeper1, zookeeper2, ... (default: one node, zookeeper). */
   readonly members?: number;
