@@ -2,7 +2,6 @@ import { join } from 'node:path';
 
 import { configDefaults, defineConfig } from 'vitest/config';
 
-import { plainExports } from './tools/plain-exports.mjs';
 import { snapshotFields } from './tools/build/snapshot-fields.mjs';
 
 const SOURCE = join(import.meta.dirname, 'src');
@@ -12,7 +11,7 @@ const ALONE = 'test/cli/**/*.test.ts';
 
 /** `npm test`: all that answers quickly. Searches, sweeps and many processes are in `*.long.test.ts`: `npm run test:long`. */
 export default defineConfig({
-  plugins: [snapshotFields(SOURCE), plainExports(SOURCE)],
+  plugins: [snapshotFields(SOURCE)],
   test: {
     pool: 'forks',
     maxWorkers: 2,

@@ -2,7 +2,6 @@ import { join } from 'node:path';
 
 import { configDefaults, defineConfig } from 'vitest/config';
 
-import { plainExports } from '../tools/plain-exports.mjs';
 import { snapshotFields } from '../tools/build/snapshot-fields.mjs';
 
 const SOURCE = join(import.meta.dirname, '../src');
@@ -14,7 +13,7 @@ const ALONE = 'test/services/runtime/endless.long.test.ts';
 
 /** `npm run test:long`: searches, sweeps over many seeds, oracles, and what starts many processes. */
 export default defineConfig({
-  plugins: [snapshotFields(SOURCE), plainExports(SOURCE)],
+  plugins: [snapshotFields(SOURCE)],
   test: {
     pool: 'forks',
     maxWorkers: 2,

@@ -2,14 +2,13 @@ import { join } from 'node:path';
 
 import { defineConfig } from 'vitest/config';
 
-import { plainExports } from '../tools/plain-exports.mjs';
 import { snapshotFields } from '../tools/build/snapshot-fields.mjs';
 
 const SOURCE = join(import.meta.dirname, '../src');
 
 /** `npm run test:services`: the tests that depend on the Node.js release. `.ci/run` repeats them on each supported one. */
 export default defineConfig({
-  plugins: [snapshotFields(SOURCE), plainExports(SOURCE)],
+  plugins: [snapshotFields(SOURCE)],
   test: {
     pool: 'forks',
     maxWorkers: 2,

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 
+import { packagePath } from '../util/package-paths.ts';
+
 export function packageVersion(): string {
-  const text = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
+  const text = readFileSync(packagePath('package.json'), 'utf8');
   return (JSON.parse(text) as { version: string }).version;
 }

@@ -1,6 +1,7 @@
 import { fileOfProtocol, isSelfContained } from '../scenario/registry.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
 import { isInside, nodePath, realPath } from '../util/text/paths.ts';
+import { packagePath } from '../util/package-paths.ts';
 import { reproduceWords, shellWord } from './reproduce-words.ts';
 
 /**
@@ -61,7 +62,7 @@ export function scenarioWord(
   if (file === null) return name;
   const paths = nodePath();
   const whole = paths.resolve(file);
-  const bundled = bundledFolder();
+  const bundled = packagePath('scenarios/');
   if (!whole.startsWith(bundled)) return written(whole);
   return paths
     .relative(bundled, whole)
@@ -92,11 +93,4 @@ export function sharedPath(file: string): string {
   const { root } = paths.parse(cwd);
   const top = paths.join(root, cwd.slice(root.length).split(paths.sep)[0]!);
   return isInside(top, realPath(file)) ? projectPath(file) : paths.basename(file);
-}
-
-/** The scenarios that come with the package: they have the same name wherever it is installed. */
-function bundledFolder(): string {
-  const { fileURLToPath } = process.getBuiltinModule('node:url');
-  const here = import.meta.url;
-  return fileURLToPath(new URL('../../scenarios/', here));
 }

@@ -1,14 +1,13 @@
 import { fileURLToPath } from 'node:url';
 
-/** Where this package's own code lies, as sources or built. */
-const OURS = fileURLToPath(new URL('../', import.meta.url));
+import { isInternalFrame } from '../util/package-paths.ts';
 
 /** The lines of a stack that lead to people's own code, the innermost first: neither this package's nor Node's. */
 export function userFrames({ stack = '' }: { readonly stack?: string }): string[] {
   return stack
     .split('\n')
     .filter((line) => /^\s+at /.test(line))
-    .filter((line) => !line.includes(OURS) && !/\(?node:/.test(line));
+    .filter((line) => !isInternalFrame(line) && !/\(?node:/.test(line));
 }
 
 /** The file that the innermost line of a stack in people's own code names. */

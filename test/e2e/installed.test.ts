@@ -1,5 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,6 +16,14 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 let project = '';
+let filesAfterInstall: Record<string, number> = {};
+
+/** Returns the modification time of each file and folder in the installed package. */
+function listInstalledFiles(): Record<string, number> {
+  const installed = join(project, 'node_modules', 'splitbrain');
+  const names = readdirSync(installed, { recursive: true, encoding: 'utf8' });
+  return Object.fromEntries(names.map((name) => [name, statSync(join(installed, name)).mtimeMs]));
+}
 
 /** What `npm install splitbrain` leaves: the package below node_modules, its dependencies beside it. */
 beforeAll(() => {
@@ -17,10 +34,11 @@ beforeAll(() => {
     readonly dependencies: Readonly<Record<string, string>>;
     readonly files: readonly string[];
   };
-  for (const part of [...files.filter((name) => !name.startsWith('!')), 'package.json'])
+  for (const part of [...files, 'package.json'])
     cpSync(join(ROOT, part), join(installed, part), { recursive: true });
   for (const name of Object.keys(dependencies))
     symlinkSync(join(ROOT, 'node_modules', name), join(project, 'node_modules', name));
+  filesAfterInstall = listInstalledFiles();
 });
 afterAll(() => {
   rmSync(project, { recursive: true, force: true });
@@ -40,6 +58,13 @@ it('an installed package finds its scenarios from another project', () => {
 
 it('the examples that come with the package run where they were installed', () => {
   expect(run('node_modules/splitbrain/examples/seats.sim.ts')).toContain('✓ shop');
+});
+
+it('writes nothing into its own folder when it runs or is imported', () => {
+  run('showcase');
+  const program = "require('splitbrain'); import('splitbrain/services');";
+  execFileSync(process.execPath, ['-e', program], { cwd: project });
+  expect(listInstalledFiles()).toEqual(filesAfterInstall);
 });
 
 it('has no script that npm warns about whoever installs it', () => {

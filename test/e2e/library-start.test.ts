@@ -24,18 +24,7 @@ it.each(['index', 'services', 'node-test'])('has what it exports in splitbrain/%
   expect(printed(program)).toBe('true false');
 });
 
-it('reads scenarios only with those who have one', () => {
-  const program = `
-    import { compileScenario, PROTOCOLS, simulate } from ${LIBRARY};
-    const hasZod = () => Object.getOwnPropertyNames(globalThis).some((name) => name.includes('zod'));
-    simulate({ seed: '1', nodes: { a: () => ({}) }, durationUs: 1000 });
-    const before = hasZod();
-    try { compileScenario('name: x', 'x.yaml', PROTOCOLS); } catch (error) { console.log(before, hasZod(), error.name); }
-  `;
-  expect(printed(program)).toBe('false true ScenarioError');
-});
-
-it('loads what is first asked for in the middle of a run, which may read no file', () => {
+it('reads no file when a node first uses a protocol or the checker during a run', () => {
   const program = `
     import { check, HistoryBuilder, PROTOCOLS, simulate } from ${LIBRARY};
     const seen = [];
@@ -54,15 +43,23 @@ it('loads what is first asked for in the middle of a run, which may read no file
 it('guards the globals of a test runner that gives each file its own', () => {
   const program = `
     import { readFileSync } from 'node:fs';
-    import { createContext, runInContext, SourceTextModule } from 'node:vm';
+    import { createContext, runInContext, SourceTextModule, SyntheticModule } from 'node:vm';
     const context = createContext({});
     const own = runInContext('globalThis', context);
     for (const name of Object.getOwnPropertyNames(globalThis)) if (!(name in own)) own[name] = globalThis[name];
-    const moduleAt = (url) => new SourceTextModule(readFileSync(new URL(url), 'utf8'), {
+    const createBuiltIn = (url) => {
+      const exports = { ...process.getBuiltinModule(url), default: process.getBuiltinModule(url) };
+      return new SyntheticModule(Object.keys(exports), function () {
+        for (const [name, value] of Object.entries(exports)) this.setExport(name, value);
+      }, { context });
+    };
+    const createModule = (url) => new SourceTextModule(readFileSync(new URL(url), 'utf8'), {
       context, identifier: url, initializeImportMeta: (meta) => { meta.url = url; },
     });
-    const library = moduleAt(${LIBRARY});
-    await library.link((specifier, { identifier }) => moduleAt(new URL(specifier, identifier).href));
+    const modules = {};
+    const load = (url) => (modules[url] ??= url.startsWith('node:') ? createBuiltIn(url) : createModule(url));
+    const library = load(${LIBRARY});
+    await library.link((specifier, { identifier }) => load(new URL(specifier, identifier).href));
     await library.evaluate();
     const onStart = runInContext('() => { Math.random(); }', context);
     try { library.namespace.simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, durationUs: 1000 }); }

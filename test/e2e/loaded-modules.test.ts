@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -11,6 +11,34 @@ const loadedBy = (...args: string[]) =>
     cwd: tmpdir(),
     encoding: 'utf8',
   });
+
+/** Prints the URL of every script that V8 has compiled. */
+const PRINT_SCRIPTS = `data:text/javascript,import { Session } from 'node:inspector';
+  process.on('exit', () => {
+    const session = new Session();
+    session.connect();
+    session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
+    session.post('Debugger.enable');
+  })`;
+const LARGE_CHUNKS = ['checker', 'protocols', 'services', 'sucrase'];
+const HISTORY = join(import.meta.dirname, '..', 'histories', 'etcd-ok.jsonl');
+
+it.each([
+  ['--help', [], []],
+  ['check', [HISTORY], ['checker']],
+  ['run', ['showcase', '--no-files'], ['checker', 'protocols']],
+])('splitbrain %s loads only the large chunks that it needs', (command, args, expected) => {
+  const { stdout } = spawnSync(
+    process.execPath,
+    ['--import', PRINT_SCRIPTS, COMMAND, command, ...args],
+    {
+      cwd: tmpdir(),
+      encoding: 'utf8',
+    },
+  );
+  expect(stdout).toContain('/dist/cli/main.js');
+  expect(LARGE_CHUNKS.filter((name) => stdout.includes(`/dist/chunks/${name}-`))).toEqual(expected);
+});
 
 // Only the guard needs HTTP/2, and one import of the library's own part would bring the guard's modules back unnoticed.
 describe("Node's modules that the guard puts behind a question", () => {

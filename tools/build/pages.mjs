@@ -4,6 +4,8 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 
+import { collectNotices } from './licences.mjs';
+
 const PAGE = 'report.html';
 /** The pages that are written, the script that each begins with, and the one that unpacks it. */
 const ENTRIES = [
@@ -12,7 +14,7 @@ const ENTRIES = [
 ];
 const SCRIPT = /<script type="module"[^>]*>([\s\S]*?)<\/script>/;
 
-/** `root`: the package's folder. Writes dist/page/report.html and dist/page/live.html. */
+/** Writes dist/page/report.html and dist/page/live.html. Returns the ids of the bundled modules. */
 export async function buildPages(root) {
   // Only a checkout has them: an installed package ships the pages.
   const { build } = await import('vite');
@@ -21,13 +23,18 @@ export async function buildPages(root) {
   const work = join(root, 'dist', 'page-build');
   mkdirSync(target, { recursive: true });
   const pageFrom = async (entry) => {
+    const moduleIds = [];
     await build({
       configFile: false,
       root: join(root, 'src', 'report', 'page'),
       logLevel: 'warn',
-      // Only the command line asks where its files are; a classic script has no such words.
+      // A classic script has no `import.meta`. See src/util/package-paths.ts.
       define: { 'import.meta.url': 'undefined' },
-      plugins: [startingWith(entry), viteSingleFile({ removeViteModuleLoader: true })],
+      plugins: [
+        startingWith(entry),
+        recordModules(moduleIds),
+        viteSingleFile({ removeViteModuleLoader: true }),
+      ],
       build: {
         outDir: work,
         emptyOutDir: true,
@@ -36,20 +43,37 @@ export async function buildPages(root) {
         rolldownOptions: { input: join(root, 'src', 'report', 'page', PAGE) },
       },
     });
-    return readFileSync(join(work, PAGE), 'utf8');
+    return { ...withoutScript(readFileSync(join(work, PAGE), 'utf8')), moduleIds };
   };
+  const allModuleIds = [];
   for (const [name, entry, boot] of ENTRIES) {
-    const { html, code } = withoutScript(await pageFrom(entry));
-    const scripts =
-      boot === null
-        ? inline(code)
-        : packed(code) + inline(withoutScript(await pageFrom(boot)).code);
+    const { html, code, moduleIds } = await pageFrom(entry);
+    const loader = boot === null ? null : await pageFrom(boot);
+    const scripts = loader === null ? inline(code) : packed(code) + inline(loader.code);
+    moduleIds.push(...(loader?.moduleIds ?? []));
+    allModuleIds.push(...moduleIds);
     writeFileSync(
       join(target, name),
-      html.replace('</body>', () => `${scripts}\n  </body>`),
+      html.replace('</body>', () => `${scripts}\n${formatNoticeComment(moduleIds)}\n  </body>`),
     );
   }
   rmSync(work, { recursive: true, force: true });
+  return allModuleIds;
+}
+
+function recordModules(moduleIds) {
+  return {
+    name: 'record-modules',
+    renderChunk(_, chunk) {
+      moduleIds.push(...chunk.moduleIds);
+    },
+  };
+}
+
+/** Every generated report is a copy of the libraries in its page, so it carries their notices. */
+function formatNoticeComment(moduleIds) {
+  const notices = collectNotices(moduleIds).replaceAll('-->', '-- >');
+  return `<!--\nThis page includes the following libraries.\n\n${notices}\n-->`;
 }
 
 /** The same page with another script. */

@@ -5,7 +5,6 @@ import { posix, sep } from 'node:path';
 
 /** The folders of `src`, lowest first. Each may import only the folders before it. */
 const LAYERS = [
-  'start',
   'util',
   'node-internals/host',
   'sim',

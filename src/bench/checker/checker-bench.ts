@@ -12,15 +12,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { packageUrl, workerPath } from '../../util/package-paths.ts';
 import type { Growth } from './object-growth.ts';
 import { checkerBenchCases } from './run-checker-bench.ts';
 import { transactionBenchCases } from './transaction-bench.ts';
 import type { CheckerCaseResult, EtcdResult } from './checker-case.ts';
 import { median, type Metrics } from '../speed/engine-bench.ts';
 
-const CASE = fileURLToPath(new URL('./checker-case.js', import.meta.url));
+const CASE = workerPath('checker-case');
 /** Jepsen's runs against etcd are not ours to pass on: they are judged where they lie beside the checkout. */
-const ETCD_FOLDER = new URL('../../../../shared/histories/etcd/', import.meta.url);
+const ETCD_FOLDER = packageUrl('../shared/histories/etcd/');
 const MILLION = 1_000_000;
 const CLIENTS = 10;
 

@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { median, type Metrics } from './engine-bench.ts';
 import { processorSeconds } from '../../util/cpu-time.ts';
+import { packagePath } from '../../util/package-paths.ts';
 
 const WARM_UP_SEEDS = 100;
 const CLUSTER_RUNS = 15;
@@ -85,7 +85,7 @@ function benchCluster(base: Scenario): Metrics {
 
 /** Resident memory of a fresh process after one run, and of one that did nothing. */
 function memoryOfOneRun(scenarioFile: string): Metrics {
-  const cli = fileURLToPath(new URL('../../../bin/splitbrain.js', import.meta.url));
+  const cli = packagePath('bin/splitbrain.js');
   const rss = (script: string): number =>
     Number(
       execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })

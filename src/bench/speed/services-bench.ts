@@ -12,8 +12,9 @@ import { KeptPackages } from '../../scenario/run/kept-packages.ts';
 import { servicesReady, type ServiceOptions } from '../../scenario/spec/services.ts';
 import { median, type Metrics } from './engine-bench.ts';
 import { processorSeconds } from '../../util/cpu-time.ts';
+import { packageUrl } from '../../util/package-paths.ts';
 
-const PROGRAMS = new URL('../../../examples/greetings/', import.meta.url);
+const PROGRAMS = packageUrl('examples/greetings/');
 const ROUNDS = 5;
 /** Before time is taken, so that the compiler has done its work. */
 const WARM_UP_REQUESTS = 2_000;

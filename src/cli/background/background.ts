@@ -1,6 +1,7 @@
 import { describeHeapExhaustion, isOutOfHeap } from '../../search/pool/heap-watch.ts';
 import { startWorker } from '../../search/pool/start-worker.ts';
 import type { WorkerLike } from '../../services/threads/isolated-worker.ts';
+import { RUNS_FROM_SOURCE, workerUrl } from '../../util/package-paths.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import type { JobInput, JobName, JobResult } from './jobs.ts';
 
@@ -76,7 +77,7 @@ export class Background {
   ): Promise<JobEnd<JobResult<N>>> {
     if (this.#signal.aborted) return { ended: 'interrupted' };
     // Sources that run untranslated have no thread: it would need the translator too.
-    if (import.meta.url.endsWith('.ts')) {
+    if (RUNS_FROM_SOURCE) {
       const { JOBS } = await import('./jobs.ts');
       const job = JOBS[name] as (
         input: unknown,
@@ -84,7 +85,7 @@ export class Background {
       ) => Promise<JobResult<N>>;
       return { ended: 'done', value: await job(input, onPart) };
     }
-    const worker = (this.#worker ??= startWorker(new URL('./worker.js', import.meta.url)));
+    const worker = (this.#worker ??= startWorker(workerUrl('background')));
     return new Promise((resolve, reject) => {
       const end = (ended: 'interrupted' | 'time'): void => {
         settle();

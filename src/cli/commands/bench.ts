@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 
 import type { Subject } from '../../search/documents/document.ts';
 import type { Metrics } from '../../bench/speed/engine-bench.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { print, printLines, tell } from '../io/output.ts';
 import { formatTable } from '../../util/text/table.ts';
+import { packagePath } from '../../util/package-paths.ts';
 
 export interface BenchOptions {
   readonly json?: boolean;
@@ -22,9 +22,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
   raft: async (quick) => {
     const { benchRaft } = await import('../../bench/speed/raft-bench.ts');
     const { loadScenario } = await import('../inputs/find-scenarios.ts');
-    const file = fileURLToPath(
-      new URL('../../../scenarios/raft/default-faults.yaml', import.meta.url),
-    );
+    const file = packagePath('scenarios/raft/default-faults.yaml');
     return benchRaft(loadScenario(file), file, quick ? 50 : 500);
   },
   locks: async (quick) => {
@@ -96,7 +94,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     const { readSubject } = await import('../../search/documents/document.ts');
     const subjects = SCHEMES.map(({ name }) => {
       const file = `scenarios/shootout/cost-shootout-${name}.yaml`;
-      const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
+      const text = readFileSync(packagePath(file), 'utf8');
       return [name, readSubject(text, file)] as const;
     });
     return benchShootout(new Map(subjects));
@@ -136,7 +134,7 @@ export async function bench(name: string, options: BenchOptions): Promise<void> 
 async function bundledSubject(name: string, family = 'raft'): Promise<Subject> {
   const { readSubject } = await import('../../search/documents/document.ts');
   const { readText } = await import('../inputs/find-scenarios.ts');
-  const file = fileURLToPath(new URL(`../../../scenarios/${family}/${name}.yaml`, import.meta.url));
+  const file = packagePath(`scenarios/${family}/${name}.yaml`);
   return readSubject(readText(file), file);
 }
 

@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 
 import { isTestedRelease } from '../../node-internals/releases.ts';
@@ -14,6 +13,7 @@ import { print } from '../io/output.ts';
 import { runHash, type HashJob } from '../doctor/run-hash-worker.ts';
 import { describeDivergence, plantAmbientClock, plantOrderLeak } from '../doctor/self-test.ts';
 import { packageVersion } from '../../report/package-version.ts';
+import { packagePath, workerPath } from '../../util/package-paths.ts';
 
 interface Finding {
   readonly name: string;
@@ -21,10 +21,8 @@ interface Finding {
   readonly detail: string;
 }
 
-const SCENARIO = fileURLToPath(
-  new URL('../../../scenarios/raft/default-faults.yaml', import.meta.url),
-);
-const WORKER = fileURLToPath(new URL('../doctor/run-hash-worker.js', import.meta.url));
+const SCENARIO = packagePath('scenarios/raft/default-faults.yaml');
+const WORKER = workerPath('run-hash');
 
 /** `splitbrain doctor`: proves determinism and runs the service self-test. Returns the exit code. */
 export async function doctor(options: { readonly json?: boolean }): Promise<number> {

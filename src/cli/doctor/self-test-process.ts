@@ -1,13 +1,11 @@
 // The child process of `runSelfTest`. If the self-test fails, it prints why and exits with 1.
-import { fileURLToPath } from 'node:url';
 
 import { skipSelfTest } from '../../services/runtime/self-test/run-self-test.ts';
 import type { ServiceProcess } from '../../services/runtime/service-process.ts';
 import { simulateAsync } from '../../scenario/run/simulate.ts';
+import { programPath } from '../../util/package-paths.ts';
 
-const entry = fileURLToPath(
-  new URL('../../services/runtime/self-test/program.js', import.meta.url),
-);
+const entry = programPath('self-test');
 const DURATION_US = 5_000_000;
 
 /** Returns why the service failed, or null. */

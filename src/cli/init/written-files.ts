@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { transform } from 'sucrase';
 
 import { readTextFile } from '../../util/text/decode-text.ts';
+import { packagePath } from '../../util/package-paths.ts';
 import type { Project, Runner } from './project.ts';
 
-const TEMPLATES = fileURLToPath(new URL('../../../templates/', import.meta.url));
+const TEMPLATES = packagePath('templates/');
 const NAMES = ['order-numbers.sim', 'order-numbers.test'] as const;
 
 /** How the test names the file beside it, where sources are TypeScript: each runner finds it in its own way. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 
+import { packagePath } from '../../util/package-paths.ts';
 import type { Searchable } from './search-scenarios.ts';
 
 /** What lists say of a scenario. */
@@ -10,7 +10,7 @@ export interface Described extends Searchable {
 }
 
 /** Written by `tools/build.mjs`: to compile hundreds of scenarios for one list takes seconds. */
-const FILE = fileURLToPath(new URL('../../../dist/scenarios.json', import.meta.url));
+const FILE = packagePath('dist/scenarios.json');
 
 /** What the scenarios that came with the package are about, by what their files contain: an edited one is not among them. */
 export class ScenarioIndex {

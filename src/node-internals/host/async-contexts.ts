@@ -1,5 +1,3 @@
-import { executionAsyncId } from 'node:async_hooks';
-
 import { withoutDeprecationWarnings } from './deprecations.ts';
 
 /** Runs `work` with access to the host's timers. */
@@ -13,6 +11,14 @@ interface HostProcess {
   hasUncaughtExceptionCaptureCallback?(): boolean;
   setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null): void;
 }
+
+// Not imported, because the live report runs this module in a browser.
+const asyncHooks = (globalThis as Partial<typeof globalThis>).process?.getBuiltinModule(
+  'node:async_hooks',
+);
+
+/** Always 0 in a browser, which has no async contexts. */
+export const executionAsyncId: () => number = asyncHooks?.executionAsyncId ?? (() => 0);
 
 /**
  * A tick that throws leaves Node in the tick's async context; Node ends the whole process when it finds that out. Nothing public puts

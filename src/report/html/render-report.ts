@@ -1,12 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 
+import { packagePath } from '../../util/package-paths.ts';
 import { packReport } from './container.ts';
 import type { ReportData } from './report-data.ts';
-
-/** Where `npm run build` puts the pages; the same place seen from `src/` and from `dist/`. */
-const PAGES = fileURLToPath(new URL('../../../dist/page/', import.meta.url));
 
 /** What the templates hold in the places of the data and the title; both appear once. */
 const DATA_PLACE = '@@splitbrain-report-data@@';
@@ -30,7 +27,7 @@ export function renderReport(report: ReportData): string {
 }
 
 function readTemplate(name: string): string {
-  const file = `${PAGES}${name}`;
+  const file = packagePath(`dist/page/${name}`);
   try {
     return readFileSync(file, 'utf8');
   } catch {

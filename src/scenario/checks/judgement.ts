@@ -3,6 +3,7 @@ import type { Verdict } from '../../checker/verdict/verdict.ts';
 import { OK, type History } from '../../history/history.ts';
 import type { NodeFailure } from '../../sim/engine/ports.ts';
 import { because, fact, tell } from '../../checker/verdict/fact.ts';
+import { isInternalFrame } from '../../util/package-paths.ts';
 import { STACK_FRAME, type PropertyResult, type PropertyVerdict } from '../run/run-result.ts';
 import type { Declared } from '../scenario.ts';
 import { formatDuration } from '../spec/units.ts';
@@ -161,10 +162,6 @@ function thrownIn({ name, stack = '' }: Error): string {
   return frame === null ? name : `${name} in ${frame[1]!}`;
 }
 
-/** Where this package's own code lies, as sources or built; empty in a report's page, which is one file and knows no place. */
-const OURS = ((import.meta.url as string | undefined) ?? '')
-  .replace(/^file:\/\//, '')
-  .replace(/[^/]*\/[^/]*\/[^/]*$/, '');
 /** The watchdog's way into a program is a script without a file. */
 const OF_NODE = /node:|\(<anonymous>\)|at <anonymous>$|at evalmachine\./;
 /** How Node tells that nobody answered. */
@@ -176,11 +173,11 @@ const UNANSWERED = /^E(?:CONN|HOST|NET|PIPE|TIMEDOUT)/;
  */
 function ownFrames({ stack = '' }: Error): string[] {
   const all = stack.split('\n').slice(1);
-  const theirs = all.findLastIndex((frame) => !OF_NODE.test(frame) && !frame.includes(OURS));
+  const theirs = all.findLastIndex((frame) => !OF_NODE.test(frame) && !isInternalFrame(frame));
   // What Node throws by itself, as a refused connection, has no line of theirs; ours below it say nothing.
   const isOfNode = theirs < 0 && OF_NODE.test(all[0] ?? '');
   const frames = isOfNode
-    ? all.filter((frame) => !frame.includes(OURS))
+    ? all.filter((frame) => !isInternalFrame(frame))
     : all.slice(0, theirs < 0 ? undefined : theirs + 1);
   const boundary = frames.findIndex((frame) => / NodeHost\./.test(frame));
   // What refused a call of the node's, such as a timer of no length, lies beside it.

@@ -1,7 +1,7 @@
 import { join, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 import { nearestWord } from '../../util/nearest.ts';
+import { packagePath } from '../../util/package-paths.ts';
 import { OWN_SCENARIOS, yamlFiles } from './yaml-files.ts';
 
 /** A scenario file and the names it answers to. */
@@ -15,7 +15,7 @@ export interface ScenarioEntry {
 }
 
 /** The directory of the scenarios that come with the package. */
-export const BUNDLED: string = fileURLToPath(new URL('../../../scenarios', import.meta.url));
+export const BUNDLED: string = packagePath('scenarios');
 
 /** The files in the project's `scenarios/` directory, then the bundled ones that they do not shadow. */
 export function listScenarioFiles(): ScenarioEntry[] {

@@ -5,9 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 
 import { recordInput, type InputKind } from '../../sim/guard/host-inputs.ts';
-
-/** splitbrain's own code is identified by its version. */
-const OWN_CODE = fileURLToPath(new URL('../../', import.meta.url));
+import { isInternalFile } from '../../util/package-paths.ts';
 
 /** `require` also reads its sources through `readFileSync`. */
 const READERS: readonly (readonly [owner: object, name: string, kind: InputKind])[] = [
@@ -66,5 +64,6 @@ function recordPath(kind: InputKind, target: unknown): void {
     target instanceof URL && target.protocol === 'file:' ? fileURLToPath(target) : target;
   if (typeof name !== 'string') return;
   const path = resolve(name);
-  if (!path.startsWith(OWN_CODE)) recordInput(kind, path);
+  // splitbrain's code is identified by its version.
+  if (!isInternalFile(path)) recordInput(kind, path);
 }

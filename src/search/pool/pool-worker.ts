@@ -1,4 +1,5 @@
 import type { WorkerLike } from '../../services/threads/isolated-worker.ts';
+import { workerUrl } from '../../util/package-paths.ts';
 import { isOutOfHeap } from './heap-watch.ts';
 import { startWorker } from './start-worker.ts';
 import type { OnPart, Task, TaskContext } from './tasks.ts';
@@ -52,7 +53,7 @@ export class PoolWorker {
   }
 
   #start(): WorkerLike {
-    const thread = startWorker(new URL('./worker.js', import.meta.url), this.#workerData);
+    const thread = startWorker(workerUrl('pool'), this.#workerData);
     let cause: Error | 'retired' | null = null;
     thread.on('message', (reply: WorkerReply) => {
       if ('part' in reply) this.#job?.onPart(reply.part);

@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { holdOn, type Hold } from '../../scenario/run/run.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { RUNS_FROM_SOURCE } from '../../util/package-paths.ts';
 import { performWithRecovery } from './heap-recovery.ts';
 import { PoolWorker } from './pool-worker.ts';
 import {
@@ -37,8 +38,7 @@ export function workerCount(asked: number | null): number {
  */
 export function createPool(context: TaskContext, workers: number, hold: Hold = holdOn): Pool {
   const own = context.subjects.some(({ protocols }) => protocols !== PROTOCOLS);
-  const untranslated = import.meta.url.endsWith('.ts');
-  if (own || untranslated) return new InlinePool(context, hold, null);
+  if (own || RUNS_FROM_SOURCE) return new InlinePool(context, hold, null);
   return workers === 0
     ? new InlinePool(context, hold, new ThreadPool(context, 1))
     : new ThreadPool(context, workers);

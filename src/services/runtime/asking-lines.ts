@@ -2,12 +2,11 @@ import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { isInternalFile, packagePath } from '../../util/package-paths.ts';
+
 /** Node's own frames and those of packages lie between a socket and who asked for it. */
 const STACK_FRAMES = 60;
-/** Where this package's code lies, as sources or built; its examples are no part of that. */
-const LOCATION = /^(.*[\\/])(?:src|dist)[\\/]/.exec(fileURLToPath(import.meta.url));
-export const OWN_CODE: string = LOCATION?.[0] ?? '';
-const PACKAGE = LOCATION?.[1] ?? '';
+const PACKAGE = packagePath('./');
 
 /**
  * Which line of people's own files asked for what a process does: the innermost of its stack, or else of the stack on which the tick, the
@@ -52,13 +51,9 @@ export class AskingLines {
   }
 }
 
-export function isSimulatorFile(path: string): boolean {
-  return path.startsWith(OWN_CODE);
-}
-
 /** As people name it; null: it is of a package. */
 export function ownFile(path: string): string | null {
-  if (isSimulatorFile(path) || !path.includes(sep)) return null;
+  if (isInternalFile(path) || !path.includes(sep)) return null;
   const below = path.startsWith(PACKAGE) ? path.slice(PACKAGE.length) : path;
   if (below.includes(`node_modules${sep}`)) return null;
   const named = relative(process.cwd(), path);

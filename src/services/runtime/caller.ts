@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 
-import { framesNow, isSimulatorFile, ownFile } from './asking-lines.ts';
+import { isInternalFile } from '../../util/package-paths.ts';
+import { framesNow, ownFile } from './asking-lines.ts';
 
 export interface Caller {
   /** The innermost line of the user's own code, such as `src/jobs.js:12`. */
@@ -18,7 +19,7 @@ export function findCaller(): Caller {
     const name = frame.getFileName();
     if (name == null || name.startsWith('node:')) continue;
     const path = name.startsWith('file:') ? fileURLToPath(name) : name;
-    if (isSimulatorFile(path)) continue;
+    if (isInternalFile(path)) continue;
     const file = ownFile(path);
     if (file !== null) return { line: `${file}:${frame.getLineNumber() ?? 1}`, packageName };
     packageName ??= PACKAGE_NAME.exec(path.replaceAll('\\', '/'))?.[1] ?? null;

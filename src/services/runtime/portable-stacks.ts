@@ -3,7 +3,7 @@ import { dirname, isAbsolute, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { AmbientGuard } from '../../sim/guard/guard.ts';
-import { OWN_CODE } from './asking-lines.ts';
+import { isInternalFile } from '../../util/package-paths.ts';
 
 type Formatter = (error: Error, sites: NodeJS.CallSite[]) => unknown;
 
@@ -98,7 +98,7 @@ function fileOf(site: NodeJS.CallSite): string | null {
 }
 
 function isServiceFile(file: string | null): boolean {
-  return file !== null && isAbsolute(file) && !file.startsWith(OWN_CODE);
+  return file !== null && isAbsolute(file) && !isInternalFile(file);
 }
 
 /** `base`: the directory that paths are relative to; null keeps them absolute. */

@@ -8,25 +8,52 @@ const { wait } = Atomics;
 
 /** What a thread is started with, and answers. */
 export interface ThreadDoor {
+  readonly url: string;
   readonly port: MessagePort;
   readonly answered: Int32Array<SharedArrayBuffer>;
 }
-export type ThreadAnswer = { readonly value: unknown } | { readonly error: string };
+export type ThreadAnswer =
+  { readonly value: unknown } | { readonly error: string } | { readonly exitCause: string };
+
+/**
+ * Loads the thread's module, and sends a last answer if the thread ends. The caller blocks while it
+ * waits, so it cannot receive the `error` and `exit` events of the worker. This is a string because
+ * a file could be missing too.
+ */
+const BOOTSTRAP = `
+  const { url, port, answered } = process.getBuiltinModule('node:worker_threads').workerData;
+  let cause;
+  const fail = (error) => {
+    cause = String(error);
+    process.exit(1);
+  };
+  process.on('uncaughtException', fail);
+  process.on('exit', (code) => {
+    port.postMessage({ exitCause: cause ?? 'it exited with code ' + code });
+    Atomics.store(answered, 0, 1);
+    Atomics.notify(answered, 0);
+  });
+  import(url).catch(fail);
+`;
 
 /**
  * A thread of the host that does real work for a run. A call returns when the thread has answered: however long that takes, no simulated
  * time goes by, and nothing else happens meanwhile.
  */
 export class HostThread {
+  readonly #url: string;
   readonly #port: MessagePort;
   readonly #answered = new Int32Array(new SharedArrayBuffer(4));
+  /** Null while the thread runs. */
+  #exitCause: string | null = null;
 
-  /** `name`: a module that calls `serveThread`, from `src` on. */
-  constructor(name: string) {
+  /** The module at `url` must call `serveThread`. */
+  constructor(url: URL) {
+    this.#url = url.href;
     this.#port = AmbientGuard.asTool(() => {
       const { port1, port2 } = new MessageChannel();
-      const workerData: ThreadDoor = { port: port2, answered: this.#answered };
-      const worker = new Worker(moduleOf(name), { workerData, transferList: [port2] });
+      const workerData: ThreadDoor = { url: this.#url, port: port2, answered: this.#answered };
+      const worker = new Worker(BOOTSTRAP, { eval: true, workerData, transferList: [port2] });
       // The process may end while the thread waits for the next call.
       worker.unref();
       port1.unref();
@@ -36,26 +63,26 @@ export class HostThread {
 
   call<T>(request: object): T {
     return AmbientGuard.asTool(() => {
-      this.#port.postMessage(request);
-      const answer = this.#nextAnswer();
-      if ('error' in answer) throw new Error(answer.error);
-      return answer.value as T;
+      if (this.#exitCause === null) {
+        this.#port.postMessage(request);
+        const answer = this.#nextAnswer();
+        if ('value' in answer) return answer.value as T;
+        if ('error' in answer) throw new Error(answer.error);
+        this.#exitCause = answer.exitCause;
+      }
+      throw new Error(
+        `the worker thread ${this.#url} stopped: ${this.#exitCause}. If a file is missing, reinstall splitbrain, and do not bundle it.`,
+      );
     });
   }
 
   /** The thread notifies after its answer has come: that may end the wait for the next one, too early. */
   #nextAnswer(): ThreadAnswer {
     for (;;) {
-      wait(this.#answered, 0, 0);
-      this.#answered[0] = 0;
       const received = receiveMessageOnPort(this.#port);
       if (received !== undefined) return received.message as ThreadAnswer;
+      wait(this.#answered, 0, 0);
+      this.#answered[0] = 0;
     }
   }
-}
-
-/** Threads run what is built, also when the sources themselves are run. */
-export function moduleOf(name: string): URL {
-  const here = import.meta.url;
-  return new URL(here.endsWith('.ts') ? `../../../dist/${name}.js` : `../../${name}.js`, here);
 }

@@ -1,7 +1,8 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
-import { fileURLToPath } from 'node:url';
+
+import { workerPath } from '../../util/package-paths.ts';
 
 export type HostRequest =
   { readonly url: string; readonly workerData: unknown } | { readonly message: unknown };
@@ -39,7 +40,7 @@ export class IsolatedWorker extends EventEmitter implements WorkerLike {
 
   constructor(url: URL, workerData: unknown) {
     super();
-    this.#child = fork(fileURLToPath(new URL('./worker-host.js', import.meta.url)), {
+    this.#child = fork(workerPath('worker-host'), {
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
       // The debugger's port is taken.

@@ -1,7 +1,4 @@
-// eslint-disable-next-line no-restricted-imports
-import { executionAsyncId } from 'node:async_hooks';
-
-import { unwindAsyncContexts } from '../../node-internals/host/async-contexts.ts';
+import { executionAsyncId, unwindAsyncContexts } from '../../node-internals/host/async-contexts.ts';
 import { AmbientGuard } from '../guard/guard.ts';
 import type { NodeHost } from './node-host.ts';
 import { runPromiseJobs } from './promise-jobs.ts';

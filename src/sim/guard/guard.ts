@@ -111,12 +111,6 @@ export class AmbientGuard {
     }
   }
 
-  /** Loads modules of ours, also in the middle of a run. Between runs they find the host's own clocks, and may keep them. */
-  static whileLoading<T>(load: () => T): T {
-    if (AmbientGuard.#standing === null) AmbientGuard.#leave('putBack');
-    return AmbientGuard.asTool(load);
-  }
-
   /** What the program with these globals is called in advice. */
   static nameProgram(globals: object, name: string): void {
     AmbientGuard.#programNames.set(globals, name);

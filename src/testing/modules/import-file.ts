@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { withoutDeprecationWarnings } from '../../node-internals/host/deprecations.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { openImportChannel, recordWhileLoading } from '../../search/pool/imported-files.ts';
+import { packageUrl, workerUrl } from '../../util/package-paths.ts';
 import { isProgramFile } from './program-file.ts';
 import { userFrames } from '../user-frames.ts';
 
@@ -60,19 +61,16 @@ export async function importFile(path: string): Promise<Exported> {
 function registerModuleHooks(): void {
   const loadedUrls = openImportChannel();
   withoutDeprecationWarnings(() => {
-    register(new URL('./module-hooks.js', import.meta.url), {
+    register(workerUrl('module-hooks'), {
       transferList: [loadedUrls],
       data: {
         loadedUrls,
         entries: {
-          splitbrain: new URL('../../index.js', import.meta.url).href,
+          splitbrain: packageUrl('dist/index.js').href,
           ...Object.fromEntries(
-            FACES.map((face) => [
-              `splitbrain/${face}`,
-              new URL(`../../${face}.js`, import.meta.url).href,
-            ]),
+            FACES.map((face) => [`splitbrain/${face}`, packageUrl(`dist/${face}.js`).href]),
           ),
-          'stand-ins': new URL('./runner-stand-ins.js', import.meta.url).href,
+          'stand-ins': workerUrl('runner-stand-ins').href,
         },
       },
     });

@@ -1,5 +1,7 @@
 import { afterAll, expect, it, vi } from 'vitest';
 
+import { packageUrl, workerUrl } from '../../../src/util/package-paths.ts';
+
 // What an answer's notification does that comes only when the next call already waits.
 const { wait } = Atomics;
 let tooEarly = 3;
@@ -14,9 +16,29 @@ afterAll(() => {
 });
 
 it('a call waits for its own answer, also when it is woken before that has come', () => {
-  const thread = new HostThread('services/runtime/web-crypto/thread');
+  const thread = new HostThread(workerUrl('web-crypto'));
   for (const method of ['first', 'second']) {
     const { failure } = thread.call<{ failure: { message: string } }>({ method, given: [] });
     expect(failure.message).toContain('is not a function');
   }
+});
+
+const inlineModule = (code: string): URL =>
+  new URL(`data:text/javascript,${encodeURIComponent(code)}`);
+const onCall = (code: string): URL =>
+  inlineModule(`
+    import { workerData } from 'node:worker_threads';
+    workerData.port.on('message', () => { ${code} });
+  `);
+
+it.each([
+  ['is missing', packageUrl('dist/workers/missing.js'), /stopped: .*ERR_MODULE_NOT_FOUND/],
+  ['throws while it loads', inlineModule('throw new Error("broken")'), /stopped: Error: broken/],
+  ['never serves calls', inlineModule(''), /stopped: it exited with code 0/],
+  ['crashes during a call', onCall('throw new Error("crash")'), /stopped: Error: crash/],
+  ['exits during a call', onCall('process.exit(3)'), /stopped: it exited with code 3/],
+])("every call throws if the thread's module %s", (_, url, message) => {
+  const thread = new HostThread(url);
+  expect(() => thread.call({})).toThrow(message);
+  expect(() => thread.call({})).toThrow(message);
 });

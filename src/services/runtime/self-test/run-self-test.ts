@@ -1,10 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 
 import { isTestedRelease, NEWEST_TESTED_RELEASES } from '../../../node-internals/releases.ts';
 import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import type { NodeHost } from '../../../sim/engine/node-host.ts';
-import { moduleOf } from '../../threads/host-thread.ts';
+import { workerPath } from '../../../util/package-paths.ts';
 
 /** Below the watchdog's limit for one event. */
 const TIMEOUT_MS = 25_000;
@@ -26,7 +25,7 @@ export function runSelfTest(): string | null {
     (arg, index) =>
       PRELOAD_FLAG.test(arg) || /^(?:-r|--require|--import)$/.test(execArgv[index - 1] ?? ''),
   );
-  const args = [...preloads, fileURLToPath(moduleOf('cli/self-test-process'))];
+  const args = [...preloads, workerPath('self-test')];
   const { status, signal, stdout, error } = AmbientGuard.asTool(() =>
     spawnSync(execPath, args, { env, encoding: 'utf8', timeout: TIMEOUT_MS }),
   );

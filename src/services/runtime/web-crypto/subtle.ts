@@ -1,6 +1,7 @@
 import hostCrypto, { type webcrypto } from 'node:crypto';
 
 import { HostThread } from '../../threads/host-thread.ts';
+import { workerUrl } from '../../../util/package-paths.ts';
 import { seededKey } from '../seeded-crypto/keys.ts';
 import type { SeededOperations } from '../seeded-crypto/seeded-operations.ts';
 import type { SubtleAnswer, SubtleCall, SubtleFailure } from './thread.ts';
@@ -55,7 +56,7 @@ function outcomeOf(work: () => unknown): { readonly value: unknown } | { readonl
 }
 
 function inThread(method: string, given: readonly unknown[]): unknown {
-  shared.thread ??= new HostThread('services/runtime/web-crypto/thread');
+  shared.thread ??= new HostThread(workerUrl('web-crypto'));
   const call: SubtleCall = { method, given };
   const answer = shared.thread.call<SubtleAnswer>(call);
   if ('failure' in answer) throw errorOf(answer.failure);

@@ -1,13 +1,9 @@
-import { fileURLToPath } from 'node:url';
-
 import type { NodeEnv } from '../../../sim/engine/env.ts';
+import { programPath } from '../../../util/package-paths.ts';
 import type { Server } from '../server.ts';
 import type { GatewayOptions, GatewaySettings } from './settings.ts';
 
 export type { GatewayOptions } from './settings.ts';
-
-/** A program of Node's like any other: from the sources, or as it is built. */
-const PROGRAM = import.meta.url.endsWith('.ts') ? './program.ts' : './program.js';
 
 /** A gateway before a service: its parts are those that scenarios have between their tiers. */
 export function gateway({ to, ...options }: GatewayOptions): Server {
@@ -28,7 +24,7 @@ export function gateway({ to, ...options }: GatewayOptions): Server {
       ...options,
       to: originsOf(new URL(to), env),
     };
-    const entry = fileURLToPath(new URL(PROGRAM, import.meta.url));
+    const entry = programPath('gateway');
     return run!({ entry, env: { GATEWAY: JSON.stringify(settings) } });
   };
 }

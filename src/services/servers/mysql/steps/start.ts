@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path';
 import { HostThread } from '../../../threads/host-thread.ts';
 import { NotInstalledError } from '../../server.ts';
 import { ServerEngine } from '../../steps/server-engine.ts';
+import { workerUrl } from '../../../../util/package-paths.ts';
 import type { MysqlStart } from './thread.ts';
 
 /** Debian has the server where only root looks for programs. */
@@ -34,7 +35,7 @@ export function startServer(
   database: string,
   schema: string,
 ): ServerEngine {
-  const thread = new HostThread('services/servers/mysql/steps/thread');
+  const thread = new HostThread(workerUrl('mysql'));
   const start: MysqlStart = { call: 'start', programs, database, schema };
   return new ServerEngine(thread, thread.call<string>(start), LONGEST_WAIT_US);
 }

@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { recordInput } from '../../../../sim/guard/host-inputs.ts';
 import { HostThread } from '../../../threads/host-thread.ts';
 import { NotInstalledError } from '../../server.ts';
+import { workerUrl } from '../../../../util/package-paths.ts';
 import { PgliteEngine } from './engine.ts';
 import type { PgliteCall } from './thread.ts';
 
@@ -32,7 +33,7 @@ export function findPglite(): Pglite {
 }
 
 export function startPglite({ file, version }: Pglite, schema: string): PgliteEngine {
-  const thread = new HostThread('services/servers/postgres/pglite/thread');
+  const thread = new HostThread(workerUrl('pglite'));
   const cache = resolve('.splitbrain', 'cache', `pglite-${version}.tar.gz`);
   const start: PgliteCall = { call: 'start', package: file, cache, schema };
   return new PgliteEngine(thread, thread.call<string>(start));

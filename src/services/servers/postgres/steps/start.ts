@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path';
 import { HostThread } from '../../../threads/host-thread.ts';
 import { NotInstalledError } from '../../server.ts';
 import { ServerEngine } from '../../steps/server-engine.ts';
+import { workerUrl } from '../../../../util/package-paths.ts';
 import type { PostgresStart } from './thread.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
@@ -31,7 +32,7 @@ export function findPrograms(given: string | true): string {
 }
 
 export function startServer(programs: string, schema: string): ServerEngine {
-  const thread = new HostThread('services/servers/postgres/steps/thread');
+  const thread = new HostThread(workerUrl('postgres'));
   const start: PostgresStart = { call: 'start', programs, schema };
   return new ServerEngine(thread, thread.call<string>(start));
 }

@@ -1,0 +1,62 @@
+// Writes the JavaScript of the package: ES modules, and a CommonJS copy of the library.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { bundle, importSource } from './bundle.mjs';
+import { API_ENTRIES, COMMONJS_ENTRIES } from './entries.mjs';
+
+/**
+ * Without these groups, a short command would open about 100 small chunks. A group takes the modules
+ * that match, and all that they import, unless an earlier group has them. Order affects only speed.
+ */
+const CHUNKS = [
+  ['util', /src[\\/]util[\\/]/],
+  ['sucrase', /node_modules[\\/]sucrase[\\/]/],
+  ['cli-options', /src[\\/]cli[\\/]program\.ts$/],
+  ['checker', /src[\\/](?:checker|history|cli[\\/]commands[\\/]check)\b/],
+  ['engine', /src[\\/]sim[\\/]/],
+  ['protocols', /src[\\/]scenario[\\/]registry\.ts$/],
+  ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run)|report[\\/]text)[\\/]/],
+  ['campaigns', /src[\\/]search[\\/](?:campaign|shrink)[\\/]/],
+  ['services', /src[\\/]services[\\/]runtime[\\/]inside\.ts$/],
+];
+
+/** Returns the ids of the bundled modules. */
+export async function buildCode(root) {
+  const dist = join(root, 'dist');
+  const source = (file) => join(root, 'src', file);
+  const apiEntries = (names) => names.map((name) => [name, source(`api/${name}.ts`)]);
+  const { PROGRAM_SOURCES, WORKER_SOURCES } = await importSource(
+    root,
+    source('util/package-paths.ts'),
+  );
+
+  const entries = Object.fromEntries([
+    ...apiEntries(API_ENTRIES),
+    ['cli/main', source('cli/main.ts')],
+    ...Object.entries(WORKER_SOURCES).map(([name, file]) => [`workers/${name}`, source(file)]),
+  ]);
+  const moduleIds = await bundle(root, entries, dist, {
+    chunkFileNames: 'chunks/[name]-[hash].js',
+    // Only reports read the maps. Node.js would parse them at every start of a worker.
+    sourcemap: 'hidden',
+    sourcemapExcludeSources: true,
+    codeSplitting: { groups: CHUNKS.map(([name, test]) => ({ name, test })) },
+  });
+
+  // A simulated process loads its program with its own module loader, so programs share no chunks.
+  for (const [name, file] of Object.entries(PROGRAM_SOURCES))
+    moduleIds.push(...(await bundle(root, { [name]: source(file) }, join(dist, 'programs'))));
+
+  const commonJs = join(dist, 'commonjs');
+  moduleIds.push(
+    ...(await bundle(root, Object.fromEntries(apiEntries(COMMONJS_ENTRIES)), commonJs, {
+      format: 'cjs',
+      chunkFileNames: '[name]-[hash].js',
+      // Halves the size of this second copy.
+      minify: { mangle: false, compress: true, codegen: true },
+    })),
+  );
+  writeFileSync(join(commonJs, 'package.json'), '{ "type": "commonjs" }\n');
+  return moduleIds;
+}
