@@ -39,18 +39,19 @@ function indexScenarios() {
 if (existsSync(join(root, 'src'))) {
   installTools();
   const { buildCode } = await import('./build/code.mjs');
-  const { buildDeclarations } = await import('./build/declarations.mjs');
   const { collectNotices } = await import('./build/licences.mjs');
   const { buildPages } = await import('./build/pages.mjs');
   rmSync(dist, { recursive: true, force: true });
   // The compiler takes most of the build's time, and few tests need declarations.
-  const withTypes = !process.argv.includes('--no-types');
-  process.exitCode = withTypes ? buildDeclarations(root) : 0;
+  if (!process.argv.includes('--no-types')) {
+    const { buildDeclarations } = await import('./build/declarations.mjs');
+    await buildDeclarations(root);
+  }
   const moduleIds = [...(await buildCode(root)), ...(await buildPages(root))];
   writeFileSync(
     join(dist, 'LICENCES.txt'),
     `${collectNotices(moduleIds)}
 `,
   );
-  if (process.exitCode === 0) indexScenarios();
+  indexScenarios();
 }

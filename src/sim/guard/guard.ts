@@ -8,7 +8,10 @@ import { hostWorkHook } from './resources.ts';
 /** Packages with the same functions as a native one. */
 const IN_JAVASCRIPT: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' };
 
-/** Simulated code touched real time, chance or I/O: the run would not repeat, so it ends here (exit 3). */
+/**
+ * Thrown when simulated code uses the real clock, randomness or I/O. Such a run could not be
+ * reproduced. The command line exits with code 3.
+ */
 export class AmbientAccessError extends Error {
   readonly api: string;
 

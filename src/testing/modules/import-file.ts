@@ -19,7 +19,7 @@ export class ModuleError extends Error {
 }
 
 /** What people import besides `splitbrain` itself. */
-const FACES = ['vitest', 'jest', 'node-test', 'bun', 'services'];
+const FACES = ['vitest', 'jest', 'node-test', 'bun', 'services', 'resilience'];
 
 /** What a file exports, by name. */
 export type Exported = Readonly<Record<string, unknown>>;

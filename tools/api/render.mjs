@@ -1,0 +1,134 @@
+// Turns the result of `readApi` into the API report, the library page and a list of missing docs.
+
+/** The functions that a new user starts with. Each needs an `@example`. */
+const MAIN_EXPORTS = ['campaign', 'check', 'defineProtocol', 'simTest', 'simulate', 'simulation'];
+
+const PURPOSES = {
+  splitbrain: 'Simulate nodes and services, define protocols, and check histories.',
+  'splitbrain/services': 'Add databases, brokers and HTTP stubs to the services under test.',
+  'splitbrain/resilience': 'Use circuit breakers, rate limiters and caches in simulated nodes.',
+  'splitbrain/vitest': 'Write tests for vitest. It also adds matchers for histories.',
+  'splitbrain/jest': 'Write tests for jest.',
+  'splitbrain/node-test': 'Write tests for `node --test`.',
+  'splitbrain/bun': 'Write tests for `bun test`.',
+};
+
+const isCurrent = ({ deprecation }) => deprecation === undefined;
+
+/** Returns one message for each export that lacks a doc comment, an example or a replacement. */
+export function findUndocumented({ entries }) {
+  return entries.flatMap(({ name: entry, exports }) =>
+    exports.flatMap(({ name, comment, examples, deprecation }) => {
+      const report = (problem) => [`${name} in ${entry} ${problem}`];
+      if (deprecation === '') return report('is deprecated: name its replacement after the tag');
+      if (deprecation !== undefined) return [];
+      if (comment === '') return report('has no doc comment: add one above its declaration');
+      if (MAIN_EXPORTS.includes(name) && examples.length === 0)
+        return report('has no example: add `@example` to its doc comment');
+      return [];
+    }),
+  );
+}
+
+export function renderReport({ entries, declarations }) {
+  const lists = entries.map(({ name, exports }) => {
+    const lines = exports.map(
+      (one) =>
+        `${one.kind} ${one.name}` +
+        (one.declaredName === one.name ? '' : ` = ${one.declaredName}`) +
+        (isCurrent(one) ? '' : ' (deprecated)'),
+    );
+    return `## ${name}\n\n\`\`\`text\n${lines.join('\n')}\n\`\`\``;
+  });
+  return `# API report
+
+This file lists the exports of each entry point and every type that they refer to. Do not edit it.
+Run \`npm run api\` after a change, and review the difference as a change to the public API.
+
+${lists.join('\n\n')}
+
+## Declarations
+
+\`\`\`ts
+${declarations.join('\n\n')}
+\`\`\`
+`;
+}
+
+export function renderLibraryPage({ entries }) {
+  const find = (entry) => entries.find(({ name }) => name === entry).exports;
+  // The other test runner entry points export the same functions as the one for vitest.
+  const sections = ['', '/services', '/resilience', '/vitest'].map((path) =>
+    renderEntry(`splitbrain${path}`, find(`splitbrain${path}`).filter(isCurrent)),
+  );
+  const deprecated = new Map();
+  for (const { name, deprecation } of entries.flatMap(({ exports }) => exports))
+    if (deprecation !== undefined)
+      deprecated.set(deprecation, new Set([...(deprecated.get(deprecation) ?? []), `\`${name}\``]));
+  return `# Library reference
+
+This page summarizes each export. Your editor shows the full documentation and the types.
+[The tutorial](tutorial.md) and [Test runners](test-runners.md) show how to use them.
+
+${renderTable(
+  ['entry point', 'purpose'],
+  Object.entries(PURPOSES).map(([name, purpose]) => [`\`${name}\``, purpose]),
+)}
+
+All entry points work with \`import\`, and all except \`splitbrain/vitest\` work with \`require\`. The
+entry points for jest, Node.js and Bun export the same \`simTest\` and \`campaign\` as the one for vitest.
+
+## Stability
+
+- **Stable:** the exports listed under each entry point, with their options and results. A later
+  release may add options, members and values of a union, but does not remove any.
+- **Deprecated:** the exports listed [at the end](#deprecated-exports). They keep working, but get no
+  new features.
+- **Internal:** members that have the type \`any\`, such as \`result.world.drivers\`, and the files in
+  \`dist\`. They can change in any release.
+
+${sections.join('\n\n')}
+
+## Deprecated exports
+
+${renderTable(
+  ['name', 'replacement'],
+  [...deprecated].map(([replacement, names]) => [[...names].join(', '), replacement]),
+)}
+`;
+}
+
+function renderEntry(entry, exports) {
+  const values = exports.filter(({ kind }) => kind !== 'type');
+  const types = exports.filter(({ kind }) => kind === 'type');
+  const examples = values.flatMap(({ name, examples }) =>
+    examples.map((code) => `Example of \`${name}\`:\n\n\`\`\`ts\n${code}\n\`\`\``),
+  );
+  return [
+    `## ${entry}`,
+    renderTable(
+      ['name', 'kind', 'description'],
+      [...values, ...types].map(({ name, kind, comment }) => [
+        `\`${name}\``,
+        kind,
+        summarize(comment),
+      ]),
+    ),
+    ...examples,
+  ].join('\n\n');
+}
+
+/** Returns the first sentence. A period inside backticks does not end it. */
+function summarize(comment) {
+  const text = comment.replaceAll(/\{@link (\S+?) ?\}/g, '`$1`').replaceAll(/\s+/g, ' ');
+  return /^(?:`[^`]*`|[^`])*?\.(?= |$)/.exec(text)?.[0] ?? text;
+}
+
+function renderTable(head, rows) {
+  return [head, head.map(() => '---'), ...rows]
+    .map(
+      (cells) =>
+        `| ${cells.map((cell) => cell.replaceAll('|', '\\|').replaceAll('\n', ' ')).join(' | ')} |`,
+    )
+    .join('\n');
+}
