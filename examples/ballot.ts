@@ -20,19 +20,22 @@ class Box {
 
 export const ballot = defineProtocol({
   name: 'ballot',
-  operations: ['increment', 'read'],
-  model: 'counter',
-  createServer: ({ env }) => new Box(env),
-  createClient: (client) => ({
-    perform: ({ f }, token) => {
-      client.env.spawnAsync(async () => {
-        const answer = await client.env.callAsync<Count>(0, { type: f }, 50_000);
-        if (!answer.ok) client.complete(token, { type: 'info' });
-        else if (f === 'read') client.complete(token, { type: 'ok', value: answer.message.votes });
-        else client.complete(token, { type: 'ok' });
-      });
-    },
-  }),
+  nodes: {
+    createServer: ({ env }) => new Box(env),
+    createClient: (client) => ({
+      perform: ({ f }, token) => {
+        client.env.spawnAsync(async () => {
+          const answer = await client.env.callAsync<Count>(0, { type: f }, 50_000);
+          if (!answer.ok) client.complete(token, { type: 'info' });
+          else if (f === 'read')
+            client.complete(token, { type: 'ok', value: answer.message.votes });
+          else client.complete(token, { type: 'ok' });
+        });
+      },
+    }),
+  },
+  workload: { operations: ['increment', 'read'] },
+  checks: { model: 'counter' },
 });
 
 const votes = {

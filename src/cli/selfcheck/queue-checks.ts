@@ -44,9 +44,11 @@ class Asking implements NodeProgram {
 
 const asking = defineProtocol({
   name: 'asking',
-  operations: [],
-  createServer: ({ env }) => new Asking(env),
-  createClient: () => ({ perform: () => undefined }),
+  nodes: {
+    createServer: ({ env }) => new Asking(env),
+    createClient: () => ({ perform: () => undefined }),
+  },
+  workload: { operations: [] },
 });
 
 /** How long each answer took that the server gave with this capacity, µs. */

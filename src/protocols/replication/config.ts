@@ -1,12 +1,7 @@
 import { choice, count, delay, duration, flag, row, workedOut } from '../kit/config/config-rows.ts';
-import {
-  type Above,
-  type ConfigOf,
-  type ConfigRow,
-  readConfig,
-} from '../kit/config/config-table.ts';
+import type { Above, ConfigOf, ConfigRow } from '../kit/config/config-table.ts';
 import { shownValue } from '../kit/config/durations.ts';
-import { ConfigError } from '../kit/protocol.ts';
+import { ConfigError, type ConfigInput } from '../kit/protocol.ts';
 import { SYSTEM_NAMES, systemNamed } from './systems.ts';
 
 /** So many copies: a number, `majority`, or `all`. `of`: how many there are. */
@@ -184,14 +179,15 @@ export const configTable = {
 /** Durations in µs. */
 export type StoreConfig = ConfigOf<typeof configTable>;
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  servers: number,
-): StoreConfig {
+/** Adds the settings of the system that `system:` names. Explicit keys take precedence. */
+export function expandSystem(input: ConfigInput): ConfigInput {
   const { system } = input;
   const rules = typeof system === 'string' ? systemNamed(system) : undefined;
-  const config = readConfig('replication', configTable, { ...rules?.config, ...input }, servers);
+  return { ...rules?.config, ...input };
+}
+
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(config: StoreConfig): StoreConfig {
   if (config.heartbeatUs * 3 > config.failoverAfterUs)
     throw new ConfigError(
       'failoverAfter',

@@ -1,26 +1,27 @@
-import { figuresOf, figureTable, type FigureRows } from '../kit/figures.ts';
-import type {
-  Figure,
-  FigureDefinition,
-  FigureSeries,
-  InvariantViolation,
-} from '../kit/protocol.ts';
+import type { FigureSeries, InvariantViolation, MetricValues } from '../kit/protocol.ts';
 
-const FIGURES = {
-  'window-median': [
-    'us',
-    'median time from the word that a write is done until all copies show it',
-  ],
-  'window-99th': ['us', '99th percentile of the time until all copies show a write that is done'],
-  'window-max': ['us', 'longest time until all copies showed a write that was done'],
-  'lost-writes': ['count', 'writes that were done, and that no copy has in the end'],
-  failovers: ['count', 'how often another copy became the primary'],
-} as const satisfies FigureRows;
-
-export const figureRows: readonly FigureDefinition[] = figureTable(FIGURES);
+export const METRICS = {
+  'window-median': {
+    unit: 'us',
+    description: 'median time from the word that a write is done until all copies show it',
+  },
+  'window-99th': {
+    unit: 'us',
+    description: '99th percentile of the time until all copies show a write that is done',
+  },
+  'window-max': {
+    unit: 'us',
+    description: 'longest time until all copies showed a write that was done',
+  },
+  'lost-writes': {
+    unit: 'count',
+    description: 'writes that were done, and that no copy has in the end',
+  },
+  failovers: { unit: 'count', description: 'how often another copy became the primary' },
+} as const;
 
 /** How long a write that is done is not on all copies, and how many such writes are gone. */
-export type CopyFigures = Readonly<Record<keyof typeof FIGURES, number>>;
+export type CopyFigures = MetricValues<typeof METRICS>;
 
 /** Judges and measures the copies, whoever takes the writes. */
 export interface StoreMonitor {
@@ -29,13 +30,9 @@ export interface StoreMonitor {
   ended(): void;
   /** Why this configuration may break the property, or null. */
   excuse(property: string): string | null;
-  figures(): CopyFigures;
+  measure(): CopyFigures;
   /** How many writes that are done each copy does not show, over time. */
   behind(): FigureSeries['nodes'];
-}
-
-export function figures(monitor: StoreMonitor): readonly Figure[] {
-  return figuresOf(FIGURES, monitor.figures());
 }
 
 export function series(monitor: StoreMonitor): readonly FigureSeries[] {

@@ -1,17 +1,16 @@
-import type { NodeId } from '../../sim/engine/env.ts';
 import type { NodeProgram } from '../../sim/engine/env.ts';
-import type { ReportViolation, ServerContext } from '../kit/protocol.ts';
-import type { ChainNode } from './chain/chain-node.ts';
-import type { Master } from './chain/master.ts';
-import type { StoreClient } from './client.ts';
+import type { MonitorContext, ServerContext } from '../kit/protocol.ts';
+import { ChainNode } from './chain/chain-node.ts';
+import { Master } from './chain/master.ts';
+import { StoreClient } from './client.ts';
 import type { StoreConfig } from './config.ts';
 import type { StoreMonitor } from './monitor.ts';
 import { LogMonitor } from './primary/log-monitor.ts';
-import type { Replica } from './primary/replica.ts';
-import type { QuorumNode } from './quorum/quorum-node.ts';
-import type { AgreeingNode } from './quorum/agreeing-node.ts';
+import { Replica } from './primary/replica.ts';
+import { QuorumNode } from './quorum/quorum-node.ts';
+import { AgreeingNode } from './quorum/agreeing-node.ts';
 import { VersionMonitor } from './quorum/version-monitor.ts';
-import type { RegionNode } from './regions/region-node.ts';
+import { RegionNode } from './regions/region-node.ts';
 
 export interface StoreClasses {
   readonly client: typeof StoreClient;
@@ -22,6 +21,16 @@ export interface StoreClasses {
   readonly chain: typeof ChainNode;
   readonly master: typeof Master;
 }
+
+export const CORRECT: StoreClasses = {
+  client: StoreClient,
+  replica: Replica,
+  quorum: QuorumNode,
+  agreeing: AgreeingNode,
+  region: RegionNode,
+  chain: ChainNode,
+  master: Master,
+};
 
 /** A server by the rule that says who takes writes. */
 export function createServer(
@@ -46,13 +55,13 @@ export function createServer(
   }
 }
 
-export function createMonitor(
-  servers: readonly NodeId[],
-  config: StoreConfig,
-  nameOf: (id: NodeId) => string,
-  report: ReportViolation,
-  nowUs: () => number,
-): StoreMonitor {
+export function createMonitor({
+  servers,
+  config,
+  nameOf,
+  report,
+  nowUs,
+}: MonitorContext<StoreConfig>): StoreMonitor {
   const { writes } = config;
   if (writes === 'quorum' || writes === 'regions')
     return new VersionMonitor(servers, config, nameOf, report, nowUs);

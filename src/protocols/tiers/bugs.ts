@@ -1,6 +1,5 @@
 import { keyNumber } from '../../resilience/key-number.ts';
-import { bug, classesWith, type PlantedBug } from '../kit/planted.ts';
-import type { BugDefinition } from '../kit/protocol.ts';
+import type { PlantedBug } from '../kit/protocol.ts';
 import { CacheServer } from './cache-server.ts';
 import { Database } from './database.ts';
 import { GrowingDatabase } from './growing-database.ts';
@@ -15,6 +14,14 @@ export interface TierClasses {
   readonly queue: typeof Queue;
   readonly service: typeof Service;
 }
+
+export const CORRECT: TierClasses = {
+  cache: CacheServer,
+  database: Database,
+  growing: GrowingDatabase,
+  queue: Queue,
+  service: Service,
+};
 
 class WritesAgain extends Database {
   protected override hasWritten(): boolean {
@@ -58,8 +65,9 @@ class TakesCopiesForNew extends Service {
   }
 }
 
-const planted: readonly PlantedBug<TierClasses>[] = [
-  bug({
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<TierClasses>[] = [
+  {
     id: 'writes-again',
     mutation: 'A database carries out a write again that its caller repeats after silence.',
     source: 'classic: retries without an idempotency key',
@@ -74,8 +82,8 @@ const planted: readonly PlantedBug<TierClasses>[] = [
       ],
     },
     classes: { database: WritesAgain },
-  }),
-  bug({
+  },
+  {
     id: 'fills-without-leave',
     mutation:
       'A cache takes a value from whoever brings it, also when the key was changed since it was read.',
@@ -91,8 +99,8 @@ const planted: readonly PlantedBug<TierClasses>[] = [
       faults: [],
     },
     classes: { cache: FillsWithoutLeave },
-  }),
-  bug({
+  },
+  {
     id: 'begins-empty',
     mutation: 'A queue that is back after a crash forgets what it has still to pass on.',
     source: 'classic: a queue in memory',
@@ -110,8 +118,8 @@ const planted: readonly PlantedBug<TierClasses>[] = [
       ],
     },
     classes: { queue: BeginsEmpty },
-  }),
-  bug({
+  },
+  {
     id: 'serves-before-it-has',
     mutation:
       'A new database answers for its keys before it has fetched them from their old place.',
@@ -130,8 +138,8 @@ const planted: readonly PlantedBug<TierClasses>[] = [
       faults: [],
     },
     classes: { growing: ServesBeforeItHas },
-  }),
-  bug({
+  },
+  {
     id: 'takes-any-line',
     mutation:
       'A queue gives the next write to any consumer, also when another one has the same key.',
@@ -146,8 +154,8 @@ const planted: readonly PlantedBug<TierClasses>[] = [
       },
     },
     classes: { queue: TakesAnyLine },
-  }),
-  bug({
+  },
+  {
     id: 'leaves-out-everything',
     mutation: 'A service in trouble turns away the essential with the rest.',
     source: 'classic: degradation without classes of requests',
@@ -166,8 +174,8 @@ const planted: readonly PlantedBug<TierClasses>[] = [
       breaks: ['liveness'],
     },
     classes: { service: LeavesOutEverything },
-  }),
-  bug({
+  },
+  {
     id: 'takes-copies-for-new',
     mutation: 'A service does the work of a request again that the network brings twice.',
     source: 'classic',
@@ -175,20 +183,5 @@ const planted: readonly PlantedBug<TierClasses>[] = [
     needs: ['messages that arrive twice'],
     rarity: 'easy',
     classes: { service: TakesCopiesForNew },
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): TierClasses {
-  const correct: TierClasses = {
-    cache: CacheServer,
-    database: Database,
-    growing: GrowingDatabase,
-    queue: Queue,
-    service: Service,
-  };
-  return classesWith('tiers', planted, correct, id);
-}

@@ -18,7 +18,7 @@ import {
 import { section, sections } from '../kit/config/config-sections.ts';
 import { readConfig, type ConfigOf, type ConfigRow } from '../kit/config/config-table.ts';
 import { shownValue } from '../kit/config/durations.ts';
-import { ConfigError } from '../kit/protocol.ts';
+import { ConfigError, type ConfigInput } from '../kit/protocol.ts';
 
 const breakers = Object.keys(BREAKER_PRESETS) as BreakerPreset[];
 const ejections = Object.keys(EJECTION_PRESETS) as (keyof typeof EJECTION_PRESETS)[];
@@ -285,11 +285,13 @@ export function allServersOf(config: TiersConfig, tier: string): readonly string
   return [...serversOf(config, tier), ...(tierOf(config, tier).grows?.by ?? [])];
 }
 
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  servers: number,
-): TiersConfig {
-  const config = readConfig('tiers', configTable, { ...input, ...withHabits(input) }, servers);
+/** Adds the defaults of the cache library that a tier names with `like:`. */
+export function expandCaches(input: ConfigInput): ConfigInput {
+  return { ...input, ...withHabits(input) };
+}
+
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(config: TiersConfig): TiersConfig {
   for (const [name, tier] of Object.entries(config.tiers)) refuseUnworkable(name, tier);
   return config;
 }

@@ -1,30 +1,49 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 import { Numbered } from '../../sim/engine/numbered.ts';
 import { fact } from '../../checker/verdict/fact.ts';
-import { figuresOf, type FigureRows } from '../kit/figures.ts';
 import { broken, Judge } from '../kit/judge.ts';
-import type { Figure, FigureSeries, InvariantViolation, ReportViolation } from '../kit/protocol.ts';
+import type {
+  FigureSeries,
+  InvariantViolation,
+  MetricValues,
+  ReportViolation,
+} from '../kit/protocol.ts';
 import type { Answer, Cause, Read } from './messages.ts';
 import { RecentRequests } from './recent-requests.ts';
 import { TimeSeries } from './time-series.ts';
 
-export const figureRows = {
-  'data-reads': ['count', 'reads where the data is kept, past all caches'],
-  'data-reads-peak': ['count', 'the most of them within one second'],
-  'cache-hits': ['percent', 'the share of look-ups that found something in a cache'],
-  refused: ['count', 'requests that a tier turned away at once'],
-  'under-way-max': ['count', 'the most requests that one service had under way'],
-  'queued-max': ['count', 'the most writes that waited in a queue'],
-  'queued-longest': [
-    'us',
-    'the longest time from the answer of a queue or a cache to the write itself',
-  ],
-  'set-aside': ['count', 'writes that a queue has put aside, since nobody could take them'],
-  'keys-moved': ['count', 'keys that a new server has taken over from an old one'],
-  'breaker-openings': ['count', 'how often a circuit breaker opened'],
-  'best-key-answered': ['percent', 'the share of answered requests, for the key that fared best'],
-  'worst-key-answered': ['percent', 'the same for the key that fared worst'],
-} as const satisfies FigureRows;
+export const METRICS = {
+  'data-reads': { unit: 'count', description: 'reads where the data is kept, past all caches' },
+  'data-reads-peak': { unit: 'count', description: 'the most of them within one second' },
+  'cache-hits': {
+    unit: 'percent',
+    description: 'the share of look-ups that found something in a cache',
+  },
+  refused: { unit: 'count', description: 'requests that a tier turned away at once' },
+  'under-way-max': {
+    unit: 'count',
+    description: 'the most requests that one service had under way',
+  },
+  'queued-max': { unit: 'count', description: 'the most writes that waited in a queue' },
+  'queued-longest': {
+    unit: 'us',
+    description: 'the longest time from the answer of a queue or a cache to the write itself',
+  },
+  'set-aside': {
+    unit: 'count',
+    description: 'writes that a queue has put aside, since nobody could take them',
+  },
+  'keys-moved': {
+    unit: 'count',
+    description: 'keys that a new server has taken over from an old one',
+  },
+  'breaker-openings': { unit: 'count', description: 'how often a circuit breaker opened' },
+  'best-key-answered': {
+    unit: 'percent',
+    description: 'the share of answered requests, for the key that fared best',
+  },
+  'worst-key-answered': { unit: 'percent', description: 'the same for the key that fared worst' },
+} as const;
 
 const SECOND_US = 1_000_000;
 
@@ -214,9 +233,9 @@ export class TiersMonitor {
       .filter(({ nodes }) => nodes.length > 0);
   }
 
-  figures(): readonly Figure[] {
+  measure(): MetricValues<typeof METRICS> {
     const shares = [...this.#byKey.values()].map((one) => percent(one.answered, one.asked));
-    return figuresOf(figureRows, {
+    return {
       'data-reads': this.#reads,
       'data-reads-peak': this.#readsASecond.peak,
       'cache-hits': percent(this.#hits, this.#lookUps),
@@ -229,7 +248,7 @@ export class TiersMonitor {
       'breaker-openings': this.#openings,
       'best-key-answered': shares.reduce((best, one) => Math.max(best, one), 0),
       'worst-key-answered': shares.reduce((worst, one) => Math.min(worst, one), 100),
-    });
+    };
   }
 }
 

@@ -1,7 +1,7 @@
 import type { NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
 import type { ServerContext } from '../kit/protocol.ts';
 import { Placement } from '../../resilience/placement.ts';
-import { classesFor, type TierClasses } from './bugs.ts';
+import type { TierClasses } from './bugs.ts';
 import { CacheAside } from './cache-aside.ts';
 import { CacheServers } from './cache-servers.ts';
 import { Caller, type Target } from './caller.ts';
@@ -31,13 +31,10 @@ export function targetOf(env: NodeEnv, config: TiersConfig, name: string): Targe
 }
 
 /** What a server is follows from who asks whom: a cache is looked into, a service asks others, and who asks nobody keeps the data. */
-export function createServer({
-  env,
-  config,
-  monitor,
-  bug,
-}: ServerContext<TiersConfig, TiersMonitor>): NodeProgram {
-  const classes = classesFor(bug);
+export function createServer(
+  { env, config, monitor }: ServerContext<TiersConfig, TiersMonitor>,
+  classes: TierClasses,
+): NodeProgram {
   const tiers = Object.entries(config.tiers);
   const name =
     tiers.find(([tier]) => allServersOf(config, tier).includes(env.name))?.[0] ?? env.name;

@@ -54,7 +54,7 @@ export async function loadOwnModule(path: string): Promise<OwnModule> {
     throw new ModuleError(
       path,
       'it has no simTest, and exports neither a simulation nor a protocol. Expected `export default simulation({ name, nodes, ... })`, ' +
-        'or `export default defineProtocol({ name, operations, createServer, createClient })`',
+        'or `export default defineProtocol({ name, nodes, workload })`',
     );
   addOwnModule(own);
   await servicesReady();

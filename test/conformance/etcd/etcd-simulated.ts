@@ -1,5 +1,6 @@
 import type { EtcdReply } from '../../../src/protocols/locks/etcd/messages.ts';
-import { leastTtlUs, parseConfig } from '../../../src/protocols/locks/etcd/parse-config.ts';
+import { etcd } from '../../../src/protocols/locks/etcd/index.ts';
+import { leastTtlUs } from '../../../src/protocols/locks/etcd/parse-config.ts';
 import { EtcdServer } from '../../../src/protocols/locks/etcd/server.ts';
 import type { Change } from '../../../src/protocols/locks/etcd/store.ts';
 import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
@@ -13,7 +14,7 @@ const PATIENCE_US = 1_000_000;
 /** One simulated etcd server with the real one's times, and a client of it, driven step by step. */
 export class SimulatedEtcd implements TimedEtcd {
   readonly #world: BuiltWorld;
-  readonly #config = parseConfig(
+  readonly #config = etcd.parseConfig(
     {
       weakEnsemble: true,
       electionTimeout: `${ELECTION_MS}ms`,

@@ -1,4 +1,4 @@
-import { parseConfig } from '../../../src/protocols/locks/zookeeper/parse-config.ts';
+import { zookeeper } from '../../../src/protocols/locks/zookeeper/index.ts';
 import type { WatchEvent, ZkReply } from '../../../src/protocols/locks/zookeeper/messages.ts';
 import { ZookeeperServer } from '../../../src/protocols/locks/zookeeper/server/server.ts';
 import type { OperationResult, Txn } from '../../../src/protocols/locks/zookeeper/server/txn.ts';
@@ -198,7 +198,7 @@ class Driver implements NodeProgram {
 /** What the simulated server answers to these steps. */
 export function simulated(index: number, steps: readonly Step[]): readonly string[] {
   const input = { weakEnsemble: true, tick: `${TICK_MS}ms`, sessionTimeout: `${TIMEOUT_MS}ms` };
-  const config = parseConfig(input, 2);
+  const config = zookeeper.parseConfig(input, 2);
   let driver: Driver | null = null;
   const run = simulate({
     seed: String(index),

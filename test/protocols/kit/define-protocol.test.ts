@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 
 import { runTestCampaign } from '../../../src/testing/campaign-test.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
+import { configOption } from '../../../src/protocols/kit/config/config-option.ts';
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import type { ClientContext, ProtocolDefinition } from '../../../src/protocols/kit/protocol.ts';
 import { recordRun } from '../../../src/report/trace/recorded-run.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
@@ -56,10 +58,9 @@ const client = (context: ClientContext<unknown>) => ({
 const ballot = (careful: boolean): ProtocolDefinition =>
   defineProtocol({
     name: 'ballot',
-    operations: ['increment', 'read'],
-    createServer: ({ env }) => new Box(env, careful),
-    createClient: client,
-    model: 'counter',
+    nodes: { createServer: ({ env }) => new Box(env, careful), createClient: client },
+    workload: { operations: ['increment', 'read'] },
+    checks: { model: 'counter' },
   });
 
 const scenario = (when: string): string => `
@@ -136,5 +137,140 @@ workload: { mix: { acquire: 1 }, keys: 1 }
     expect(() => turns('mutx' as 'mutex')).toThrow(
       'there is no model "mutx" for what clients of turns see: did you mean "mutex"?',
     );
+  });
+});
+
+async function run(protocol: ProtocolDefinition, extra = '') {
+  const compiled = compileScenario(scenario(VOTED) + extra, 'votes.yaml', { ballot: protocol });
+  return inHostTurn(() => runScenario(compiled, { seed: '1' }));
+}
+
+describe('the groups of a protocol', () => {
+  class CarelessBox extends Box {
+    constructor(env: NodeEnv) {
+      super(env, false);
+    }
+  }
+  const grouped = defineProtocol({
+    name: 'ballot',
+    config: {
+      options: {
+        careful: configOption.flag(true, 'Whether votes are written to disk.'),
+        lease: configOption.duration('50ms', 'The lease.'),
+      },
+    },
+    monitor: { create: ({ config }) => ({ starts: 0, leaseUs: config.leaseUs }) },
+    nodes: {
+      classes: { box: Box },
+      createServer: ({ env, config, monitor }, classes) => {
+        if (monitor !== null) monitor.starts += 1;
+        return new classes.box(env, config.careful);
+      },
+      createClient: client,
+    },
+    workload: { operations: ['increment', 'read'] },
+    checks: { model: 'counter' },
+    metrics: {
+      definitions: {
+        starts: { unit: 'count', description: 'starts of the box' },
+        lease: { unit: 'us', description: 'the configured lease' },
+      },
+      measure: ({ starts, leaseUs }) => ({ lease: leaseUs, starts }),
+    },
+    bugs: {
+      planted: [
+        {
+          id: 'careless',
+          mutation: 'The box keeps its votes in memory.',
+          source: 'test',
+          caughtBy: ['linearizable'],
+          needs: ['a crash'],
+          rarity: 'easy',
+          classes: { box: CarelessBox },
+        },
+      ],
+    },
+  });
+
+  it('pass the parsed configuration to the monitor, and list metrics in order', async () => {
+    const { properties, figures } = await run(grouped, 'config: { lease: 2s }');
+    expect(outcomeOf(properties)).toBe('passed');
+    expect(figures).toEqual([
+      { name: 'starts', unit: 'count', value: 2 },
+      { name: 'lease', unit: 'us', value: 2_000_000 },
+    ]);
+  });
+
+  it('replace the classes of a planted bug', async () => {
+    const planted = await run(grouped, 'bug: careless');
+    expect(outcomeOf(planted.properties)).not.toBe('passed');
+    expect(planted.hash).toBe((await run(grouped, 'config: { careful: false }')).hash);
+    expect(grouped.bugs[0]).not.toHaveProperty('classes');
+  });
+
+  it('give the same run as the flat form', async () => {
+    const flat = defineProtocol({
+      name: 'ballot',
+      operations: ['increment', 'read'],
+      createServer: ({ env }) => new Box(env, true),
+      createClient: client,
+      model: 'counter',
+    });
+    expect((await run(flat)).hash).toBe((await run(ballot(true))).hash);
+  });
+
+  it('can be overridden by spreading, with or without defineProtocol', async () => {
+    const spread: ProtocolDefinition = {
+      ...ballot(true),
+      createServer: ({ env }) => new Box(env, false),
+    };
+    const { hash } = await run(ballot(false));
+    expect(hash).not.toBe((await run(ballot(true))).hash);
+    expect((await run(spread)).hash).toBe(hash);
+    expect((await run(defineProtocol(spread))).hash).toBe(hash);
+  });
+});
+
+describe('defineProtocol', () => {
+  const nodes = { createServer: () => ({}), createClient: client };
+  const valid = { name: 'p', nodes, workload: { operations: [] } };
+  const flat = { name: 'p', ...nodes, operations: [] };
+  const bug = { id: 'b', mutation: '', source: '', caughtBy: [], needs: [], rarity: 'easy' };
+  const measure = () => ({});
+  const define = (definition: unknown): ProtocolDefinition => defineProtocol(definition as never);
+
+  it.each<[unknown, RegExp]>([
+    [undefined, /the definition is missing/],
+    [{ ...valid, check: {} }, /"check".*"checks"/],
+    [{ ...valid, checks: { invariant: [] } }, /"checks\.invariant".*"invariants"/],
+    [{ ...valid, model: 'kv' }, /"model".*"checks\.model"/],
+    [{ ...valid, checks: { excuse: () => null } }, /"checks\.excuse".*"checks\.findExemption"/],
+    [{ ...valid, workload: { operations: 'read' } }, /workload\.operations .*array.*string/],
+    [{ ...valid, nodes: { createClient: client } }, /nodes\.createServer is missing/],
+    [{ ...valid, checks: { invariants: [{ name: 'a' }] } }, /checks\.invariants\[0\]\.statement/],
+    [{ ...valid, config: { options: { ttl: '1s' } } }, /config\.options\.ttl .*configOption/],
+    [
+      { ...valid, metrics: { definitions: { a: { unit: 'ms', description: '' } }, measure } },
+      /metrics\.definitions\.a\.unit .*"us"/,
+    ],
+    [{ ...valid, metrics: { definitions: {}, measure } }, /monitor\.create/],
+    [
+      { ...valid, bugs: { planted: [{ ...bug, classes: { box: Box } }] } },
+      /bugs\.planted\[0\]\.classes\.box .*nodes\.classes/,
+    ],
+    [{ ...flat, invariant: [] }, /"invariant".*"invariants"/],
+    [{ ...flat, onEnd: true }, /onEnd .*function.*boolean/],
+    [{ ...flat, checks: { model: 'kv' } }, /"checks".*createServer/],
+  ])('rejects invalid definition %#', (definition, message) => {
+    expect(() => define(definition)).toThrow(message);
+  });
+
+  it('keeps the extra keys of a flat definition', () => {
+    const extra = { scenarios: [], tags: [], state: {}, config: { size: 3 }, lane: undefined };
+    expect(define({ ...flat, ...extra })).toMatchObject(extra);
+  });
+
+  it('returns a copy of every built-in protocol unchanged', () => {
+    for (const protocol of Object.values(PROTOCOLS)) expect(define(protocol)).toEqual(protocol);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../src/protocols/replication/config.ts';
+import { replication } from '../../../src/protocols/replication/index.ts';
 import { promises } from '../../../src/protocols/replication/promises.ts';
 import { SYSTEMS } from '../../../src/protocols/replication/systems.ts';
 import { storeRun } from './store-run.ts';
@@ -18,15 +18,15 @@ describe('real systems as rules of the store', () => {
       });
       expect(properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
       expect(figures.find(({ name }) => name === 'availability')?.value).toBe(100);
-      for (const level of promises(parseConfig({ system }, 3)))
+      for (const level of promises(replication.parseConfig({ system }, 3)))
         expect(properties.map(({ name }) => name)).toContain(level);
     },
   );
 
   it('differ from the defaults in what they say, and a scenario differs from them in what it says', () => {
-    const redis = parseConfig({ system: 'redis' }, 3);
+    const redis = replication.parseConfig({ system: 'redis' }, 3);
     expect(redis).toMatchObject({ fenced: false, acknowledge: 1 });
-    expect(parseConfig({ system: 'redis', acknowledge: 2 }, 3)).toMatchObject({
+    expect(replication.parseConfig({ system: 'redis', acknowledge: 2 }, 3)).toMatchObject({
       ...redis,
       acknowledge: 2,
     });
@@ -40,7 +40,9 @@ describe('a configuration that cannot work', () => {
     [{ failoverAfter: '100ms' }, 'failoverAfter', /heartbeats are only late/],
     [{ system: 'radis' }, 'system', /radis/],
   ])('%j names the key and the reason', (config, key, reason) => {
-    expect(() => parseConfig(config, 3)).toThrow(expect.objectContaining({ key }) as Error);
-    expect(() => parseConfig(config, 3)).toThrow(reason);
+    expect(() => replication.parseConfig(config, 3)).toThrow(
+      expect.objectContaining({ key }) as Error,
+    );
+    expect(() => replication.parseConfig(config, 3)).toThrow(reason);
   });
 });

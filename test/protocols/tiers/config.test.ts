@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { parseConfig } from '../../../src/protocols/tiers/config.ts';
+import { tiers } from '../../../src/protocols/tiers/index.ts';
 import { complaintOf } from '../complaint.ts';
 
 it.each([
@@ -15,7 +15,7 @@ it.each([
   [{ shop: { asks: { db: {}, stock: {} } } }, /shop cannot tell where keys live: db or stock/],
   [{ shop: { asks: { db: { keys: ['x'] } } } }, /shop knows of no tier where keys live that are/],
   [{ shop: { asks: { db: {} }, cache: {} } }, /shop has a cache that is nowhere/],
-])('tiers %j: %s', (tiers, said) => {
-  const complaint = complaintOf(() => parseConfig({ tiers }, 3));
+])('tiers %j: %s', (written, said) => {
+  const complaint = complaintOf(() => tiers.parseConfig({ tiers: written }, 3));
   expect(complaint).toMatch(said);
 });

@@ -1,7 +1,6 @@
 import { KeyValueMachine, StoreClient } from '../key-value/index.ts';
 import type { Caller, ClientRequest } from '../key-value/index.ts';
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
-import type { BugDefinition, BugSetup } from '../../kit/protocol.ts';
+import type { BugSetup, PlantedBug } from '../../kit/protocol.ts';
 import { Acceptor, type PaxosRecord } from './acceptor.ts';
 import { Ballots } from './ballots.ts';
 import { KeyValueServer } from './key-value-server.ts';
@@ -9,10 +8,12 @@ import { Learner } from './learner.ts';
 import type { Value } from './value.ts';
 
 /** The classes that a run is made of: the correct ones, or some of the zoo's. */
-interface PaxosClasses {
+export interface PaxosClasses {
   readonly server: typeof KeyValueServer;
   readonly client: typeof StoreClient;
 }
+
+export const CORRECT: PaxosClasses = { server: KeyValueServer, client: StoreClient };
 
 class ForgetsPromises extends KeyValueServer {
   protected override redo(record: PaxosRecord): void {
@@ -209,8 +210,9 @@ const overtaken: NonNullable<BugSetup['faults']> = [500, 1_100, 1_700].flatMap((
   { id: `dies-${atMs}`, at: `${atMs + 25}ms`, kind: 'kill', target: 'leader', for: '300ms' },
 ]);
 
-const planted: readonly PlantedBug<PaxosClasses>[] = [
-  bug({
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<PaxosClasses>[] = [
+  {
     id: 'promise-forgotten',
     mutation: 'An acceptor does not find its promise again after a restart.',
     source: 'Lamport 2001, §2.2',
@@ -219,8 +221,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     rarity: 'medium',
     setup: { faults: [...unawareLeader, ...gone('kill', 'random 2', [2, 3, 4, 5])] },
     classes: { server: ForgetsPromises },
-  }),
-  bug({
+  },
+  {
     id: 'accepted-values-ignored',
     mutation: 'A new leader gives its own values to slots in which others were accepted.',
     source: 'Lamport 2001, §2.2, P2c',
@@ -228,8 +230,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['a second leader'],
     rarity: 'easy',
     classes: { server: IgnoresAccepted },
-  }),
-  bug({
+  },
+  {
     id: 'first-reported-value',
     mutation:
       'A new leader takes the value that was reported first, not the one of the highest ballot.',
@@ -238,8 +240,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['two leaders with values for one slot, and a third'],
     rarity: 'easy',
     classes: { server: TakesFirstReported },
-  }),
-  bug({
+  },
+  {
     id: 'accepts-below-promise',
     mutation: 'An acceptor accepts whatever it is asked to.',
     source: 'Lamport 2001, §2.2, P1a',
@@ -247,8 +249,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['a leader that was replaced unnoticed'],
     rarity: 'easy',
     classes: { server: AcceptsBelowPromise },
-  }),
-  bug({
+  },
+  {
     id: 'half-is-enough',
     mutation: 'Half of the servers, rounded down, count as a majority.',
     source: 'Lamport 2001, §2.2',
@@ -256,8 +258,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { server: HalfIsEnough },
-  }),
-  bug({
+  },
+  {
     id: 'shared-ballots',
     mutation:
       'Two servers may use one ballot, and an acceptor promises it to both. (To either alone nothing happens: one promise a ballot is how Raft shares its terms.)',
@@ -266,8 +268,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['two candidates at once'],
     rarity: 'easy',
     classes: { server: SharesBallots },
-  }),
-  bug({
+  },
+  {
     id: 'gaps-left-open',
     mutation: 'A new leader proposes nothing for slots in which nothing was accepted.',
     source: 'Lamport 2001, §3',
@@ -276,8 +278,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     rarity: 'medium',
     setup: { faults: overtaken },
     classes: { server: LeavesGaps },
-  }),
-  bug({
+  },
+  {
     id: 'gaps-skipped',
     mutation: 'A slot that is not decided is skipped, and what follows is executed.',
     source: 'Lamport 2001, §3',
@@ -285,8 +287,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { server: SkipsGaps },
-  }),
-  bug({
+  },
+  {
     id: 'answered-before-chosen',
     mutation: 'A leader answers a write when it has proposed it.',
     source: 'Lamport 2001, §2.1',
@@ -294,8 +296,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { server: AnswersAtOnce },
-  }),
-  bug({
+  },
+  {
     id: 'reads-at-deposed-leader',
     mutation: 'A leader answers reads without asking whether it still leads.',
     source: "Ongaro's dissertation, §6.4",
@@ -303,8 +305,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['partition, or a paused leader'],
     rarity: 'medium',
     classes: { server: ReadsLocally },
-  }),
-  bug({
+  },
+  {
     id: 'reads-before-recovered',
     mutation: 'A new leader answers reads before the values that phase 1 told of are decided.',
     source: "Ongaro's dissertation, §6.4",
@@ -312,8 +314,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['a second leader'],
     rarity: 'medium',
     classes: { server: ReadsTooSoon },
-  }),
-  bug({
+  },
+  {
     id: 'talks-before-disk',
     mutation: 'Promises and acceptances are told before they are on the disk.',
     source: 'Lamport 2001, §2.5',
@@ -321,8 +323,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { server: TalksBeforeDisk },
-  }),
-  bug({
+  },
+  {
     id: 'own-value-trusted',
     mutation:
       'A server that hears that a slot is decided takes what it accepted there, in whatever ballot.',
@@ -331,8 +333,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['a value that one server accepted and another ballot replaced'],
     rarity: 'medium',
     classes: { server: TrustsItsOwnValue },
-  }),
-  bug({
+  },
+  {
     id: 'wiped-acceptor-promises',
     mutation: 'A server whose disk was lost goes on as if it had never promised anything.',
     source: 'Lamport 2001, §2.2',
@@ -341,8 +343,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     rarity: 'medium',
     setup: { faults: [...unawareLeader, ...gone('disk-loss', 'random 1', [2, 3])] },
     classes: { server: TrustsEmptyDisk },
-  }),
-  bug({
+  },
+  {
     id: 'duelling-proposers',
     mutation: 'Who is refused for a higher ballot tries an even higher one at once.',
     source: 'Lamport 2001, §2.4; Fischer, Lynch, Paterson 1985',
@@ -351,8 +353,8 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     rarity: 'hard',
     setup: { byScript: true },
     classes: { server: StandsAtOnce },
-  }),
-  bug({
+  },
+  {
     id: 'repeated-command-executed',
     mutation: 'A command that stands in two slots is executed twice.',
     source: "Ongaro's dissertation, §6.3",
@@ -360,13 +362,5 @@ const planted: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['client timeouts'],
     rarity: 'easy',
     classes: { server: ExecutesTwice },
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): PaxosClasses {
-  return classesWith('multi-paxos', planted, { server: KeyValueServer, client: StoreClient }, id);
-}

@@ -1,5 +1,5 @@
 import { choice, count, duration } from '../../kit/config/config-rows.ts';
-import { readConfig, type ConfigOf } from '../../kit/config/config-table.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
 import {
   electionTimeout,
   type ElectionTimeouts,
@@ -37,17 +37,11 @@ export interface PaxosConfig
   readonly followerReads: false;
 }
 
-/** Completes and checks a `config:` section. Throws `ConfigError` when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
-): PaxosConfig {
-  const { electionTimeoutUs, ...section } = readConfig(
-    'multi-paxos',
-    configTable,
-    input,
-    serverCount,
-  );
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig({
+  electionTimeoutUs,
+  ...section
+}: ConfigOf<typeof configTable>): PaxosConfig {
   const [electionTimeoutMinUs, electionTimeoutMaxUs] = electionTimeoutUs;
   const config = {
     ...section,

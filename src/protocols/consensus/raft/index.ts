@@ -1,80 +1,93 @@
 import { storeMisfit } from '../../kit/operation-values.ts';
-import { meaningsOf } from '../../kit/config/config-table.ts';
+import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
-import { bugConflict, bugs, classesFor } from './bugs.ts';
+import { bugs } from './bugs.ts';
+import { combine, findConflict } from './bugs/combine.ts';
 import { campaign } from './campaign.ts';
 import { configTable, type RaftConfig } from './config.ts';
 import { RaftMonitor } from './ghost/monitor.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { serversInSteps } from './membership-steps.ts';
-import { RaftNode, initialMembership } from './node.ts';
-import { parseConfig } from './parse-config.ts';
+import { CORRECT, RaftNode, initialMembership } from './node.ts';
+import { resolveConfig } from './parse-config.ts';
 import { quorumCommits } from './quorum-commits.ts';
 import { recovery } from './recovery.ts';
 import { lane, raftOf, view } from './view.ts';
 
 /** Raft (Ongaro & Ousterhout 2014; Ongaro's dissertation 2014) with a replicated key-value store on top. */
-export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = {
+export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol({
   name: 'raft',
-  parseConfig,
-  createMonitor: (servers, config, nameOf, report, nowUs) =>
-    new RaftMonitor(servers, config, initialMembership(servers, config), nameOf, report, nowUs),
-  recovery,
-  unfinished: (monitor) => monitor.unfinished(),
-  excuse: (monitor, property) => monitor.excuse(property),
-  onPhase: (monitor, phase) => {
-    monitor.phase(phase);
+  config: {
+    options: configTable,
+    resolve: resolveConfig,
+    serverKeys: { reconfigure: serversInSteps },
   },
-  onNodeChange: (monitor, node, change) => {
-    if (change === 'crash') monitor.crashed(node);
-  },
-  witness: (monitor) => monitor.witness.verdict(),
-  createServer: ({ env, config, servers, monitor, bug }) =>
-    new RaftNode(env, config, servers, monitor, classesFor(bug).core),
-  createClient: (context) => new (classesFor(context.bug ?? null).client)(context),
-  view,
-  lane,
-  invariants,
-  bugs,
-  bugConflict,
-  model: 'kv',
-  operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
-  unfitValue: storeMisfit,
-  messageTypes,
-  serverConfigKeys: { reconfigure: serversInSteps },
-  marks: ['leader', 'candidate', 'preCandidate', 'follower'],
-  configKeys: meaningsOf(configTable),
-  configTable,
-  campaign,
-  core: {
-    suffices: ({ voters }, servers, core) =>
-      servers.slice(0, voters).filter((id) => core.includes(id)).length > voters >> 1,
-    excuse: ({ reconfigureEveryUs, reconfigure, stickyLeader, preVote, checkQuorum }) => {
-      if (reconfigureEveryUs > 0)
-        return 'the operator (reconfigureEvery) may move the quorum to servers outside the core';
-      if (reconfigure.length > 0)
-        return 'the operator (reconfigure) may move the quorum to servers outside the core';
-      // Such a leader is never deposed: nobody tells it that its quorum is gone (dissertation §6.2).
-      if ((stickyLeader || preVote) && !checkQuorum)
-        return 'a leader outside the core that is heard inside keeps servers there from voting (stickyLeader or preVote without checkQuorum)';
-      return null;
+  monitor: {
+    create: ({ servers, config, nameOf, report, nowUs }) =>
+      new RaftMonitor(servers, config, initialMembership(servers, config), nameOf, report, nowUs),
+    onPhase: (monitor, phase) => {
+      monitor.phase(phase);
     },
-    // It hears no leader, and deposes each with a higher term; pre-votes are refused to it (dissertation §9.6).
-    disturbed: ({ preVote }) => !preVote,
-    commits: quorumCommits,
+    onNodeChange: (monitor, node, change) => {
+      if (change === 'crash') monitor.crashed(node);
+    },
   },
-  states: {
-    server: raftOf,
-    monitor: (monitor) => monitor,
-    learned: (monitor) => monitor.acknowledgedIndex(),
-    decides: ({ transferEveryUs, reconfigureEveryUs, reconfigure }: RaftConfig) =>
-      transferEveryUs === 0 && reconfigureEveryUs === 0 && reconfigure.length === 0,
-    ignored: ['port', 'config', 'observer'],
-    // Entries, and who is a member from which on.
-    constants: ['membership', 'voters'],
+  nodes: {
+    classes: CORRECT,
+    createServer: ({ env, config, servers, monitor }, classes) =>
+      new RaftNode(env, config, servers, monitor, classes.core),
+    createClient: (context, classes) => new classes.client(context),
+    messageTypes,
+    marks: ['leader', 'candidate', 'preCandidate', 'follower'],
   },
-};
+  workload: {
+    operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
+    validateValue: storeMisfit,
+  },
+  checks: {
+    model: 'kv',
+    invariants,
+    witness: (monitor) => monitor.witness.verdict(),
+    findExemption: (monitor, property) => monitor.excuse(property),
+  },
+  liveness: {
+    recovery,
+    listPending: (monitor) => monitor.unfinished(),
+    quorumCore: {
+      suffices: ({ voters }, servers, core) =>
+        servers.slice(0, voters).filter((id) => core.includes(id)).length > voters >> 1,
+      excuse: ({ reconfigureEveryUs, reconfigure, stickyLeader, preVote, checkQuorum }) => {
+        if (reconfigureEveryUs > 0)
+          return 'the operator (reconfigureEvery) may move the quorum to servers outside the core';
+        if (reconfigure.length > 0)
+          return 'the operator (reconfigure) may move the quorum to servers outside the core';
+        // Such a leader is never deposed: nobody tells it that its quorum is gone (dissertation §6.2).
+        if ((stickyLeader || preVote) && !checkQuorum)
+          return 'a leader outside the core that is heard inside keeps servers there from voting (stickyLeader or preVote without checkQuorum)';
+        return null;
+      },
+      // It hears no leader, and deposes each with a higher term; pre-votes are refused to it (dissertation §9.6).
+      disturbed: ({ preVote }) => !preVote,
+      commits: quorumCommits,
+    },
+  },
+  bugs: { planted: bugs, findConflict, combine },
+  report: { view, createLaneReader: lane },
+  search: {
+    campaign,
+    states: {
+      server: raftOf,
+      monitor: (monitor) => monitor,
+      learned: (monitor) => monitor.acknowledgedIndex(),
+      decides: ({ transferEveryUs, reconfigureEveryUs, reconfigure }: RaftConfig) =>
+        transferEveryUs === 0 && reconfigureEveryUs === 0 && reconfigure.length === 0,
+      ignored: ['port', 'config', 'observer'],
+      // Entries, and who is a member from which on.
+      constants: ['membership', 'voters'],
+    },
+  },
+});
 
 /** The replication core, for services that replicate something else than keys and values. */
 export { replicaLane } from './view.ts';

@@ -1,5 +1,5 @@
 import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
-import type { StoreClient } from '../key-value/index.ts';
+import { StoreClient } from '../key-value/index.ts';
 import type { RaftConfig } from './config.ts';
 import { KeyValueReplica } from './key-value-replica.ts';
 import type { Membership } from './membership.ts';
@@ -22,6 +22,8 @@ export interface RaftClasses {
   readonly core: RaftClass;
   readonly client: typeof StoreClient;
 }
+
+export const CORRECT: RaftClasses = { core: KeyValueReplica, client: StoreClient };
 
 /** The voters and learners a cluster starts with: the first servers of the topology. */
 export function initialMembership(servers: readonly NodeId[], config: RaftConfig): Membership {

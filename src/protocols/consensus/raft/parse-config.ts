@@ -1,20 +1,14 @@
-import { readConfig } from '../../kit/config/config-table.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { refuseUselessTimeouts } from '../../kit/election-timeout.ts';
 import { refuseUselessClient } from '../key-value/index.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { configTable, type RaftConfig } from './config.ts';
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  { electionTimeoutUs, quorum, ...section }: ConfigOf<typeof configTable>,
+  { input, serverCount }: ConfigContext,
 ): RaftConfig {
-  const { electionTimeoutUs, quorum, ...section } = readConfig(
-    'raft',
-    configTable,
-    input,
-    serverCount,
-  );
   const [electionTimeoutMinUs, electionTimeoutMaxUs] = electionTimeoutUs;
   const config = { ...section, electionTimeoutMinUs, electionTimeoutMaxUs };
   refuseUnworkable(config, input['voters'] !== undefined, serverCount);

@@ -1,6 +1,6 @@
 import type { Above, ConfigRow } from './config-table.ts';
 import { DURATION_PATTERN, durationUs, shownValue } from './durations.ts';
-import { ConfigError } from '../protocol.ts';
+import { ConfigError } from '../definition/config.ts';
 
 // The kinds of row that a table of config keys is made of.
 

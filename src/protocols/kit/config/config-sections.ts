@@ -8,7 +8,7 @@ import {
   type ConfigTable,
 } from './config-table.ts';
 import { shownValue } from './durations.ts';
-import { ConfigError } from '../protocol.ts';
+import { ConfigError } from '../definition/config.ts';
 
 // Rows whose value is a section with keys of its own.
 

@@ -1,5 +1,5 @@
 import { nearestWord } from '../../../util/nearest.ts';
-import { ConfigError } from '../protocol.ts';
+import { ConfigError } from '../definition/config.ts';
 
 /** What a row may go by: what the rows above it came to, under the names of their fields, and how many servers there are. */
 export interface Above {

@@ -1,5 +1,5 @@
 import { meantDuration } from './duration-hint.ts';
-import { ConfigError } from '../protocol.ts';
+import { ConfigError } from '../definition/config.ts';
 
 /** µs of the units in which files write times. */
 export const UNIT_US: Readonly<Record<string, number>> = {

@@ -1,12 +1,18 @@
 /** What every lock protocol shares: the protected resource, and the judge of belief and effect. */
 export { coreSection, ensembleRows, refuseWeakEnsemble } from './ensemble.ts';
 export { refuseUselessFence } from './useless-fence.ts';
-export { lockFigureTable, lockFigures } from './figures.ts';
+export {
+  endLocks,
+  getLockTimeline,
+  listSkipped,
+  LOCK_METRICS,
+  lockWorkload,
+  measureLocks,
+} from './definition.ts';
 export { inMs } from './in-ms.ts';
 export { lockInvariants } from './invariants.ts';
 export { excludes, LockJudge } from './lock-judge.ts';
 export type { Grant, LockMeasures } from './lock-judge.ts';
-export { lockMonitoring } from './monitoring.ts';
 export { sectionWaits } from './recovery.ts';
 export { judgedRows, workerRows } from './rows.ts';
 export { ResourceNode } from './resource.ts';

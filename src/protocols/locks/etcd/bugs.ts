@@ -1,13 +1,14 @@
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
-import type { BugDefinition, BugSetup } from '../../kit/protocol.ts';
+import type { BugSetup, PlantedBug } from '../../kit/protocol.ts';
 import { LeaseLock } from './lock.ts';
 import { EtcdServer } from './server.ts';
 
 /** The classes that a run is made of. */
-interface EtcdClasses {
+export interface EtcdClasses {
   readonly lock: typeof LeaseLock;
   readonly server: typeof EtcdServer;
 }
+
+export const CORRECT: EtcdClasses = { lock: LeaseLock, server: EtcdServer };
 
 class LeaseDiesWaiting extends LeaseLock {
   protected override isStillOurs(): boolean {
@@ -75,8 +76,9 @@ const slowHolder: BugSetup = {
   breaks: ['belief-within-grant', 'grant-has-key'],
 };
 
-const planted: readonly PlantedBug<EtcdClasses>[] = [
-  bug({
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<EtcdClasses>[] = [
+  {
     id: 'lease-dies-waiting',
     mutation: 'does not look whether its key is still there: its lease may have ended meanwhile',
     source: 'etcd-io/etcd#11456, #9921; Jepsen, etcd 3.4.3',
@@ -84,8 +86,8 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     needs: ['keepalives lost while waiting'],
     rarity: 'medium',
     classes: { lock: LeaseDiesWaiting },
-  }),
-  bug({
+  },
+  {
     id: 'all-pass-after-timeout',
     mutation: 'takes a wait that has timed out for the lock',
     source: 'etcd-io/etcd#664',
@@ -93,8 +95,8 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     needs: ['a long critical section, or silence'],
     rarity: 'easy',
     classes: { lock: AllPassAfterTimeout },
-  }),
-  bug({
+  },
+  {
     id: 'release-deletes-blindly',
     mutation:
       'deletes its key by name: a late copy of the request deletes the key of the next lock of the same session',
@@ -103,8 +105,8 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     needs: ['a release that is delayed and sent again', 'the same client locks again at once'],
     rarity: 'hard',
     classes: { lock: ReleaseDeletesBlindly },
-  }),
-  bug({
+  },
+  {
     id: 'keepalive-outlives-worker',
     mutation: 'a release that failed is forgotten, and the lease is kept alive',
     source: 'etcd-io/etcd#17470',
@@ -112,8 +114,8 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     needs: ['a lost request'],
     rarity: 'easy',
     classes: { lock: KeepAliveOutlivesWorker },
-  }),
-  bug({
+  },
+  {
     id: 'prefix-collision',
     mutation: 'the queue of x is whatever begins with x: that of xy too',
     source: 'etcd-io/etcd, clientv3/concurrency, NewMutex adds "/"',
@@ -121,8 +123,8 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     needs: ['two locks, one the beginning of the other'],
     rarity: 'easy',
     classes: { lock: PrefixCollision },
-  }),
-  bug({
+  },
+  {
     id: 'leases-not-refreshed',
     mutation: 'a new leader does not take over the leases: those of the dead never end',
     source: 'etcd-io/etcd, lessor, Promote',
@@ -130,8 +132,8 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     needs: ['leader change'],
     rarity: 'medium',
     classes: { server: LeasesNotRefreshed },
-  }),
-  bug({
+  },
+  {
     id: 'delay-forgotten-by-new-leader',
     mutation:
       "a new leader frees the locks of lost holders at once: their lock-delay was in the old one's memory",
@@ -141,8 +143,8 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     rarity: 'medium',
     classes: { server: DelayForgotten },
     setup: { config: { lockDelay: '2s' } },
-  }),
-  bug({
+  },
+  {
     id: 'holder-may-return',
     mutation:
       'takes the lock-delay for a grace period: answers keepalives in it as if the lease still lived',
@@ -152,13 +154,5 @@ const planted: readonly PlantedBug<EtcdClasses>[] = [
     rarity: 'easy',
     classes: { server: HolderMayReturn },
     setup: slowHolder,
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): EtcdClasses {
-  return classesWith('etcd', planted, { lock: LeaseLock, server: EtcdServer }, id);
-}

@@ -1,6 +1,6 @@
-import { readConfig } from '../../kit/config/config-table.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { coreSection, refuseUselessFence, refuseWeakEnsemble } from '../common/index.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { raft } from '../../consensus/raft/index.ts';
 import type { RaftConfig } from '../../consensus/raft/index.ts';
 import { configTable, type EtcdConfig } from './config.ts';
@@ -12,12 +12,11 @@ export function leastTtlUs({
   return Math.ceil((electionTimeoutMinUs * 3) / 2);
 }
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  section: ConfigOf<typeof configTable>,
+  { input, serverCount }: ConfigContext,
 ): EtcdConfig {
-  const section = readConfig('etcd', configTable, input, serverCount);
   const replicas = serverCount - 1;
   refuseWeakEnsemble('etcd', replicas, section.weakEnsemble);
   const config = { ...section, raft: raft.parseConfig(coreSection(section), replicas) };

@@ -1,5 +1,4 @@
-import { classesWith, type PlantedBug } from '../../kit/planted.ts';
-import type { BugDefinition } from '../../kit/protocol.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
 import { attemptBugs } from './bugs/attempts.ts';
 import { extensionBugs } from './bugs/extension.ts';
 import { fencingBugs } from './bugs/fencing.ts';
@@ -10,9 +9,10 @@ import { timeBugs } from './bugs/time.ts';
 import { setBugs } from './bugs/sets.ts';
 import { waitingBugs } from './bugs/waiting.ts';
 import { voteBugs } from './bugs/votes.ts';
-import { CORRECT, type RedlockClasses } from './classes.ts';
+import type { RedlockClasses } from './classes.ts';
 
-const planted: readonly PlantedBug<RedlockClasses>[] = [
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<RedlockClasses>[] = [
   ...voteBugs,
   ...timeBugs,
   ...attemptBugs,
@@ -24,11 +24,3 @@ const planted: readonly PlantedBug<RedlockClasses>[] = [
   ...waitingBugs,
   ...setBugs,
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): RedlockClasses {
-  return classesWith('redlock', planted, CORRECT, id);
-}

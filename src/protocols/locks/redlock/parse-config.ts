@@ -1,16 +1,15 @@
-import { readConfig } from '../../kit/config/config-table.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { refuseUselessFence } from '../common/index.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { configTable, driftOf, type RedlockConfig } from './config.ts';
 import { redisOptions } from './server-rows.ts';
 import { unfitKey } from './unfit-key.ts';
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  section: ConfigOf<typeof configTable>,
+  { input, serverCount }: ConfigContext,
 ): RedlockConfig {
-  const section = readConfig('redlock', configTable, input, serverCount);
   const failover = section.replication === 'async';
   const config: RedlockConfig = {
     ...section,

@@ -1,91 +1,93 @@
-import { lockMisfit } from '../../kit/operation-values.ts';
 import {
-  lockFigureTable,
-  lockFigures,
-  lockMonitoring,
+  endLocks,
+  getLockTimeline,
+  listSkipped,
+  LOCK_METRICS,
+  lockWorkload,
+  measureLocks,
   resourceMessageTypes,
 } from '../common/index.ts';
-import { meaningsOf } from '../../kit/config/config-table.ts';
+import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { raft } from '../../consensus/raft/index.ts';
-import { bugs, classesFor } from './bugs.ts';
+import { bugs } from './bugs.ts';
 import { ZookeeperClient } from './client/client.ts';
 import { configTable, type ZookeeperConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { zkMessageTypes } from './messages.ts';
 import { ZookeeperMonitor } from './monitor.ts';
-import { parseConfig } from './parse-config.ts';
+import { resolveConfig } from './parse-config.ts';
 import { unfit, unfitKey } from './unfit.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
+import { CORRECT } from './classes.ts';
 
 /** Lock recipes on a ZooKeeper-style ensemble; the last server of the topology is the protected resource. */
-export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = {
+export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = defineProtocol({
   name: 'zookeeper',
-  product: {
-    says: 'a ZooKeeper ensemble with sessions, nodes and watches, and the lock recipes of Apache Curator on it',
-    lacks:
-      'ZAB itself: transactions are ordered by Raft, with a blank entry for each new leader; access lists, containers, nodes with a time to live, observers, changes of membership',
+  config: { options: configTable, resolve: resolveConfig, clientKeys: ['holds'] },
+  monitor: {
+    create: ({ servers, config, nameOf, report, nowUs }) =>
+      new ZookeeperMonitor(servers, config, nameOf, report, nowUs),
+    onNodeChange: (monitor, node, change) => {
+      if (change === 'crash') monitor.crashed(node);
+    },
+    onEnd: endLocks,
   },
-  parseConfig,
-  clientConfigKeys: ['holds'],
-  unfit,
-  unfitKey,
-  createMonitor: (servers, config, nameOf, report, nowUs) =>
-    new ZookeeperMonitor(servers, config, nameOf, report, nowUs),
-  recovery,
-  figures: ({ judge }) => lockFigures(judge),
-  figureTable: lockFigureTable,
-  ...lockMonitoring,
-  unfinished: (monitor) => monitor.unfinished(),
-  onNodeChange: (monitor, node, change) => {
-    if (change === 'crash') monitor.crashed(node);
+  nodes: {
+    classes: CORRECT,
+    createServer: ({ env, config, servers, monitor }, classes) =>
+      env.id === servers.at(-1)
+        ? new classes.resource(env, config.resourceChecks, monitor?.judge ?? null)
+        : new classes.server(env, config, servers, monitor),
+    createClient: (context, classes) => new ZookeeperClient(context, classes),
+    messageTypes: [...zkMessageTypes, ...resourceMessageTypes, ...raft.messageTypes],
+    marks: [
+      'acquired',
+      'writing',
+      'released',
+      'lost',
+      'downgraded',
+      'reread',
+      'asks',
+      'askedBack',
+      'connected',
+      'disconnected',
+      'expired',
+      'suspended',
+      'reconnected',
+      'sessionLost',
+      ...raft.marks,
+    ],
   },
-  createServer: ({ env, config, servers, monitor, bug }) => {
-    const { server, resource } = classesFor(bug);
-    return env.id === servers.at(-1)
-      ? new resource(env, config.resourceChecks, monitor?.judge ?? null)
-      : new server(env, config, servers, monitor);
+  workload: { ...lockWorkload, validateOperation: unfit, validateKey: unfitKey },
+  checks: { model: 'counter', invariants, listSkipped },
+  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  metrics: { definitions: LOCK_METRICS, measure: measureLocks },
+  bugs: { planted: bugs },
+  report: {
+    product: {
+      says: 'a ZooKeeper ensemble with sessions, nodes and watches, and the lock recipes of Apache Curator on it',
+      lacks:
+        'ZAB itself: transactions are ordered by Raft, with a blank entry for each new leader; access lists, containers, nodes with a time to live, observers, changes of membership',
+    },
+    view,
+    createLaneReader: lane,
+    lockTimeline: getLockTimeline,
   },
-  createClient: (context) => new ZookeeperClient(context, classesFor(context.bug ?? null)),
-  view,
-  lane,
-  invariants,
-  bugs,
-  model: 'counter',
-  operations: ['increment', 'read'],
-  unfitValue: lockMisfit,
-  messageTypes: [...zkMessageTypes, ...resourceMessageTypes, ...raft.messageTypes],
-  marks: [
-    'acquired',
-    'writing',
-    'released',
-    'lost',
-    'downgraded',
-    'reread',
-    'asks',
-    'askedBack',
-    'connected',
-    'disconnected',
-    'expired',
-    'suspended',
-    'reconnected',
-    'sessionLost',
-    ...raft.marks,
-  ],
-  configKeys: meaningsOf(configTable),
-  configTable,
-  campaign: {
-    variants: [],
-    focuses: [],
-    // A session is made by a round trip to a server and another one among servers, before the next server is tried; a node
-    // as well, and the list is asked for, before a contender gives up.
-    answersWithinUs: ({ sessionTimeoutUs, acquireTimeoutUs }: ZookeeperConfig, servers) =>
-      Math.min(sessionTimeoutUs / (servers - 1) / 2, acquireTimeoutUs / 3),
-    stallUs: ({ sessionTimeoutUs, tickUs }: ZookeeperConfig) => sessionTimeoutUs + tickUs,
+  search: {
+    campaign: {
+      variants: [],
+      focuses: [],
+      // A session is made by a round trip to a server and another one among servers, before the next server is tried; a node
+      // as well, and the list is asked for, before a contender gives up.
+      answersWithinUs: ({ sessionTimeoutUs, acquireTimeoutUs }: ZookeeperConfig, servers) =>
+        Math.min(sessionTimeoutUs / (servers - 1) / 2, acquireTimeoutUs / 3),
+      stallUs: ({ sessionTimeoutUs, tickUs }: ZookeeperConfig) => sessionTimeoutUs + tickUs,
+    },
+    monitorState: { ignored: ['#config', 'underWay', '#underWay'] },
   },
-  monitorMemory: { ignored: ['#config', 'underWay', '#underWay'] },
-};
+});
 
 /** The server itself, for whoever puts it behind another door. */
 export { ZookeeperServer } from './server/server.ts';

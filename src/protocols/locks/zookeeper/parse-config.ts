@@ -1,15 +1,14 @@
-import { readConfig } from '../../kit/config/config-table.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { coreSection, refuseUselessFence, refuseWeakEnsemble } from '../common/index.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { raft } from '../../consensus/raft/index.ts';
 import { configTable, type ZookeeperConfig } from './config.ts';
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  section: ConfigOf<typeof configTable>,
+  { serverCount }: ConfigContext,
 ): ZookeeperConfig {
-  const section = readConfig('zookeeper', configTable, input, serverCount);
   const replicas = serverCount - 1;
   refuseWeakEnsemble('ZooKeeper', replicas, section.weakEnsemble);
   const core = { ...coreSection(section), snapshotEvery: section.snapshotEvery };

@@ -1,9 +1,8 @@
-import type { BugDefinition } from '../../kit/protocol.ts';
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
 import type { Fact, Publish } from './messages.ts';
 import { Database, type Row } from './database.ts';
 import { ClaimingNotifier } from './claiming-notifier.ts';
-import { CORRECT, type ServerClasses } from './node.ts';
+import type { ServerClasses } from './node.ts';
 import { Notifier, type Notification } from './notifier.ts';
 import { Receiver } from './receiver.ts';
 
@@ -119,8 +118,8 @@ const SLEEPERS = [2, 5, 8, 11, 14, 17, 20, 23].map((nth) => ({
   mayMiss: true,
 }));
 
-const planted: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+export const ownTableBugs: readonly PlantedBug<ServerClasses>[] = [
+  {
     id: 'acks-before-persist',
     mutation: 'The notifier acknowledges before its row is on disk.',
     source: 'classic',
@@ -128,8 +127,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; a crash makes it visible'],
     rarity: 'easy',
     classes: { notifier: AcksBeforePersist },
-  }),
-  bug({
+  },
+  {
     id: 'gives-up-silently',
     mutation: 'The end of the schedule leaves no record and no alarm.',
     source: 'classic',
@@ -138,8 +137,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { notifier: GivesUpSilently },
     setup: { config: { schedule: ['0s', '50ms'] } },
-  }),
-  bug({
+  },
+  {
     id: 'never-selected-again',
     mutation: 'The query for due rows misses those that were called once.',
     source: 'RamaAditya49/titen#32',
@@ -147,8 +146,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['one call that fails'],
     rarity: 'easy',
     classes: { notifier: NeverSelectedAgain },
-  }),
-  bug({
+  },
+  {
     id: 'silence-is-success',
     mutation: 'A call without an answer counts as delivered.',
     source: 'classic',
@@ -156,8 +155,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing'],
     rarity: 'easy',
     classes: { notifier: SilenceIsSuccess },
-  }),
-  bug({
+  },
+  {
     id: 'wall-clock-schedule',
     mutation: 'The schedule follows the wall clock.',
     source: 'derived',
@@ -166,8 +165,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { notifier: WallClockSchedule },
     setup: { faults: TOMORROW },
-  }),
-  bug({
+  },
+  {
     id: 'volatile-attempts',
     mutation: 'The count of attempts begins again with every restart.',
     source: 'derived',
@@ -176,8 +175,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { notifier: VolatileAttempts },
     setup: { config: { schedule: ['0s', '50ms'] } },
-  }),
-  bug({
+  },
+  {
     id: 'no-backoff',
     mutation: 'All calls are made at once.',
     source: 'classic',
@@ -185,8 +184,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a call that is not answered at once'],
     rarity: 'easy',
     classes: { notifier: NoBackoff },
-  }),
-  bug({
+  },
+  {
     id: 'one-after-the-other',
     mutation:
       'A call waits until the one before it is answered or given up: one dead receiver holds up all.',
@@ -195,8 +194,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a receiver that is away'],
     rarity: 'easy',
     classes: { notifier: OneAfterTheOther },
-  }),
-  bug({
+  },
+  {
     id: 'old-version-overwrites',
     mutation: 'B applies whatever comes last.',
     source: 'classic',
@@ -204,8 +203,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['reordering'],
     rarity: 'easy',
     classes: { receiver: AppliesAnyVersion },
-  }),
-  bug({
+  },
+  {
     id: 'applies-again',
     mutation: 'B carries a repeated notification out again.',
     source: 'classic',
@@ -213,8 +212,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost acknowledgement'],
     rarity: 'easy',
     classes: { receiver: AppliesAgain },
-  }),
-  bug({
+  },
+  {
     id: 'acks-before-commit',
     mutation: 'B acknowledges before its commit.',
     source: 'classic',
@@ -222,12 +221,12 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; a crash makes it visible'],
     rarity: 'easy',
     classes: { receiver: AcksBeforeCommit },
-  }),
+  },
 ];
 
 /** Bugs of several notifiers before one database. */
-const plantedShared: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+export const sharedTableBugs: readonly PlantedBug<ServerClasses>[] = [
+  {
     id: 'no-claim',
     mutation: 'Two notifiers read the same due row, and both make the call.',
     source: 'classic',
@@ -235,8 +234,8 @@ const plantedShared: readonly PlantedBug<ServerClasses>[] = [
     needs: ['two notifiers'],
     rarity: 'easy',
     classes: { database: SelectsWithoutClaim },
-  }),
-  bug({
+  },
+  {
     id: 'result-without-compare',
     mutation:
       'A notifier that was away for longer than its lease writes its result over what another one has written.',
@@ -245,8 +244,8 @@ const plantedShared: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a notifier that hears nothing and is away beyond its lease'],
     rarity: 'medium',
     classes: { database: WritesWithoutCompare },
-  }),
-  bug({
+  },
+  {
     id: 'lease-not-looked-at',
     mutation: 'A notifier calls for a claim without asking whether it is still its own.',
     source: 'Kleppmann 2016, How to do distributed locking',
@@ -255,20 +254,11 @@ const plantedShared: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'medium',
     classes: { claimingNotifier: BelievesItsClaim },
     setup: { faults: SLEEPERS },
-  }),
+  },
 ];
 
 /**
  * The zoo: each bug a small override of one rule of the correct code. Two more are configurations, which people choose: `publish:
  * afterCommit` (scenario notify-dual-write-gap) and `storage: memory` (notify-memory-queue-loses).
  */
-export const ownTableBugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-export const sharedTableBugs: readonly BugDefinition[] = plantedShared.map(
-  ({ definition }) => definition,
-);
-export const bugs: readonly BugDefinition[] = [...ownTableBugs, ...sharedTableBugs];
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): ServerClasses {
-  return classesWith('notification', [...planted, ...plantedShared], CORRECT, id);
-}
+export const bugs: readonly PlantedBug<ServerClasses>[] = [...ownTableBugs, ...sharedTableBugs];

@@ -1,6 +1,7 @@
 import { choice, count, delay, duration, durations, share } from '../../kit/config/config-rows.ts';
-import { readConfig, type ConfigOf } from '../../kit/config/config-table.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { bankRows, clientRows } from '../../transactions/common/shared-rows.ts';
+import type { ConfigContext } from '../../kit/protocol.ts';
 import { refuseUnworkable } from './refusals.ts';
 
 export const configTable = {
@@ -42,12 +43,11 @@ export const configTable = {
 /** Durations in µs of the node's monotonic clock; shares of 1. */
 export type NotificationConfig = ConfigOf<typeof configTable>;
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  config: NotificationConfig,
+  { serverCount }: ConfigContext,
 ): NotificationConfig {
-  const config = readConfig('notification', configTable, input, serverCount);
   refuseUnworkable(config, serverCount);
   return config;
 }

@@ -2,21 +2,9 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact as say, type Sentence } from '../../../checker/verdict/fact.ts';
 import { addsUp } from '../../transactions/common/audit-watch.ts';
 import { addTo, type Kind, type Sums } from '../../transactions/common/bank.ts';
-import {
-  AUDITS,
-  FORCED_WRITES,
-  MESSAGES,
-  TORN_AUDITS,
-  figuresOf,
-  figureTable,
-} from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/figures.ts';
 import { broken, Judge } from '../../kit/judge.ts';
-import type {
-  Figure,
-  FigureDefinition,
-  InvariantViolation,
-  ReportViolation,
-} from '../../kit/protocol.ts';
+import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { Spans } from '../../transactions/common/spans.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import { CallWatch } from './call-watch.ts';
@@ -27,23 +15,27 @@ import type { NotificationObserver } from './observer.ts';
 import { rolesOf } from './roles.ts';
 import type { ReceiverRecord, SourceRecord, TableRecord } from './records.ts';
 
-const FIGURES = {
+export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  calls: ['count', 'calls of the receiver'],
-  'peak-calls': ['count', 'calls under way at once, at most'],
-  'results-refused': ['count', 'results that came from an attempt that had lost its claim'],
-  'window-max': ['us', 'the longest time from the commit of the one until the other knew'],
-  alarms: ['count', 'how often a person was called'],
-  'never-told': [
-    'count',
-    'changes that the receiver does not know at the end, and nobody was called',
-  ],
+  calls: { unit: 'count', description: 'calls of the receiver' },
+  'peak-calls': { unit: 'count', description: 'calls under way at once, at most' },
+  'results-refused': {
+    unit: 'count',
+    description: 'results that came from an attempt that had lost its claim',
+  },
+  'window-max': {
+    unit: 'us',
+    description: 'the longest time from the commit of the one until the other knew',
+  },
+  alarms: { unit: 'count', description: 'how often a person was called' },
+  'never-told': {
+    unit: 'count',
+    description: 'changes that the receiver does not know at the end, and nobody was called',
+  },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
-
-export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 
 /** Judges the invariants at every event, from what the nodes say, and from the disks. */
 export class NotificationMonitor implements NotificationObserver {
@@ -237,9 +229,9 @@ export class NotificationMonitor implements NotificationObserver {
     this.#judge.violated(invariant, this.#servers, sentence);
   }
 
-  figures(): readonly Figure[] {
+  measure(): MetricValues<typeof METRICS> {
     const logs = [this.#source, this.#table, ...this.#receivers.values()];
-    return figuresOf(FIGURES, {
+    return {
       messages: this.#messages,
       'forced-writes': logs.reduce((sum, { forces }) => sum + forces, 0),
       calls: this.#watch.calls,
@@ -250,7 +242,7 @@ export class NotificationMonitor implements NotificationObserver {
       'never-told': this.unfinished().length,
       audits: this.#audits,
       'torn-audits': this.#torn,
-    });
+    };
   }
 
   /** Facts that B does not know and nobody was alarmed about. */

@@ -24,7 +24,7 @@ export const CORRECT: ServerClasses = {
 };
 
 /** The server at its place in the topology. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<NotificationConfig, NotificationMonitor>,
   classes: ServerClasses,
 ): NodeProgram {

@@ -7,8 +7,9 @@ import {
   flag,
   range,
 } from '../../kit/config/config-rows.ts';
-import { readConfig, type ConfigOf } from '../../kit/config/config-table.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { bankRows, clientRows } from '../../transactions/common/shared-rows.ts';
+import type { ConfigContext } from '../../kit/protocol.ts';
 import { refuseUnworkable } from './refusals.ts';
 
 export const configTable = {
@@ -105,12 +106,11 @@ export const configTable = {
 /** Durations in µs of the node's monotonic clock. */
 export type MessagingConfig = ConfigOf<typeof configTable>;
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  config: MessagingConfig,
+  { serverCount }: ConfigContext,
 ): MessagingConfig {
-  const config = readConfig('messaging', configTable, input, serverCount);
   refuseUnworkable(config, serverCount);
   return config;
 }

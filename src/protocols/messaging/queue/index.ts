@@ -1,16 +1,16 @@
-import { twoBooksMisfit } from '../../kit/operation-values.ts';
+import { twoBooksMisfit } from '../../transactions/common/bank-workload.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
 import { bankValueFor } from '../../transactions/common/bank.ts';
-import { meaningsOf } from '../../kit/config/config-table.ts';
+import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
-import { bugs, classesFor } from './bugs.ts';
+import { bugs } from './bugs.ts';
 import { MessagingClient } from './client.ts';
-import { configTable, parseConfig, type MessagingConfig } from './config.ts';
+import { configTable, resolveConfig, type MessagingConfig } from './config.ts';
 import { CLOSED_ACCOUNT } from './consumer.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
-import { figures, MessagingMonitor } from './monitor/monitor.ts';
-import { createNode } from './node.ts';
+import { METRICS, MessagingMonitor } from './monitor/monitor.ts';
+import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
@@ -22,40 +22,42 @@ function valueFor(f: string, key: string, keys: readonly string[], stream: Rando
 }
 
 /** Reliable messages: RocketMQ's half messages with check-back, or an outbox; inbox, retry table, dead letters. */
-export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = {
+export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = defineProtocol({
   name: 'messaging',
-  parseConfig,
-  createMonitor: (servers, config, nameOf, report, nowUs) =>
-    new MessagingMonitor(servers, config, nameOf, report, nowUs),
-  recovery,
-  unfinished: (monitor) => monitor.unfinished(),
-  figures: (monitor) => monitor.figures(),
-  figureTable: figures,
-  createServer: (context) => createNode(context, classesFor(context.bug)),
-  createClient: ({ monitor, ...context }) =>
-    new MessagingClient({ monitor: monitor ?? null, ...context }),
-  view,
-  lane,
-  invariants,
-  bugs,
-  model: null,
-  operations: ['transfer', 'order', 'audit', 'read'],
-  unfitValue: twoBooksMisfit,
-  looks: ['read', 'audit'],
-  valueFor,
-  messageTypes,
-  marks: ['local', 'committed', 'alert'],
-  configKeys: meaningsOf(configTable),
-  configTable,
-  campaign: {
-    variants: [
-      [{ queues: 1 }, { queues: 2 }, { queues: 5 }],
-      [{ threads: 1 }, { threads: 4 }],
-      [{ opBatch: '0s' }, { opBatch: '60ms' }],
-    ],
-    focuses: [],
-    stallUs: ({ pullTimeoutUs, memberTimeoutUs }: MessagingConfig) =>
-      pullTimeoutUs + memberTimeoutUs,
+  config: { options: configTable, resolve: resolveConfig },
+  monitor: {
+    create: ({ servers, config, nameOf, report, nowUs }) =>
+      new MessagingMonitor(servers, config, nameOf, report, nowUs),
   },
-  monitorMemory: { ignored: ['#config', '#messages', '#complaint'] },
-};
+  nodes: {
+    classes: CORRECT,
+    createServer,
+    createClient: (context) => new MessagingClient(context),
+    messageTypes,
+    marks: ['local', 'committed', 'alert'],
+  },
+  workload: {
+    operations: ['transfer', 'order', 'audit', 'read'],
+    readOnlyOperations: ['read', 'audit'],
+    generateValue: valueFor,
+    validateValue: twoBooksMisfit,
+  },
+  checks: { invariants },
+  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
+  bugs: { planted: bugs },
+  report: { view, createLaneReader: lane },
+  search: {
+    campaign: {
+      variants: [
+        [{ queues: 1 }, { queues: 2 }, { queues: 5 }],
+        [{ threads: 1 }, { threads: 4 }],
+        [{ opBatch: '0s' }, { opBatch: '60ms' }],
+      ],
+      focuses: [],
+      stallUs: ({ pullTimeoutUs, memberTimeoutUs }: MessagingConfig) =>
+        pullTimeoutUs + memberTimeoutUs,
+    },
+    monitorState: { ignored: ['#config', '#messages', '#complaint'] },
+  },
+});

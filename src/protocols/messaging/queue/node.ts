@@ -1,18 +1,18 @@
 import type { NodeProgram } from '../../../sim/engine/env.ts';
 import type { ServerContext } from '../../kit/protocol.ts';
-import type { Broker } from './broker/broker.ts';
+import { Broker } from './broker/broker.ts';
 import type { MessagingConfig } from './config.ts';
 import { Instance } from './instance.ts';
-import type { Consumer } from './consumer.ts';
+import { Consumer } from './consumer.ts';
 import type { MessagingMonitor } from './monitor/monitor.ts';
-import type { Outbox } from './outbox.ts';
-import type { Producer } from './producer.ts';
-import type { Puller, PullerHost } from './puller.ts';
-import type { Relay, RelayHost } from './relay.ts';
+import { Outbox } from './outbox.ts';
+import { Producer } from './producer.ts';
+import { Puller, type PullerHost } from './puller.ts';
+import { Relay, type RelayHost } from './relay.ts';
 import { RelayNode } from './relay-node.ts';
 import { Replica } from './broker/replica.ts';
 import { rolesOf } from './roles.ts';
-import type { FlowHost, TransactionFlow } from './transaction-flow.ts';
+import { type FlowHost, TransactionFlow } from './transaction-flow.ts';
 import { Worker } from './worker.ts';
 
 export interface ServerClasses {
@@ -25,8 +25,18 @@ export interface ServerClasses {
   readonly puller: typeof Puller;
 }
 
+export const CORRECT: ServerClasses = {
+  producer: Producer,
+  flow: TransactionFlow,
+  outbox: Outbox,
+  relay: Relay,
+  broker: Broker,
+  consumer: Consumer,
+  puller: Puller,
+};
+
 /** The program of one server, by its place in the topology. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<MessagingConfig, MessagingMonitor>,
   classes: ServerClasses,
 ): NodeProgram {

@@ -1,4 +1,5 @@
-import { bug } from '../../kit/planted.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
+import type { StoreClasses } from '../node.ts';
 import { AgreeingNode } from '../quorum/agreeing-node.ts';
 
 class TakesWhatIsOlderThanItsPromise extends AgreeingNode {
@@ -24,8 +25,8 @@ const SLOW_TO_TWO = {
   delay: '100ms',
 };
 
-export const agreementBugs = [
-  bug({
+export const agreementBugs: readonly PlantedBug<StoreClasses>[] = [
+  {
     id: 'takes-what-is-older-than-its-promise',
     mutation: 'A copy takes a value of a lower ballot than the one that it has promised.',
     source: 'Lamport 2001, Paxos Made Simple, phase 2',
@@ -34,8 +35,8 @@ export const agreementBugs = [
     rarity: 'easy',
     setup: { config: BALLOTS, faults: [SLOW_TO_TWO] },
     classes: { agreeing: TakesWhatIsOlderThanItsPromise },
-  }),
-  bug({
+  },
+  {
     id: 'reads-what-may-be-passed-over',
     mutation: 'A reader believes the newest value that it finds, whoever else has it.',
     source: 'Lamport 2001, Paxos Made Simple, phase 1',
@@ -44,5 +45,5 @@ export const agreementBugs = [
     rarity: 'easy',
     setup: { config: BALLOTS, faults: [SLOW_TO_TWO] },
     classes: { agreeing: ReadsWhatMayBePassedOver },
-  }),
+  },
 ];

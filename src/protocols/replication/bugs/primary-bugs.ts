@@ -1,4 +1,5 @@
-import { bug } from '../../kit/planted.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
+import type { StoreClasses } from '../node.ts';
 import type { Position } from '../messages.ts';
 import { Replica } from '../primary/replica.ts';
 import { again } from './again.ts';
@@ -61,8 +62,8 @@ class BeginsWithNothing extends Replica {
 const ONE_PRIMARY = { writes: 'primary' };
 const SAFE = { ...ONE_PRIMARY, acknowledge: 'majority', primaryShows: 'acknowledged' };
 
-export const primaryBugs = [
-  bug({
+export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
+  {
     id: 'counts-before-the-disk',
     mutation: 'A copy counts for writes that are not on its disk yet.',
     source: 'redis.io/docs: Redis persistence; classic',
@@ -78,8 +79,8 @@ export const primaryBugs = [
       ],
     },
     classes: { replica: CountsBeforeTheDisk },
-  }),
-  bug({
+  },
+  {
     id: 'follows-the-shorter-log',
     mutation: 'Copies agree to a new primary that has fewer writes than they have.',
     source: 'github.com/redis/redis/issues/6062',
@@ -88,8 +89,8 @@ export const primaryBugs = [
     rarity: 'medium',
     setup: { config: SAFE },
     classes: { replica: FollowsTheShorterLog },
-  }),
-  bug({
+  },
+  {
     id: 'serves-on-when-cut-off',
     mutation: 'A primary that a majority no longer answers goes on serving.',
     source: 'aphyr.com/posts/283',
@@ -112,8 +113,8 @@ export const primaryBugs = [
       ],
     },
     classes: { replica: ServesOnWhenCutOff },
-  }),
-  bug({
+  },
+  {
     id: 'ignores-the-token',
     mutation: 'A copy answers a session without looking at what that has seen.',
     source: 'Terry et al. 1994, session guarantees',
@@ -122,8 +123,8 @@ export const primaryBugs = [
     rarity: 'easy',
     setup: { config: { ...ONE_PRIMARY, reads: 'session', shipEvery: '50ms' } },
     classes: { replica: IgnoresTheToken },
-  }),
-  bug({
+  },
+  {
     id: 'counts-what-was-seen',
     mutation: 'A token says how many writes a session has seen, and not before which failover.',
     source: 'dev.mysql.com/doc: GTIDs instead of binary log positions',
@@ -141,8 +142,8 @@ export const primaryBugs = [
       faults: again(['1s', '2s', '3s', '4s'], { kind: 'kill', target: 'leader', for: '800ms' }),
     },
     classes: { replica: CountsWhatWasSeen },
-  }),
-  bug({
+  },
+  {
     id: 'applies-what-comes',
     mutation: 'A copy that has missed writes goes on with the next ones.',
     source: 'dev.mysql.com/doc: replica_preserve_commit_order',
@@ -151,8 +152,8 @@ export const primaryBugs = [
     rarity: 'easy',
     setup: { config: SAFE },
     classes: { replica: AppliesWhatComes },
-  }),
-  bug({
+  },
+  {
     id: 'leads-after-a-restart',
     mutation: 'The first server takes writes again as soon as it is back, whoever has taken over.',
     source: 'redis.io/docs: Redis replication, when the primary has persistence turned off',
@@ -164,8 +165,8 @@ export const primaryBugs = [
       faults: [{ id: 'away', at: '1s', kind: 'kill', target: 'n1', for: '1500ms' }],
     },
     classes: { replica: LeadsAfterARestart },
-  }),
-  bug({
+  },
+  {
     id: 'goes-on-alone',
     mutation:
       'A primary whose copies do not answer in time acknowledges writes that it alone has, and was told never to.',
@@ -178,8 +179,8 @@ export const primaryBugs = [
       faults: again(['1s', '3s'], { kind: 'isolate', target: 'leader', for: '1s' }),
     },
     classes: { replica: GoesOnAlone },
-  }),
-  bug({
+  },
+  {
     id: 'begins-with-nothing',
     mutation:
       'The first server, back without its data, begins a new store, and its copies throw theirs away.',
@@ -194,5 +195,5 @@ export const primaryBugs = [
       faults: [{ id: 'lost', at: '2s', kind: 'disk-loss', target: 'n1', for: '50ms' }],
     },
     classes: { replica: BeginsWithNothing },
-  }),
+  },
 ];

@@ -1,5 +1,5 @@
-import type { Outcome } from '../../kit/protocol.ts';
-import { bug } from '../../kit/planted.ts';
+import type { Outcome, PlantedBug } from '../../kit/protocol.ts';
+import type { StoreClasses } from '../node.ts';
 import { StoreClient } from '../client.ts';
 import { QuorumNode } from '../quorum/quorum-node.ts';
 import { ringFrom } from '../quorum/ring.ts';
@@ -49,8 +49,8 @@ const SLOW_WRITES = {
   delay: '100ms',
 };
 
-export const quorumBugs = [
-  bug({
+export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
+  {
     id: 'reads-too-few',
     mutation: 'Readers ask N - W copies, which need not have the last write: R + W = N.',
     source: 'Dynamo §4.5',
@@ -59,8 +59,8 @@ export const quorumBugs = [
     rarity: 'easy',
     setup: { config: ABD, faults: [SLOW_WRITES] },
     classes: { quorum: ReadsTooFew },
-  }),
-  bug({
+  },
+  {
     id: 'does-not-write-back',
     mutation: 'A reader answers with a value that too few copies have; the next one finds the old.',
     source: 'Attiya, Bar-Noy & Dolev 1995',
@@ -69,8 +69,8 @@ export const quorumBugs = [
     rarity: 'medium',
     setup: { config: ABD, faults: [SLOW_WRITES] },
     classes: { quorum: DoesNotWriteBack },
-  }),
-  bug({
+  },
+  {
     id: 'asks-whoever-is-near',
     mutation: 'A sloppy quorum is taken for a strict one: two that ask need not meet.',
     source: 'Dynamo §4.6',
@@ -83,8 +83,8 @@ export const quorumBugs = [
       faults: [SLOW_WRITES],
     },
     classes: { quorum: AsksWhoeverIsNear },
-  }),
-  bug({
+  },
+  {
     id: 'forgets-deletions-at-once',
     mutation: 'A copy forgets that a key was deleted before the others have heard of it.',
     source: 'cassandra.apache.org/doc: gc_grace_seconds',
@@ -97,8 +97,8 @@ export const quorumBugs = [
       faults: [{ id: 'away', at: '4400ms', kind: 'kill', target: 'n3', for: '600ms' }],
     },
     classes: { quorum: ForgetsDeletionsAtOnce },
-  }),
-  bug({
+  },
+  {
     id: 'takes-silence-for-failure',
     mutation: 'A client that gets no answer reports that nothing was written.',
     source: 'classic',
@@ -110,5 +110,5 @@ export const quorumBugs = [
       faults: again(['1s', '2s', '3s'], { kind: 'kill', target: 'random 2', for: '300ms' }),
     },
     classes: { client: TakesSilenceForFailure },
-  }),
+  },
 ];

@@ -1,4 +1,5 @@
-import { bug } from '../../kit/planted.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
+import type { StoreClasses } from '../node.ts';
 import { ChainNode } from '../chain/chain-node.ts';
 import { Master } from '../chain/master.ts';
 import type { Change } from '../regions/messages.ts';
@@ -32,8 +33,8 @@ class RemovesWhoeverIsSilent extends Master {
 
 const CHAIN = { config: { writes: 'chain' }, serverNames: ['master', 'a', 'b', 'c'] };
 
-export const regionBugs = [
-  bug({
+export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
+  {
     id: 'applies-before-what-it-follows',
     mutation: 'A region shows a change before those that its writer had seen.',
     source: 'Lloyd et al. 2011 (COPS)',
@@ -45,8 +46,8 @@ export const regionBugs = [
       faults: [{ id: 'slow', at: '100ms', kind: 'messages', from: 'n1', to: 'n3', delay: '300ms' }],
     },
     classes: { region: AppliesBeforeWhatItFollows },
-  }),
-  bug({
+  },
+  {
     id: 'last-counter-wins',
     mutation: 'A region takes over the sum of another one instead of adding what it has added.',
     source: 'Shapiro et al. 2011, G-counter',
@@ -55,8 +56,8 @@ export const regionBugs = [
     rarity: 'easy',
     setup: { config: { writes: 'regions', merge: 'counters' } },
     classes: { region: LastCounterWins },
-  }),
-  bug({
+  },
+  {
     id: 'answers-without-the-promise',
     mutation: 'A tail that the master has replaced still answers readers.',
     source: 'van Renesse & Schneider 2004',
@@ -79,8 +80,8 @@ export const regionBugs = [
       ],
     },
     classes: { chain: AnswersWithoutThePromise },
-  }),
-  bug({
+  },
+  {
     id: 'removes-whoever-is-silent',
     mutation:
       'The master takes out the last server that has every write, because a new one has answered.',
@@ -96,5 +97,5 @@ export const regionBugs = [
       ],
     },
     classes: { master: RemovesWhoeverIsSilent },
-  }),
+  },
 ];

@@ -126,7 +126,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     ];
   }
 
-  figures(): CopyFigures {
+  measure(): CopyFigures {
     const primary = this.#primaries.get(this.#epoch);
     const { closedUs } = this.#windows;
     return {

@@ -160,7 +160,7 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     return null;
   }
 
-  figures(): CopyFigures {
+  measure(): CopyFigures {
     return {
       'window-median': quantile(this.#windowsUs, 50),
       'window-99th': quantile(this.#windowsUs, 99),

@@ -1,12 +1,10 @@
-import type { BugDefinition } from '../../kit/protocol.ts';
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
 import type { Transaction } from '../two-phase/index.ts';
 import { Acceptor } from './acceptor.ts';
 import type { BallotRace } from './ballot-race.ts';
 import { Member } from './member.ts';
 import type { Votes } from './messages.ts';
 import type { ServerClasses } from './node.ts';
-import { PaxosParticipant } from './participant.ts';
 
 class FreeChoice extends Member {
   protected override choose(race: BallotRace): Votes {
@@ -47,8 +45,9 @@ class AcceptsBelowPromise extends Member {
   }
 }
 
-const planted: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<ServerClasses>[] = [
+  {
     id: 'free-choice',
     mutation: 'A new leader proposes abort although its promises show an accepted yes.',
     source: 'Gray & Lamport 2006, §4',
@@ -56,8 +55,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a leader that stops after acceptors have accepted'],
     rarity: 'medium',
     classes: { member: FreeChoice },
-  }),
-  bug({
+  },
+  {
     id: 'minority-chooses',
     mutation: 'One acceptor is enough to decide.',
     source: 'Gray & Lamport 2006, §3',
@@ -65,8 +64,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['faults: 1 or more'],
     rarity: 'easy',
     classes: { member: MinorityChooses },
-  }),
-  bug({
+  },
+  {
     id: 'aborts-alone',
     mutation: 'The leader aborts when votes are missing, without a ballot.',
     source: 'Gray & Lamport 2006, §4.2',
@@ -74,8 +73,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a slow or dead manager'],
     rarity: 'easy',
     classes: { member: AbortsAlone },
-  }),
-  bug({
+  },
+  {
     id: 'promise-not-forced',
     mutation: 'An acceptor promises before its disk has it.',
     source: 'Gray & Lamport 2006, §3; Lamport 1998',
@@ -83,8 +82,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a ballot after the first; power loss makes it visible'],
     rarity: 'easy',
     classes: { member: PromiseNotForced },
-  }),
-  bug({
+  },
+  {
     id: 'ballot-zero-for-ever',
     mutation:
       'A member numbers its ballots without regard to what it has promised, and accepts below its promise.',
@@ -99,18 +98,5 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['two leaders at once'],
     rarity: 'medium',
     classes: { member: AcceptsBelowPromise },
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): ServerClasses {
-  return classesWith(
-    'paxos-commit',
-    planted,
-    { member: Member, participant: PaxosParticipant },
-    id,
-  );
-}

@@ -1,12 +1,7 @@
 import { configTable as commitTable, onlyHere, refuseUnworkable } from '../two-phase/index.ts';
 import { count, delay } from '../../kit/config/config-rows.ts';
-import {
-  readRows,
-  refuseUnknown,
-  withoutKeys,
-  type ConfigOf,
-} from '../../kit/config/config-table.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import { readRows, withoutKeys, type ConfigOf } from '../../kit/config/config-table.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 
 const ownRows = {
   faults: count(
@@ -38,12 +33,12 @@ export function groupSize({ faults }: Pick<PaxosConfig, 'faults'>): number {
   return 2 * faults + 1;
 }
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  _values: unknown,
+  { input, serverCount }: ConfigContext,
 ): PaxosConfig {
-  refuseUnknown('paxos-commit', configTable, input);
+  // Read again with the keys of two-phase commit that are fixed at their defaults here.
   const config = { ...readRows(allRows, input, serverCount), recoveryPeriodUs: 0 };
   const members = groupSize(config);
   if (serverCount <= members)

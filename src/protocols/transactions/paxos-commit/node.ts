@@ -9,8 +9,10 @@ export interface ServerClasses {
   readonly participant: typeof PaxosParticipant;
 }
 
+export const CORRECT: ServerClasses = { member: Member, participant: PaxosParticipant };
+
 /** The first 2F+1 servers of the topology are the commit group; the others manage accounts. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<PaxosConfig, PaxosMonitor>,
   classes: ServerClasses,
 ): Member | PaxosParticipant {

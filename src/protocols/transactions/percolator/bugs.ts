@@ -1,6 +1,5 @@
 import type { Task } from '../../../sim/engine/env.ts';
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
-import type { BugDefinition } from '../../kit/protocol.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
 import type { Lock } from './messages.ts';
 import type { Parts } from './node.ts';
 import { Oracle } from './oracle.ts';
@@ -72,8 +71,9 @@ class RollsBackWithoutThePrimary extends Transaction {
   }
 }
 
-const planted: readonly PlantedBug<Parts>[] = [
-  bug({
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<Parts>[] = [
+  {
     id: 'rollback-record-unprotected',
     mutation:
       'A rollback leaves no record that a late request of the first phase must find: it locks the row again.',
@@ -85,8 +85,8 @@ const planted: readonly PlantedBug<Parts>[] = [
     rarity: 'hard',
     classes: { store: RollbackRecordUnprotected },
     setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'locks-again-after-commit',
     mutation:
       'A late copy of a request of the first phase locks a row whose transaction is committed.',
@@ -111,8 +111,8 @@ const planted: readonly PlantedBug<Parts>[] = [
         },
       ],
     },
-  }),
-  bug({
+  },
+  {
     id: 'time-to-live-by-the-asker',
     mutation:
       'Whether a lock is too old is told by two wall clocks: of the client that wrote it, and of the one that asks.',
@@ -122,8 +122,8 @@ const planted: readonly PlantedBug<Parts>[] = [
     rarity: 'medium',
     classes: { store: TimeToLiveByTheAsker },
     setup: { faults: [{ id: 'ahead', at: '1ms', kind: 'clock-step', target: 'c1', by: '5s' }] },
-  }),
-  bug({
+  },
+  {
     id: 'reads-through-locks',
     mutation:
       'A reader takes the last version while a transaction that may have committed before it holds the lock.',
@@ -132,8 +132,8 @@ const planted: readonly PlantedBug<Parts>[] = [
     needs: ['an audit while a transfer commits'],
     rarity: 'easy',
     classes: { store: ReadsThroughLocks },
-  }),
-  bug({
+  },
+  {
     id: 'no-conflicts',
     mutation: 'The first phase does not look for versions that are newer than the snapshot.',
     source: 'Peng & Dabek 2010, §2.2: abort on writes after our start timestamp',
@@ -141,8 +141,8 @@ const planted: readonly PlantedBug<Parts>[] = [
     needs: ['two transactions on one row'],
     rarity: 'easy',
     classes: { store: NoConflicts },
-  }),
-  bug({
+  },
+  {
     id: 'oracle-forgets',
     mutation: 'After a restart the oracle goes on below what it had reserved.',
     source: 'Peng & Dabek 2010, §2.3',
@@ -150,8 +150,8 @@ const planted: readonly PlantedBug<Parts>[] = [
     needs: ['a crash of the oracle'],
     rarity: 'easy',
     classes: { oracle: OracleForgets },
-  }),
-  bug({
+  },
+  {
     id: 'secondaries-first',
     mutation: 'Secondary rows are committed before the primary.',
     source: 'Peng & Dabek 2010, §2.2: commit the primary first',
@@ -160,8 +160,8 @@ const planted: readonly PlantedBug<Parts>[] = [
     rarity: 'medium',
     classes: { transaction: SecondariesFirst },
     setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'rolls-back-without-the-primary',
     mutation: 'Whoever meets an old lock decides by that lock, not by the primary.',
     source: 'Peng & Dabek 2010, §2.2: cleanup is performed on the primary',
@@ -170,14 +170,5 @@ const planted: readonly PlantedBug<Parts>[] = [
     rarity: 'medium',
     classes: { transaction: RollsBackWithoutThePrimary },
     setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): Parts {
-  const correct: Parts = { oracle: Oracle, store: Store, transaction: Transaction };
-  return classesWith('percolator', planted, correct, id);
-}

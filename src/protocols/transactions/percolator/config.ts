@@ -1,6 +1,6 @@
 import { count, delay, duration } from '../../kit/config/config-rows.ts';
-import { readConfig, type ConfigOf } from '../../kit/config/config-table.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { bankRows, clientRows } from '../common/shared-rows.ts';
 
 export const configTable = {
@@ -18,12 +18,11 @@ export const configTable = {
 /** Durations in µs of the node's monotonic clock. */
 export type PercolatorConfig = ConfigOf<typeof configTable>;
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  config: PercolatorConfig,
+  { serverCount }: ConfigContext,
 ): PercolatorConfig {
-  const config = readConfig('percolator', configTable, input, serverCount);
   if (serverCount < 2)
     throw new ConfigError(
       'topology',

@@ -3,14 +3,9 @@ import { removeAt } from '../../../sim/engine/short-lists.ts';
 import { fact, type Fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { type Change, initialAmount, type Kind, kindOf } from '../common/bank.ts';
-import { AUDITS, FORCED_WRITES, TORN_AUDITS, figuresOf, figureTable } from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, TORN_AUDITS } from '../../kit/figures.ts';
 import { broken, Judge } from '../../kit/judge.ts';
-import type {
-  Figure,
-  FigureDefinition,
-  InvariantViolation,
-  ReportViolation,
-} from '../../kit/protocol.ts';
+import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { PercolatorConfig } from './config.ts';
 import { Fate } from './fate.ts';
@@ -19,17 +14,18 @@ import type { PercolatorObserver } from './observer.ts';
 import type { OracleRecord, StoreRecord } from './records.ts';
 import { Rows } from './rows.ts';
 
-const FIGURES = {
+export const METRICS = {
   'forced-writes': FORCED_WRITES,
-  commits: ['count', 'transactions that were committed'],
-  rollbacks: ['count', 'transactions that were rolled back'],
-  'expired-rollbacks': ['count', 'transactions that others rolled back when their time was over'],
-  'lock-time-mean': ['us', 'how long a row was locked, on average'],
+  commits: { unit: 'count', description: 'transactions that were committed' },
+  rollbacks: { unit: 'count', description: 'transactions that were rolled back' },
+  'expired-rollbacks': {
+    unit: 'count',
+    description: 'transactions that others rolled back when their time was over',
+  },
+  'lock-time-mean': { unit: 'us', description: 'how long a row was locked, on average' },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
-
-export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 
 /** Clocks drift: a time to live by a store's clock may be shorter in true time, at most by this factor. */
 const DRIFT_ALLOWED = 0.9;
@@ -299,7 +295,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       );
   }
 
-  figures(): readonly Figure[] {
+  measure(): MetricValues<typeof METRICS> {
     const logs = [...this.#stores.values()].map(({ log }) => log.forces);
     const standing = [...this.#stores.values()]
       .flatMap(({ rows }) => [...rows.byName.values()])
@@ -309,7 +305,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       (sum, sinceUs) => sum + this.#nowUs() - sinceUs,
       this.#locked.sumUs,
     );
-    return figuresOf(FIGURES, {
+    return {
       'forced-writes': logs.reduce((sum, forces) => sum + forces, this.#oracle?.forces ?? 0),
       commits: this.#counts.commits,
       rollbacks: this.#counts.rollbacks,
@@ -317,7 +313,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       'lock-time-mean': Math.round(lockedUs / Math.max(1, this.#locked.locks + standing.length)),
       audits: this.#audits.audits,
       'torn-audits': this.#audits.torn,
-    });
+    };
   }
 
   unfinished(): readonly InvariantViolation[] {

@@ -2,9 +2,9 @@ import type { NodeProgram } from '../../../sim/engine/env.ts';
 import type { ServerContext } from '../../kit/protocol.ts';
 import type { PercolatorConfig } from './config.ts';
 import type { PercolatorMonitor } from './monitor.ts';
-import type { Oracle } from './oracle.ts';
-import type { Store } from './store.ts';
-import type { Transaction } from './transaction.ts';
+import { Oracle } from './oracle.ts';
+import { Store } from './store.ts';
+import { Transaction } from './transaction.ts';
 
 export interface Parts {
   readonly oracle: typeof Oracle;
@@ -13,8 +13,10 @@ export interface Parts {
   readonly transaction: typeof Transaction;
 }
 
+export const CORRECT: Parts = { oracle: Oracle, store: Store, transaction: Transaction };
+
 /** The first server is the timestamp oracle, the others are stores. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<PercolatorConfig, PercolatorMonitor>,
   parts: Parts,
 ): NodeProgram {

@@ -1,6 +1,5 @@
 import type { Change } from '../common/bank.ts';
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
-import type { BugDefinition } from '../../kit/protocol.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
 import { AtCoordinator } from './at-coordinator.ts';
 import { type Saga, SagaCoordinator } from './coordinator.ts';
 import type { ServerClasses } from './node.ts';
@@ -75,8 +74,9 @@ class UndoesBySeconds extends AtCoordinator {
   }
 }
 
-const planted: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<ServerClasses>[] = [
+  {
     id: 'silence-is-refusal',
     mutation:
       'An action that is not answered in time is taken back while it may still be under way.',
@@ -85,8 +85,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a slow or lost action'],
     rarity: 'easy',
     classes: { coordinator: SilenceIsRefusal },
-  }),
-  bug({
+  },
+  {
     id: 'credits-first',
     mutation:
       'What can be refused comes last: what was given is spent before it can be taken back.',
@@ -96,8 +96,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'medium',
     classes: { coordinator: CreditsFirst },
     setup: { config: { balance: 12 } },
-  }),
-  bug({
+  },
+  {
     id: 'acts-before-log',
     mutation: 'Actions leave before the saga is on disk.',
     source: 'classic',
@@ -105,8 +105,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; a crash makes it visible'],
     rarity: 'easy',
     classes: { coordinator: ActsBeforeLog },
-  }),
-  bug({
+  },
+  {
     id: 'gives-up',
     mutation: 'A step is repeated once and dropped in silence.',
     source: 'Hmily retryMax',
@@ -114,8 +114,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a long outage'],
     rarity: 'easy',
     classes: { coordinator: GivesUp },
-  }),
-  bug({
+  },
+  {
     id: 'no-fence',
     mutation: 'Repeated actions and compensations take effect again.',
     source: 'classic',
@@ -123,8 +123,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost or repeated message'],
     rarity: 'easy',
     classes: { service: NoFence },
-  }),
-  bug({
+  },
+  {
     id: 'answers-before-disk',
     mutation: 'A service answers before its local transaction is on disk.',
     source: 'Gray 1978',
@@ -132,8 +132,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { service: AnswersBeforeDisk },
-  }),
-  bug({
+  },
+  {
     id: 'retries-without-its-name',
     mutation:
       'A statement that is repeated after a lock conflict is no longer part of the global transaction.',
@@ -143,8 +143,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { atCoordinator: RetriesWithoutItsName },
     setup: { config: { undo: 'image', fee: 1, balance: 1000 } },
-  }),
-  bug({
+  },
+  {
     id: 'undoes-by-seconds',
     mutation:
       'Undo logs are sorted by a time in whole seconds: two of one row are undone in the wrong order.',
@@ -154,18 +154,5 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { atCoordinator: UndoesBySeconds },
     setup: { config: { undo: 'image', fee: 1, stock: 3 } },
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): ServerClasses {
-  return classesWith(
-    'saga',
-    planted,
-    { coordinator: SagaCoordinator, atCoordinator: AtCoordinator, service: SagaService },
-    id,
-  );
-}

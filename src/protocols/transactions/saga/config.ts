@@ -1,6 +1,6 @@
 import { choice, count, delay, flag, workedOut } from '../../kit/config/config-rows.ts';
-import { readConfig, type ConfigOf } from '../../kit/config/config-table.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { refuseUnworkableServices, serviceRows } from '../common/service-config.ts';
 import { bankRows, clientRows } from '../common/shared-rows.ts';
 
@@ -30,12 +30,8 @@ export const configTable = {
 /** Durations in µs of the node's monotonic clock. */
 export type SagaConfig = ConfigOf<typeof configTable>;
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
-): SagaConfig {
-  const config = readConfig('saga', configTable, input, serverCount);
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(config: SagaConfig, { serverCount }: ConfigContext): SagaConfig {
   for (const [key, set] of [
     ['globalLocks', config.globalLocks],
     ['fee', config.fee > 0],

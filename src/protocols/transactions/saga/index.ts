@@ -1,38 +1,36 @@
 import { bankWorkload } from '../common/bank-workload.ts';
-import { meaningsOf } from '../../kit/config/config-table.ts';
+import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
-import { bugs, classesFor } from './bugs.ts';
+import { bugs } from './bugs.ts';
 import { SagaClient } from './client.ts';
-import { configTable, parseConfig, type SagaConfig } from './config.ts';
+import { configTable, resolveConfig, type SagaConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
-import { figures, SagaMonitor } from './monitor.ts';
-import { createNode } from './node.ts';
+import { METRICS, SagaMonitor } from './monitor.ts';
+import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
 /** Sagas: local transactions one after the other, and compensations (Garcia-Molina & Salem 1987). */
-export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = {
+export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol({
   name: 'saga',
-  parseConfig,
-  createMonitor: (servers, config, nameOf, report) =>
-    new SagaMonitor(servers, config, nameOf, report),
-  recovery,
-  unfinished: (monitor) => monitor.unfinished(),
-  figures: (monitor) => monitor.figures(),
-  figureTable: figures,
-  createServer: (context) => createNode(context, classesFor(context.bug)),
-  createClient: ({ monitor, ...context }) =>
-    new SagaClient({ monitor: monitor ?? null, ...context }),
-  view,
-  lane,
-  invariants,
-  bugs,
-  ...bankWorkload,
-  looks: ['read', 'audit'],
-  messageTypes,
-  marks: ['acting', 'compensating', 'ended', 'alert'],
-  configKeys: meaningsOf(configTable),
-  configTable,
-  monitorMemory: { ignored: ['#config', '#messages'] },
-};
+  config: { options: configTable, resolve: resolveConfig },
+  monitor: {
+    create: ({ servers, config, nameOf, report }) =>
+      new SagaMonitor(servers, config, nameOf, report),
+  },
+  nodes: {
+    classes: CORRECT,
+    createServer,
+    createClient: (context) => new SagaClient(context),
+    messageTypes,
+    marks: ['acting', 'compensating', 'ended', 'alert'],
+  },
+  workload: { ...bankWorkload, readOnlyOperations: ['read', 'audit'] },
+  checks: { invariants },
+  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
+  bugs: { planted: bugs },
+  report: { view, createLaneReader: lane },
+  search: { monitorState: { ignored: ['#config', '#messages'] } },
+});

@@ -3,21 +3,9 @@ import { ofNode } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { addTo, type Kind, type Sums, sumsOf } from '../common/bank.ts';
-import {
-  AUDITS,
-  FORCED_WRITES,
-  MESSAGES,
-  TORN_AUDITS,
-  figuresOf,
-  figureTable,
-} from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/figures.ts';
 import { broken, Judge } from '../../kit/judge.ts';
-import type {
-  Figure,
-  FigureDefinition,
-  InvariantViolation,
-  ReportViolation,
-} from '../../kit/protocol.ts';
+import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { ShadowLog } from '../../kit/shadow-log.ts';
 import type { SagaConfig } from './config.ts';
 import type { ActionReply, CompensateReply, SagaMessage } from './messages.ts';
@@ -57,19 +45,20 @@ interface Books {
 /** The steps of which a service has written a record, for the kinds that may be written once. */
 type Written = Record<Exclude<StepState, 'refused'>, Set<string>>;
 
-const FIGURES = {
+export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  'open-reads': ['count', 'reads of an account that a saga under way had changed'],
-  'reads-of-compensated': [
-    'count',
-    'such reads whose saga was taken back later: they saw what never was',
-  ],
+  'open-reads': {
+    unit: 'count',
+    description: 'reads of an account that a saga under way had changed',
+  },
+  'reads-of-compensated': {
+    unit: 'count',
+    description: 'such reads whose saga was taken back later: they saw what never was',
+  },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
-
-export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 
 /** Judges the invariants at every event, from what the nodes say and do. */
 export class SagaMonitor implements SagaObserver {
@@ -332,15 +321,15 @@ export class SagaMonitor implements SagaObserver {
     return [];
   }
 
-  figures(): readonly Figure[] {
-    return figuresOf(FIGURES, {
+  measure(): MetricValues<typeof METRICS> {
+    return {
       messages: this.#messages,
       'forced-writes': [...this.#logs.values()].reduce((sum, log) => sum + log.forces, 0),
       'open-reads': this.#openReads,
       'reads-of-compensated': this.#compensatedReads,
       audits: this.#audits.audits,
       'torn-audits': this.#audits.torn,
-    });
+    };
   }
 }
 

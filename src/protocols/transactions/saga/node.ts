@@ -1,9 +1,9 @@
 import type { ServerContext } from '../../kit/protocol.ts';
-import type { AtCoordinator } from './at-coordinator.ts';
+import { AtCoordinator } from './at-coordinator.ts';
 import type { SagaConfig } from './config.ts';
-import type { SagaCoordinator } from './coordinator.ts';
+import { SagaCoordinator } from './coordinator.ts';
 import type { SagaMonitor } from './monitor.ts';
-import type { SagaService } from './service.ts';
+import { SagaService } from './service.ts';
 
 export interface ServerClasses {
   readonly coordinator: typeof SagaCoordinator;
@@ -12,8 +12,14 @@ export interface ServerClasses {
   readonly service: typeof SagaService;
 }
 
+export const CORRECT: ServerClasses = {
+  coordinator: SagaCoordinator,
+  atCoordinator: AtCoordinator,
+  service: SagaService,
+};
+
 /** The first server of the topology coordinates; the others are services with accounts. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<SagaConfig, SagaMonitor>,
   classes: ServerClasses,
 ): SagaCoordinator | SagaService {

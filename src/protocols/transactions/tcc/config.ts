@@ -1,6 +1,6 @@
 import { count, delay, duration } from '../../kit/config/config-rows.ts';
-import { readConfig, type ConfigOf } from '../../kit/config/config-table.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { refuseUnworkableServices, serviceRows } from '../common/service-config.ts';
 import { bankRows, clientRows } from '../common/shared-rows.ts';
 
@@ -30,12 +30,8 @@ export const configTable = {
 /** Durations in µs of the node's monotonic clock. */
 export type TccConfig = ConfigOf<typeof configTable>;
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
-): TccConfig {
-  const config = readConfig('tcc', configTable, input, serverCount);
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(config: TccConfig, { serverCount }: ConfigContext): TccConfig {
   refuseUnworkableServices(config, serverCount);
   if (config.fenceRetentionUs <= config.messageLifetimeUs + config.tryTimeoutUs)
     throw new ConfigError(

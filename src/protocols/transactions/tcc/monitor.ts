@@ -3,21 +3,9 @@ import { exclude, ofNode } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { type Kind, type Share, type Sums, sumsOf } from '../common/bank.ts';
-import {
-  AUDITS,
-  FORCED_WRITES,
-  MESSAGES,
-  TORN_AUDITS,
-  figuresOf,
-  figureTable,
-} from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/figures.ts';
 import { broken, Judge } from '../../kit/judge.ts';
-import type {
-  Figure,
-  FigureDefinition,
-  InvariantViolation,
-  ReportViolation,
-} from '../../kit/protocol.ts';
+import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { Spans } from '../common/spans.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { TccConfig } from './config.ts';
@@ -65,16 +53,14 @@ const EFFECT_OF: Readonly<Record<FenceState, Effect | null>> = {
   suspended: null,
 };
 
-const FIGURES = {
+export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  'reserved-mean': ['us', 'how long an amount was reserved, on average'],
-  'reserved-max': ['us', 'how long an amount was reserved at most'],
+  'reserved-mean': { unit: 'us', description: 'how long an amount was reserved, on average' },
+  'reserved-max': { unit: 'us', description: 'how long an amount was reserved at most' },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
-
-export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 
 /** Judges the invariants at every event, from what the nodes say and do. */
 export class TccMonitor implements TccObserver {
@@ -311,20 +297,20 @@ export class TccMonitor implements TccObserver {
     return ofNode(this.#books, node)?.book.frozen.has(gid) === true;
   }
 
-  figures(): readonly Figure[] {
+  measure(): MetricValues<typeof METRICS> {
     const messages = [...this.messages.values()].reduce((sum, sent) => sum + sent, 0);
     const reserved = this.#reserved.measure(this.#nowUs(), (key) => {
       const [node, gid] = key.split(' ') as [string, string];
       return this.#isReserved(Number(node), gid);
     });
-    return figuresOf(FIGURES, {
+    return {
       messages,
       'forced-writes': [...this.logs.values()].reduce((sum, log) => sum + log.forces, 0),
       'reserved-mean': reserved.meanUs,
       'reserved-max': reserved.maxUs,
       audits: this.#audits.audits,
       'torn-audits': this.#audits.torn,
-    });
+    };
   }
 
   /** Transactions that have not ended, and amounts still reserved. */

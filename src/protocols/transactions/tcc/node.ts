@@ -9,8 +9,10 @@ export interface ServerClasses {
   readonly service: typeof Service;
 }
 
+export const CORRECT: ServerClasses = { coordinator: TccCoordinator, service: Service };
+
 /** The first server of the topology coordinates; the others are services with accounts. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<TccConfig, TccMonitor>,
   classes: ServerClasses,
 ): TccCoordinator | Service {

@@ -1,6 +1,5 @@
 import type { Transaction } from '../two-phase/index.ts';
-import type { BugDefinition } from '../../kit/protocol.ts';
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
 import { ThreePhaseCoordinator } from './coordinator.ts';
 import type { ServerClasses } from './node.ts';
 import { ThreePhaseParticipant } from './participant.ts';
@@ -39,8 +38,9 @@ class RecoveredDecides extends ThreePhaseParticipant {
   }
 }
 
-const planted: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<ServerClasses>[] = [
+  {
     id: 'skips-pre-commit',
     mutation: 'The coordinator commits when all have voted; nobody is pre-committed.',
     source: 'Skeen 1981',
@@ -48,8 +48,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['coordinator crash'],
     rarity: 'medium',
     classes: { coordinator: SkipsPreCommit },
-  }),
-  bug({
+  },
+  {
     id: 'old-coordinator-aborts',
     mutation:
       'A restarted coordinator aborts what it has no decision for, though the others have committed.',
@@ -58,8 +58,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['coordinator crash after a pre-commit, and recovery'],
     rarity: 'medium',
     classes: { coordinator: OldCoordinatorAborts },
-  }),
-  bug({
+  },
+  {
     id: 'pre-commit-not-forced',
     mutation: 'A participant acknowledges the pre-commit before it is on disk.',
     source: 'Skeen 1981',
@@ -67,8 +67,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; a crash makes it visible'],
     rarity: 'easy',
     classes: { participant: PreCommitNotForced },
-  }),
-  bug({
+  },
+  {
     id: 'decides-by-own-state',
     mutation: 'Who times out commits if it is pre-committed, aborts if not, and asks nobody.',
     source: 'timeout transitions alone; Skeen & Stonebraker 1983',
@@ -76,8 +76,8 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['coordinator crash amid its pre-commits'],
     rarity: 'medium',
     classes: { participant: DecidesByOwnState },
-  }),
-  bug({
+  },
+  {
     id: 'recovered-decides',
     mutation: 'A participant that was dead decides as if it had been there.',
     source: 'Bernstein, Hadzilacos & Goodman 1987, §7.5',
@@ -85,18 +85,5 @@ const planted: readonly PlantedBug<ServerClasses>[] = [
     needs: ['total failure, and recovery one by one'],
     rarity: 'hard',
     classes: { participant: RecoveredDecides },
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): ServerClasses {
-  return classesWith(
-    'three-phase',
-    planted,
-    { coordinator: ThreePhaseCoordinator, participant: ThreePhaseParticipant },
-    id,
-  );
-}

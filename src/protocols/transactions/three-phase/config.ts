@@ -5,13 +5,8 @@ import {
   refuseUnworkable,
 } from '../two-phase/index.ts';
 import { delay } from '../../kit/config/config-rows.ts';
-import {
-  readRows,
-  refuseUnknown,
-  withoutKeys,
-  type ConfigOf,
-} from '../../kit/config/config-table.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import { readRows, withoutKeys, type ConfigOf } from '../../kit/config/config-table.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 
 const ownRows = {
   terminationTimeout: delay(
@@ -35,12 +30,12 @@ const allRows = { ...ownRows, ...commitTable };
 /** As in two-phase commit, with a third phase. Durations in µs of the node's monotonic clock. */
 export type ThreePhaseConfig = ConfigOf<typeof allRows>;
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(
+  _values: unknown,
+  { input, serverCount }: ConfigContext,
 ): ThreePhaseConfig {
-  refuseUnknown('three-phase', configTable, input);
+  // Read again with the keys of two-phase commit that are fixed at their defaults here.
   const config = {
     ...readRows(allRows, input, serverCount),
     presume: 'nothing',

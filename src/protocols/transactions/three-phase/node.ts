@@ -9,8 +9,13 @@ export interface ServerClasses {
   readonly participant: typeof ThreePhaseParticipant;
 }
 
+export const CORRECT: ServerClasses = {
+  coordinator: ThreePhaseCoordinator,
+  participant: ThreePhaseParticipant,
+};
+
 /** The first server of the topology coordinates; the others manage accounts. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<ThreePhaseConfig, ThreePhaseMonitor>,
   classes: ServerClasses,
 ): ThreePhaseCoordinator | ThreePhaseParticipant {

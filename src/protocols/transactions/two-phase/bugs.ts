@@ -1,5 +1,4 @@
-import { bug, classesWith, type PlantedBug } from '../../kit/planted.ts';
-import type { BugDefinition } from '../../kit/protocol.ts';
+import type { PlantedBug } from '../../kit/protocol.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
 import { participantBugs } from './bugs/participant-bugs.ts';
 import { CommitClient } from './client.ts';
@@ -27,10 +26,11 @@ class PatientParticipant extends Participant {
   }
 }
 
-const planted: readonly PlantedBug<CommitClasses>[] = [
+/** Each bug overrides one rule of the correct code. */
+export const bugs: readonly PlantedBug<CommitClasses>[] = [
   ...coordinatorBugs,
   ...participantBugs,
-  bug({
+  {
     id: 'new-request-each-time',
     mutation: 'A client that repeats a request gives it a new name.',
     source: 'classic',
@@ -38,8 +38,8 @@ const planted: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a lost answer'],
     rarity: 'easy',
     classes: { client: NewRequestEachTime },
-  }),
-  bug({
+  },
+  {
     id: 'waits-for-ever',
     mutation:
       'Nobody limits the wait for a row: two transfers wait for each other across managers, where neither sees the circle.',
@@ -48,14 +48,5 @@ const planted: readonly PlantedBug<CommitClasses>[] = [
     needs: ['transfers in both directions between two accounts'],
     rarity: 'easy',
     classes: { coordinator: PatientCoordinator, participant: PatientParticipant },
-  }),
+  },
 ];
-
-/** The zoo: each bug a small override of one rule of the correct code. */
-export const bugs: readonly BugDefinition[] = planted.map(({ definition }) => definition);
-
-/** The classes to run: the correct ones, or those with the bug planted. */
-export function classesFor(id: string | null): CommitClasses {
-  const correct = { coordinator: Coordinator, participant: Participant, client: CommitClient };
-  return classesWith('commit', planted, correct, id);
-}

@@ -1,6 +1,6 @@
 import { choice, count, delay, duration, flag } from '../../kit/config/config-rows.ts';
-import { readConfig, type ConfigOf } from '../../kit/config/config-table.ts';
-import { ConfigError } from '../../kit/protocol.ts';
+import type { ConfigOf } from '../../kit/config/config-table.ts';
+import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { bankRows, clientRows } from '../common/shared-rows.ts';
 
 export const configTable = {
@@ -81,12 +81,8 @@ export type Presumption = CommitConfig['presume'];
 export type Termination = CommitConfig['termination'];
 export type HeuristicMode = CommitConfig['heuristic'];
 
-/** Completes and checks a `config:` section. Throws {@link ConfigError} when it cannot work. */
-export function parseConfig(
-  input: Readonly<Record<string, unknown>>,
-  serverCount: number,
-): CommitConfig {
-  const config = readConfig('commit', configTable, input, serverCount);
+/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+export function resolveConfig(config: CommitConfig, { serverCount }: ConfigContext): CommitConfig {
   refuseUnworkable(config);
   refuseNoManagers(serverCount);
   if (serverCount <= config.coordinators)

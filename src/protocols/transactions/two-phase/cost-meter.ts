@@ -1,23 +1,27 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { AUDITS, FORCED_WRITES, MESSAGES, figuresOf, figureTable } from '../../kit/figures.ts';
-import type { Figure, FigureDefinition } from '../../kit/protocol.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES } from '../../kit/figures.ts';
+import type { MetricValues } from '../../kit/protocol.ts';
 import { BranchSpans } from './branch-spans.ts';
 
-const FIGURES = {
+export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  'in-doubt-max': ['us', 'the longest time from a yes to its decision'],
-  'in-doubt-mean': ['us', 'average time from a yes to its decision'],
-  'lock-time-mean': ['us', 'how long a branch held its rows, on average'],
-  'lock-time-max': ['us', 'how long a branch held its rows at most'],
-  'blocked-requests': ['count', 'waits for a row of a branch that was in doubt'],
-  'blocked-max': ['us', 'the longest wait for a row of a branch in doubt'],
-  'heuristic-ends': ['count', 'branches that a resource manager ended without being told'],
+  'in-doubt-max': { unit: 'us', description: 'the longest time from a yes to its decision' },
+  'in-doubt-mean': { unit: 'us', description: 'average time from a yes to its decision' },
+  'lock-time-mean': { unit: 'us', description: 'how long a branch held its rows, on average' },
+  'lock-time-max': { unit: 'us', description: 'how long a branch held its rows at most' },
+  'blocked-requests': {
+    unit: 'count',
+    description: 'waits for a row of a branch that was in doubt',
+  },
+  'blocked-max': { unit: 'us', description: 'the longest wait for a row of a branch in doubt' },
+  'heuristic-ends': {
+    unit: 'count',
+    description: 'branches that a resource manager ended without being told',
+  },
   audits: AUDITS,
-  committed: ['count', 'transactions that were decided with commit'],
+  committed: { unit: 'count', description: 'transactions that were decided with commit' },
 } as const;
-
-export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 
 /** What a run cost: messages, how long promises bound, how long rows were locked, and who waited for them. */
 export class CostMeter {
@@ -69,13 +73,13 @@ export class CostMeter {
   }
 
   /** `forces`: forced writes of all logs. */
-  figures(forces: number, nowUs: number): readonly Figure[] {
+  measure(forces: number, nowUs: number): MetricValues<typeof METRICS> {
     const doubt = this.doubt.measure(nowUs);
     const locked = this.locked.measure(nowUs);
     const blocked = this.blocked.measure(nowUs);
     let messages = 0;
     for (const { count } of this.#sent.values()) messages += count;
-    return figuresOf(FIGURES, {
+    return {
       messages,
       'forced-writes': forces,
       'in-doubt-max': doubt.maxUs,
@@ -87,6 +91,6 @@ export class CostMeter {
       'heuristic-ends': this.heuristics,
       audits: this.audits,
       committed: this.committed,
-    });
+    };
   }
 }

@@ -1,51 +1,51 @@
-import type { NodeId } from '../../../sim/engine/env.ts';
-import type { NodeChange } from '../../../sim/engine/ports.ts';
-import { meaningsOf } from '../../kit/config/config-table.ts';
-import type { ProtocolDefinition } from '../../kit/protocol.ts';
+import { defineProtocol } from '../../kit/define-protocol.ts';
+import type { ProtocolDefinition, ProtocolMetrics, ProtocolSearch } from '../../kit/protocol.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
-import { bugs, classesFor } from './bugs.ts';
-import { type CommitConfig, configTable, parseConfig } from './config.ts';
-import { figures } from './cost-meter.ts';
+import { bugs } from './bugs.ts';
+import { type CommitConfig, configTable, resolveConfig } from './config.ts';
+import { METRICS } from './cost-meter.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { CommitMonitor } from './monitor.ts';
-import { createNode } from './node.ts';
+import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** What the world asks the monitor of every commit protocol. */
-export const monitoring = {
-  unfinished: (monitor: CommitMonitor) => monitor.unfinished(),
-  figures: (monitor: CommitMonitor) => monitor.figures(),
-  unasked: (_config: unknown, monitor: CommitMonitor) => monitor.unasked(),
-  onNodeChange: (monitor: CommitMonitor, node: NodeId, change: NodeChange) => {
-    if (change === 'crash') monitor.crashed(node);
-  },
-  figureTable: figures,
-  monitorMemory: { ignored: ['metrics', 'config', '#config'] },
+// Three-phase commit and Paxos Commit extend the monitor, and share these two groups.
+export const metrics: ProtocolMetrics<CommitMonitor> = {
+  definitions: METRICS,
+  measure: (monitor) => monitor.measure(),
+};
+export const search: ProtocolSearch = {
+  monitorState: { ignored: ['metrics', 'config', '#config'] },
 };
 
 /** Two-phase commit with presumptions over XA resource managers (Gray 1978; R*: Mohan, Lindsay & Obermarck 1986). */
-export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = {
+export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = defineProtocol({
   name: 'commit',
-  parseConfig,
-  createMonitor: (servers, config, nameOf, report, nowUs) =>
-    new CommitMonitor(servers, config, nameOf, report, nowUs),
-  recovery,
-  ...monitoring,
-  createServer: (context) => createNode(context, classesFor(context.bug)),
-  createClient: (context) => new (classesFor(context.bug ?? null).client)(context),
-  view,
-  lane,
-  invariants,
-  bugs,
-  ...bankWorkload,
-  looks: ['read'],
-  messageTypes,
-  marks: ['voting', 'prepared', 'decided', 'alert'],
-  configKeys: meaningsOf(configTable),
-  configTable,
-};
+  config: { options: configTable, resolve: resolveConfig },
+  monitor: {
+    create: ({ servers, config, nameOf, report, nowUs }) =>
+      new CommitMonitor(servers, config, nameOf, report, nowUs),
+    onNodeChange: (monitor, node, change) => {
+      if (change === 'crash') monitor.crashed(node);
+    },
+  },
+  nodes: {
+    classes: CORRECT,
+    createServer,
+    createClient: (context, classes) => new classes.client(context),
+    messageTypes,
+    marks: ['voting', 'prepared', 'decided', 'alert'],
+  },
+  workload: { ...bankWorkload, readOnlyOperations: ['read'] },
+  checks: { invariants, listSkipped: (_config, monitor) => monitor.unasked() },
+  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  metrics,
+  bugs: { planted: bugs },
+  report: { view, createLaneReader: lane },
+  search,
+});
 
 /** What three-phase commit and Paxos Commit, the neighbours, stand on. */
 export { CommitClient } from './client.ts';

@@ -2,7 +2,12 @@ import type { Message, NodeId } from '../../../sim/engine/env.ts';
 import { exclude, include } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { broken, Judge } from '../../kit/judge.ts';
-import type { Figure, InvariantViolation, NotJudged, ReportViolation } from '../../kit/protocol.ts';
+import type {
+  InvariantViolation,
+  MetricValues,
+  NotJudged,
+  ReportViolation,
+} from '../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { CommitConfig } from './config.ts';
 import { CostMeter } from './cost-meter.ts';
@@ -339,9 +344,9 @@ export class CommitMonitor implements CommitObserver {
       : [{ property: 'isolation', reason: 'no audit has read several accounts' }];
   }
 
-  figures(): readonly Figure[] {
+  measure(): MetricValues {
     const forces = [...this.logs.values()].reduce((sum, log) => sum + log.forces, 0);
-    return this.metrics.figures(forces, this.#nowUs());
+    return this.metrics.measure(forces, this.#nowUs());
   }
 }
 

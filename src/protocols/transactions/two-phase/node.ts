@@ -1,5 +1,5 @@
 import type { ServerContext } from '../../kit/protocol.ts';
-import type { CommitClient } from './client.ts';
+import { CommitClient } from './client.ts';
 import type { CommitConfig } from './config.ts';
 import { Coordinator } from './coordinator.ts';
 import type { CommitMonitor } from './monitor.ts';
@@ -11,8 +11,14 @@ export interface CommitClasses {
   readonly client: typeof CommitClient;
 }
 
+export const CORRECT: CommitClasses = {
+  coordinator: Coordinator,
+  participant: Participant,
+  client: CommitClient,
+};
+
 /** The first servers of the topology coordinate, by default one; the others manage accounts. */
-export function createNode(
+export function createServer(
   { env, config, servers, monitor }: ServerContext<CommitConfig, CommitMonitor>,
   classes: CommitClasses,
 ): Coordinator | Participant {

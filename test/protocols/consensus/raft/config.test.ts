@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
-import { parseConfig } from '../../../../src/protocols/consensus/raft/parse-config.ts';
 
 function refusal(input: Readonly<Record<string, unknown>>, servers = 5): ConfigError {
   try {
-    parseConfig(input, servers);
+    raft.parseConfig(input, servers);
   } catch (error) {
     if (error instanceof ConfigError) return error;
     throw error;
@@ -15,7 +14,7 @@ function refusal(input: Readonly<Record<string, unknown>>, servers = 5): ConfigE
 
 describe('a configuration', () => {
   it('may be empty: every key has a preset', () => {
-    expect(parseConfig({}, 5)).toMatchObject({
+    expect(raft.parseConfig({}, 5)).toMatchObject({
       electionTimeoutMinUs: 150_000,
       electionTimeoutMaxUs: 300_000,
       heartbeatUs: 50_000,
@@ -27,14 +26,14 @@ describe('a configuration', () => {
   });
 
   it('takes one duration for the minimum election timeout, and doubles it', () => {
-    expect(parseConfig({ electionTimeout: '1s' }, 3)).toMatchObject({
+    expect(raft.parseConfig({ electionTimeout: '1s' }, 3)).toMatchObject({
       electionTimeoutMinUs: 1_000_000,
       electionTimeoutMaxUs: 2_000_000,
     });
   });
 
   it('leaves the servers that are no learners to be voters', () => {
-    expect(parseConfig({ learners: 2 }, 5)).toMatchObject({ voters: 3, learners: 2 });
+    expect(raft.parseConfig({ learners: 2 }, 5)).toMatchObject({ voters: 3, learners: 2 });
   });
 
   it.each([
@@ -104,7 +103,7 @@ describe('the registration', () => {
     expect(() =>
       raft.createServer({
         env: undefined as never,
-        config: parseConfig({}, 1),
+        config: raft.parseConfig({}, 1),
         servers: [0],
         monitor: null,
         bug: 'figure-9',

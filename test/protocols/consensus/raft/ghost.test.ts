@@ -16,7 +16,6 @@ import { Resources } from '../../../../src/protocols/consensus/raft/ghost/resour
 import { ShadowDisk } from '../../../../src/protocols/consensus/raft/ghost/shadow-disk.ts';
 import { RaftLog } from '../../../../src/protocols/consensus/raft/log.ts';
 import type { RaftView } from '../../../../src/protocols/consensus/raft/observer.ts';
-import { parseConfig } from '../../../../src/protocols/consensus/raft/parse-config.ts';
 import { Progress } from '../../../../src/protocols/consensus/raft/progress.ts';
 import { HandCluster, entriesOf } from './hand.ts';
 
@@ -54,7 +53,7 @@ describe('what a restart must find again', () => {
 });
 
 describe('snapshots are taken when they are due', () => {
-  const config = parseConfig({ snapshotEvery: 3, uncommittedEntries: 4 }, 3);
+  const config = raft.parseConfig({ snapshotEvery: 3, uncommittedEntries: 4 }, 3);
 
   function node(lastApplied: number): RaftView {
     return { id: 0, lastApplied, log: new RaftLog(), role: 'follower' } as RaftView;
@@ -111,12 +110,12 @@ describe('logs converge', () => {
   }
 
   it('a follower that stays behind is caught', () => {
-    expect(unfinished(parseConfig({}, 3), 1_000_000)).toBe(1);
-    expect(unfinished(parseConfig({ backtracking: 'slow' }, 3), 10_000_000)).toBe(1);
+    expect(unfinished(raft.parseConfig({}, 3), 1_000_000)).toBe(1);
+    expect(unfinished(raft.parseConfig({ backtracking: 'slow' }, 3), 10_000_000)).toBe(1);
   });
 
   it('one entry a round trip back takes its time after each new beginning', () => {
-    expect(unfinished(parseConfig({ backtracking: 'slow' }, 3), 1_000_000)).toBe(0);
+    expect(unfinished(raft.parseConfig({ backtracking: 'slow' }, 3), 1_000_000)).toBe(0);
   });
 });
 
@@ -169,9 +168,11 @@ describe('no world that correct code cannot live in', () => {
     'no quorum core is relied on with %j',
     (config) => {
       const core = raft.core!;
-      expect(core.excuse?.(parseConfig(config, 3))).not.toBeNull();
-      expect(core.excuse?.(parseConfig({}, 3))).toBeNull();
-      expect(core.excuse?.(parseConfig({ stickyLeader: true, checkQuorum: true }, 3))).toBeNull();
+      expect(core.excuse?.(raft.parseConfig(config, 3))).not.toBeNull();
+      expect(core.excuse?.(raft.parseConfig({}, 3))).toBeNull();
+      expect(
+        core.excuse?.(raft.parseConfig({ stickyLeader: true, checkQuorum: true }, 3)),
+      ).toBeNull();
     },
   );
 

@@ -2,15 +2,15 @@ import type { ClientReply, Command } from '../../../../src/protocols/consensus/k
 import type { Disk, DiskError, NodeId } from '../../../../src/sim/engine/env.ts';
 import { RandomStreams } from '../../../../src/sim/engine/random.ts';
 import type { InvariantViolation } from '../../../../src/protocols/kit/protocol.ts';
-import { classesFor } from '../../../../src/protocols/consensus/raft/bugs.ts';
+import { bugs } from '../../../../src/protocols/consensus/raft/bugs.ts';
 import type { Entry } from '../../../../src/protocols/consensus/raft/entry.ts';
 import type { RaftConfig } from '../../../../src/protocols/consensus/raft/config.ts';
 import type { RaftPort } from '../../../../src/protocols/consensus/raft/port.ts';
 import type { KeyValueReplica } from '../../../../src/protocols/consensus/raft/key-value-replica.ts';
 import { RaftMonitor } from '../../../../src/protocols/consensus/raft/ghost/monitor.ts';
 import type { RaftMessage } from '../../../../src/protocols/consensus/raft/messages.ts';
-import { initialMembership } from '../../../../src/protocols/consensus/raft/node.ts';
-import { parseConfig } from '../../../../src/protocols/consensus/raft/parse-config.ts';
+import { CORRECT, initialMembership } from '../../../../src/protocols/consensus/raft/node.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 
 /** Files in memory. What `powerLoss` keeps is what the last completed sync covered. */
 class HandDisk implements Disk {
@@ -206,7 +206,7 @@ export class HandCluster {
     config: Readonly<Record<string, unknown>> = {},
     bug: string | null = null,
   ) {
-    this.config = parseConfig({ batch: '0ms', ...config }, size);
+    this.config = raft.parseConfig({ batch: '0ms', ...config }, size);
     const servers = Array.from({ length: size }, (_, id) => id);
     const initial = initialMembership(servers, this.config);
     const monitor = new RaftMonitor(
@@ -219,7 +219,9 @@ export class HandCluster {
     );
     this.monitor = monitor;
     const streams = new RandomStreams('hand');
-    const { core: Core } = classesFor(bug);
+    const planted = bugs.find(({ id }) => id === bug);
+    if (bug !== null && planted === undefined) throw new RangeError(`unknown bug "${bug}"`);
+    const Core = planted?.classes?.core ?? CORRECT.core;
     for (const id of servers)
       this.hands.push(
         new Hand(id, streams, (port) => new Core(port, this.config, initial, monitor)),

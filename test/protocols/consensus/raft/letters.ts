@@ -8,12 +8,12 @@ import type {
   RequestVoteReply,
 } from '../../../../src/protocols/consensus/raft/messages.ts';
 import { initialMembership } from '../../../../src/protocols/consensus/raft/node.ts';
-import { parseConfig } from '../../../../src/protocols/consensus/raft/parse-config.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 import { Hand, entriesOf } from './hand.ts';
 
 /** Server 0 of a cluster of `size`; the others exist only in the messages that the test writes. */
 export function lonelyServer(size: number, config: Readonly<Record<string, unknown>> = {}): Hand {
-  const parsed = parseConfig(config, size);
+  const parsed = raft.parseConfig(config, size);
   const servers = Array.from({ length: size }, (_, id) => id);
   const streams = new RandomStreams('lonely');
   return new Hand(

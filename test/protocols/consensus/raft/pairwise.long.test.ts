@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
-import { parseConfig } from '../../../../src/protocols/consensus/raft/parse-config.ts';
+import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 import { campaignRun } from './campaign.ts';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -74,7 +74,8 @@ describe('any two switches together, correct code, default faults', () => {
   it('every pair of values meets in some row, and every row is a configuration that works', () => {
     expect(rows.length).toBeGreaterThanOrEqual(16);
     expect(rows.length).toBeLessThan(40);
-    for (const row of rows) expect(() => parseConfig(configOf(row), 5)).not.toThrow(ConfigError);
+    for (const row of rows)
+      expect(() => raft.parseConfig(configOf(row), 5)).not.toThrow(ConfigError);
   });
 
   it.each(rows.map((row) => [row.join(''), row] as const))('%s raises no alarm', (name, row) => {

@@ -8,7 +8,7 @@ const SEEDS = 80;
 
 /** What only a whole scenario shows (after the heal, idle, or by its setup's faults): `splitbrain zoo` searches for them. */
 const IN_SCENARIOS = new Set([
-  ...recoveryBugs.map(({ definition }) => definition.id),
+  ...recoveryBugs.map(({ id }) => id),
   'read-cache-without-key',
   'read-cache-kept',
   'history-tells-otherwise',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseConfig } from '../../../../src/protocols/locks/etcd/parse-config.ts';
+import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { complaintOf } from '../../complaint.ts';
 
@@ -24,7 +24,7 @@ it.each([
 ])('refuses an unworkable %s with a reason and a fix', (key, input, servers) => {
   let thrown: unknown;
   try {
-    parseConfig(input, servers);
+    etcd.parseConfig(input, servers);
   } catch (error) {
     thrown = error;
   }
@@ -34,36 +34,36 @@ it.each([
 });
 
 it('knows no lock-delay unless asked, and takes one of up to a minute', () => {
-  expect(parseConfig({}, 4).lockDelayUs).toBe(0);
-  expect(parseConfig({ lockDelay: '60s' }, 4).lockDelayUs).toBe(60_000_000);
+  expect(etcd.parseConfig({}, 4).lockDelayUs).toBe(0);
+  expect(etcd.parseConfig({ lockDelay: '60s' }, 4).lockDelayUs).toBe(60_000_000);
 });
 
 it('names the bound of a lock-delay, and why', () => {
-  expect(complaintOf(() => parseConfig({ lockDelay: '90s' }, 4))).toBe(
+  expect(complaintOf(() => etcd.parseConfig({ lockDelay: '90s' }, 4))).toBe(
     "lockDelay: with a lock-delay of 90 s one dead holder keeps its lock from everybody for longer than Chubby's bound of a minute; write at most 60s",
   );
 });
 
 it('says of a period that is too short what it would do, and what is the least', () => {
-  expect(complaintOf(() => parseConfig({ expiryCheck: '1us' }, 4))).toBe(
+  expect(complaintOf(() => etcd.parseConfig({ expiryCheck: '1us' }, 4))).toBe(
     'expiryCheck: a check every 0.001 ms fills the run with checks; write 500ms, or at least 1ms',
   );
 });
 
 it('says of a request that outlasts the acquire timeout both times', () => {
-  expect(complaintOf(() => parseConfig({ requestTimeout: '61s' }, 4))).toBe(
+  expect(complaintOf(() => etcd.parseConfig({ requestTimeout: '61s' }, 4))).toBe(
     'requestTimeout: one request of 61000 ms would outlast the acquire timeout of 60000 ms; write at most 60000ms, or a longer acquireTimeout',
   );
 });
 
 it('takes the least of each, and an acquire timeout that is shorter than the default of a request', () => {
   const least = { expiryCheck: '1ms', heartbeat: '1ms', resourceTimeout: '1ms' };
-  expect(complaintOf(() => parseConfig({ ...least, requestTimeout: '1ms' }, 4))).toBe('none');
-  expect(complaintOf(() => parseConfig({ acquireTimeout: '100ms' }, 4))).toBe('none');
+  expect(complaintOf(() => etcd.parseConfig({ ...least, requestTimeout: '1ms' }, 4))).toBe('none');
+  expect(complaintOf(() => etcd.parseConfig({ acquireTimeout: '100ms' }, 4))).toBe('none');
 });
 
 it('counts a lease from sending, and waits half a second for an answer, unless told otherwise', () => {
-  expect(parseConfig({}, 4)).toMatchObject({
+  expect(etcd.parseConfig({}, 4)).toMatchObject({
     leaseCounted: 'from-sending',
     requestTimeoutUs: 500_000,
   });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
-import { parseConfig } from '../../../../src/protocols/locks/etcd/parse-config.ts';
 import { complaintsOf, documentOf, runOf, type Document } from './runs.ts';
 
 const wide = documentOf('etcd-wide-area');
@@ -36,13 +35,13 @@ describe('a campaign', () => {
 
   it('asks for no liveness on links where a change takes longer than clients wait', () => {
     const within = (requestTimeout: string): number =>
-      answersWithinUs!(parseConfig({ requestTimeout }, 4) as never, 4);
+      answersWithinUs!(etcd.parseConfig({ requestTimeout }, 4) as never, 4);
     expect(within('600ms')).toBe(200_000);
     expect(within('3s')).toBe(1_000_000);
   });
 
   it('allows for a lost request as long as its sender waits', () => {
-    const stalls = (input: Document): number => stallUs!(parseConfig(input, 4) as never);
+    const stalls = (input: Document): number => stallUs!(etcd.parseConfig(input, 4) as never);
     expect(stalls({})).toBe(10_500_000);
     expect(stalls({ requestTimeout: '20s' })).toBe(20_000_000);
   });

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { driftOf, quorumOf } from '../../../../src/protocols/locks/redlock/config.ts';
-import { parseConfig } from '../../../../src/protocols/locks/redlock/parse-config.ts';
+import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 
 function refusal(input: Record<string, unknown>, servers = 6): ConfigError {
   try {
-    parseConfig(input, servers);
+    redlock.parseConfig(input, servers);
   } catch (error) {
     if (error instanceof ConfigError) return error;
     throw error;
@@ -16,7 +16,7 @@ function refusal(input: Record<string, unknown>, servers = 6): ConfigError {
 
 describe('the configuration of RedLock', () => {
   it('has the documented defaults', () => {
-    const config = parseConfig({}, 6);
+    const config = redlock.parseConfig({}, 6);
     expect(config).toMatchObject({ nodes: 5, ttlUs: 10_000_000, nodeTimeoutUs: 50_000 });
     expect(driftOf(config)).toBe(102_000);
   });
@@ -30,17 +30,19 @@ describe('the configuration of RedLock', () => {
     expect(refusal({}, 5).message).toContain('split its votes');
     expect(refusal({}, 3).fix).toContain('servers: 4 for 3 Redis servers');
     expect(refusal({}, 5).fix).toContain('servers: 6 for 5 Redis servers, or set allowEven: true');
-    expect(parseConfig({ allowEven: true }, 5).nodes).toBe(4);
+    expect(redlock.parseConfig({ allowEven: true }, 5).nodes).toBe(4);
   });
 
   it('wants a waiter of a fair lock to be able to ask again before it is dropped', () => {
     const fair = { fair: true, allowEven: true };
     expect(refusal({ ...fair, fairWait: '350ms' }, 2).key).toBe('fairWait');
-    expect(parseConfig({ ...fair, fairWait: '351ms' }, 2).fair).toBe(true);
+    expect(redlock.parseConfig({ ...fair, fairWait: '351ms' }, 2).fair).toBe(true);
   });
 
   it('takes several locks at once only where that is one script, and each of them once', () => {
-    expect(parseConfig({ alsoLocks: { x: ['y', 'z'] } }, 6).alsoLocks).toEqual({ x: ['y', 'z'] });
+    expect(redlock.parseConfig({ alsoLocks: { x: ['y', 'z'] } }, 6).alsoLocks).toEqual({
+      x: ['y', 'z'],
+    });
     expect(refusal({ alsoLocks: { x: ['x'] } }).message).toContain('twice');
     expect(refusal({ alsoLocks: { x: ['y', 'y'] } }).fix).toContain('once');
     expect(refusal({ alsoLocks: { x: 'y' } }).fix).toBe('write { x: [y, z] }');
@@ -50,19 +52,20 @@ describe('the configuration of RedLock', () => {
   });
 
   it('takes servers for such as Redis is installed', () => {
-    const { redis } = parseConfig({}, 6);
+    const { redis } = redlock.parseConfig({}, 6);
     expect(redis).toMatchObject({ aof: 'off', memory: { maxBytes: 0, policy: 'noeviction' } });
     const points = redis.snapshots.points.map(({ afterS, changes }) => [afterS, changes]);
     expect(points.flat().join(' ')).toBe('3600 1 300 100 60 10000');
   });
 
   it('reads save points and sizes as redis.conf has them', () => {
-    const points = (save: unknown) => parseConfig({ save }, 6).redis.snapshots.points;
+    const points = (save: unknown) => redlock.parseConfig({ save }, 6).redis.snapshots.points;
     expect(points('900 1')).toEqual([{ afterS: 900, changes: 1 }]);
     expect([points(''), points('none')]).toEqual([[], []]);
     for (const save of ['900', '900 x', 900, [900, 1]])
       expect(refusal({ save }).fix).toContain('save: 900 1 300 10');
-    const bytes = (maxmemory: unknown) => parseConfig({ maxmemory }, 6).redis.memory.maxBytes;
+    const bytes = (maxmemory: unknown) =>
+      redlock.parseConfig({ maxmemory }, 6).redis.memory.maxBytes;
     expect(['1000', 1000, '1k', '1kb', '2MB'].map(bytes)).toEqual([
       1000,
       1000,
@@ -95,7 +98,10 @@ describe('the configuration of RedLock', () => {
   });
 
   it('knows nothing by a name that nobody has written, even if every object has it', () => {
-    const { alsoLocks, holdsUs } = parseConfig({ alsoLocks: { x: ['y'] }, holds: { c1: '1s' } }, 6);
+    const { alsoLocks, holdsUs } = redlock.parseConfig(
+      { alsoLocks: { x: ['y'] }, holds: { c1: '1s' } },
+      6,
+    );
     expect(alsoLocks['constructor']).toBeUndefined();
     expect(holdsUs['constructor']).toBeUndefined();
   });

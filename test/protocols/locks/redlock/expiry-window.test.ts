@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 
 import { ExpiryWindow } from '../../../../src/protocols/locks/redlock/expiry-window.ts';
-import { parseConfig } from '../../../../src/protocols/locks/redlock/parse-config.ts';
+import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 
 /** A server that started at 0, judged at a time set by hand. */
 function judged(config: Record<string, unknown> = {}, servers = 4) {
   const found: string[] = [];
   let nowUs = 0;
   const window = new ExpiryWindow(
-    parseConfig({ activeExpiry: '100ms', ...config }, servers),
+    redlock.parseConfig({ activeExpiry: '100ms', ...config }, servers),
     () => nowUs,
     (id) => `r${id}`,
     ({ sentence }) => found.push(sentence),

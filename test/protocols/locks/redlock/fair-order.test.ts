@@ -2,9 +2,9 @@ import { beforeEach, describe, expect, it } from 'vitest';
 
 import { FairOrder } from '../../../../src/protocols/locks/redlock/fair-order.ts';
 import { RedlockMonitor } from '../../../../src/protocols/locks/redlock/monitor.ts';
-import { parseConfig } from '../../../../src/protocols/locks/redlock/parse-config.ts';
+import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 
-const config = parseConfig({ fair: true, allowEven: true, fairWait: '1s' }, 2);
+const config = redlock.parseConfig({ fair: true, allowEven: true, fairWait: '1s' }, 2);
 const question = (value: string): readonly string[] => [
   'EVALSHA',
   'fair-acquire',

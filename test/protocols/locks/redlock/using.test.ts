@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import type { NodeEnv, Task } from '../../../../src/sim/engine/env.ts';
 import { RedisNode } from '../../../../src/redis/node.ts';
-import { parseConfig } from '../../../../src/protocols/locks/redlock/parse-config.ts';
+import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 import { RedLock } from '../../../../src/protocols/locks/redlock/client/redlock.ts';
 import { using, type UsingResult } from '../../../../src/protocols/locks/redlock/client/using.ts';
 import type { Lock } from '../../../../src/protocols/locks/redlock/client/lock.ts';
@@ -18,7 +18,7 @@ function run(
   during: (world: BuiltWorld) => void = () => undefined,
   atUs = 1_000_000,
 ) {
-  const parsed = parseConfig({ ttl: '2s', ...config }, 4);
+  const parsed = redlock.parseConfig({ ttl: '2s', ...config }, 4);
   const results: UsingResult<string>[] = [];
   let client!: NodeEnv;
   const redis = (env: NodeEnv): RedisNode =>

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
-import { parseConfig } from '../../../../src/protocols/locks/zookeeper/parse-config.ts';
+import { zookeeper } from '../../../../src/protocols/locks/zookeeper/index.ts';
 
 it('has the documented defaults', () => {
-  expect(parseConfig({}, 4)).toMatchObject({
+  expect(zookeeper.parseConfig({}, 4)).toMatchObject({
     tickUs: 2_000_000,
     sessionTimeoutUs: 10_000_000,
     onSuspended: 'assume-lost',
@@ -17,7 +17,7 @@ it.each([
   ['30ms', 30_000],
   ['never', null],
 ])('knows when a holder is asked to let go: %s', (revokeAfter, us) => {
-  expect(parseConfig({ revokeAfter }, 4).revokeAfterUs).toBe(us);
+  expect(zookeeper.parseConfig({ revokeAfter }, 4).revokeAfterUs).toBe(us);
 });
 
 it.each([
@@ -53,7 +53,7 @@ it.each([
 ])('refuses an unworkable %s with a reason and a fix', (key, input, servers) => {
   let thrown: unknown;
   try {
-    parseConfig(input, servers);
+    zookeeper.parseConfig(input, servers);
   } catch (error) {
     thrown = error;
   }

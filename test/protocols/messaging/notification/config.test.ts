@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/messaging/notification/config.ts';
+import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { complaintOf } from '../../complaint.ts';
 
 /** What a `config:` section is refused with: place, reason, fix. */
 function complaint(input: Readonly<Record<string, unknown>>, servers = 3): string {
-  return complaintOf(() => parseConfig(input, servers));
+  return complaintOf(() => notification.parseConfig(input, servers));
 }
 
 const SHARED = { storage: 'shared', notifiers: 2, receivers: 2 };
@@ -13,7 +13,7 @@ const SHARED = { storage: 'shared', notifiers: 2, receivers: 2 };
 describe('the configuration of notification', () => {
   it('is complete without a word, for A, one notifier and one B', () => {
     expect(complaint({})).toBe('none');
-    const { jitter, clockDrift, notifiers, receivers } = parseConfig({}, 3);
+    const { jitter, clockDrift, notifiers, receivers } = notification.parseConfig({}, 3);
     expect({ jitter, clockDrift, notifiers, receivers }).toEqual({
       jitter: 0.1,
       clockDrift: 0.1,

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/messaging/notification/config.ts';
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { convergenceWindowUs } from '../../../../src/protocols/messaging/notification/schedule.ts';
 import { figureOf, watchRun, withVerdict } from '../../watch.ts';
@@ -43,7 +42,7 @@ function windowsUs({ config, servers, driftPpm, awayMs }: Case): {
     expect(withVerdict(result, 'violated')).toEqual([]);
     seenUs = Math.max(seenUs, figureOf(result, 'window-max'));
   }
-  const parsed = parseConfig(config, servers.length);
+  const parsed = notification.parseConfig(config, servers.length);
   const boundUs = convergenceWindowUs(parsed, (awayMs - 50) * 1_000, LATENCY_US, SYNC_US);
   return { seenUs, boundUs };
 }
@@ -66,7 +65,7 @@ describe('the window between A and B', () => {
   );
 
   it('has no bound when the outage may outlast the schedule', () => {
-    const config = parseConfig({ schedule: ['0s', '1s', '1s'] }, 3);
+    const config = notification.parseConfig({ schedule: ['0s', '1s', '1s'] }, 3);
     expect(convergenceWindowUs(config, 1_600_000, LATENCY_US, SYNC_US)).toBeLessThan(4_000_000);
     expect(convergenceWindowUs(config, 1_900_000, LATENCY_US, SYNC_US)).toBe(Infinity);
   });

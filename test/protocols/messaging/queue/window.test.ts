@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import type { MessagingMonitor } from '../../../../src/protocols/messaging/queue/monitor/monitor.ts';
-import { parseConfig } from '../../../../src/protocols/messaging/queue/config.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 
@@ -45,25 +44,39 @@ describe('the window between A and B', () => {
 
 describe('the configuration of reliable messages', () => {
   it('refuses what cannot work', () => {
-    expect(() => parseConfig({}, 4)).toThrow(/3 servers here, not 4/);
-    expect(() => parseConfig({ checkInterval: '0s' }, 3)).toThrow(/over before it begins/);
-    expect(() => parseConfig({ retryTable: [] }, 3)).toThrow(/not a list of durations/);
-    expect(() => parseConfig({ checkMax: 0 }, 3)).toThrow(/at least 1/);
-    expect(() => parseConfig({ pullTimeout: '400ms' }, 3)).toThrow(/not longer than pullHold/);
-    expect(() => parseConfig({ memberTimeout: '1s' }, 3)).toThrow(/one lost pull/);
-    expect(() => parseConfig({ replication: 'sync' }, 3)).toThrow(/there is no replica/);
-    expect(() => parseConfig({ groups: 2, onDead: 'reverse' }, 4)).toThrow(/another has carried/);
-    expect(() => parseConfig({ relays: 2 }, 5)).toThrow(/half messages need no relay/);
-    expect(() => parseConfig({ mode: 'outbox', instances: 1 }, 4)).toThrow(/outbox is written by/);
-    expect(() => parseConfig({ producers: 2, instances: 1 }, 5)).toThrow(/whose database/);
-    expect(() => parseConfig({ mode: 'outbox', producers: 2, relays: 1 }, 5)).toThrow(
+    expect(() => messaging.parseConfig({}, 4)).toThrow(/3 servers here, not 4/);
+    expect(() => messaging.parseConfig({ checkInterval: '0s' }, 3)).toThrow(
+      /over before it begins/,
+    );
+    expect(() => messaging.parseConfig({ retryTable: [] }, 3)).toThrow(/not a list of durations/);
+    expect(() => messaging.parseConfig({ checkMax: 0 }, 3)).toThrow(/at least 1/);
+    expect(() => messaging.parseConfig({ pullTimeout: '400ms' }, 3)).toThrow(
+      /not longer than pullHold/,
+    );
+    expect(() => messaging.parseConfig({ memberTimeout: '1s' }, 3)).toThrow(/one lost pull/);
+    expect(() => messaging.parseConfig({ replication: 'sync' }, 3)).toThrow(/there is no replica/);
+    expect(() => messaging.parseConfig({ groups: 2, onDead: 'reverse' }, 4)).toThrow(
+      /another has carried/,
+    );
+    expect(() => messaging.parseConfig({ relays: 2 }, 5)).toThrow(/half messages need no relay/);
+    expect(() => messaging.parseConfig({ mode: 'outbox', instances: 1 }, 4)).toThrow(
+      /outbox is written by/,
+    );
+    expect(() => messaging.parseConfig({ producers: 2, instances: 1 }, 5)).toThrow(
+      /whose database/,
+    );
+    expect(() => messaging.parseConfig({ mode: 'outbox', producers: 2, relays: 1 }, 5)).toThrow(
       /whose outbox/,
     );
-    expect(() => parseConfig({ claimLease: '100ms' }, 3)).toThrow(/not longer than sendTimeout/);
-    expect(() => parseConfig({ replicas: 2 }, 5)).toThrow(/from 0 to 1/);
-    expect(() => parseConfig({ workers: 2 }, 4)).toThrow(/5 servers here, not 4/);
-    expect(() => parseConfig({ inboxRetention: '61s' }, 3)).toThrow(/inboxRetention is not longer/);
-    expect(() => parseConfig({ inboxRetention: '5m', messageLifetime: '6m' }, 3)).toThrow(
+    expect(() => messaging.parseConfig({ claimLease: '100ms' }, 3)).toThrow(
+      /not longer than sendTimeout/,
+    );
+    expect(() => messaging.parseConfig({ replicas: 2 }, 5)).toThrow(/from 0 to 1/);
+    expect(() => messaging.parseConfig({ workers: 2 }, 4)).toThrow(/5 servers here, not 4/);
+    expect(() => messaging.parseConfig({ inboxRetention: '61s' }, 3)).toThrow(
+      /inboxRetention is not longer/,
+    );
+    expect(() => messaging.parseConfig({ inboxRetention: '5m', messageLifetime: '6m' }, 3)).toThrow(
       /inboxRetention is not longer/,
     );
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/transactions/paxos-commit/config.ts';
+import { paxosCommit } from '../../../../src/protocols/transactions/paxos-commit/index.ts';
 import { complaintOf } from '../../complaint.ts';
 
 describe('the configuration of Paxos Commit', () => {
@@ -12,6 +12,6 @@ describe('the configuration of Paxos Commit', () => {
     [{ presume: 'commit' }, 6, /^presume: paxos-commit has no config key/],
     [{ lockTimeout: '5s' }, 6, /^lockTimeout: .*longer than its transaction/],
   ])('refuses %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => parseConfig(input, servers))).toMatch(message);
+    expect(complaintOf(() => paxosCommit.parseConfig(input, servers))).toMatch(message);
   });
 });

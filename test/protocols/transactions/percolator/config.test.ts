@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/transactions/percolator/config.ts';
+import { percolator } from '../../../../src/protocols/transactions/percolator/index.ts';
 import { complaintOf } from '../../complaint.ts';
 
 describe('the configuration of Percolator', () => {
@@ -11,6 +11,6 @@ describe('the configuration of Percolator', () => {
     [{ presume: 'abort' }, 3, /^presume: percolator has no config key/],
     [{}, 1, /^topology: .*without stores/],
   ])('refuses %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => parseConfig(input, servers))).toMatch(message);
+    expect(complaintOf(() => percolator.parseConfig(input, servers))).toMatch(message);
   });
 });

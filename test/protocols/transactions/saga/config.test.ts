@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/transactions/saga/config.ts';
+import { saga } from '../../../../src/protocols/transactions/saga/index.ts';
 import { complaintOf } from '../../complaint.ts';
 
 describe('the configuration of sagas', () => {
@@ -13,6 +13,6 @@ describe('the configuration of sagas', () => {
     [{ undo: 'image', lockRetry: '0s' }, 3, /^lockRetry: .*over before it begins/],
     [{}, 1, /^topology: .*without services/],
   ])('refuses %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => parseConfig(input, servers))).toMatch(message);
+    expect(complaintOf(() => saga.parseConfig(input, servers))).toMatch(message);
   });
 });

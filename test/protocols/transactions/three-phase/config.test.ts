@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/transactions/three-phase/config.ts';
+import { threePhase } from '../../../../src/protocols/transactions/three-phase/index.ts';
 import { complaintOf } from '../../complaint.ts';
 
 describe('the configuration of three-phase commit', () => {
@@ -10,6 +10,6 @@ describe('the configuration of three-phase commit', () => {
     [{ presume: 'abort' }, 4, /^presume: three-phase has no config key/],
     [{}, 1, /^topology: .*coordinator without resource managers/],
   ])('refuses %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => parseConfig(input, servers))).toMatch(message);
+    expect(complaintOf(() => threePhase.parseConfig(input, servers))).toMatch(message);
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/transactions/two-phase/config.ts';
+import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
 import { complaintOf } from '../../complaint.ts';
 
 describe('the configuration of atomic commitment', () => {
   it('fills in every default', () => {
-    const config = parseConfig({}, 3);
+    const config = commit.parseConfig({}, 3);
     expect(config.presume).toBe('abort');
     expect(Object.values(config).includes(undefined as never)).toBe(false);
   });
@@ -20,10 +20,10 @@ describe('the configuration of atomic commitment', () => {
     [{ balance: -1 }, /^balance: .*whole number/],
     [{ readOnlyVote: 1 }, /^readOnlyVote: .*switch/],
   ])('refuses %j', (input, message) => {
-    expect(complaintOf(() => parseConfig(input, 3))).toMatch(message);
+    expect(complaintOf(() => commit.parseConfig(input, 3))).toMatch(message);
   });
 
   it('refuses a topology without a resource manager', () => {
-    expect(complaintOf(() => parseConfig({}, 1))).toMatch(/at least two servers/);
+    expect(complaintOf(() => commit.parseConfig({}, 1))).toMatch(/at least two servers/);
   });
 });

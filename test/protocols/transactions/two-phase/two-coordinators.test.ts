@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { parseConfig } from '../../../../src/protocols/transactions/two-phase/config.ts';
+import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
 import { complaintOf } from '../../complaint.ts';
 import { figureOf, withVerdict } from '../../watch.ts';
 import { watch } from './harness.ts';
@@ -34,7 +34,7 @@ describe('two coordinators over the same managers', () => {
   });
 
   it('leave at least one manager', () => {
-    expect(complaintOf(() => parseConfig({ coordinators: 3 }, 3))).toMatch(
+    expect(complaintOf(() => commit.parseConfig({ coordinators: 3 }, 3))).toMatch(
       /^coordinators: 3 coordinators of 3 servers leave no resource manager/,
     );
   });

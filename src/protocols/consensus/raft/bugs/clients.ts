@@ -1,8 +1,7 @@
 import { KeyValueMachine, StoreClient, type Command } from '../../key-value/index.ts';
-import type { Outcome } from '../../../kit/protocol.ts';
+import type { Outcome, PlantedBug } from '../../../kit/protocol.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
 import type { RaftConfig } from '../config.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
 
 /** Remembers answers apart from the state: they are gone after a change of leaders. */
@@ -99,7 +98,7 @@ class HistoryTellsOtherwise extends StoreClient {
 
 /** Bugs at the edge to clients and operators (Raft §8, dissertation §3.10, §6.3, §9.6). */
 export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'dedup-in-leader-only',
     mutation: 'Only the leader remembers which commands were applied.',
     source: 'curvine#676',
@@ -107,8 +106,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['client timeouts', 'crash'],
     rarity: 'medium',
     classes: { core: DedupInLeaderOnly },
-  }),
-  bug({
+  },
+  {
     id: 'sessions-expire-by-local-clock',
     mutation: 'Sessions expire by the clock of each server.',
     source: 'dissertation §6.3',
@@ -116,8 +115,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['sessionExpiry', 'clock drift'],
     rarity: 'medium',
     classes: { core: SessionsExpireByLocalClock },
-  }),
-  bug({
+  },
+  {
     id: 'reply-by-index-only',
     mutation: "Answers a client when anybody's command is applied at its index.",
     source: 'MIT kvraft classic',
@@ -125,8 +124,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'medium',
     classes: { core: ReplyByIndexOnly },
-  }),
-  bug({
+  },
+  {
     id: 'transfer-never-times-out',
     mutation: 'A leader whose transfer came to nothing refuses proposals for ever.',
     source: 'etcd TestLeaderTransferTimeout',
@@ -134,8 +133,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['leadership transfer', 'partition'],
     rarity: 'easy',
     classes: { core: TransferNeverTimesOut },
-  }),
-  bug({
+  },
+  {
     id: 'stickiness-blocks-transfer',
     mutation: 'Servers that hear a leader refuse their vote also when it asked for the election.',
     source: 'hashicorp/raft docs, divergence',
@@ -143,8 +142,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['stickyLeader', 'leadership transfer'],
     rarity: 'easy',
     classes: { core: StickinessBlocksTransfer },
-  }),
-  bug({
+  },
+  {
     id: 'stale-timeout-now',
     mutation: 'Campaigns at any TimeoutNow, also an old one, also as a learner.',
     source: 'openraft#1805',
@@ -152,8 +151,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['leadership transfer', 'delays', 'membership change'],
     rarity: 'medium',
     classes: { core: StaleTimeoutNow },
-  }),
-  bug({
+  },
+  {
     id: 'pre-vote-term-ignored',
     mutation: 'A refused pre-vote with a higher term teaches nothing.',
     source: 'openraft#1796, canonical/raft#279, etcd#8501',
@@ -161,8 +160,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['preVote', 'crash', 'partition'],
     rarity: 'hard',
     classes: { core: PreVoteTermIgnored },
-  }),
-  bug({
+  },
+  {
     id: 'timeout-is-failure',
     mutation: 'The client reports an operation that timed out as one without effect.',
     source: 'RedisRaft Jepsen report',
@@ -170,8 +169,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['client timeouts'],
     rarity: 'easy',
     classes: { client: TimeoutIsFailure },
-  }),
-  bug({
+  },
+  {
     id: 'history-tells-otherwise',
     mutation:
       'A mistake of the simulator, not of Raft: the history that is judged is not what the clients were told.',
@@ -180,5 +179,5 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { client: HistoryTellsOtherwise },
-  }),
+  },
 ];

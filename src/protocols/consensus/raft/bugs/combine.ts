@@ -1,25 +1,27 @@
-import type { PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClass, RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 type RaftBug = PlantedBug<RaftClasses>;
 
 /** The rules that a bug overrides: the methods that its class has beyond the correct code's. */
-function rulesOf({ classes: { core } }: RaftBug): string[] {
+function rulesOf({ classes }: RaftBug): string[] {
+  const core = classes?.core;
   if (core === undefined) return [];
   return Object.getOwnPropertyNames(core.prototype).filter((name) => name !== 'constructor');
 }
 
 /** Private fields are visible in the text of a class only; they are made by its own constructor. */
-function keepsState({ classes: { core } }: RaftBug): boolean {
+function keepsState({ classes }: RaftBug): boolean {
+  const core = classes?.core;
   return core !== undefined && /#\w/.test(Function.prototype.toString.call(core));
 }
 
 /** Why these bugs cannot be planted together, or null. */
-export function conflictOf(bugs: readonly RaftBug[]): string | null {
+export function findConflict(bugs: readonly RaftBug[]): string | null {
   const ids = new Map<string, string>();
   for (const bug of bugs) {
-    const { id } = bug.definition;
-    for (const rule of bug.classes.client === undefined ? rulesOf(bug) : ['the client']) {
+    const { id } = bug;
+    for (const rule of bug.classes?.client === undefined ? rulesOf(bug) : ['the client']) {
       const other = ids.get(rule);
       if (other !== undefined)
         return `the bugs "${other}" and "${id}" override the same rule, ${rule}: only one of them would be there`;
@@ -28,14 +30,19 @@ export function conflictOf(bugs: readonly RaftBug[]): string | null {
   }
   const [first, second] = bugs.filter(keepsState);
   if (first === undefined || second === undefined) return null;
-  return `the bugs "${first.definition.id}" and "${second.definition.id}" both keep state of their own, which cannot be combined`;
+  return `the bugs "${first.id}" and "${second.id}" both keep state of their own, which cannot be combined`;
 }
 
-/** The correct code with all these bugs; they must not be in conflict. */
-export function combine(bugs: readonly RaftBug[], correct: RaftClass): RaftClass {
+/** Returns the correct classes with all of these bugs in them. The bugs must not conflict. */
+export function combine(bugs: readonly RaftBug[], correct: RaftClasses): RaftClasses {
+  const clients = bugs.flatMap(({ classes }) => classes?.client ?? []);
+  return { core: combineCores(bugs, correct.core), client: clients[0] ?? correct.client };
+}
+
+function combineCores(bugs: readonly RaftBug[], correct: RaftClass): RaftClass {
   const cores = [...bugs]
     .sort((a, b) => Number(keepsState(b)) - Number(keepsState(a)))
-    .flatMap(({ classes: { core } }) => (core === undefined ? [] : [core]));
+    .flatMap(({ classes }) => classes?.core ?? []);
   const [base = correct, ...others] = cores;
   if (others.length === 0) return base;
   const Combined = class extends base {};

@@ -4,8 +4,8 @@ import type { Caller, ClientRequest } from '../../key-value/index.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
 import type { Entry } from '../entry.ts';
 import type { Progress } from '../progress.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class FigureEight extends KeyValueReplica {
   protected override mayCommitByCounting(): boolean {
@@ -117,7 +117,7 @@ class ReplyAtAppend extends KeyValueReplica {
 
 /** Bugs of committing (Raft §5.3, §5.4.2). */
 export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'figure-8',
     mutation: 'A leader commits entries of earlier terms by counting replicas.',
     source: 'Raft §5.4.2, Figure 8; logcabin#44, PySyncObj#169, CCF#4472',
@@ -125,8 +125,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash', 'partition'],
     rarity: 'hard',
     classes: { core: FigureEight },
-  }),
-  bug({
+  },
+  {
     id: 'no-noop',
     mutation: "A new leader appends no entry of its own at its term's start.",
     source: 'Raft §8; redisraft#22',
@@ -134,8 +134,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash'],
     rarity: 'medium',
     classes: { core: NoNoop },
-  }),
-  bug({
+  },
+  {
     id: 'leader-counts-unsynced',
     mutation: 'A leader counts its own copy before it is on disk.',
     source: 'd-engine#444',
@@ -143,8 +143,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['power loss'],
     rarity: 'hard',
     classes: { core: LeaderCountsUnsynced },
-  }),
-  bug({
+  },
+  {
     id: 'learner-counted',
     mutation: 'Learners count for commits.',
     source: 'openraft a10d9906, RedisLabs/raft#13',
@@ -152,8 +152,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['learners', 'partition'],
     rarity: 'medium',
     classes: { core: LearnerCounted },
-  }),
-  bug({
+  },
+  {
     id: 'commit-needs-everyone',
     mutation: 'An entry is committed only when every voter holds it.',
     source: 'write-all instead of a majority (Raft §5.3); stalls as long as one server is gone',
@@ -161,8 +161,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['a server that stays gone'],
     rarity: 'medium',
     classes: { core: CommitNeedsEveryone },
-  }),
-  bug({
+  },
+  {
     id: 'removed-leader-counts-itself',
     mutation: 'A leader that is removing itself counts its own copy.',
     source: 'etcd confchange_v1_remove_leader',
@@ -170,8 +170,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change'],
     rarity: 'medium',
     classes: { core: RemovedLeaderCountsItself },
-  }),
-  bug({
+  },
+  {
     id: 'median-off-by-one',
     mutation: 'With an even number of voters half of them is enough to commit.',
     source: 'classic',
@@ -179,8 +179,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition', 'an even number of voters'],
     rarity: 'medium',
     classes: { core: MedianOffByOne },
-  }),
-  bug({
+  },
+  {
     id: 'stale-quorum-cache',
     mutation: 'Keeps voters sorted by match incrementally, and not always sorted.',
     source: 'openraft#1802',
@@ -188,8 +188,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['delays', 'reordering', 'five voters'],
     rarity: 'hard',
     classes: { core: StaleQuorumCache },
-  }),
-  bug({
+  },
+  {
     id: 'apply-on-append',
     mutation: 'Applies entries when they are stored, not when they are committed.',
     source: 'classic',
@@ -197,8 +197,8 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { core: ApplyOnAppend },
-  }),
-  bug({
+  },
+  {
     id: 'reply-at-append',
     mutation: 'Acknowledges a write when it is in the log of the leader.',
     source: 'classic',
@@ -206,5 +206,5 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash', 'partition'],
     rarity: 'easy',
     classes: { core: ReplyAtAppend },
-  }),
+  },
 ];

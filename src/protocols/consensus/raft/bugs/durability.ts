@@ -4,8 +4,8 @@ import { KeyValueReplica } from '../key-value-replica.ts';
 import type { Entry } from '../entry.ts';
 import type { RaftMessage } from '../messages.ts';
 import { RaftStore } from '../storage.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class AckBeforeSync extends KeyValueReplica {
   override sendPromise(to: NodeId, message: RaftMessage): void {
@@ -64,7 +64,7 @@ class NoDedup extends KeyValueReplica {
 
 /** Bugs of stable storage and of applying (Raft Figure 2). */
 export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'ack-before-sync',
     mutation: 'A follower acknowledges entries before they are on disk.',
     source: 'dragonboat#201, tikv#994',
@@ -72,8 +72,8 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['power loss of a majority'],
     rarity: 'medium',
     classes: { core: AckBeforeSync },
-  }),
-  bug({
+  },
+  {
     id: 'late-sync-marks-new-entries',
     mutation: 'A sync that ends late makes entries that replaced the synced ones count as durable.',
     source: 'etcd async_storage_writes_append_aba_race, openraft 2af491fb',
@@ -81,8 +81,8 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['slow disk', 'partition'],
     rarity: 'hard',
     classes: { core: LateSyncMarksNewEntries },
-  }),
-  bug({
+  },
+  {
     id: 'vote-lost-on-disk',
     mutation: 'In every second term the disk gets the term without the vote.',
     source: 'hashicorp/raft#661',
@@ -90,8 +90,8 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash'],
     rarity: 'medium',
     classes: { core: VoteLostOnDisk },
-  }),
-  bug({
+  },
+  {
     id: 'local-clock-in-apply',
     mutation: 'The state machine looks at its own clock.',
     source: 'Raft §2: state machines are deterministic',
@@ -99,8 +99,8 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: LocalClockInApply },
-  }),
-  bug({
+  },
+  {
     id: 'applies-twice-after-restart',
     mutation:
       'The applied index is saved apart from the state: after a restart an entry is applied again.',
@@ -109,8 +109,8 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash', 'snapshots'],
     rarity: 'medium',
     classes: { core: AppliesTwiceAfterRestart },
-  }),
-  bug({
+  },
+  {
     id: 'no-dedup',
     mutation: 'A retried command is applied again.',
     source: 'sofa-jraft#1014, fluree#1839',
@@ -118,5 +118,5 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['client timeouts'],
     rarity: 'easy',
     classes: { core: NoDedup },
-  }),
+  },
 ];

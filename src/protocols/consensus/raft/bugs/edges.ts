@@ -9,8 +9,8 @@ import {
 import type { AppendEntries, RaftMessage } from '../messages.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
 import type { Entry } from '../entry.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class LeaderKeepsOffice extends KeyValueReplica {
   protected override observeTerm(term: number): void {
@@ -80,7 +80,7 @@ class DedupAtPropose extends KeyValueReplica {
 
 /** Bugs at the edges: where terms meet roles, messages meet terms, the log meets its beginning, sessions meet the log. */
 export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'leader-keeps-office',
     mutation: 'A leader that hears of a later term takes the term over and goes on leading.',
     source: 'Raft §5.1; openraft 4015cc38',
@@ -88,8 +88,8 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { core: LeaderKeepsOffice },
-  }),
-  bug({
+  },
+  {
     id: 'request-term-ahead',
     mutation: 'A candidate asks for votes in the term after the one it has entered.',
     source: 'raft.tla, MessageTermsLtCurrentTerm',
@@ -97,8 +97,8 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: RequestTermAhead },
-  }),
-  bug({
+  },
+  {
     id: 'first-entry-appended-blindly',
     mutation: 'Entries from index 1 on are appended whatever is there already.',
     source: 'willemt/raft#118',
@@ -106,8 +106,8 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['duplicates'],
     rarity: 'medium',
     classes: { core: PrevZeroAppendsBlindly },
-  }),
-  bug({
+  },
+  {
     id: 'heartbeat-commit-not-cut',
     mutation:
       'The commit index of a heartbeat is taken over up to the end of the log, matched or not.',
@@ -116,8 +116,8 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'medium',
     classes: { core: HeartbeatCommitNotCut },
-  }),
-  bug({
+  },
+  {
     id: 'applies-only-the-last',
     mutation: 'Of entries that become committed together only the last is applied.',
     source: 'Raft Figure 2, "increment lastApplied, apply log[lastApplied]"',
@@ -125,8 +125,8 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: AppliesOnlyTheLast },
-  }),
-  bug({
+  },
+  {
     id: 'dedup-at-propose',
     mutation: 'A repeated command is recognized when it is proposed, not when it is applied.',
     source: 'dissertation §6.3',
@@ -134,5 +134,5 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['client timeouts', 'delays'],
     rarity: 'medium',
     classes: { core: DedupAtPropose },
-  }),
+  },
 ];

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
 import type { AppendEntries, RaftMessage } from '../messages.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class DoubleVote extends KeyValueReplica {
   protected override voteIsFree(): boolean {
@@ -144,7 +144,7 @@ class WipedServerVotes extends KeyValueReplica {
 
 /** Bugs of leader election (Raft §5.2, §5.4.1). */
 export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'double-vote',
     mutation: 'Grants its vote to every candidate of a term.',
     source: 'Raft §5.2; ktoso/akka-raft#47',
@@ -152,8 +152,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['delays'],
     rarity: 'easy',
     classes: { core: DoubleVote },
-  }),
-  bug({
+  },
+  {
     id: 'vote-erased-on-step-down',
     mutation: 'Forgets its vote whenever it becomes a follower, also in the same term.',
     source: 'redpanda#14, redpanda#19, akka-raft#56',
@@ -161,8 +161,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['delays', 'partition'],
     rarity: 'medium',
     classes: { core: VoteErasedOnStepDown },
-  }),
-  bug({
+  },
+  {
     id: 'self-vote-not-saved',
     mutation: "A candidate's vote for itself never reaches the disk.",
     source: 'nebula#3415',
@@ -170,8 +170,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash', 'delays'],
     rarity: 'medium',
     classes: { core: SelfVoteNotSaved },
-  }),
-  bug({
+  },
+  {
     id: 'vote-before-sync',
     mutation: 'Tells its vote before the vote is on disk.',
     source: 'Raft Figure 2; nodedb#161',
@@ -179,8 +179,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['power loss'],
     rarity: 'hard',
     classes: { core: VoteBeforeSync },
-  }),
-  bug({
+  },
+  {
     id: 'term-not-saved-on-campaign',
     mutation: 'A candidate raises its term in memory only.',
     source: 'raft-java#57',
@@ -188,8 +188,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash'],
     rarity: 'easy',
     classes: { core: TermNotSavedOnCampaign },
-  }),
-  bug({
+  },
+  {
     id: 'stale-vote-counted',
     mutation: 'Counts a vote that was given to it in an earlier term.',
     source: 'xnnyygn/xraft#33',
@@ -197,8 +197,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['delays', 'reordering'],
     rarity: 'medium',
     classes: { core: StaleVoteCounted },
-  }),
-  bug({
+  },
+  {
     id: 'repeated-vote-counted',
     mutation: 'Counts votes instead of voters: a duplicated reply is two votes.',
     source: 'classic',
@@ -206,8 +206,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['duplication'],
     rarity: 'easy',
     classes: { core: RepeatedVoteCounted },
-  }),
-  bug({
+  },
+  {
     id: 'no-up-to-date-check',
     mutation: "Votes without comparing the candidate's log with its own.",
     source: 'akka-raft#30, jgroups-raft#14',
@@ -215,8 +215,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition', 'crash'],
     rarity: 'easy',
     classes: { core: NoUpToDateCheck },
-  }),
-  bug({
+  },
+  {
     id: 'length-before-term',
     mutation: 'Compares the lengths of logs before their last terms.',
     source: 'openraft a48a3282',
@@ -224,8 +224,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition', 'crash'],
     rarity: 'medium',
     classes: { core: LengthBeforeTerm },
-  }),
-  bug({
+  },
+  {
     id: 'commit-index-as-log-position',
     mutation: "Compares the candidate's log with its own commit index.",
     source: 'CCF#520',
@@ -233,8 +233,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['delays', 'crash'],
     rarity: 'medium',
     classes: { core: CommitIndexAsLogPosition },
-  }),
-  bug({
+  },
+  {
     id: 'equal-log-refused',
     mutation: 'Votes only for a strictly better log.',
     source: 'classic',
@@ -242,8 +242,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: EqualLogRefused },
-  }),
-  bug({
+  },
+  {
     id: 'last-term-forgotten-by-compaction',
     mutation: 'Takes the last log term as 0 when everything is compacted.',
     source: 'willemt/raft#118',
@@ -251,8 +251,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'crash'],
     rarity: 'medium',
     classes: { core: LastTermForgottenByCompaction },
-  }),
-  bug({
+  },
+  {
     id: 'half-is-enough',
     mutation: 'Takes half of the servers for a majority.',
     source: 'openraft d60f1e85',
@@ -260,8 +260,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { core: HalfIsEnough },
-  }),
-  bug({
+  },
+  {
     id: 'fixed-timeouts',
     mutation: 'All servers have the same election timeout.',
     source: 'Raft §5.2',
@@ -269,8 +269,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: FixedTimeouts },
-  }),
-  bug({
+  },
+  {
     id: 'timer-reset-by-anything',
     mutation: 'Any message resets the election timer, also a refused vote request.',
     source: 'MIT student guide to Raft',
@@ -278,8 +278,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition', 'one-way partition'],
     rarity: 'hard',
     classes: { core: TimerResetByAnything },
-  }),
-  bug({
+  },
+  {
     id: 'stale-leader-accepted',
     mutation: 'Takes AppendEntries of an earlier term as if it were of the current one.',
     source: 'Raft §5.1',
@@ -287,8 +287,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition', 'delays'],
     rarity: 'easy',
     classes: { core: StaleLeaderAccepted },
-  }),
-  bug({
+  },
+  {
     id: 'leader-resumes-after-restart',
     mutation: 'A restarted server goes on as leader of the term it voted for itself in.',
     source: 'openraft ff9a9335',
@@ -296,8 +296,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash'],
     rarity: 'easy',
     classes: { core: LeaderResumesAfterRestart },
-  }),
-  bug({
+  },
+  {
     id: 'pre-votes-counted',
     mutation: 'Pre-votes count as votes when the real election begins.',
     source: 'raft-rs#83',
@@ -305,8 +305,8 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['preVote', 'partition'],
     rarity: 'medium',
     classes: { core: PreVotesCounted },
-  }),
-  bug({
+  },
+  {
     id: 'wiped-server-votes',
     mutation: 'A server whose disk was lost takes part as if it had promised nothing.',
     source: 'classic; RethinkDB 2.2.3 (aphyr 330) similar',
@@ -314,5 +314,5 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['disk loss'],
     rarity: 'medium',
     classes: { core: WipedServerVotes },
-  }),
+  },
 ];

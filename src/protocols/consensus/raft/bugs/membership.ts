@@ -3,8 +3,8 @@ import { KeyValueReplica } from '../key-value-replica.ts';
 import type { Entry } from '../entry.ts';
 import { isMember } from '../membership.ts';
 import type { RequestVote } from '../messages.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ChangeBeforeOwnTermCommit extends KeyValueReplica {
   protected override committedInOwnTerm(): boolean {
@@ -123,7 +123,7 @@ class VoterWithoutCatchUp extends KeyValueReplica {
 
 /** Bugs of membership changes (Raft §6, dissertation §4). */
 export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'change-before-own-term-commit',
     mutation: 'A leader changes the membership before an entry of its own term is committed.',
     source: 'Ongaro, raft-dev, July 2015; copycat#23, braft#182, openraft#2051',
@@ -131,8 +131,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'partition', 'crash'],
     rarity: 'hard',
     classes: { core: ChangeBeforeOwnTermCommit },
-  }),
-  bug({
+  },
+  {
     id: 'two-pending-changes',
     mutation: 'Begins a membership change while another is not committed.',
     source: 'redpanda#17675',
@@ -140,8 +140,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'partition'],
     rarity: 'medium',
     classes: { core: TwoPendingChanges },
-  }),
-  bug({
+  },
+  {
     id: 'direct-switch',
     mutation: 'Changes several voters at once without a joint phase.',
     source: 'Raft Figure 10',
@@ -149,8 +149,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'partition'],
     rarity: 'medium',
     classes: { core: DirectSwitch },
-  }),
-  bug({
+  },
+  {
     id: 'joint-counts-union',
     mutation: 'Counts one majority of old and new voters together.',
     source: 'CCF#3948, CCF#3837',
@@ -158,8 +158,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membershipChange: joint', 'partition'],
     rarity: 'medium',
     classes: { core: JointCountsUnion },
-  }),
-  bug({
+  },
+  {
     id: 'joint-counts-new-only',
     mutation: 'During a joint phase only the new voters count.',
     source: 'classic',
@@ -167,8 +167,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membershipChange: joint', 'partition'],
     rarity: 'medium',
     classes: { core: JointCountsNewOnly },
-  }),
-  bug({
+  },
+  {
     id: 'membership-active-at-commit',
     mutation: 'A membership comes into force when it is committed, not when it is in the log.',
     source: 'etcd#7625, etcd#12359',
@@ -176,8 +176,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change'],
     rarity: 'hard',
     classes: { core: MembershipActiveAtCommit },
-  }),
-  bug({
+  },
+  {
     id: 'membership-not-rolled-back',
     mutation: 'A membership whose entry was cut from the log stays in force.',
     source: 'camunda#57393, canonical/raft#250',
@@ -185,8 +185,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'partition'],
     rarity: 'hard',
     classes: { core: MembershipNotRolledBack },
-  }),
-  bug({
+  },
+  {
     id: 'membership-lost-on-restart',
     mutation: 'A restart forgets memberships that are in the log only.',
     source: 'jraft#1, openraft 6c0ccaf3, NuRaft#67',
@@ -194,8 +194,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'crash'],
     rarity: 'medium',
     classes: { core: UncommittedMembershipLost },
-  }),
-  bug({
+  },
+  {
     id: 'joint-never-left',
     mutation: 'A new leader does not finish the joint phase that its predecessor began.',
     source: 'etcd confchange_v2',
@@ -203,8 +203,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membershipChange: joint', 'crash'],
     rarity: 'medium',
     classes: { core: JointNeverLeft },
-  }),
-  bug({
+  },
+  {
     id: 'removed-leader-stays',
     mutation: 'A leader that removed itself goes on leading.',
     source: 'etcd confchange_v1_remove_leader',
@@ -212,8 +212,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change'],
     rarity: 'easy',
     classes: { core: RemovedLeaderStays },
-  }),
-  bug({
+  },
+  {
     id: 'strangers-get-no-vote',
     mutation: 'A server that does not know it was made a voter refuses to vote.',
     source: 'etcd#10998',
@@ -221,8 +221,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'crash'],
     rarity: 'hard',
     classes: { core: StrangersGetNoVote },
-  }),
-  bug({
+  },
+  {
     id: 'learner-campaigns',
     mutation: 'A learner whose timer runs out campaigns.',
     source: 'hashicorp/raft#398',
@@ -230,8 +230,8 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['learners'],
     rarity: 'easy',
     classes: { core: LearnerCampaigns },
-  }),
-  bug({
+  },
+  {
     id: 'voter-without-catch-up',
     mutation: 'Makes a server a voter before it has the log.',
     source: 'dissertation §4.2.1; EastGuard#150',
@@ -239,5 +239,5 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change'],
     rarity: 'medium',
     classes: { core: VoterWithoutCatchUp },
-  }),
+  },
 ];

@@ -1,7 +1,7 @@
 import type { Caller } from '../../key-value/index.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class LocalLeaderRead extends KeyValueReplica {
   protected override readsUnchecked(): boolean {
@@ -97,7 +97,7 @@ class ReadCacheKept extends KeyValueReplica {
 
 /** Bugs of reads that do not go through the log (dissertation §6.4). */
 export const readBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'local-leader-read',
     mutation: 'A leader answers reads without asking whether it still leads.',
     source: 'aphyr 316 (etcd, Consul)',
@@ -105,8 +105,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition', 'pause'],
     rarity: 'medium',
     classes: { core: LocalLeaderRead },
-  }),
-  bug({
+  },
+  {
     id: 'read-before-own-term-commit',
     mutation: 'A new leader takes its commit index for a read before it knows what is committed.',
     source: 'etcd#7331, tikv#6340, tikv#9239',
@@ -114,8 +114,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['crash', 'delays', 'partition'],
     rarity: 'medium',
     classes: { core: ReadBeforeOwnTermCommit },
-  }),
-  bug({
+  },
+  {
     id: 'read-before-quorum',
     mutation: 'Answers a read when the round is sent, not when a quorum has answered it.',
     source: 'd-engine#381',
@@ -123,8 +123,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition', 'pause'],
     rarity: 'medium',
     classes: { core: ReadBeforeQuorum },
-  }),
-  bug({
+  },
+  {
     id: 'read-ticket-reused',
     mutation: 'A follower reuses the numbers of its reads: a late answer releases a newer read.',
     source: 'etcd#20418, etcd-io/raft#397',
@@ -132,8 +132,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['followerReads', 'delays', 'reordering', 'pause'],
     rarity: 'hard',
     classes: { core: TicketReused },
-  }),
-  bug({
+  },
+  {
     id: 'read-before-apply',
     mutation: 'A follower answers before it has applied up to the read index.',
     source: 'dissertation §6.4',
@@ -141,8 +141,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['followerReads', 'delays'],
     rarity: 'medium',
     classes: { core: ReadBeforeApply },
-  }),
-  bug({
+  },
+  {
     id: 'local-follower-read',
     mutation: 'A follower answers reads from what it has.',
     source: 'dissertation §6.4',
@@ -150,8 +150,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['followerReads', 'delays'],
     rarity: 'easy',
     classes: { core: LocalFollowerRead },
-  }),
-  bug({
+  },
+  {
     id: 'lease-from-acknowledgement',
     mutation: 'Counts the lease from when the answers came, not from when the round was sent.',
     source: 'yugabyte#16',
@@ -159,8 +159,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reads: lease', 'delays', 'partition'],
     rarity: 'hard',
     classes: { core: LeaseFromAcknowledgement },
-  }),
-  bug({
+  },
+  {
     id: 'lease-without-margin',
     mutation: 'The lease leaves no room for clocks that drift.',
     source: 'tikv#964, etcd#6005',
@@ -168,8 +168,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reads: lease', 'clock drift', 'partition'],
     rarity: 'hard',
     classes: { core: LeaseWithoutMargin },
-  }),
-  bug({
+  },
+  {
     id: 'lease-kept-during-transfer',
     mutation: 'Goes on reading on its lease after telling another to campaign.',
     source: 'tikv#1593, openraft#1747',
@@ -177,8 +177,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reads: lease', 'leadership transfer'],
     rarity: 'medium',
     classes: { core: LeaseKeptDuringTransfer },
-  }),
-  bug({
+  },
+  {
     id: 'lease-without-stickiness',
     mutation: 'Servers vote although they hear a leader that reads on its lease.',
     source: 'raft-rs#141, nebula#5351',
@@ -186,8 +186,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reads: lease', 'one-way partition'],
     rarity: 'medium',
     classes: { core: LeaseWithoutStickiness },
-  }),
-  bug({
+  },
+  {
     id: 'read-cache-without-key',
     mutation: 'Every fourth read is answered with the answer before it, of whatever key.',
     source: 'classic',
@@ -195,8 +195,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: ReadCacheWithoutKey },
-  }),
-  bug({
+  },
+  {
     id: 'read-cache-kept',
     mutation: 'A leader answers reads from a cache that writes do not touch.',
     source: 'classic',
@@ -204,5 +204,5 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: ReadCacheKept },
-  }),
+  },
 ];

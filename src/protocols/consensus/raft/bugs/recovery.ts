@@ -2,8 +2,8 @@ import type { NodeId } from '../../../../sim/engine/env.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
 import type { RequestPreVote } from '../messages.ts';
 import type { Progress } from '../progress.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class EmptyAppendAtSnapshotEdge extends KeyValueReplica {
   protected override sendNext(peer: NodeId, progress: Progress): boolean {
@@ -74,7 +74,7 @@ class StaysInSnapshotMode extends KeyValueReplica {
 
 /** Bugs that leave every promise intact and the cluster without its leader, its order, or an end to what it piles up. */
 export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'empty-append-at-snapshot-edge',
     mutation:
       'For a member whose next entry is the last that was compacted the leader sends an empty AppendEntries, not the snapshot.',
@@ -83,8 +83,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'partition'],
     rarity: 'medium',
     classes: { core: EmptyAppendAtSnapshotEdge },
-  }),
-  bug({
+  },
+  {
     id: 'removed-server-disrupts',
     mutation: 'Vote requests of a removed server depose a leader that everybody hears.',
     source: 'dissertation §4.2.3; hashicorp TestRaft_FollowerRemovalNoElection',
@@ -92,8 +92,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'stickyLeader'],
     rarity: 'easy',
     classes: { core: RemovedServerDisrupts },
-  }),
-  bug({
+  },
+  {
     id: 'half-connected-leader-kept',
     mutation: 'A leader that hears from no quorum stays, and its heartbeats keep others quiet.',
     source: 'Howard & Abraham 2020 (Cloudflare outage); openraft#2080',
@@ -101,8 +101,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['preVote', 'one-way partition'],
     rarity: 'medium',
     classes: { core: HalfConnectedLeaderKept },
-  }),
-  bug({
+  },
+  {
     id: 'pre-vote-raises-term',
     mutation: 'A server that is asked for a pre-vote takes over the term it is asked about.',
     source: 'dissertation §9.6',
@@ -110,8 +110,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['preVote', 'partition'],
     rarity: 'easy',
     classes: { core: PreVoteRaisesTerm },
-  }),
-  bug({
+  },
+  {
     id: 'timer-kept-on-heartbeat',
     mutation: 'Now and then a heartbeat does not reset the election timer.',
     source: 'MIT student guide to Raft',
@@ -119,8 +119,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'medium',
     classes: { core: TimerKeptOnHeartbeat },
-  }),
-  bug({
+  },
+  {
     id: 'no-cap-without-quorum',
     mutation: 'A leader that can commit nothing takes commands without end.',
     source: 'etcd TestRawNodeBoundedLogGrowthWithPartition',
@@ -128,8 +128,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { core: NoCapWithoutQuorum },
-  }),
-  bug({
+  },
+  {
     id: 'inflight-without-limit',
     mutation: 'A pipelining leader sends ahead of acknowledgements without limit.',
     source: 'etcd TestMsgAppFlowControlFull',
@@ -137,8 +137,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['delays'],
     rarity: 'easy',
     classes: { core: InflightWithoutLimit },
-  }),
-  bug({
+  },
+  {
     id: 'snapshot-trigger-missed',
     mutation: 'A snapshot is due at exact indexes only, and entries committed together skip them.',
     source: 'openraft#1829',
@@ -146,8 +146,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots'],
     rarity: 'medium',
     classes: { core: SnapshotTriggerMissed },
-  }),
-  bug({
+  },
+  {
     id: 'stuck-after-snapshot',
     mutation: 'After a snapshot arrived the leader goes on sending it.',
     source: 'etcd#10308',
@@ -155,5 +155,5 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'partition'],
     rarity: 'medium',
     classes: { core: StaysInSnapshotMode },
-  }),
+  },
 ];

@@ -3,8 +3,8 @@ import { KeyValueReplica } from '../key-value-replica.ts';
 import type { Entry } from '../entry.ts';
 import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
 import type { Progress } from '../progress.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class NoConsistencyCheck extends KeyValueReplica {
   protected override consistent(): boolean {
@@ -150,7 +150,7 @@ class CommitRegresses extends KeyValueReplica {
 
 /** Bugs of log replication (Raft §5.3). */
 export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'no-consistency-check',
     mutation: 'Appends entries without looking at the entry before them.',
     source: 'Raft §5.3',
@@ -158,8 +158,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['loss'],
     rarity: 'easy',
     classes: { core: NoConsistencyCheck },
-  }),
-  bug({
+  },
+  {
     id: 'previous-term-ignored',
     mutation: 'The consistency check compares the index before, not its term.',
     source: 'Raft §5.3',
@@ -167,8 +167,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { core: PreviousTermIgnored },
-  }),
-  bug({
+  },
+  {
     id: 'unconditional-truncation',
     mutation: 'Cuts its log at every AppendEntries with entries, conflict or not.',
     source: 'openraft 9540c904, CCF#5991',
@@ -176,8 +176,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reordering', 'duplication'],
     rarity: 'medium',
     classes: { core: UnconditionalTruncation },
-  }),
-  bug({
+  },
+  {
     id: 'no-truncation',
     mutation: 'Keeps its own entries where the leader has others.',
     source: 'Raft §5.3',
@@ -190,8 +190,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { core: NoTruncation },
-  }),
-  bug({
+  },
+  {
     id: 'heartbeat-truncates',
     mutation: 'An empty AppendEntries cuts everything after the entry it names.',
     source: 'raftos#26',
@@ -199,8 +199,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reordering'],
     rarity: 'medium',
     classes: { core: HeartbeatTruncates },
-  }),
-  bug({
+  },
+  {
     id: 'acknowledges-whole-log',
     mutation: 'Acknowledges its own last index instead of the last one that was checked.',
     source: 'CCF#6001',
@@ -213,8 +213,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'medium',
     classes: { core: AcknowledgesWholeLog },
-  }),
-  bug({
+  },
+  {
     id: 'match-may-fall',
     mutation: 'The leader takes a late acknowledgement for the latest.',
     source: 'PySyncObj#167, raftos#25',
@@ -222,8 +222,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reordering'],
     rarity: 'hard',
     classes: { core: MatchMayFall },
-  }),
-  bug({
+  },
+  {
     id: 'match-set-at-send',
     mutation: 'The leader counts entries as replicated when it sends them.',
     source: 'classic',
@@ -231,8 +231,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['loss'],
     rarity: 'easy',
     classes: { core: MatchSetAtSend },
-  }),
-  bug({
+  },
+  {
     id: 'next-below-match',
     mutation: 'A late rejection moves the next index below what is known to match.',
     source: 'PySyncObj#167, etcd-io/raft#149, CCF#3723, openraft fbbf37b1',
@@ -240,8 +240,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reordering', 'delays'],
     rarity: 'medium',
     classes: { core: NextMayFallBelowMatch },
-  }),
-  bug({
+  },
+  {
     id: 'ack-of-earlier-term-counted',
     mutation: 'A leader counts acknowledgements of an earlier leadership.',
     source: 'willemt/raft#97, openraft a80579ef',
@@ -249,8 +249,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reordering', 'crash'],
     rarity: 'medium',
     classes: { core: AckOfEarlierTermCounted },
-  }),
-  bug({
+  },
+  {
     id: 'ack-of-earlier-session-counted',
     mutation: 'Counts acknowledgements from before the member was removed and added again.',
     source: 'raft-rs#571, etcd-io/raft#349',
@@ -258,8 +258,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['membership change', 'delays'],
     rarity: 'hard',
     classes: { core: AckOfEarlierSessionCounted },
-  }),
-  bug({
+  },
+  {
     id: 'backtracking-never-arrives',
     mutation: 'After a rejection the leader tries the same place again.',
     source: 'openraft 6d53aa12',
@@ -267,8 +267,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'medium',
     classes: { core: BacktrackingNeverArrives },
-  }),
-  bug({
+  },
+  {
     id: 'step-down-truncates',
     mutation: 'A server that becomes follower drops everything that is not committed.',
     source: 'CCF#5674, camunda#57393',
@@ -276,8 +276,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'medium',
     classes: { core: StepDownTruncates },
-  }),
-  bug({
+  },
+  {
     id: 'hole-after-rejection',
     mutation: 'A pipelining leader ignores rejections and goes on behind the hole.',
     source: 'etcd#14633',
@@ -285,8 +285,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['loss'],
     rarity: 'medium',
     classes: { core: HoleAfterRejection },
-  }),
-  bug({
+  },
+  {
     id: 'index-reused',
     mutation:
       'A leader whose own write failed gives the index to the next entry, though it was sent.',
@@ -295,8 +295,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'medium',
     classes: { core: IndexReused },
-  }),
-  bug({
+  },
+  {
     id: 'commit-beyond-log',
     mutation: "A follower takes over the leader's commit index as it is.",
     source: 'Raft Figure 2',
@@ -304,8 +304,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reordering'],
     rarity: 'medium',
     classes: { core: CommitBeyondLog },
-  }),
-  bug({
+  },
+  {
     id: 'commit-up-to-own-last',
     mutation: 'A follower commits up to its own last entry, not the last that was checked.',
     source: 'willemt/raft#118',
@@ -313,8 +313,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['partition'],
     rarity: 'medium',
     classes: { core: CommitUpToOwnLast },
-  }),
-  bug({
+  },
+  {
     id: 'commit-regresses',
     mutation: 'A late AppendEntries lowers the commit index.',
     source: 'PySyncObj#166',
@@ -322,5 +322,5 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['delays'],
     rarity: 'easy',
     classes: { core: CommitRegresses },
-  }),
+  },
 ];

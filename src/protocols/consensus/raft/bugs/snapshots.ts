@@ -6,8 +6,8 @@ import type { InstallSnapshot } from '../messages.ts';
 import type { Progress } from '../progress.ts';
 import { RaftStore } from '../storage.ts';
 import type { Snapshot } from '../storage.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RaftClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class SnapshotOffByOne extends KeyValueReplica {
   protected override snapshotIndex(): number {
@@ -108,7 +108,7 @@ class TermFromSnapshot extends KeyValueReplica {
 
 /** Bugs of snapshots and compaction (Raft §7, Figure 13). */
 export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
-  bug({
+  {
     id: 'snapshot-off-by-one',
     mutation: 'A snapshot claims one entry more than it holds.',
     source: 'classic',
@@ -116,8 +116,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots'],
     rarity: 'easy',
     classes: { core: SnapshotOffByOne },
-  }),
-  bug({
+  },
+  {
     id: 'uncommitted-membership-in-snapshot',
     mutation: 'A snapshot holds the latest membership, committed or not.',
     source: 'canonical/raft#250, canonical/raft#354',
@@ -125,8 +125,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'membership change', 'partition'],
     rarity: 'hard',
     classes: { core: UncommittedMembershipSaved },
-  }),
-  bug({
+  },
+  {
     id: 'sessions-missing-in-snapshot',
     mutation: 'A snapshot leaves out the table of sessions.',
     source: 'dissertation §6.3; openraft#2096',
@@ -134,8 +134,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'crash'],
     rarity: 'medium',
     classes: { core: SessionsNotSaved },
-  }),
-  bug({
+  },
+  {
     id: 'old-snapshot-accepted',
     mutation: 'Installs a snapshot that is older than its own state.',
     source: 'NuRaft#407',
@@ -143,8 +143,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'reordering', 'duplication'],
     rarity: 'medium',
     classes: { core: OldSnapshotAccepted },
-  }),
-  bug({
+  },
+  {
     id: 'install-wipes-log',
     mutation: 'Installing a snapshot drops also the entries after it that were acknowledged.',
     source: 'Raft Figure 13, rule 6; camunda#6092',
@@ -152,8 +152,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'reordering'],
     rarity: 'hard',
     classes: { core: InstallWipesLog },
-  }),
-  bug({
+  },
+  {
     id: 'install-keeps-conflict',
     mutation: 'Installing a snapshot keeps a log that is long enough but another.',
     source: 'hashicorp/raft#697, camunda#10202',
@@ -161,8 +161,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'partition'],
     rarity: 'hard',
     classes: { core: InstallKeepsConflict },
-  }),
-  bug({
+  },
+  {
     id: 'snapshot-chunks-mixed',
     mutation: 'Adds a chunk of one snapshot to the chunks of another.',
     source: 'openraft 2eccb9e1',
@@ -170,8 +170,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'reordering', 'crash'],
     rarity: 'medium',
     classes: { core: ChunksMixed },
-  }),
-  bug({
+  },
+  {
     id: 'snapshot-never-retried',
     mutation: 'A chunk that got lost is not sent again.',
     source: 'etcd TestSnapshotFailure',
@@ -179,8 +179,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'loss'],
     rarity: 'medium',
     classes: { core: SnapshotNeverRetried },
-  }),
-  bug({
+  },
+  {
     id: 'log-cut-before-snapshot-durable',
     mutation: 'Removes log segments before the snapshot that replaces them is on disk.',
     source: 'redisraft#43, redisraft#654',
@@ -188,8 +188,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'power loss of a disk that reorders writes'],
     rarity: 'medium',
     classes: { core: LogCutBeforeSnapshotDurable },
-  }),
-  bug({
+  },
+  {
     id: 'purged-leader-sends-nothing',
     mutation: 'A leader whose log is compacted away altogether sends no snapshot.',
     source: 'openraft afd6508b',
@@ -197,8 +197,8 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'crash'],
     rarity: 'hard',
     classes: { core: PurgedLeaderSendsNothing },
-  }),
-  bug({
+  },
+  {
     id: 'term-from-snapshot',
     mutation: "Takes the snapshot's term for the current one.",
     source: 'willemt/raft#118',
@@ -206,5 +206,5 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots'],
     rarity: 'easy',
     classes: { core: TermFromSnapshot },
-  }),
+  },
 ];

@@ -1,7 +1,7 @@
 import type { RedisRequest } from '../../../../redis/index.ts';
 import { RedLock } from '../client/redlock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 /** SET NX first, the time to live in a second command that may never come. */
 class SetThenExpire extends RedLock {
@@ -35,7 +35,7 @@ class ClientIdAsValue extends RedLock {
 const redlockPage = 'Redis documentation, Distributed Locks with Redis';
 
 export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'set-then-expire',
     mutation: 'sets the key and its time to live in two commands',
     source: 'laravel/horizon#1738, redis/redis-py#554',
@@ -43,8 +43,8 @@ export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['none'],
     rarity: 'easy',
     classes: { lock: SetThenExpire },
-  }),
-  bug({
+  },
+  {
     id: 'self-blocking-retry',
     mutation: 'retries with the value of the attempt before it',
     source: 'mike-marcacci/node-redlock#369',
@@ -52,8 +52,8 @@ export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contention'],
     rarity: 'easy',
     classes: { lock: SelfBlockingRetry },
-  }),
-  bug({
+  },
+  {
     id: 'no-jitter',
     mutation: 'all clients retry after the same pause',
     source: `${redlockPage}, retry on failure`,
@@ -61,8 +61,8 @@ export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contenders that start together on an even network'],
     rarity: 'medium',
     classes: { lock: NoJitter },
-  }),
-  bug({
+  },
+  {
     id: 'client-id-as-value',
     mutation: "locks with the client's name as the value",
     source: redlockPage,
@@ -70,5 +70,5 @@ export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['none'],
     rarity: 'medium',
     classes: { lock: ClientIdAsValue },
-  }),
+  },
 ];

@@ -2,8 +2,8 @@ import type { RedisRequest } from '../../../../redis/index.ts';
 import type { Lock } from '../client/lock.ts';
 import type { Ballot } from '../client/quorum-call.ts';
 import { RedLock } from '../client/redlock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ExtendRecreates extends RedLock {
   protected override extendRequest(lock: Lock): RedisRequest {
@@ -118,7 +118,7 @@ class StaleLockObject extends RedLock {
 }
 
 export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'extend-recreates',
     mutation: 'an extension sets the key, whether or not it is still there and whose it is',
     source: 'leandromoreira/redlock-rb#36, samcook/RedLock.net#49',
@@ -126,8 +126,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: auto or watchdog', 'pause longer than the ttl'],
     rarity: 'medium',
     classes: { lock: ExtendRecreates },
-  }),
-  bug({
+  },
+  {
     id: 'extend-by-minority',
     mutation: 'one node that extends is enough',
     source: 'go-redsync/redsync#71',
@@ -135,8 +135,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: auto or watchdog', 'partition'],
     rarity: 'medium',
     classes: { lock: ExtendByMinority },
-  }),
-  bug({
+  },
+  {
     id: 'extend-ignores-elapsed',
     mutation: 'counts the new time to live from the answers, without the drift margin',
     source: 'go-redsync/redsync#71',
@@ -144,8 +144,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: auto', 'slow nodes', 'a hold up to the end'],
     rarity: 'medium',
     classes: { lock: ExtendIgnoresElapsed },
-  }),
-  bug({
+  },
+  {
     id: 'extend-drops-ttl',
     mutation: 'extends by SET without PX, which takes the time to live away',
     source: 'Redis 7.0.15: PTTL is -1 after a plain SET',
@@ -153,8 +153,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: auto or watchdog'],
     rarity: 'easy',
     classes: { lock: ExtendDropsTtl },
-  }),
-  bug({
+  },
+  {
     id: 'watchdog-outlives-unlock',
     mutation: 'the watchdog goes on after the release',
     source: 'redisson/redisson#7272, #2714, #1626',
@@ -162,8 +162,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: watchdog'],
     rarity: 'medium',
     classes: { lock: WatchdogOutlivesUnlock },
-  }),
-  bug({
+  },
+  {
     id: 'unbounded-extension',
     mutation: 'extends for as long as the holder lives, stuck or not',
     source: 'Redis documentation, Distributed Locks with Redis, extending the lock',
@@ -171,8 +171,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: auto', 'a holder that is stuck'],
     rarity: 'medium',
     classes: { lock: UnboundedExtension },
-  }),
-  bug({
+  },
+  {
     id: 'watchdog-dies',
     mutation: 'the watchdog ends with the first renewal that fails, and the holder goes on',
     source: 'redisson/redisson#3194, #2515',
@@ -180,8 +180,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: watchdog', 'a partition of the holder'],
     rarity: 'medium',
     classes: { lock: WatchdogDies },
-  }),
-  bug({
+  },
+  {
     id: 'renewal-entry-left',
     mutation: 'after a renewal that failed, the next lock of the same name is never renewed',
     source: 'redisson/redisson#3194, #2515, #3712',
@@ -189,8 +189,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: watchdog', 'a partition of the holder, which locks again'],
     rarity: 'medium',
     classes: { lock: RenewalEntryLeft },
-  }),
-  bug({
+  },
+  {
     id: 'renewal-takes-anew',
     mutation:
       'a renewal takes a lock that has run out anew, and nobody learns that another had it in between',
@@ -199,8 +199,8 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: watchdog', 'a pause longer than the ttl'],
     rarity: 'medium',
     classes: { lock: RenewalTakesAnew },
-  }),
-  bug({
+  },
+  {
     id: 'stale-lock-object',
     mutation: 'the holder keeps the lock object from before the extension: it is extended once',
     source: 'mike-marcacci/node-redlock#103',
@@ -208,5 +208,5 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['extend: auto', 'a hold of more than two leases'],
     rarity: 'easy',
     classes: { lock: StaleLockObject },
-  }),
+  },
 ];

@@ -1,8 +1,8 @@
 import type { RedisRequest } from '../../../../redis/index.ts';
 import { FairLock } from '../client/fair-lock.ts';
 import type { Lock } from '../client/lock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ClientClock extends FairLock {
   protected override clockArguments(): readonly string[] {
@@ -25,7 +25,7 @@ class SleepsItsTimeout extends FairLock {
 }
 
 export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'fair-queue-client-clock',
     mutation: "counts the timeouts of the server's queue on each client's own wall clock",
     source: 'redisson RedissonFairLock, System.currentTimeMillis() as a script argument',
@@ -33,8 +33,8 @@ export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['fair: true', "a client's clock that runs ahead", 'contention'],
     rarity: 'medium',
     classes: { fairLock: ClientClock },
-  }),
-  bug({
+  },
+  {
     id: 'fair-queue-timeouts-stay-behind',
     mutation: "extends the lock and leaves the timeouts of the server's queue where they were",
     source: 'redisson/redisson#3004',
@@ -42,8 +42,8 @@ export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['fair: true', 'extend: watchdog', 'a hold longer than ttl + fairWait'],
     rarity: 'medium',
     classes: { fairLock: TimeoutsStayBehind },
-  }),
-  bug({
+  },
+  {
     id: 'fair-waiter-sleeps-its-timeout',
     mutation: 'a waiter asks no more until its own timeout, unless it is told of the release',
     source: 'redisson/redisson#3829',
@@ -64,5 +64,5 @@ export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
       },
       nemesis: 'clients',
     },
-  }),
+  },
 ];

@@ -1,7 +1,7 @@
 import { ResourceNode } from '../../common/index.ts';
 import { RedLock } from '../client/redlock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ResourceForgetsToken extends ResourceNode {
   protected override recover(record: Parameters<ResourceNode['recover']>[0]): void {
@@ -29,7 +29,7 @@ class TokenNotWrittenBack extends RedLock {
 }
 
 export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'resource-forgets-token',
     mutation: 'the resource keeps the greatest token in memory only',
     source: 'derived',
@@ -37,8 +37,8 @@ export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['fence', 'pause longer than the ttl', 'the resource restarts meanwhile'],
     rarity: 'medium',
     classes: { resource: ResourceForgetsToken },
-  }),
-  bug({
+  },
+  {
     id: 'tokens-as-text',
     mutation: 'the resource compares tokens as text: "9" > "10"',
     source: 'derived',
@@ -46,8 +46,8 @@ export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['fence', 'ten grants'],
     rarity: 'easy',
     classes: { resource: TokensAsText },
-  }),
-  bug({
+  },
+  {
     id: 'token-not-written-back',
     mutation: 'takes the greatest counter of a quorum plus one and does not write it back',
     source: 'Kleppmann 2016',
@@ -55,8 +55,8 @@ export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['fence: quorum-max-writeback'],
     rarity: 'easy',
     classes: { lock: TokenNotWrittenBack },
-  }),
-  bug({
+  },
+  {
     id: 'tokens-ignored',
     mutation: 'the resource applies writes whatever their token',
     source: 'Kleppmann 2016',
@@ -64,5 +64,5 @@ export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['fence', 'pause longer than the ttl, or a write as late as that'],
     rarity: 'easy',
     classes: { resource: TokensIgnored },
-  }),
+  },
 ];

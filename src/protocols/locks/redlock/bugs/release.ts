@@ -2,8 +2,8 @@ import type { NodeId } from '../../../../sim/engine/env.ts';
 import type { RedisRequest } from '../../../../redis/index.ts';
 import type { Attempt } from '../client/attempt.ts';
 import { RedLock } from '../client/redlock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class PlainDelete extends RedLock {
   protected override releaseRequest(key: string): RedisRequest {
@@ -45,7 +45,7 @@ class NoScriptIgnored extends RedLock {
 }
 
 export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'plain-delete',
     mutation: 'releases with DEL, whoever holds the key',
     source: 'Redis documentation, Distributed Locks with Redis',
@@ -53,8 +53,8 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contention, or a pause longer than the ttl before the release'],
     rarity: 'easy',
     classes: { lock: PlainDelete },
-  }),
-  bug({
+  },
+  {
     id: 'release-only-ackers',
     mutation: 'does not release on nodes whose answer was lost or came late',
     source: 'Redis documentation, Distributed Locks with Redis',
@@ -62,8 +62,8 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['lost replies'],
     rarity: 'easy',
     classes: { lock: ReleaseOnlyAckers },
-  }),
-  bug({
+  },
+  {
     id: 'no-release-on-failure',
     mutation: 'a failed attempt leaves its keys to expire',
     source: 'Redis documentation, Distributed Locks with Redis',
@@ -71,8 +71,8 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contention'],
     rarity: 'easy',
     classes: { lock: NoReleaseOnFailure },
-  }),
-  bug({
+  },
+  {
     id: 'noscript-ignored',
     mutation: 'takes NOSCRIPT for an answer: the release is lost on a restarted node',
     source: 'derived',
@@ -80,8 +80,8 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['node restart'],
     rarity: 'easy',
     classes: { lock: NoScriptIgnored },
-  }),
-  bug({
+  },
+  {
     id: 'late-set-forgotten',
     mutation: 'does not release again when the answer to a SET comes after the release',
     source: 'derived',
@@ -89,5 +89,5 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['a SET that is slower than the lock'],
     rarity: 'medium',
     classes: { lock: LateSetForgotten },
-  }),
+  },
 ];

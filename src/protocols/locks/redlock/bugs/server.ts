@@ -1,6 +1,6 @@
 import { RedisNode } from '../../../../redis/index.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class RestartForgets extends RedisNode {
   protected override recovered(): ReturnType<RedisNode['recovered']> {
@@ -32,7 +32,7 @@ class ExpiresWhenAsked extends RedisNode {
 const restarts = 'Redis documentation, Distributed Locks with Redis, crash recovery and fsync';
 
 export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'restart-forgets',
     mutation: 'a restarted server has kept nothing',
     source: restarts,
@@ -46,8 +46,8 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['one node that restarts'],
     rarity: 'easy',
     classes: { redis: RestartForgets },
-  }),
-  bug({
+  },
+  {
     id: 'answer-before-fsync',
     mutation: 'the server answers before its disk has what it answers',
     source: restarts,
@@ -61,8 +61,8 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['power loss'],
     rarity: 'medium',
     classes: { redis: AnswersBeforeFsync },
-  }),
-  bug({
+  },
+  {
     id: 'opens-too-early',
     mutation: 'a server without a disk answers again before the time to live has passed',
     source: restarts,
@@ -70,8 +70,8 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['aof: off with a restart delay', 'one node that restarts'],
     rarity: 'medium',
     classes: { redis: OpensTooEarly },
-  }),
-  bug({
+  },
+  {
     id: 'expires-when-asked',
     mutation: 'a key whose time is over stays until somebody asks for it',
     source: 'Redis documentation, EXPIRE: how Redis expires keys',
@@ -79,5 +79,5 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['a lock that nobody releases'],
     rarity: 'easy',
     classes: { redis: ExpiresWhenAsked },
-  }),
+  },
 ];

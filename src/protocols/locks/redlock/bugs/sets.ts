@@ -1,8 +1,8 @@
 import type { RedisRequest } from '../../../../redis/index.ts';
 import type { Lock } from '../client/lock.ts';
 import { RedLock } from '../client/redlock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class LocksTheFirstOnly extends RedLock {
   protected override setRequest(key: string, value: string): RedisRequest {
@@ -36,7 +36,7 @@ const setup = {
 };
 
 export const setBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'locks-the-first-only',
     mutation: 'of several resources it locks the first and takes the others for locked',
     source: SOURCE,
@@ -45,8 +45,8 @@ export const setBugs: readonly PlantedBug<RedlockClasses>[] = [
     rarity: 'easy',
     classes: { lock: LocksTheFirstOnly },
     setup,
-  }),
-  bug({
+  },
+  {
     id: 'releases-the-first-only',
     mutation: 'of several resources it releases the first and leaves the others to expire',
     source: SOURCE,
@@ -55,8 +55,8 @@ export const setBugs: readonly PlantedBug<RedlockClasses>[] = [
     rarity: 'easy',
     classes: { lock: ReleasesTheFirstOnly },
     setup,
-  }),
-  bug({
+  },
+  {
     id: 'extends-the-first-only',
     mutation: 'of several resources it extends the first, and the others run out under the holder',
     source: SOURCE,
@@ -65,5 +65,5 @@ export const setBugs: readonly PlantedBug<RedlockClasses>[] = [
     rarity: 'easy',
     classes: { lock: ExtendsTheFirstOnly },
     setup: { ...setup, config: { ...setup.config, extend: 'watchdog', hold: ['1ms', '3s'] } },
-  }),
+  },
 ];

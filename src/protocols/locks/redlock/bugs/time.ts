@@ -1,7 +1,7 @@
 import type { RedisRequest } from '../../../../redis/index.ts';
 import { RedLock } from '../client/redlock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ValidityNeverChecked extends RedLock {
   protected override isValid(): boolean {
@@ -71,7 +71,7 @@ class LeaseShorterThanAcquisition extends RedLock {
 const redlockPage = 'Redis documentation, Distributed Locks with Redis';
 
 export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'validity-never-checked',
     mutation: 'returns a lock however long it took to get it',
     source: 'mike-marcacci/node-redlock#296',
@@ -79,8 +79,8 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['slow nodes'],
     rarity: 'easy',
     classes: { lock: ValidityNeverChecked },
-  }),
-  bug({
+  },
+  {
     id: 'clock-read-too-late',
     mutation: 'reads the start time after the nodes have answered',
     source: `${redlockPage}, step 1`,
@@ -88,8 +88,8 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['a slow node'],
     rarity: 'medium',
     classes: { lock: ClockReadTooLate },
-  }),
-  bug({
+  },
+  {
     id: 'no-drift-margin',
     mutation: 'subtracts nothing for clock drift',
     source: redlockPage,
@@ -97,8 +97,8 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['nodes whose clocks run fast', 'a hold up to the end'],
     rarity: 'hard',
     classes: { lock: NoDriftMargin },
-  }),
-  bug({
+  },
+  {
     id: 'wall-clock-for-validity',
     mutation: 'measures the time spent, and what is left, on the wall clock',
     source: 'Kleppmann 2016',
@@ -106,8 +106,8 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ["the client's clock is set back"],
     rarity: 'medium',
     classes: { lock: WallClock },
-  }),
-  bug({
+  },
+  {
     id: 'ttl-in-seconds',
     mutation: 'sends the time to live in seconds where milliseconds are meant',
     source: 'kent8192/reinhardt-web#736',
@@ -115,8 +115,8 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['none'],
     rarity: 'easy',
     classes: { lock: SecondsForMilliseconds },
-  }),
-  bug({
+  },
+  {
     id: 'lease-rescaled-per-retry',
     mutation: 'converts the unit of the time to live again for every retry',
     source: 'derived; redisson RedissonMultiLock, unit.toMillis within the loop',
@@ -124,8 +124,8 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contention'],
     rarity: 'easy',
     classes: { lock: LeaseRescaled },
-  }),
-  bug({
+  },
+  {
     id: 'lease-shorter-than-acquisition',
     mutation: 'takes the nodes for a short lease and lengthens it when it has them all',
     source: 'redisson/redisson#624, #2172',
@@ -133,5 +133,5 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contact: sequential', 'a slow node'],
     rarity: 'medium',
     classes: { lock: LeaseShorterThanAcquisition },
-  }),
+  },
 ];

@@ -1,8 +1,8 @@
 import type { Ballot } from '../client/quorum-call.ts';
 import { RedLock } from '../client/redlock.ts';
 import { heard } from '../client/rules.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class AsksForOneMore extends RedLock {
   protected override quorum(): number {
@@ -59,7 +59,7 @@ class StopsAtQuorum extends RedLock {
 }
 
 export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'seed-literal-quorum',
     mutation: 'asks for more than N/2+1 votes instead of N/2+1',
     source: 'Redis documentation, Distributed Locks with Redis: N/2+1 are enough',
@@ -67,8 +67,8 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['a minority of nodes down'],
     rarity: 'easy',
     classes: { lock: AsksForOneMore },
-  }),
-  bug({
+  },
+  {
     id: 'seed-gap',
     mutation: 'exactly N/2+1 votes are neither success nor failure: nothing is released',
     source: 'Redis documentation, Distributed Locks with Redis: N/2+1 are enough',
@@ -76,8 +76,8 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['two nodes of five down'],
     rarity: 'easy',
     classes: { lock: LeavesAGap },
-  }),
-  bug({
+  },
+  {
     id: 'half-is-enough',
     mutation: 'takes floor(N/2) votes for a majority',
     source: 'classic',
@@ -85,8 +85,8 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contention'],
     rarity: 'easy',
     classes: { lock: HalfIsEnough },
-  }),
-  bug({
+  },
+  {
     id: 'quorum-of-reachable',
     mutation: 'counts the majority of the nodes that answered',
     source: 'SPSCommerce/redlock-py#6',
@@ -94,8 +94,8 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['partition'],
     rarity: 'medium',
     classes: { lock: QuorumOfReachable },
-  }),
-  bug({
+  },
+  {
     id: 'never-settles',
     mutation: 'waits for a majority for or against, which an even number of nodes may never give',
     source: 'redlock 5.0.0-beta.2: a promise that is pending for ever',
@@ -103,8 +103,8 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['four nodes, two votes each'],
     rarity: 'easy',
     classes: { lock: NeverSettles },
-  }),
-  bug({
+  },
+  {
     id: 'stops-at-quorum',
     mutation: 'asks in turn and stops at a bare majority',
     source: 'go-redsync/redsync#186, redisson/redisson#1445',
@@ -112,5 +112,5 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['contact: sequential', 'one node that loses its copy'],
     rarity: 'medium',
     classes: { lock: StopsAtQuorum },
-  }),
+  },
 ];

@@ -1,6 +1,6 @@
 import { RedLock } from '../client/redlock.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { RedlockClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class WaitsForNewsAlone extends RedLock {
   protected override patienceUs(): number {
@@ -15,7 +15,7 @@ class SubscribesTooLate extends RedLock {
 }
 
 export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
-  bug({
+  {
     id: 'waits-for-news-alone',
     mutation: 'waits for the message that tells of the release, however long, and for nothing else',
     source:
@@ -36,8 +36,8 @@ export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
       },
       nemesis: 'crashes',
     },
-  }),
-  bug({
+  },
+  {
     id: 'subscribes-too-late',
     mutation: 'waits after it has subscribed, without looking whether the lock was released before',
     source: 'Redisson, RedissonLock.lock: tries again after it has subscribed',
@@ -50,5 +50,5 @@ export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
       config: { aof: 'always', wait: 'notify', ttl: '1s', allowEven: true, judgeBelief: false },
       nemesis: 'clients',
     },
-  }),
+  },
 ];

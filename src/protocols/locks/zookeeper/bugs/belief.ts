@@ -6,8 +6,8 @@ import { nameOf } from '../paths.ts';
 import { sequenceOf } from '../queue-rules.ts';
 import { Reentrant } from '../client/reentrant.ts';
 import { ZkSession } from '../client/session.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { ZookeeperClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ExpiredHolderGoesOn extends LockRecipe {
   protected override endsBelief(): boolean {
@@ -72,7 +72,7 @@ const BELIEFS = ['belief-within-grant', 'mutual-exclusion-belief'];
 
 /** What a holder takes for true: how long it holds, by which token, in which session. */
 export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
-  bug({
+  {
     id: 'expired-holder-goes-on',
     mutation: 'a holder does not listen to the state of its connection',
     source: 'apache/curator#727',
@@ -81,8 +81,8 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: ExpiredHolderGoesOn },
     setup: { config: { judgeBelief: true }, breaks: BELIEFS },
-  }),
-  bug({
+  },
+  {
     id: 'tokens-unchecked',
     mutation: 'the resource does not look at fencing tokens',
     source: 'Kleppmann 2016',
@@ -90,8 +90,8 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['a holder paused for longer than its session'],
     rarity: 'medium',
     classes: { resource: UncheckedTokens },
-  }),
-  bug({
+  },
+  {
     id: 'retry-hides-expiry',
     mutation: 'the library makes a new session and says nothing: the lock counts as held',
     source: 'apache/accumulo#1086, vespa-engine/vespa#3340',
@@ -100,8 +100,8 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'medium',
     classes: { states: RetryHidesExpiry },
     setup: { config: { judgeBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
-  }),
-  bug({
+  },
+  {
     id: 'old-node-reused',
     mutation:
       'finds the node of its earlier session, which is about to be deleted, and takes it for its own',
@@ -115,8 +115,8 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
       byScript: true,
       breaks: BELIEFS,
     },
-  }),
-  bug({
+  },
+  {
     id: 'timer-from-suspension',
     mutation:
       'counts the session timeout from when it noticed the loss, not from what was heard last',
@@ -126,8 +126,8 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'medium',
     classes: { states: TimerFromSuspension },
     setup: { config: { judgeBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
-  }),
-  bug({
+  },
+  {
     id: 'count-without-node',
     mutation: 'takes the lock again by a count in the client, although the node is gone',
     source: 'apache/curator#1193',
@@ -135,8 +135,8 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['expiry'],
     rarity: 'easy',
     classes: { reentrant: CountWithoutNode },
-  }),
-  bug({
+  },
+  {
     id: 'token-is-sequence',
     mutation: 'takes the number in the name for a fencing token',
     source: 'apache/curator, clean(): "so that sequence numbers get reset"',
@@ -145,8 +145,8 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'medium',
     classes: { recipe: TokenIsSequence },
     setup: { config: { lock: 'mutex', downgrade: false, cleanParent: true, fence: 'czxid' } },
-  }),
-  bug({
+  },
+  {
     id: 'heartbeat-starved',
     mutation: 'no heartbeat while the critical section runs',
     source: "ZooKeeper programmer's guide, sessions",
@@ -158,5 +158,5 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
       config: { downgrade: false, judgeBelief: true, hold: ['1s', '4s'] },
       breaks: BELIEFS,
     },
-  }),
+  },
 ];

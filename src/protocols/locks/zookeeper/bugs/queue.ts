@@ -2,8 +2,8 @@ import type { Task } from '../../../../sim/engine/env.ts';
 import { LockRecipe } from '../client/lock-recipe.ts';
 import type { Numbered } from '../queue-rules.ts';
 import type { Contender } from '../client/recipe.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { ZookeeperClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class WatchEverybody extends LockRecipe {
   protected override watchesAll(): boolean {
@@ -83,7 +83,7 @@ const RECIPES = 'ZooKeeper recipes, Locks';
 
 /** Who is next, and who is told: the order of the queue and the watches. */
 export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
-  bug({
+  {
     id: 'watch-everybody',
     mutation: 'every contender watches the list',
     source: RECIPES,
@@ -91,8 +91,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['contention'],
     rarity: 'easy',
     classes: { recipe: WatchEverybody },
-  }),
-  bug({
+  },
+  {
     id: 'watch-the-lowest',
     mutation: 'every contender watches the holder',
     source: RECIPES,
@@ -100,8 +100,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['three contenders'],
     rarity: 'easy',
     classes: { recipe: WatchTheLowest },
-  }),
-  bug({
+  },
+  {
     id: 'no-look-when-gone',
     mutation: 'waits for an event although the predecessor is already gone',
     source: 'apache/helix#44',
@@ -109,8 +109,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['a release between the list and the watch'],
     rarity: 'medium',
     classes: { recipe: NoLookWhenGone },
-  }),
-  bug({
+  },
+  {
     id: 'watch-after-check',
     mutation: 'checks first, sets the watch afterwards, and does not look at what that found',
     source: 'check-then-act',
@@ -118,8 +118,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['a release between the check and the watch'],
     rarity: 'medium',
     classes: { recipe: WatchAfterCheck },
-  }),
-  bug({
+  },
+  {
     id: 'event-means-acquired',
     mutation: 'takes the event for the lock',
     source: RECIPES,
@@ -127,8 +127,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['a contender in the middle of the queue dies'],
     rarity: 'medium',
     classes: { recipe: EventMeansAcquired },
-  }),
-  bug({
+  },
+  {
     id: 'sort-by-full-name',
     mutation: 'sorts the queue by name, which begins with a random part',
     source: 'apache/curator, fixForSorting',
@@ -136,8 +136,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['contention'],
     rarity: 'easy',
     classes: { recipe: SortByFullName },
-  }),
-  bug({
+  },
+  {
     id: 'wrong-predecessor',
     mutation: 'watches the one before the predecessor',
     source: 'ZOOKEEPER-3162, apache/zookeeper#662',
@@ -145,8 +145,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['three contenders'],
     rarity: 'medium',
     classes: { recipe: WrongPredecessor },
-  }),
-  bug({
+  },
+  {
     id: 'sequence-overflow',
     mutation: 'compares sequence numbers as plain numbers, and the counter has 32 bits with a sign',
     source: "ZooKeeper programmer's guide, sequence nodes",
@@ -155,8 +155,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'hard',
     classes: { recipe: SequenceOverflow },
     setup: { config: { firstSequence: 2_147_483_640 }, byScript: true },
-  }),
-  bug({
+  },
+  {
     id: 'watch-once',
     mutation: 'takes a one-shot watch for a permanent one',
     source: "ZooKeeper programmer's guide, watches",
@@ -164,8 +164,8 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['two changes: a waiter before one gives up or dies'],
     rarity: 'medium',
     classes: { recipe: WatchOnce },
-  }),
-  bug({
+  },
+  {
     id: 'reset-on-event',
     mutation: 'leaves the queue and joins it again at every event, which is an event for the next',
     source: 'apache/curator#430',
@@ -174,5 +174,5 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'hard',
     classes: { recipe: ResetOnEvent },
     setup: { byScript: true },
-  }),
+  },
 ];

@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/engine/env.ts';
 import { LockRecipe } from '../client/lock-recipe.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { ZookeeperClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class CreateReplyLost extends LockRecipe {
   protected override looksForOwnNode(): boolean {
@@ -41,7 +41,7 @@ class DeletesByPath extends LockRecipe {
 
 /** What is left behind: nodes that nobody knows of any more, or that are another's. */
 export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
-  bug({
+  {
     id: 'create-reply-lost',
     mutation: 'creates another node when the answer to the first create was lost',
     source: 'samuel/go-zookeeper#229',
@@ -49,8 +49,8 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['connection loss'],
     rarity: 'medium',
     classes: { recipe: CreateReplyLost },
-  }),
-  bug({
+  },
+  {
     id: 'interrupted-after-create',
     mutation: 'a contender that gives up while its node is being made leaves the node',
     source: 'apache/curator#583 (CURATOR-62)',
@@ -60,8 +60,8 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     classes: { recipe: InterruptedAfterCreate },
     // Where an answer takes longer than that nobody ever has the lock.
     setup: { config: { acquireTimeout: '10ms' }, breaks: ['liveness', 'no-lost-wakeup'] },
-  }),
-  bug({
+  },
+  {
     id: 'timed-out-waiter-stays',
     mutation: 'a contender that has waited for too long leaves its node in the queue',
     source: 'apache/curator deletes it',
@@ -70,8 +70,8 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: TimedOutWaiterStays },
     setup: { config: { acquireTimeout: '40ms' }, breaks: ['liveness', 'no-lost-wakeup'] },
-  }),
-  bug({
+  },
+  {
     id: 'release-swallowed',
     mutation: 'a delete whose answer was lost is not sent again',
     source: 'apache/curator#1006, #1193; python-zk/kazoo#760',
@@ -79,8 +79,8 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['connection loss'],
     rarity: 'medium',
     classes: { recipe: ReleaseSwallowed },
-  }),
-  bug({
+  },
+  {
     id: 'deletes-by-path',
     mutation:
       'deletes its path in whatever session it has by then, although others may have made it anew',
@@ -95,5 +95,5 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
       byScript: true,
       breaks: ['no-orphan', 'no-lost-update', 'read-write-exclusion', 'linearizable', 'liveness'],
     },
-  }),
+  },
 ];

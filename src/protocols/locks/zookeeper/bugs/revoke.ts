@@ -1,7 +1,7 @@
 import { LockRecipe } from '../client/lock-recipe.ts';
 import type { Contender } from '../client/recipe.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { ZookeeperClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class AskedHolderWorksOn extends LockRecipe {
   /** The lock is given back by whoever hears the request, and nobody tells the one who works under it. */
@@ -20,7 +20,7 @@ const REVOKED = { lock: 'read-write', fence: 'none', judgeBelief: false, revokeA
 
 /** Locks that their holders are asked for. */
 export const revokeBugs: readonly PlantedBug<ZookeeperClasses>[] = [
-  bug({
+  {
     id: 'asked-holder-works-on',
     mutation: 'a holder that is asked to let go deletes its node at once, and works on',
     source: 'apache/curator, RevocationListener: the listener runs beside whoever holds',
@@ -34,8 +34,8 @@ export const revokeBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: AskedHolderWorksOn },
     setup: { config: REVOKED },
-  }),
-  bug({
+  },
+  {
     id: 'asks-the-predecessor',
     mutation:
       'a contender that has waited for long asks the one right before it, which may wait too',
@@ -45,5 +45,5 @@ export const revokeBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: AsksThePredecessor },
     setup: { config: REVOKED },
-  }),
+  },
 ];

@@ -2,8 +2,8 @@ import { Replica } from '../server/replica.ts';
 import { ZookeeperServer } from '../server/server.ts';
 import { ZkSession } from '../client/session.ts';
 import { ZnodeTree } from '../server/znode-tree.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { ZookeeperClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class WatchesNotRestored extends ZkSession {
   protected override restoresWatches(): boolean {
@@ -98,7 +98,7 @@ class DoubledForward extends ZookeeperServer {
 }
 
 export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
-  bug({
+  {
     id: 'watches-not-restored',
     mutation: 'does not register its watches again on another server',
     source: `${GUIDE}, watches`,
@@ -106,8 +106,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['server crash'],
     rarity: 'medium',
     classes: { session: WatchesNotRestored },
-  }),
-  bug({
+  },
+  {
     id: 'missed-while-away',
     mutation: 'a watch that is registered again does not tell what happened meanwhile',
     source: `${GUIDE}, watches`,
@@ -115,8 +115,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['a release while the waiter changes servers'],
     rarity: 'medium',
     classes: { server: MissedWhileAway },
-  }),
-  bug({
+  },
+  {
     id: 'serves-clients-ahead',
     mutation: 'a server that is behind takes a client that has seen more',
     source: `${GUIDE}, single system image`,
@@ -124,8 +124,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['lagging follower', 'reconnect'],
     rarity: 'hard',
     classes: { server: ServesClientsAhead },
-  }),
-  bug({
+  },
+  {
     id: 'session-moved-ignored',
     mutation: 'orders a late create that came over a server which its client has left',
     source: `${GUIDE}, SessionMovedException`,
@@ -133,8 +133,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['delay', 'reconnect'],
     rarity: 'hard',
     classes: { server: SessionMovedIgnored },
-  }),
-  bug({
+  },
+  {
     id: 'ephemeral-survives',
     mutation: 'a snapshot does not keep whose a node is: it outlives its session',
     source: 'apache/zookeeper#621, #2172',
@@ -143,8 +143,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'hard',
     classes: { server: EphemeralSurvives },
     setup: { config: { snapshotEvery: 20 } },
-  }),
-  bug({
+  },
+  {
     id: 'local-expiry',
     mutation: 'a leader ends a session in its own tree, without a transaction',
     source: 'derived',
@@ -152,8 +152,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['expiry'],
     rarity: 'medium',
     classes: { server: LocalExpiry },
-  }),
-  bug({
+  },
+  {
     id: 'sessions-not-taken-over',
     mutation: 'a new leader does not give every session its whole timeout again',
     source: 'etcd lessor, Promote',
@@ -161,8 +161,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['leader change'],
     rarity: 'medium',
     classes: { server: SessionsNotTakenOver },
-  }),
-  bug({
+  },
+  {
     id: 'both-sides-go-on',
     mutation: 'each side of a partition elects its own leader and grants its own locks',
     source: 'Jepsen, Hazelcast 3.8.3',
@@ -170,8 +170,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { server: BothSidesGoOn },
-  }),
-  bug({
+  },
+  {
     id: 'doubled-request',
     mutation: 'carries out a request again that the network brings twice',
     source: 'derived; a TCP connection brings every request once',
@@ -180,8 +180,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { server: DoubledRequest },
     setup: { nemesis: 'clients', config: FENCED_MUTEX },
-  }),
-  bug({
+  },
+  {
     id: 'doubled-forward',
     mutation: 'the leader orders a change again that the network brings twice from another server',
     source: 'derived; a TCP connection brings every request once',
@@ -190,5 +190,5 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { server: DoubledForward },
     setup: { nemesis: 'default', config: FENCED_MUTEX },
-  }),
+  },
 ];

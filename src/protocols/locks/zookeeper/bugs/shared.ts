@@ -3,8 +3,8 @@ import { LockRecipe } from '../client/lock-recipe.ts';
 import { lockPath, kindOf } from '../queue-rules.ts';
 import type { Contender } from '../client/recipe.ts';
 import { Semaphore } from '../client/semaphore.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { ZookeeperClasses } from '../classes.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ReaderWaitsForLaterWriters extends LockRecipe {
   protected override blocker(queue: readonly string[], place: number): string | null {
@@ -108,7 +108,7 @@ const UNFENCED = ['mutual-exclusion-effect', 'no-lost-update', 'linearizable'];
 
 /** Locks with more than one holder: readers and writers, permits. */
 export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
-  bug({
+  {
     id: 'reader-waits-for-later-writers',
     mutation: 'a reader waits for writers behind it too, which wait for the reader',
     source: 'python-zk/kazoo#649',
@@ -117,8 +117,8 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'medium',
     classes: { recipe: ReaderWaitsForLaterWriters },
     setup: { config: SHARED },
-  }),
-  bug({
+  },
+  {
     id: 'reader-upgrades',
     mutation: 'asks for the lock to write while it holds it to read, and waits for itself',
     source: 'apache/curator, InterProcessReadWriteLock',
@@ -127,8 +127,8 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: ReaderUpgrades },
     setup: { config: SHARED },
-  }),
-  bug({
+  },
+  {
     id: 'reader-waits-for-reader',
     mutation: 'a reader waits for whoever is before it, readers too',
     source: 'ZooKeeper recipes, Shared Locks',
@@ -137,8 +137,8 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: ReaderWaitsForReader },
     setup: { config: SHARED },
-  }),
-  bug({
+  },
+  {
     id: 'downgrade-by-release',
     mutation:
       'a writer that wants to go on reading lets go first, and then asks for the lock to read',
@@ -148,8 +148,8 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: DowngradeByRelease },
     setup: { config: DOWNGRADE },
-  }),
-  bug({
+  },
+  {
     id: 'downgrade-at-the-end',
     mutation: 'a writer that goes on as a reader stands behind the writers that have come since',
     source: 'CURATOR-621; apache/curator#445',
@@ -158,8 +158,8 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { recipe: DowngradeAtTheEnd },
     setup: { config: DOWNGRADE },
-  }),
-  bug({
+  },
+  {
     id: 'count-then-create',
     mutation: 'counts the leases, and then makes one of its own',
     source: 'check-then-act',
@@ -168,8 +168,8 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { semaphore: CountThenCreate },
     setup: { config: SEMAPHORE, breaks: UNFENCED },
-  }),
-  bug({
+  },
+  {
     id: 'mutex-left',
     mutation: 'a semaphore that gets no permit in time keeps the lock around the count',
     source: 'python-zk/kazoo#429, #732',
@@ -181,5 +181,5 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
       config: { ...SEMAPHORE, acquireTimeout: '60ms' },
       breaks: [...UNFENCED, 'liveness', 'no-lost-wakeup'],
     },
-  }),
+  },
 ];

@@ -1,7 +1,7 @@
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import { Broker } from '../broker/broker.ts';
 import type { Delivery } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class SilentDeadLetters extends Broker {
   protected override alarm(): void {
@@ -38,7 +38,7 @@ const TALK = 'durable-before-talk';
 
 /** Bugs of the broker with messages: flush, redelivery, queues that change hands, dead letters. */
 export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'silent-dead-letters',
     mutation: 'Dead letters raise no alarm.',
     source: 'classic',
@@ -47,8 +47,8 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { broker: SilentDeadLetters },
     setup: { config: { onDead: 'alarm', retryTable: ['20ms', '50ms'] } },
-  }),
-  bug({
+  },
+  {
     id: 'answers-before-flush',
     mutation: 'The broker answers before the disk although synchronous flush was asked for.',
     source: 'RocketMQ ASYNC_FLUSH',
@@ -56,8 +56,8 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { broker: AnswersBeforeFlush },
-  }),
-  bug({
+  },
+  {
     id: 'xor-backoff',
     mutation: 'The pause before a redelivery is computed with an exclusive or in place of a power.',
     source: 'RocketMQ TransactionalMessageServiceImpl',
@@ -65,8 +65,8 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a message that fails three times'],
     rarity: 'easy',
     classes: { broker: XorBackoff },
-  }),
-  bug({
+  },
+  {
     id: 'takes-over-where-the-other-was',
     mutation:
       'A queue that goes to another process is continued behind what the last owner was given, finished or not.',
@@ -79,5 +79,5 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
       serverNames: ['a', 'mq', 'b', 'w1', 'w2'],
       config: { workers: 2, ordered: true, memberTimeout: '1100ms', retryTable: ['20ms', '50ms'] },
     },
-  }),
+  },
 ];

@@ -2,7 +2,7 @@ import { Consumer } from '../consumer.ts';
 import type { Delivery, Result } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import { Puller } from '../puller.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class InboxCleanedEarly extends Consumer {
   protected override retentionUs(): number {
@@ -85,7 +85,7 @@ const TALK = 'durable-before-talk';
 
 /** Bugs of service B: the inbox, the acknowledgement, the refusal. */
 export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'inbox-cleaned-early',
     mutation: 'Rows that recognise a repeated message go before the last repetition.',
     source: 'NServiceBus documentation',
@@ -93,8 +93,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a redelivery later than the cleaning'],
     rarity: 'medium',
     classes: { consumer: InboxCleanedEarly },
-  }),
-  bug({
+  },
+  {
     id: 'no-inbox',
     mutation: 'B carries out every delivery.',
     source: 'classic',
@@ -102,8 +102,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a redelivery'],
     rarity: 'easy',
     classes: { consumer: NoInbox },
-  }),
-  bug({
+  },
+  {
     id: 'known-by-delivery-id',
     mutation:
       'B recognises a repeated message by the number of its delivery, which is new each time.',
@@ -112,8 +112,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a redelivery'],
     rarity: 'easy',
     classes: { consumer: KnownByDeliveryId },
-  }),
-  bug({
+  },
+  {
     id: 'checks-before-transaction',
     mutation: 'B looks into its inbox before the transaction that writes into it.',
     source: 'classic',
@@ -121,8 +121,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a duplicate while the disk is at work'],
     rarity: 'medium',
     classes: { consumer: ChecksBeforeTransaction },
-  }),
-  bug({
+  },
+  {
     id: 'ack-before-durable',
     mutation: 'B acknowledges before its local transaction is on disk.',
     source: 'classic',
@@ -130,8 +130,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { consumer: AckBeforeDurable },
-  }),
-  bug({
+  },
+  {
     id: 'ack-before-processing',
     mutation: 'B acknowledges what it has not done yet.',
     source: 'classic',
@@ -139,8 +139,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; a crash makes it visible'],
     rarity: 'easy',
     classes: { consumer: AckBeforeProcessing },
-  }),
-  bug({
+  },
+  {
     id: 'refuses-without-row',
     mutation: 'B gives a message up and keeps no row that says so.',
     source: 'derived',
@@ -148,8 +148,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a poison message'],
     rarity: 'easy',
     classes: { consumer: RefusesWithoutRow },
-  }),
-  bug({
+  },
+  {
     id: 'acknowledges-the-highest',
     mutation:
       'A consumer that works on several messages at once reports the highest it has finished.',
@@ -158,8 +158,8 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['two messages at work in one queue; a crash makes it visible'],
     rarity: 'medium',
     classes: { puller: AcknowledgesTheHighest },
-  }),
-  bug({
+  },
+  {
     id: 'sends-back-what-it-loses',
     mutation:
       'A process that loses a queue sends its unfinished messages back, and they stay in the queue too.',
@@ -172,5 +172,5 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
       serverNames: ['a', 'mq', 'b', 'w1', 'w2'],
       config: { workers: 2, memberTimeout: '1100ms' },
     },
-  }),
+  },
 ];

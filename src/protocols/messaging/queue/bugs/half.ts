@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import { Broker } from '../broker/broker.ts';
 import type { Half } from '../broker/broker-state.ts';
 import type { EndTx } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { Content } from '../records.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class NeverChecks extends Broker {
   protected override checkBack(): void {
@@ -101,7 +101,7 @@ class EndBeforeMessage extends Broker {
 
 /** Bugs of the broker with half messages: how they end, and the checks. */
 export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'end-before-message',
     mutation: 'The broker notes the end of a half message on disk before the message itself.',
     source: 'the inverse of RocketMQ EndTransactionProcessor',
@@ -109,8 +109,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['broker crash between'],
     rarity: 'medium',
     classes: { broker: EndBeforeMessage },
-  }),
-  bug({
+  },
+  {
     id: 'never-checks',
     mutation: 'The broker never asks how a half message ended.',
     source: 'classic',
@@ -118,8 +118,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost EndTx'],
     rarity: 'easy',
     classes: { broker: NeverChecks },
-  }),
-  bug({
+  },
+  {
     id: 'immunity-uses-up-checks',
     mutation: 'Every look at a half message that is still too young counts as a check.',
     source: 'apache/rocketmq#8311',
@@ -128,8 +128,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { broker: ImmunityUsesUpChecks },
     setup: { config: { immunity: '2s', checkInterval: '50ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'check-loop-aborts',
     mutation:
       'One half message that cannot be discarded ends every round of checks before those behind it.',
@@ -139,8 +139,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'medium',
     classes: { broker: CheckLoopAborts },
     setup: { config: { immunity: '1ms', checkInterval: '20ms', checkMax: 1 } },
-  }),
-  bug({
+  },
+  {
     id: 'late-end-accepted',
     mutation: 'The broker changes the end of a half message that has ended.',
     source: 'derived',
@@ -149,8 +149,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'hard',
     classes: { broker: LateEndAccepted },
     setup: { config: { immunity: '1ms', checkInterval: '5ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'end-twice-put-twice',
     mutation: 'An EndTx that comes again puts the message into its queue again.',
     source: 'apache/rocketmq#5574',
@@ -158,8 +158,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a duplicate'],
     rarity: 'easy',
     classes: { broker: EndTwicePutTwice },
-  }),
-  bug({
+  },
+  {
     id: 'same-millisecond-skipped',
     mutation:
       'A half message born in the very millisecond where the last round of checks ended is in no round.',
@@ -169,8 +169,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'hard',
     classes: { broker: SameMillisecondSkipped },
     setup: { config: { immunity: '2ms', checkInterval: '3ms', localTx: '1ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'ends-without-its-message',
     mutation:
       'The queue refuses the message while the replica is away, and the half message ends all the same.',
@@ -180,8 +180,8 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'medium',
     classes: { broker: EndsWithoutItsMessage },
     setup: { serverNames: ['a', 'mq', 'mq2', 'b'], config: { replicas: 1, replication: 'sync' } },
-  }),
-  bug({
+  },
+  {
     id: 'asks-any-producer',
     mutation:
       'Services with different databases are one producer group: the broker checks with any of them.',
@@ -191,5 +191,5 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { broker: AsksAnyProducer },
     setup: { serverNames: ['a', 'a2', 'mq', 'b'], config: { producers: 2 } },
-  }),
+  },
 ];

@@ -1,9 +1,9 @@
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import { Consumer } from '../consumer.ts';
 import type { Delivery, Result } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import { Outbox, type OutboxRow } from '../outbox.ts';
 import { Relay } from '../relay.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class MarkedBeforeSent extends Relay {
   protected override send(row: OutboxRow): void {
@@ -55,7 +55,7 @@ class PublishesAgain extends Consumer {
 
 /** Bugs of the outbox, its relay, and of what B publishes in turn. */
 export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'outbox-marked-before-sent',
     mutation: 'The relay marks a row as sent before the broker has it.',
     source: 'classic',
@@ -64,8 +64,8 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { relay: MarkedBeforeSent },
     setup: { serverNames: ['a', 'mq', 'b'], config: { mode: 'outbox' } },
-  }),
-  bug({
+  },
+  {
     id: 'outbox-polled-by-id',
     mutation:
       'The relay asks for rows with a higher id than the last it has seen; ids are drawn when a transaction begins.',
@@ -80,8 +80,8 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
       serverNames: ['a', 'mq', 'b'],
       config: { mode: 'outbox', localTx: ['1ms', '40ms'], relayEvery: '10ms' },
     },
-  }),
-  bug({
+  },
+  {
     id: 'outbox-claimed-by-row',
     mutation:
       'Each relay takes the rows that no other has, one by one: two rows of an account are under way at once.',
@@ -94,8 +94,8 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
       serverNames: ['a', 'r1', 'r2', 'mq', 'b'],
       config: { mode: 'outbox', relays: 2, relayEvery: '10ms' },
     },
-  }),
-  bug({
+  },
+  {
     id: 'outbox-state-of-the-account',
     mutation:
       'What is sent is kept apart from the rows, for each account: rows that come while others are under way count as sent.',
@@ -105,8 +105,8 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { outbox: StateOfTheAccount },
     setup: { serverNames: ['a', 'mq', 'b'], config: { mode: 'outbox', relayEvery: '10ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'publishes-again',
     mutation:
       'B publishes its receipt outside of the inbox transaction: a message that comes again has a second one.',
@@ -116,5 +116,5 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { consumer: PublishesAgain },
     setup: { config: { receipts: true } },
-  }),
+  },
 ];

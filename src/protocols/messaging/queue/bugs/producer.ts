@@ -2,8 +2,8 @@ import type { Verdict } from '../messages.ts';
 import type { Content } from '../records.ts';
 import type { ServerClasses } from '../node.ts';
 import { Producer } from '../producer.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import { type Running, TransactionFlow } from '../transaction-flow.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class PlainSend extends TransactionFlow {
   protected override start(running: Running): void {
@@ -76,7 +76,7 @@ class KeyPerSend extends TransactionFlow {
 
 /** Bugs of service A: when it ends a half message, and what it answers to a check. */
 export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'plain-send',
     mutation: 'A commits, then sends one message: no half message, no outbox.',
     source: 'the dual write',
@@ -84,8 +84,8 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a crash or a lost message between'],
     rarity: 'easy',
     classes: { flow: PlainSend },
-  }),
-  bug({
+  },
+  {
     id: 'ends-before-commit',
     mutation: 'A says commit before its local transaction.',
     source: 'classic',
@@ -93,8 +93,8 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing'],
     rarity: 'easy',
     classes: { flow: EndsBeforeCommit },
-  }),
-  bug({
+  },
+  {
     id: 'naive-check',
     mutation: 'The check looks for a row and says rollback while the transaction runs.',
     source: 'dtm QueryPrepared',
@@ -105,8 +105,8 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     setup: {
       config: { immunity: '1ms', checkInterval: '5ms', localTx: '30ms', lateCommit: 'refused' },
     },
-  }),
-  bug({
+  },
+  {
     id: 'check-says-commit',
     mutation: 'The check answers commit when it does not know.',
     source: 'RocketMQ Example_Transaction.md',
@@ -114,8 +114,8 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['producer restart'],
     rarity: 'easy',
     classes: { flow: CheckSaysCommit },
-  }),
-  bug({
+  },
+  {
     id: 'tells-before-force',
     mutation: 'The end of the half message is told before the local transaction is on disk.',
     source: 'Gray 1978, §5.8.3.3',
@@ -123,8 +123,8 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { flow: TellsBeforeForce },
-  }),
-  bug({
+  },
+  {
     id: 'debits-again',
     mutation: 'A client that asks again, because the answer was lost, has its transfer made again.',
     source: 'classic',
@@ -132,8 +132,8 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost answer to a client'],
     rarity: 'easy',
     classes: { producer: DebitsAgain },
-  }),
-  bug({
+  },
+  {
     id: 'key-per-send',
     mutation:
       'A half message that is sent again has a key of its own: one transaction becomes several messages.',
@@ -142,8 +142,8 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost answer to a half message'],
     rarity: 'medium',
     classes: { flow: KeyPerSend },
-  }),
-  bug({
+  },
+  {
     id: 'forgets-its-refusal',
     mutation:
       'A refuses a transfer without a row: the same request, late or by another process, is made.',
@@ -156,5 +156,5 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
       serverNames: ['a', 'a1', 'a2', 'mq', 'b'],
       config: { instances: 2, attemptTimeout: '60ms', sendTimeout: '12ms', sendRetries: 0 },
     },
-  }),
+  },
 ];

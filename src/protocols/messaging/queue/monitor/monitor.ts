@@ -1,21 +1,9 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
 import { addsUp } from '../../../transactions/common/audit-watch.ts';
-import {
-  AUDITS,
-  FORCED_WRITES,
-  MESSAGES,
-  TORN_AUDITS,
-  figuresOf,
-  figureTable,
-} from '../../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../../kit/figures.ts';
 import { Judge } from '../../../kit/judge.ts';
-import type {
-  Figure,
-  FigureDefinition,
-  InvariantViolation,
-  ReportViolation,
-} from '../../../kit/protocol.ts';
+import type { InvariantViolation, MetricValues, ReportViolation } from '../../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../../kit/shadow-log.ts';
 import type { MessagingConfig } from '../config.ts';
 import { DeliveryWatch } from './delivery-watch.ts';
@@ -28,20 +16,30 @@ import { OutboxWatch } from './outbox-watch.ts';
 import { groupOf, type Roles, rolesOf, serviceOf } from '../roles.ts';
 import { TalkWatch } from './talk-watch.ts';
 
-const FIGURES = {
+export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  'window-max': ['us', 'the longest time from the commit of the one to the effect at the other'],
+  'window-max': {
+    unit: 'us',
+    description: 'the longest time from the commit of the one to the effect at the other',
+  },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
-  alarms: ['count', 'how often a person was called'],
-  checks: ['count', 'how often the broker asked what became of a half message'],
-  redeliveries: ['count', 'messages that were delivered again'],
-  'open-halves-max': ['count', 'half messages that waited for their decision at once, at most'],
-  'refused-without-replica': ['count', 'messages refused because no copy could be made'],
+  alarms: { unit: 'count', description: 'how often a person was called' },
+  checks: {
+    unit: 'count',
+    description: 'how often the broker asked what became of a half message',
+  },
+  redeliveries: { unit: 'count', description: 'messages that were delivered again' },
+  'open-halves-max': {
+    unit: 'count',
+    description: 'half messages that waited for their decision at once, at most',
+  },
+  'refused-without-replica': {
+    unit: 'count',
+    description: 'messages refused because no copy could be made',
+  },
 } as const;
-
-export const figures: readonly FigureDefinition[] = figureTable(FIGURES);
 
 /** Judges the invariants at every event, from what the nodes say, and from the disks. */
 export class MessagingMonitor implements MessagingObserver {
@@ -239,8 +237,8 @@ export class MessagingMonitor implements MessagingObserver {
     this.#money.amounts(node, drift);
   }
 
-  figures(): readonly Figure[] {
-    return figuresOf(FIGURES, {
+  measure(): MetricValues<typeof METRICS> {
+    return {
       messages: this.#messages,
       'forced-writes': [...this.logs.values()].reduce((sum, { forces }) => sum + forces, 0),
       'window-max': this.windowMaxUs,
@@ -251,7 +249,7 @@ export class MessagingMonitor implements MessagingObserver {
       redeliveries: this.#deliveries.redeliveries,
       'open-halves-max': this.#halves.openMax,
       'refused-without-replica': this.#withoutReplica,
-    });
+    };
   }
 
   unfinished(): readonly InvariantViolation[] {

@@ -1,7 +1,7 @@
 import type { Change } from '../../common/bank.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { ServerClasses } from '../node.ts';
 import { ReservationBook, type Step } from '../reservation-book.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 import { withBook } from './with-book.ts';
 
 class EmptyRollbackRefused extends ReservationBook {
@@ -86,7 +86,7 @@ class KeyWithoutOperation extends ReservationBook {
 
 /** Bugs of the fence table and of what it guards. */
 export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'empty-rollback-refused',
     mutation: 'A Cancel without a Try is an error, for ever.',
     source: 'apache/incubator-seata-go#685',
@@ -94,8 +94,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost Try'],
     rarity: 'easy',
     classes: { service: withBook(EmptyRollbackRefused) },
-  }),
-  bug({
+  },
+  {
     id: 'empty-rollback-executed',
     mutation: 'A Cancel without a Try gives back what was never taken.',
     source: 'Seata TCC documentation',
@@ -103,8 +103,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost Try, or one without funds'],
     rarity: 'easy',
     classes: { service: withBook(EmptyRollbackExecuted) },
-  }),
-  bug({
+  },
+  {
     id: 'late-try-reserves',
     mutation: 'A Try that comes after its Cancel reserves.',
     source: 'liuyangming/ByteTCC#134',
@@ -113,8 +113,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { service: withBook(LateTryReserves) },
     setup: { config: { tryTimeout: '12ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'no-fence',
     mutation: 'Repeated Confirm and Cancel take effect again.',
     source: 'classic',
@@ -122,8 +122,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost or repeated message'],
     rarity: 'easy',
     classes: { service: withBook(NoFence) },
-  }),
-  bug({
+  },
+  {
     id: 'try-only-checks',
     mutation: 'Try looks at the balance and reserves nothing.',
     source: 'classic',
@@ -132,8 +132,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { service: withBook(TryOnlyChecks) },
     setup: { config: { balance: 25 } },
-  }),
-  bug({
+  },
+  {
     id: 'cancel-recomputes',
     mutation: 'Cancel releases an amount computed anew.',
     source: 'classic',
@@ -141,8 +141,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a Cancel after other changes'],
     rarity: 'easy',
     classes: { service: withBook(CancelRecomputes) },
-  }),
-  bug({
+  },
+  {
     id: 'holds-outside-transaction',
     mutation:
       'Try holds one thing after the other outside its local transaction; a half-way failure takes the fence row back and not the hold.',
@@ -152,8 +152,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'medium',
     classes: { service: withBook(HoldsOutsideTransaction) },
     setup: { config: { stock: 3 } },
-  }),
-  bug({
+  },
+  {
     id: 'fence-deleted-on-duplicate',
     mutation: 'A repeated Try has the fence row deleted that refuses it, whatever the row says.',
     source: 'derived from reading Seata SpringFenceHandler.prepareFence, not run',
@@ -167,8 +167,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a Try delivered twice'],
     rarity: 'medium',
     classes: { service: withBook(FenceDeletedOnDuplicate) },
-  }),
-  bug({
+  },
+  {
     id: 'key-without-operation',
     mutation:
       'The key of the fence is the branch alone: Confirm and Cancel are swallowed as repetitions of the Try.',
@@ -177,5 +177,5 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing'],
     rarity: 'easy',
     classes: { service: withBook(KeyWithoutOperation) },
-  }),
+  },
 ];

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import { type Global, TccCoordinator } from '../coordinator.ts';
 import type { ServerClasses } from '../node.ts';
 import type { TccOutcome } from '../records.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class NoCompareAndSet extends TccCoordinator {
   protected override decide(global: Global, outcome: TccOutcome, reason: string): void {
@@ -51,7 +51,7 @@ class TriesBeforeRegistration extends TccCoordinator {
 
 /** Bugs of the coordinator. */
 export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'no-compare-and-set',
     mutation: 'Timeout and success both set the status.',
     source: 'apache/incubator-seata#5404',
@@ -59,8 +59,8 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a race at the timeout'],
     rarity: 'medium',
     classes: { coordinator: NoCompareAndSet },
-  }),
-  bug({
+  },
+  {
     id: 'stuck-trying',
     mutation: 'Recovery skips transactions that were still trying.',
     source: 'changmingxie/tcc-transaction#8',
@@ -68,8 +68,8 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['coordinator crash'],
     rarity: 'easy',
     classes: { coordinator: StuckTrying },
-  }),
-  bug({
+  },
+  {
     id: 'overdue-try-is-ok',
     mutation: 'A Try without an answer counts as reserved.',
     source: 'classic',
@@ -77,8 +77,8 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a slow or lost Try'],
     rarity: 'easy',
     classes: { coordinator: OverdueTryIsOk },
-  }),
-  bug({
+  },
+  {
     id: 'cancels-only-succeeded',
     mutation: 'Cancel goes only to branches known to have reserved.',
     source: 'derived',
@@ -86,8 +86,8 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a lost TryReply'],
     rarity: 'easy',
     classes: { coordinator: CancelsOnlySucceeded },
-  }),
-  bug({
+  },
+  {
     id: 'gives-up',
     mutation: 'The second phase is tried twice and dropped in silence.',
     source: 'Hmily retryMax',
@@ -95,8 +95,8 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a long outage'],
     rarity: 'easy',
     classes: { coordinator: GivesUp },
-  }),
-  bug({
+  },
+  {
     id: 'tries-before-registration',
     mutation: 'Try leaves before the branch is registered on disk.',
     source: 'classic',
@@ -104,5 +104,5 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; a crash makes it visible'],
     rarity: 'easy',
     classes: { coordinator: TriesBeforeRegistration },
-  }),
+  },
 ];

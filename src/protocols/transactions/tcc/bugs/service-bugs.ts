@@ -1,11 +1,11 @@
 import type { Message, NodeId } from '../../../../sim/engine/env.ts';
 import type { Change } from '../../common/bank.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { Second, ToService, Try } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { ServiceRecord } from '../records.ts';
 import { ReservationBook, type Step } from '../reservation-book.ts';
 import { Service } from '../service.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 import { withBook } from './with-book.ts';
 
 class ForgetfulFence extends Service {
@@ -92,7 +92,7 @@ class CancelsDeadlock extends Service {
 
 /** Bugs of a service's local transactions and of how long it keeps things. */
 export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
-  bug({
+  {
     id: 'fence-cleaned-early',
     mutation: 'Fence rows go before the last late message.',
     source: 'Seata cleans after a day',
@@ -106,8 +106,8 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a Try or a repetition later than the cleaning'],
     rarity: 'hard',
     classes: { service: ForgetfulFence },
-  }),
-  bug({
+  },
+  {
     id: 'reservation-expires',
     mutation: 'A service releases a reservation by itself after a while.',
     source: 'derived',
@@ -115,8 +115,8 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a slow Confirm'],
     rarity: 'medium',
     classes: { service: ReservationExpires },
-  }),
-  bug({
+  },
+  {
     id: 'answers-before-disk',
     mutation: 'A service answers before its local transaction is on disk.',
     source: 'the crash between; Gray 1978',
@@ -124,8 +124,8 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { service: AnswersBeforeDisk },
-  }),
-  bug({
+  },
+  {
     id: 'barrier-error-ignored',
     mutation:
       'A database error at the insert of the barrier row is read as "the row is there": the business part of a Cancel runs without a Try.',
@@ -135,8 +135,8 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'hard',
     classes: { service: BarrierErrorIgnored },
     setup: { config: { statementErrorPercent: 5 } },
-  }),
-  bug({
+  },
+  {
     id: 'cancels-deadlock',
     mutation:
       'Two Cancels of a branch that was never tried lock each other out, each with a gap lock, and nothing ends them.',
@@ -145,5 +145,5 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a Cancel without a Try that is delivered twice at once'],
     rarity: 'medium',
     classes: { service: CancelsDeadlock },
-  }),
+  },
 ];

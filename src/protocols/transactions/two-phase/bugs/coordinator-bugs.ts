@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import { Coordinator } from '../coordinator.ts';
 import type { CommitClasses } from '../node.ts';
 import type { CoordinatorRecord } from '../records.ts';
 import { isDecided, type Transaction } from '../transaction.ts';
 import type { Outcome } from '../xa.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class NoDecisionLog extends Coordinator {
   protected override logDecision(
@@ -138,7 +138,7 @@ class GroupedUnderAnotherKey extends Coordinator {
 
 /** Bugs of the transaction manager. */
 export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
-  bug({
+  {
     id: 'no-decision-log',
     mutation: 'The decision is kept in memory only.',
     source: 'classic',
@@ -146,8 +146,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['nothing; a crash makes it visible'],
     rarity: 'easy',
     classes: { coordinator: NoDecisionLog },
-  }),
-  bug({
+  },
+  {
     id: 'decision-before-force',
     mutation: 'COMMIT leaves before its record is on disk.',
     source: 'classic',
@@ -155,8 +155,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { coordinator: DecisionBeforeForce },
-  }),
-  bug({
+  },
+  {
     id: 'unsynced-decision',
     mutation: 'The decision is written and never synced.',
     source: 'facebook/mysql-5.6#1370',
@@ -164,8 +164,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { coordinator: UnsyncedDecision },
-  }),
-  bug({
+  },
+  {
     id: 'majority-commits',
     mutation: 'More than half the votes commit.',
     source: 'classic',
@@ -173,8 +173,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['more than two managers in a transaction'],
     rarity: 'easy',
     classes: { coordinator: MajorityCommits },
-  }),
-  bug({
+  },
+  {
     id: 'silence-is-yes',
     mutation: 'A missing vote counts as yes.',
     source: 'classic',
@@ -182,8 +182,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a slow or dead manager'],
     rarity: 'easy',
     classes: { coordinator: SilenceIsYes },
-  }),
-  bug({
+  },
+  {
     id: 'mixed-presumption',
     mutation: 'The coordinator presumes the opposite of what managers do.',
     source: 'Lampson & Lomet 1993',
@@ -191,8 +191,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['coordinator crash'],
     rarity: 'hard',
     classes: { coordinator: WrongPresumption },
-  }),
-  bug({
+  },
+  {
     id: 'early-forget',
     mutation: 'A transaction ends before everyone has acknowledged.',
     source: 'Mohan, Lindsay & Obermarck 1986',
@@ -200,8 +200,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['nothing; a lost decision makes it visible'],
     rarity: 'easy',
     classes: { coordinator: ForgetsEarly },
-  }),
-  bug({
+  },
+  {
     id: 'no-collecting-record',
     mutation: 'Presumed commit asks for votes without noting whom.',
     source: 'Lampson & Lomet 1993',
@@ -210,8 +210,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'medium',
     classes: { coordinator: NoCollectingRecord },
     setup: { config: { presume: 'commit' } },
-  }),
-  bug({
+  },
+  {
     id: 'recovery-races-life',
     mutation: 'The recovery scan takes a transaction that is under way for an orphan.',
     source: 'Narayana orphanSafetyInterval',
@@ -220,8 +220,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'medium',
     classes: { coordinator: RecoveryRacesLife },
     setup: { config: { orphanSafety: '5ms', recoveryPeriod: '10ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'one-phase-with-two',
     mutation: 'Two managers are told to commit in one phase.',
     source: 'classic',
@@ -229,8 +229,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['manager crash'],
     rarity: 'medium',
     classes: { coordinator: OnePhaseWithTwo },
-  }),
-  bug({
+  },
+  {
     id: 'abandons-after-error',
     mutation:
       'A branch whose connection broke is taken for ended, and the transaction is forgotten.',
@@ -239,8 +239,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a manager that does not answer its decision'],
     rarity: 'medium',
     classes: { coordinator: AbandonsAfterError },
-  }),
-  bug({
+  },
+  {
     id: 'xid-reused',
     mutation: 'Names of transactions begin again with every restart.',
     source: 'facebook/rocksdb#6418',
@@ -248,8 +248,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['coordinator restart'],
     rarity: 'easy',
     classes: { coordinator: ReusesXids },
-  }),
-  bug({
+  },
+  {
     id: 'timeout-races-commit',
     mutation:
       'The timer of the votes aborts what has been decided: no compare-and-set on the status.',
@@ -258,8 +258,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a decision that is not acknowledged when the votes are due'],
     rarity: 'medium',
     classes: { coordinator: TimeoutRacesCommit },
-  }),
-  bug({
+  },
+  {
     id: 'drops-valid-tail',
     mutation: 'Recovery holds the last record for torn and drops it.',
     source: 'Bitronix skipCorruptedLogs',
@@ -267,8 +267,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['coordinator crash right after a decision'],
     rarity: 'medium',
     classes: { coordinator: DropsValidTail },
-  }),
-  bug({
+  },
+  {
     id: 'foreign-branches-adopted',
     mutation:
       'The recovery scan ends branches of another transaction manager that it finds at a shared resource manager.',
@@ -278,8 +278,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'medium',
     classes: { coordinator: AdoptsForeignBranches },
     setup: { config: { coordinators: 2, orphanSafety: '5ms', recoveryPeriod: '10ms' } },
-  }),
-  bug({
+  },
+  {
     id: 'late-branch-registered',
     mutation:
       'A branch that reports after the decision is registered all the same, and asked to prepare.',
@@ -288,8 +288,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['work that ends after another branch has failed or the time was up'],
     rarity: 'medium',
     classes: { coordinator: RegistersLateBranches },
-  }),
-  bug({
+  },
+  {
     id: 'last-resource-first',
     mutation: 'The last resource commits before the record says that it may have.',
     source: 'Bitronix allowMultipleLrc',
@@ -298,8 +298,8 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'medium',
     classes: { coordinator: LastResourceFirst },
     setup: { config: { lastResource: true } },
-  }),
-  bug({
+  },
+  {
     id: 'grouped-under-another-key',
     mutation:
       'A decision that waits for its group is not found under the name of its transaction: an inquiry is answered by presumption.',
@@ -309,5 +309,5 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'hard',
     classes: { coordinator: GroupedUnderAnotherKey },
     setup: { config: { groupCommit: '40ms', inquiryTimeout: '20ms' } },
-  }),
+  },
 ];

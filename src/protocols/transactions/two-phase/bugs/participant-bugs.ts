@@ -1,10 +1,10 @@
 import type { Change } from '../../common/bank.ts';
-import { bug, type PlantedBug } from '../../../kit/planted.ts';
 import type { CommitClasses } from '../node.ts';
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { Participant } from '../participant.ts';
 import type { Prepare, Work } from '../messages.ts';
 import { type Outcome, XA, type XaCode } from '../xa.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class UnilateralCommit extends Participant {
   protected override whenUncertain(gid: string): void {
@@ -106,7 +106,7 @@ const HEURISTIC = ['no-heuristic-damage', 'conservation'];
 
 /** Bugs of the resource manager. */
 export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
-  bug({
+  {
     id: 'unilateral-commit',
     mutation: 'A prepared manager in doubt commits.',
     source: 'classic',
@@ -114,8 +114,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { participant: UnilateralCommit },
-  }),
-  bug({
+  },
+  {
     id: 'unilateral-abort',
     mutation: 'A prepared manager in doubt aborts.',
     source: 'classic',
@@ -123,8 +123,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['partition'],
     rarity: 'easy',
     classes: { participant: UnilateralAbort },
-  }),
-  bug({
+  },
+  {
     id: 'yes-before-record',
     mutation: 'A manager votes yes before its record is on disk.',
     source: 'classic',
@@ -132,8 +132,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { participant: YesBeforeRecord },
-  }),
-  bug({
+  },
+  {
     id: 'locks-not-restored',
     mutation: 'Recovery forgets the lock set of prepared branches.',
     source: 'classic',
@@ -141,8 +141,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['manager crash'],
     rarity: 'medium',
     classes: { participant: LocksNotRestored },
-  }),
-  bug({
+  },
+  {
     id: 'yes-on-failed-work',
     mutation: 'The answer of a failed statement is not read, and the vote is yes.',
     source: 'PostgreSQL 15: PREPARE TRANSACTION in a failed transaction answers ROLLBACK',
@@ -150,8 +150,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['an overdraft'],
     rarity: 'easy',
     classes: { participant: VotesYesOnFailedWork },
-  }),
-  bug({
+  },
+  {
     id: 'ack-before-durable',
     mutation: 'A manager acknowledges before the outcome is on disk.',
     source: 'classic',
@@ -159,8 +159,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['nothing; power loss makes it visible'],
     rarity: 'easy',
     classes: { participant: AckBeforeDurable },
-  }),
-  bug({
+  },
+  {
     id: 'heuristic-forgotten',
     mutation: 'A heuristic outcome is dropped before it is reported.',
     source: 'X/Open XA §2.3.3',
@@ -169,8 +169,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'medium',
     classes: { participant: ForgetsHeuristic },
     setup: { config: { heuristic: 'rollback', heuristicTimeout: '250ms' }, breaks: HEURISTIC },
-  }),
-  bug({
+  },
+  {
     id: 'unknown-is-committed',
     mutation: 'XAER_NOTA on commit counts as success.',
     source: 'MongoDB SERVER-105751',
@@ -178,8 +178,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a branch that a restart or a timeout has taken away before its one-phase commit'],
     rarity: 'medium',
     classes: { participant: UnknownIsCommitted },
-  }),
-  bug({
+  },
+  {
     id: 'unknown-rollback-fails',
     mutation: 'XAER_NOTA on rollback is a failure, and the rollback is repeated for ever.',
     source: 'apache/incubator-seata#5832',
@@ -188,8 +188,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'easy',
     classes: { participant: UnknownRollbackFails },
     setup: { config: { presume: 'nothing' } },
-  }),
-  bug({
+  },
+  {
     id: 'silent-heuristic',
     mutation: 'A branch that was ended alone is acknowledged as if it had been told.',
     source: 'X/Open XA §2.3.3',
@@ -198,8 +198,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'medium',
     classes: { participant: SilentHeuristic },
     setup: { config: { heuristic: 'rollback', heuristicTimeout: '250ms' }, breaks: HEURISTIC },
-  }),
-  bug({
+  },
+  {
     id: 'reads-release-early',
     mutation: 'A branch that has only read gives its rows back before the others have worked.',
     source: 'Mohan, Lindsay & Obermarck 1986',
@@ -207,8 +207,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['an audit among transfers'],
     rarity: 'medium',
     classes: { participant: ReadsReleaseEarly },
-  }),
-  bug({
+  },
+  {
     id: 'late-prepare-revives',
     mutation: 'A prepare that comes after the rollback brings the branch back.',
     source: 'tikv/tikv#7364',
@@ -217,5 +217,5 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'medium',
     classes: { participant: LatePrepareRevives },
     setup: { config: { presume: 'nothing', voteTimeout: '8ms' } },
-  }),
+  },
 ];

@@ -1,0 +1,111 @@
+import type { Consistency } from '../../../checker/consistency/lattice/consistency.ts';
+import type { ModelName } from '../../../checker/model-table.ts';
+import type { Model } from '../../../checker/models/model.ts';
+import type { Anomaly, Fact } from '../../../checker/verdict/fact.ts';
+import type { History } from '../../../history/history.ts';
+import type { NodeId } from '../../../sim/engine/env.ts';
+import type { RunNote, UnsupportedFeature } from '../../../sim/engine/limits.ts';
+import type { NodeFailure } from '../../../sim/engine/ports.ts';
+import type { Trace } from '../../../sim/engine/trace.ts';
+import type { FaultReport } from '../../../sim/faults/fault.ts';
+import type { RunPhase } from './monitor.ts';
+
+/**
+ * The safety properties: a model for the client history, and invariants for the monitor.
+ *
+ * @example
+ * checks: {
+ *   model: 'kv',
+ *   invariants: [
+ *     { name: 'one-leader', statement: 'A term has at most one leader.', source: 'Raft §5.2' },
+ *   ],
+ * }
+ */
+export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
+  /**
+   * The sequential data type that the history is checked against: a name or a custom model.
+   * @defaultValue null, which leaves the history unchecked.
+   */
+  readonly model?: ModelName | Model | null;
+  /**
+   * The consistency levels that this configuration guarantees. A scenario may override them.
+   * @defaultValue `['linearizable']`
+   */
+  consistency?(config: Config): readonly Consistency[];
+  /** Without a model: `infer` one from the recorded operations, or `note` that none was checked. */
+  withoutModel?(monitor: Monitor | null): 'infer' | 'note';
+  /**
+   * The invariants that the monitor may report.
+   * @defaultValue `[]`
+   */
+  readonly invariants?: readonly InvariantDefinition[];
+  /** Checks a finished run as a whole. Not called if the run stopped at a violation. */
+  checkRun?(monitor: Monitor, run: EndedRun): readonly InvariantViolation[];
+  /** The monitor's own verdict on linearizability. The history checker must not contradict it. */
+  witness?(monitor: Monitor): WitnessVerdict;
+  /**
+   * Called when a property is violated. Returns why correct code may violate it in this run, or
+   * null to report the violation. `faults` lists the kinds of fault that have taken effect, and
+   * includes `messages` if the links are lossy.
+   */
+  findExemption?(monitor: Monitor, property: string, faults: readonly string[]): string | null;
+  /** Lists the invariants that were not checked under this configuration. */
+  listSkipped?(config: Config, monitor: Monitor): readonly NotJudged[];
+}
+
+export interface InvariantDefinition {
+  readonly name: string;
+  /** What must be true, in one sentence. */
+  readonly statement: string;
+  /** Where the invariant comes from, such as `Raft §5.2`. */
+  readonly source: string;
+  /** It is checked at the end of the run, so shrinking does not shorten the run. */
+  readonly atEnd?: true;
+  /** It is checked from this phase on, and skipped in a run that does not reach the phase. */
+  readonly from?: RunPhase;
+}
+
+export interface InvariantViolation {
+  /** A name from {@link ProtocolChecks.invariants}. */
+  readonly invariant: string;
+  /** What happened, in one sentence. */
+  readonly sentence: string;
+  /** The evidence, one fact per line. */
+  readonly because: readonly string[];
+  readonly nodes: readonly NodeId[];
+  /** `sentence` as structured data. */
+  readonly anomaly?: Anomaly;
+  /** `because` as structured data. */
+  readonly reasons?: readonly Fact[];
+}
+
+/** An invariant that was not checked. */
+export interface NotJudged {
+  readonly property: string;
+  /** A lowercase clause that explains why. */
+  readonly reason: string;
+}
+
+/** The verdict of a monitor that knows the order in which operations took effect. */
+export interface WitnessVerdict {
+  /** `proved`: that order is valid. `refuted`: no order is. `open`: another order might be. */
+  readonly verdict: 'proved' | 'refuted' | 'open';
+  readonly sentence: string;
+}
+
+/** The results of a finished run. */
+export interface EndedRun {
+  /** The same options, code and seed give the same hash. */
+  readonly hash: string;
+  readonly events: number;
+  readonly virtualUs: number;
+  readonly history: History;
+  /** Exceptions thrown by node code. */
+  readonly failures: readonly NodeFailure[];
+  readonly faults: readonly FaultReport[];
+  readonly trace: Trace;
+  /** Features that the run used and that are not simulated. Any entry makes it inconclusive. */
+  readonly unsupported: readonly UnsupportedFeature[];
+  /** Caveats about what the run tested. */
+  readonly notes: readonly RunNote[];
+}

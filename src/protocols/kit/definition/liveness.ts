@@ -1,0 +1,76 @@
+import type { NodeId, NodeProgram } from '../../../sim/engine/env.ts';
+import type { InvariantViolation } from './checks.ts';
+
+/**
+ * What must eventually happen, and how long it may take.
+ *
+ * @example
+ * liveness: {
+ *   recovery: ({ leaseUs }) => [{ name: 'lease', us: leaseUs, times: 2 }],
+ *   listPending: (monitor) => monitor.openTransactions(),
+ * }
+ */
+export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
+  /**
+   * The delays that correct code may need after the faults end. Their sum is part of the default
+   * liveness bound.
+   * @defaultValue No delays.
+   */
+  recovery?(config: Config, context: Surroundings): readonly Wait[];
+  /**
+   * Lists unfinished work, each item as the violation that it becomes at the liveness bound. After
+   * the faults end, the run continues until the list is empty.
+   */
+  listPending?(monitor: Monitor): readonly InvariantViolation[];
+  /**
+   * Which sets of servers can serve clients on their own.
+   * @defaultValue All servers are needed, and a scenario cannot ask for a quorum core.
+   */
+  readonly quorumCore?: CoreRule<Config>;
+}
+
+/** The cluster that recovers. */
+export interface Surroundings {
+  readonly servers: number;
+  readonly clients: readonly string[];
+  /** How many keys each client reads. */
+  readonly keys: number;
+  /** The maximum message latency. */
+  readonly messageUs: number;
+  /** The maximum duration of a disk sync. */
+  readonly syncUs: number;
+  /** Whether the links still lose messages after the faults end. */
+  readonly mayLose: boolean;
+}
+
+/** A delay that may occur `times` times in a row during recovery. */
+export interface Wait {
+  /** The `config:` key that causes it. */
+  readonly name: string;
+  readonly us: number;
+  readonly times: number;
+}
+
+/** Defines a quorum core: a set of servers that must keep serving while faults hit the others. */
+export interface CoreRule<Config = unknown> {
+  /** Whether the servers in `core` can serve clients on their own. */
+  suffices(config: Config, servers: readonly NodeId[], core: readonly NodeId[]): boolean;
+  /** Returns why no fixed set of servers suffices under this configuration, or null. */
+  excuse?(config: Config): string | null;
+  /** Whether an outside server that reaches only part of the core can block it indefinitely. */
+  disturbed?(config: Config): boolean;
+  /** The progress that the core must make during faults. Without it, none is required. */
+  readonly commits?: CommitRule<Config>;
+}
+
+/** The progress that a quorum core must make while faults hit only other servers. */
+export interface CommitRule<Config = unknown> {
+  /** The longest allowed stall, given the maximum message latency and sync duration. */
+  boundUs(config: Config, messageUs: number, syncUs: number): number;
+  /** Returns why no bound holds under this configuration, or null. */
+  excuse(config: Config, messageUs: number, syncUs: number): string | null;
+  /** False for a running server that does not count, for example because it lost its disk. */
+  takesPart(program: NodeProgram): boolean;
+  /** `reached` increases with progress. `open` is true while the servers have work to do. */
+  progress(programs: readonly NodeProgram[]): { readonly reached: number; readonly open: boolean };
+}

@@ -1,0 +1,67 @@
+import type { NodeId } from '../../../sim/engine/env.ts';
+
+/**
+ * The numbers that a run measures. `run -v` prints them and a scenario's `require:` can bound them.
+ *
+ * @example
+ * metrics: {
+ *   definitions: { retries: { unit: 'count', description: 'requests that were sent again' } },
+ *   measure: (monitor) => ({ retries: monitor.retries }),
+ * }
+ */
+export interface ProtocolMetrics<Monitor = unknown> {
+  /** The metrics in display order. Names are lowercase with dashes, such as `in-doubt-max`. */
+  readonly definitions: MetricDefinitions;
+  /** Returns a value for each definition. */
+  measure(monitor: Monitor): MetricValues;
+  /** Returns values over time for each node, which the HTML report plots. */
+  series?(monitor: Monitor): readonly FigureSeries[];
+}
+
+export interface MetricDefinition {
+  readonly unit: Figure['unit'];
+  /** What it measures, as a lowercase phrase. */
+  readonly description: string;
+  /**
+   * Which values are better.
+   * @defaultValue Low values.
+   */
+  readonly better?: 'high' | 'neither';
+}
+
+export type MetricDefinitions = Readonly<Record<string, MetricDefinition>>;
+
+export type MetricValues<Definitions = MetricDefinitions> = Readonly<
+  Record<keyof Definitions, number>
+>;
+
+/** The value of one metric in one run. */
+export interface Figure {
+  readonly name: string;
+  readonly unit: 'us' | 'count' | 'percent';
+  readonly value: number;
+}
+
+/** A metric as `list` prints it. */
+export interface FigureDefinition extends Pick<Figure, 'name' | 'unit'> {
+  /** What it measures, as a lowercase phrase. */
+  readonly sentence: string;
+  /** What a run needs for the metric to have a value. Completes the phrase "it needs ...". */
+  readonly needs?: string;
+  /**
+   * Which values are better.
+   * @defaultValue Low values.
+   */
+  readonly better?: 'high' | 'neither';
+}
+
+/** A time series for each node. A value holds until the next point. */
+export interface FigureSeries {
+  /** The title in the report. */
+  readonly name: string;
+  readonly unit: Figure['unit'];
+  readonly nodes: readonly {
+    readonly node: NodeId;
+    readonly points: readonly (readonly [timeUs: number, value: number])[];
+  }[];
+}

@@ -1,0 +1,49 @@
+import type { NodeId } from '../../../sim/engine/env.ts';
+import type { NodeChange } from '../../../sim/engine/ports.ts';
+import type { InvariantViolation } from './checks.ts';
+
+/**
+ * The monitor is one object per run that lives outside the nodes and survives their crashes. Nodes
+ * report what they do to it, and it reports violated invariants.
+ *
+ * Write this group before the groups that use the monitor, so that TypeScript infers its type.
+ *
+ * @example
+ * monitor: {
+ *   create: ({ report }) => new LeaderMonitor(report),
+ *   onNodeChange: (monitor, node, change) => {
+ *     if (change === 'crash') monitor.forgetLeader(node);
+ *   },
+ * }
+ */
+export interface ProtocolMonitor<Config = unknown, Monitor = unknown> {
+  create(context: MonitorContext<Config>): Monitor;
+  /** Called after every event. */
+  onEvent?(monitor: NoInfer<Monitor>): void;
+  /** Called when a phase of the run begins. */
+  onPhase?(monitor: NoInfer<Monitor>, phase: RunPhase): void;
+  /** Called when a fault changes the status of a node, for example when it crashes. */
+  onNodeChange?(monitor: NoInfer<Monitor>, node: NodeId, change: NodeChange): void;
+  /** Called once when the run stops, even if it stops early. */
+  onEnd?(monitor: NoInfer<Monitor>): void;
+  /** Set this if the monitor follows causes through the trace. Every run then keeps its trace. */
+  readonly needsTrace?: true;
+}
+
+/** The argument of {@link ProtocolMonitor.create}. */
+export interface MonitorContext<Config = unknown> {
+  /** The ids of the servers, in topology order. */
+  readonly servers: readonly NodeId[];
+  readonly config: Config;
+  readonly nameOf: (id: NodeId) => string;
+  readonly report: ReportViolation;
+  /** Returns the true virtual time, which clock faults do not affect. */
+  readonly nowUs: () => number;
+  readonly seed: string | undefined;
+}
+
+/** Reports a violation. The runner adds the time and the event. */
+export type ReportViolation = (violation: InvariantViolation) => void;
+
+/** `healed`: all faults have ended. `idle`: nothing is pending and clients have stopped. */
+export type RunPhase = 'healed' | 'idle';

@@ -1,0 +1,101 @@
+import type { NodeProgram } from '../../../sim/engine/env.ts';
+
+/**
+ * Hints for `fuzz`, `shrink` and `explore`.
+ *
+ * @example
+ * search: {
+ *   campaign: { variants: [[{}, { batch: '5ms' }]], focuses: [] },
+ *   fatalFaults: ({ durable }) => (durable ? [] : ['power-loss-majority']),
+ * }
+ */
+export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
+  /** What a swarm campaign may vary beyond the scenario. */
+  readonly campaign?: CampaignHints;
+  /**
+   * The kinds of nemesis fault that this configuration is not designed to survive. Named profiles
+   * leave them out, but explicit weights do not.
+   * @defaultValue `[]`
+   */
+  fatalFaults?(config: Config): readonly string[];
+  /**
+   * Whether servers never message each other. The nemesis then injects no faults between them.
+   * @defaultValue false
+   */
+  hasIndependentServers?(config: Config): boolean;
+  /**
+   * The names of nodes that shrinking must not remove.
+   * @defaultValue `[]`
+   */
+  readonly requiredNodes?: readonly string[];
+  /**
+   * Lets `explore` recognize equal states.
+   * @defaultValue Servers are compared by their inputs, which merges fewer states.
+   */
+  readonly states?: StateDoor<Monitor>;
+  /**
+   * For built-in protocols without `states`: declares that the monitor keeps all of its state in
+   * fields and none in closures, so that `explore` can cache transitions.
+   * @defaultValue `explore` executes every transition.
+   */
+  readonly monitorState?: {
+    /** Fields that affect no verdict before the run ends, such as metrics and configuration. */
+    readonly ignored: readonly string[];
+    /** The only value that nodes read from the monitor, if there is one. */
+    learned?(monitor: Monitor): number;
+  };
+}
+
+/** What a campaign may vary beyond the scenario. */
+export interface CampaignHints {
+  /** Groups of `config:` fragments. A run takes one from each, so all combinations must compile. */
+  readonly variants: readonly (readonly Readonly<Record<string, unknown>>[])[];
+  /** Combinations of features and nemesis faults that are likely to expose bugs. */
+  readonly focuses: readonly {
+    readonly name: string;
+    readonly config: Readonly<Record<string, unknown>>;
+    readonly kinds: readonly string[];
+  }[];
+  /**
+   * How long one lost message may block other nodes. A campaign with random links derives its
+   * liveness bound from this, unless the protocol defines `liveness.recovery`.
+   */
+  readonly stallUs?: (config: never) => number;
+  /**
+   * The time after which a server counts as unresponsive. A campaign skips the liveness check on
+   * links and disks that are usually slower.
+   * @defaultValue Clients wait indefinitely.
+   */
+  readonly answersWithinUs?: (config: never, servers: number) => number;
+  /** A `config:` fragment that keeps paths short in `explore`. */
+  readonly small?: Readonly<Record<string, unknown>>;
+  /**
+   * Names the near-violations among the running servers, such as "two leaders". Guided search
+   * keeps the runs that reach them.
+   */
+  readonly nearMisses?: (programs: readonly NodeProgram[]) => readonly string[];
+}
+
+/**
+ * Extracts the state that determines a protocol's future. `explore` merges clusters whose states
+ * are equal. Fields whose names end in `Us` are times, and are left out of the comparison.
+ */
+export interface StateDoor<Monitor = unknown> {
+  server(program: NodeProgram): unknown;
+  monitor(monitor: Monitor): unknown;
+  /**
+   * The only value that servers read from the monitor. With it, a server's inputs determine its
+   * state, so servers with equal inputs are not inspected again.
+   */
+  learned?(monitor: Monitor): number;
+  /**
+   * Whether the state of a correct server determines all that it does until its next timeout. This
+   * holds if it uses randomness only for the length of timeouts.
+   * @defaultValue false
+   */
+  decides?(config: never): boolean;
+  /** Names of fields that are not state, such as the environment and the configuration. */
+  readonly ignored: readonly string[];
+  /** A plain object that has a field with one of these names is immutable, and is hashed once. */
+  readonly constants?: readonly string[];
+}

@@ -1,0 +1,271 @@
+// Checks the argument of `defineProtocol` at run time, because protocol files are loaded without a
+// type check. This does not use zod, so that defining a protocol does not load it.
+import { MODEL_TABLE, modelEntry } from '../../../checker/model-table.ts';
+import { nearestWord, suggest } from '../../../util/nearest.ts';
+import type { PlantedBug } from './bugs.ts';
+import type { InvariantDefinition } from './checks.ts';
+import { FLAT_NAMES } from './flat.ts';
+import type { MetricDefinition } from './metrics.ts';
+import type { AnyProtocolOptions } from './options.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+type Type = 'function' | 'array' | 'object' | 'string' | 'number' | 'boolean' | 'string or object';
+/** The type of each key. A trailing `?` makes the key optional. */
+type Shape<Value = Fields> = {
+  readonly [Key in keyof Value]-?: undefined extends Value[Key] ? Type | `${Type}?` : Type;
+};
+type GroupName = Exclude<keyof AnyProtocolOptions, 'name'>;
+
+const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptions[Name]>> } = {
+  config: {
+    options: 'object',
+    expand: 'function?',
+    resolve: 'function?',
+    clientKeys: 'array?',
+    serverKeys: 'object?',
+  },
+  monitor: {
+    create: 'function',
+    onEvent: 'function?',
+    onPhase: 'function?',
+    onNodeChange: 'function?',
+    onEnd: 'function?',
+    needsTrace: 'boolean?',
+  },
+  nodes: {
+    classes: 'object?',
+    createServer: 'function',
+    createClient: 'function',
+    messageTypes: 'array?',
+    marks: 'array?',
+    createWatchdog: 'function?',
+  },
+  workload: {
+    operations: 'array',
+    readOnlyOperations: 'array?',
+    maxConcurrency: 'number?',
+    selfDriven: 'boolean?',
+    generateValue: 'function?',
+    validateOperation: 'function?',
+    validateKey: 'function?',
+    validateValue: 'function?',
+  },
+  checks: {
+    model: 'string or object?',
+    consistency: 'function?',
+    withoutModel: 'function?',
+    invariants: 'array?',
+    checkRun: 'function?',
+    witness: 'function?',
+    findExemption: 'function?',
+    listSkipped: 'function?',
+  },
+  liveness: { recovery: 'function?', listPending: 'function?', quorumCore: 'object?' },
+  metrics: { definitions: 'object', measure: 'function', series: 'function?' },
+  bugs: { planted: 'array', findConflict: 'function?', combine: 'function?' },
+  report: {
+    product: 'object?',
+    view: 'object?',
+    createLaneReader: 'function?',
+    lockTimeline: 'function?',
+  },
+  search: {
+    campaign: 'object?',
+    fatalFaults: 'function?',
+    hasIndependentServers: 'function?',
+    requiredNodes: 'array?',
+    states: 'object?',
+    monitorState: 'object?',
+  },
+};
+
+const TOP_LEVEL: Shape<AnyProtocolOptions> = {
+  name: 'string',
+  config: 'object?',
+  monitor: 'object?',
+  nodes: 'object',
+  workload: 'object',
+  checks: 'object?',
+  liveness: 'object?',
+  metrics: 'object?',
+  bugs: 'object?',
+  report: 'object?',
+  search: 'object?',
+};
+
+const INVARIANT: Shape<InvariantDefinition> = {
+  name: 'string',
+  statement: 'string',
+  source: 'string',
+  atEnd: 'boolean?',
+  from: 'string?',
+};
+
+const METRIC: Shape<MetricDefinition> = {
+  unit: 'string',
+  description: 'string',
+  better: 'string?',
+};
+
+const BUG: Shape<PlantedBug> = {
+  id: 'string',
+  mutation: 'string',
+  source: 'string',
+  caughtBy: 'array',
+  needs: 'array',
+  rarity: 'string',
+  setup: 'object?',
+  classes: 'object?',
+};
+
+/** Flat members that are derived from a group: the type, and the member that replaces them. */
+const DERIVED = {
+  parseConfig: ['function?', 'config.resolve'],
+  configKeys: ['object?', 'config.options'],
+  createMonitor: ['function?', 'monitor.create'],
+  createServer: ['function', 'nodes.createServer'],
+  createClient: ['function', 'nodes.createClient'],
+  model: ['string or object?', 'checks.model'],
+  specification: ['object?', 'checks.model'],
+  figures: ['function?', 'metrics.measure'],
+  figureTable: ['array?', 'metrics.definitions'],
+  figureNames: ['array?', 'metrics.definitions'],
+  bugs: ['array?', 'bugs.planted'],
+  bugConflict: ['function?', 'bugs.findConflict'],
+} as const;
+
+/** Every flat member with its type and its path in the grouped form. */
+const FLAT_MEMBERS = new Map<string, readonly [type: Shape[string], path: string]>([
+  ['name', ['string', 'name']],
+  ...Object.entries(DERIVED),
+  ...Object.entries(FLAT_NAMES).flatMap(([group, names]) =>
+    Object.entries(names).map(([key, flatName]) => {
+      const type = (GROUPS[group as GroupName] as Shape)[key]!.replace('?', '') as Type;
+      return [flatName, [`${type}?`, `${group}.${key}`]] as const;
+    }),
+  ),
+]);
+
+/** A shorter key, such as `tags` or `state`, is too likely to resemble a member by accident. */
+const MIN_MISSPELLED_LENGTH = 6;
+
+/** @throws TypeError with the path of the first invalid member */
+export function validateOptions(options: AnyProtocolOptions): void {
+  const fail = createFail(options);
+  checkShape(options, TOP_LEVEL, '', fail);
+  for (const [name, shape] of Object.entries(GROUPS)) {
+    const group = options[name as GroupName];
+    if (group !== undefined) checkShape(group, shape, name, fail);
+  }
+  const { config, checks, metrics, bugs, nodes, monitor } = options;
+  for (const [key, option] of Object.entries<unknown>(config?.options ?? {}))
+    if (typeof (option as Fields | null)?.['read'] !== 'function')
+      fail(`config.options.${key} is not an option: create it with a function of configOption`);
+  for (const [index, invariant] of (checks?.invariants ?? []).entries())
+    checkShape(invariant, INVARIANT, `checks.invariants[${index}]`, fail);
+  for (const [name, metric] of Object.entries(metrics?.definitions ?? {})) {
+    const path = `metrics.definitions.${name}`;
+    checkShape(metric, METRIC, path, fail);
+    const units = ['us', 'count', 'percent'];
+    if (!units.includes(metric.unit))
+      fail(`${path}.unit is "${metric.unit}": ${suggest(metric.unit, units)}`);
+  }
+  const classNames = Object.keys(nodes.classes ?? {});
+  for (const [index, bug] of (bugs?.planted ?? []).entries()) {
+    const path = `bugs.planted[${index}]`;
+    checkShape(bug, BUG, path, fail);
+    for (const name of Object.keys(bug.classes ?? {}))
+      if (!classNames.includes(name))
+        fail(`${path}.classes.${name} is not in nodes.classes: ${suggest(name, classNames)}`);
+  }
+  if (metrics !== undefined && monitor === undefined)
+    fail('metrics are read from the monitor, but there is none: add monitor.create');
+}
+
+/**
+ * Checks the flat form. Existing definitions may carry their own data, such as `scenarios`, so an
+ * unknown key is an error only if it is a group or looks like a misspelled member.
+ * @throws TypeError
+ */
+export function validateFlat(definition: object): void {
+  const fields = definition as Fields;
+  const fail = createFail(fields);
+  for (const [key, [type]] of FLAT_MEMBERS) checkType(fields[key] ?? undefined, type, key, fail);
+  for (const [key, value] of Object.entries(fields)) {
+    if (FLAT_MEMBERS.has(key)) continue;
+    if (isGroup(key, value))
+      fail(
+        `the group "${key}" cannot be mixed with a top-level createServer: move all members into groups, or use the flat members only`,
+      );
+    const nearest =
+      key.length < MIN_MISSPELLED_LENGTH ? null : nearestWord(key, FLAT_MEMBERS.keys());
+    if (nearest === null || nearest in fields) continue;
+    if (FLAT_MEMBERS.get(nearest)![0].includes(getType(value)))
+      fail(`unknown key "${key}": did you mean "${nearest}"?`);
+  }
+}
+
+/** @throws RangeError */
+export function validateModelName(model: string, protocol: string): void {
+  if (modelEntry(model) !== undefined) return;
+  const known = MODEL_TABLE.map(({ name }) => name);
+  throw new RangeError(
+    `there is no model "${model}" for what clients of ${protocol} see: ${suggest(model, known)}`,
+  );
+}
+
+type Fail = (problem: string) => void;
+
+function createFail(definition: unknown): Fail {
+  const name = (definition as Fields | null | undefined)?.['name'];
+  const subject = typeof name === 'string' ? `defineProtocol("${name}")` : 'defineProtocol()';
+  return (problem) => {
+    throw new TypeError(`${subject}: ${problem}`);
+  };
+}
+
+function isGroup(key: string, value: unknown): boolean {
+  if (!Object.hasOwn(GROUPS, key) || getType(value) !== 'object') return false;
+  const members = Object.keys(value as Fields);
+  return members.length > 0 && members.every((member) => member in GROUPS[key as GroupName]);
+}
+
+function checkShape(value: unknown, shape: Shape, path: string, fail: Fail): void {
+  checkType(value, 'object', path === '' ? 'the definition' : path, fail);
+  const fields = value as Fields;
+  const prefix = path === '' ? '' : `${path}.`;
+  for (const key of Object.keys(fields))
+    if (!Object.hasOwn(shape, key))
+      fail(`unknown key "${prefix}${key}": ${suggestKey(key, Object.keys(shape))}`);
+  for (const [key, type] of Object.entries(shape)) checkType(fields[key], type, prefix + key, fail);
+}
+
+/** Prefers the right place for a flat or misplaced member over a similar key in this place. */
+function suggestKey(key: string, known: readonly string[]): string {
+  const group = Object.entries(GROUPS).find(([, shape]) => Object.hasOwn(shape, key))?.[0];
+  const path = group === undefined ? FLAT_MEMBERS.get(key)?.[1] : `${group}.${key}`;
+  return path === undefined ? suggest(key, known) : `did you mean "${path}"?`;
+}
+
+function checkType(value: unknown, declared: Shape[string], path: string, fail: Fail): void {
+  const type = declared.replace('?', '');
+  if (value === undefined) {
+    if (type === declared) fail(`${path} is missing: add ${addArticle(type)}`);
+    return;
+  }
+  // `model: null` states that there is no model.
+  if (value === null && type === 'string or object') return;
+  const actual = getType(value);
+  if (!type.split(' or ').includes(actual))
+    fail(`${path} must be ${addArticle(type)}, but is ${addArticle(actual)}`);
+}
+
+function getType(value: unknown): string {
+  if (value === null) return 'null';
+  return Array.isArray(value) ? 'array' : typeof value;
+}
+
+function addArticle(type: string): string {
+  if (type === 'null') return type;
+  return /^[aeiou]/.test(type) ? `an ${type}` : `a ${type}`;
+}

@@ -1,0 +1,81 @@
+import type { RandomStream } from '../../../sim/engine/random.ts';
+
+/**
+ * The operations that a scenario may ask the clients to perform.
+ *
+ * @example
+ * workload: { operations: ['increment', 'read'] }
+ */
+export interface ProtocolWorkload<Config = unknown> {
+  /** The operation names. If `read` is one, every client reads every key after the faults end. */
+  readonly operations: readonly string[];
+  /**
+   * Read-only operations that bypass the protocol. They do not count as progress when the
+   * workload has other operations.
+   * @defaultValue `[]`
+   */
+  readonly readOnlyOperations?: readonly string[];
+  /**
+   * How many operations one client can have in progress.
+   * @defaultValue 1
+   */
+  readonly maxConcurrency?: number;
+  /**
+   * Whether the nodes start and record their own operations, so that a scenario has no workload.
+   * @defaultValue false
+   */
+  readonly selfDriven?: boolean;
+  /**
+   * Generates the value of a random operation on `key`. `keys` are all keys of the workload.
+   * @defaultValue Numbers, as the scenario's `workload:` describes them.
+   */
+  readonly generateValue?: (
+    operation: string,
+    key: string,
+    keys: readonly string[],
+    stream: RandomStream,
+  ) => unknown;
+  /** Returns why this configuration does not support the operation, or null if it does. */
+  validateOperation?(config: Config, operation: string): Unfit | null;
+  /** Returns why a scripted operation cannot use this key, or null if it can. */
+  validateKey?(key: string): Unfit | null;
+  /** Returns what is wrong with the `value:` of a scripted operation, or null if it is valid. */
+  validateValue?(operation: string, key: string, value: unknown): ValueMisfit | null;
+}
+
+/** An operation for a client to perform. `f` is its name in the history and in the model. */
+export interface OperationRequest {
+  readonly f: string;
+  readonly key: string | null;
+  readonly value: unknown;
+}
+
+/** The result of an operation: `ok`, `fail` (certainly no effect) or `info` (unknown). */
+export interface Outcome {
+  readonly type: 'ok' | 'fail' | 'info';
+  readonly value?: unknown;
+  /** `compare` for a compare-and-set that did not match, otherwise a description. */
+  readonly error?: string;
+  /** The position in the store's total order, if known. The checker tries that order first. */
+  readonly place?: number;
+}
+
+/** Why an operation or a key is invalid, and how to fix the scenario. */
+export interface Unfit {
+  readonly reason: string;
+  readonly fix: string;
+}
+
+/** Why the `value:` of an operation is invalid, and how to fix the scenario. */
+export interface ValueMisfit {
+  /** The location inside the value. Empty for the whole value. */
+  readonly path: readonly (string | number)[];
+  /** An unexpected key at that location. */
+  readonly key?: string;
+  readonly reason: string;
+  readonly fix: string;
+  /** The operation ignores the value, so this is a warning and not an error. */
+  readonly ignored?: true;
+  /** The operation takes no value. It is left out of the history, where a checker would trust it. */
+  readonly takesNone?: true;
+}
