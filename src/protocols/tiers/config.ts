@@ -15,7 +15,7 @@ import {
   share,
   workedOut,
 } from '../kit/config/config-rows.ts';
-import { section, sections } from '../kit/config/config-sections.ts';
+import { section, sections } from './config-sections.ts';
 import { readConfig, type ConfigOf, type ConfigRow } from '../kit/config/config-table.ts';
 import { shownValue } from '../kit/config/durations.ts';
 import { ConfigError, type ConfigInput } from '../kit/protocol.ts';

@@ -1,6 +1,6 @@
 import type { Message } from '../../../sim/engine/env.ts';
 import type { Change as BankChange } from '../../transactions/common/bank.ts';
-import { NumberedNames } from '../../kit/numbered-names.ts';
+import { NumberedNames } from './numbered-names.ts';
 
 /** What happened at A: the state of `key` is now `version` (paid is 1, refunded is 2, ...). */
 export interface Fact {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact as say, type Sentence } from '../../../checker/verdict/fact.ts';
 import { addsUp } from '../../transactions/common/audit-watch.ts';
 import { addTo, type Kind, type Sums } from '../../transactions/common/bank.ts';
-import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
 import { broken, Judge } from '../../kit/judge.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { Spans } from '../../transactions/common/spans.ts';

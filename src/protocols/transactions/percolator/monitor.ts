@@ -3,7 +3,7 @@ import { removeAt } from '../../../sim/engine/short-lists.ts';
 import { fact, type Fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { type Change, initialAmount, type Kind, kindOf } from '../common/bank.ts';
-import { AUDITS, FORCED_WRITES, TORN_AUDITS } from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
 import { broken, Judge } from '../../kit/judge.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';

@@ -3,7 +3,7 @@ import { ofNode } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { addTo, type Kind, type Sums, sumsOf } from '../common/bank.ts';
-import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
 import { broken, Judge } from '../../kit/judge.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { ShadowLog } from '../../kit/shadow-log.ts';

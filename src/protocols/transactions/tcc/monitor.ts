@@ -3,7 +3,7 @@ import { exclude, ofNode } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { type Kind, type Share, type Sums, sumsOf } from '../common/bank.ts';
-import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
 import { broken, Judge } from '../../kit/judge.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { Spans } from '../common/spans.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { AUDITS, FORCED_WRITES, MESSAGES } from '../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES } from '../../kit/shared-metrics.ts';
 import type { MetricValues } from '../../kit/protocol.ts';
 import { BranchSpans } from './branch-spans.ts';
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
 import { addsUp } from '../../../transactions/common/audit-watch.ts';
-import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../../kit/figures.ts';
+import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../../kit/shared-metrics.ts';
 import { Judge } from '../../../kit/judge.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../../kit/shadow-log.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NumberedNames } from '../../../src/protocols/kit/numbered-names.ts';
+import { NumberedNames } from '../../../../src/protocols/messaging/notification/numbered-names.ts';
 
 it('makes the name of each word and number, also when it has forgotten them', () => {
   const names = new NumberedNames((word, number) => `${word} v${number}`);

@@ -1,4 +1,4 @@
-import { row, workedOut } from './config-rows.ts';
+import { row, workedOut } from '../kit/config/config-rows.ts';
 import {
   meaningOf,
   readConfig,
@@ -6,9 +6,9 @@ import {
   type ConfigOf,
   type ConfigRow,
   type ConfigTable,
-} from './config-table.ts';
-import { shownValue } from './durations.ts';
-import { ConfigError } from '../definition/config.ts';
+} from '../kit/config/config-table.ts';
+import { shownValue } from '../kit/config/durations.ts';
+import { ConfigError } from '../kit/definition/config.ts';
 
 // Rows whose value is a section with keys of its own.
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { RowAges } from '../../src/protocols/transactions/common/row-ages.ts';
+import { RowAges } from '../../../../src/protocols/transactions/common/row-ages.ts';
 
 /** The keys that are left after each cleaning. */
 function leftOf(writes: readonly (readonly [string, number])[], cleanings: readonly number[]) {
