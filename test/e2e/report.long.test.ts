@@ -37,7 +37,8 @@ describe('splitbrain report', () => {
     const { runs } = unpackReport(inflateRawSync(Buffer.from(data!, 'base64')));
     const { places } = runs[0]!.head;
     expect(places.length).toBeGreaterThan(2);
-    for (const place of places) expect(place).toMatch(/^protocols\/raft\/[\w/-]+\.ts:\d+$/);
+    for (const place of places)
+      expect(place).toMatch(/^protocols\/consensus\/raft\/[\w/-]+\.ts:\d+$/);
   });
 
   it('of a scenario that does not exist selects nothing', async () => {

@@ -27,10 +27,10 @@ test('private parts of Node.js are reported outside src/node-internals only', ()
     encoding: 'utf8',
   });
   expect(stderr.match(/^\S+ \S+/gm)).toEqual([
-    'process/file.ts:1: process.binding',
-    'process/file.ts:2: _handle',
-    'process/file.ts:3: _tickCallback',
-    'process/file.ts:4: internal/timers',
+    'services/runtime/file.ts:1: process.binding',
+    'services/runtime/file.ts:2: _handle',
+    'services/runtime/file.ts:3: _tickCallback',
+    'services/runtime/file.ts:4: internal/timers',
   ]);
   expect(status).toBe(1);
 });

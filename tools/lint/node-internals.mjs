@@ -29,7 +29,9 @@ function findPrivateName(node, file) {
   if (name === 'binding' && nodesIn(owner).some((part) => part.name === 'process'))
     return 'process.binding';
   if (!/^_[a-z]/i.test(name) || NOT_PRIVATE.has(name)) return undefined;
-  return file.startsWith(`process${sep}`) && OWN_LOADER.test(name) ? undefined : name;
+  return file.startsWith(join('services', 'runtime', sep)) && OWN_LOADER.test(name)
+    ? undefined
+    : name;
 }
 
 const root = process.argv[2] ?? 'src';
