@@ -18,8 +18,8 @@ test('private parts of Node.js are reported outside src/node-internals only', ()
   onTestFinished(() => {
     rmSync(folder, { recursive: true });
   });
-  for (const name of ['node-internals', 'process']) {
-    mkdirSync(join(folder, name));
+  for (const name of ['node-internals', 'services/runtime']) {
+    mkdirSync(join(folder, name), { recursive: true });
     writeFileSync(join(folder, name, 'file.ts'), SOURCE);
   }
   const { status, stderr } = spawnSync(process.execPath, [SCRIPT, '.'], {

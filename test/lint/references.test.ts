@@ -34,6 +34,7 @@ it.each([
   ['a folder beside the repository', 'a.md', 'Read ../shared/notes.txt.', 'shared/notes.txt'],
   ['a page that is gone', 'a.ts', '// What it means: docs/gone.md.', 'docs/gone.md'],
   ['a test that was renamed', 'a.md', 'Held by `test/old.test.ts`.', 'test/old.test.ts'],
+  ['the end of a path that is gone', 'a.md', 'See `ghost/witness.ts`.', 'ghost/witness.ts'],
   ['a link that leads nowhere', 'a.md', 'See [there](docs/gone.html#top).', 'docs/gone.html'],
 ])('finds %s', (_, file, text, words) => {
   expect(complaints(file, `first line\n${text}\n`)).toContain(`${file}:2: "${words}`);

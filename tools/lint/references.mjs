@@ -2,7 +2,7 @@
 // The fact itself belongs there; papers, specifications and public issues are sources. Run by `npm run lint`;
 // `node tools/lint/references.mjs <folder>` looks at another folder.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 
 /** What such references look like. */
 const REFERENCES = [
@@ -19,6 +19,8 @@ const REFERENCES = [
   /\bshared\/(?!histories\b)[\w.-]+/g,
 ];
 const FILES = /(?<![\w./-])(?:docs|examples|src|test|tools)\/[\w./-]+\.(?:md|mjs|ts)\b/g;
+/** The end of a source file's path, such as `engine/clock.ts`. */
+const PATH_ENDS = /`((?:[\w-]+\/)+[\w-]+\.ts)`/g;
 /** Made elsewhere, or kept as it was written. */
 const SKIPPED = new Set([
   '.git',
@@ -46,6 +48,9 @@ function* textFiles(folder) {
   }
 }
 
+const paths = [...textFiles(root)];
+const isEndOfPath = (end) => paths.some((path) => `${sep}${path}`.endsWith(join(sep, end)));
+
 /** Where in a text something refers to nothing, as `[index, words]`. */
 function* lostReferences(path, text) {
   for (const pattern of REFERENCES)
@@ -53,13 +58,15 @@ function* lostReferences(path, text) {
   // Files of the repository, wherever they are named, and what a page links to.
   for (const { 0: file, index } of text.matchAll(FILES))
     if (!existsSync(join(root, file))) yield [index, file];
+  for (const { 1: end, index } of text.matchAll(PATH_ENDS))
+    if (!isEndOfPath(end)) yield [index, end];
   if (path.endsWith('.md'))
     for (const { 1: target, index } of text.matchAll(/\]\((?!\w+:)([^)#\s]+)/g))
       if (!existsSync(join(dirname(path), target))) yield [index, target];
 }
 
 let found = 0;
-for (const path of textFiles(root)) {
+for (const path of paths) {
   const text = readFileSync(path, 'utf8');
   for (const [index, words] of lostReferences(path, text)) {
     const line = text.slice(0, index).split('\n').length;

@@ -20,7 +20,7 @@ export interface Inconclusive {
   readonly advice: string;
 }
 
-/** Enough to check the verdict again, without searching cleverly; see `verify/verify-verdict.ts`. */
+/** Enough to check the verdict again, without searching cleverly; see `test/checker/oracle/verify-verdict.ts`. */
 export type Certificate =
   | {
       readonly kind: 'order';
