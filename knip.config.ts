@@ -1,0 +1,37 @@
+// `npm run unused` runs knip twice. The first run finds unused files and exports anywhere. The
+// second follows only the entries marked with `!`, and finds source files that only tests import.
+import type { KnipConfig } from 'knip';
+
+import { PROGRAM_SOURCES, WORKER_SOURCES } from './src/util/package-paths.ts';
+import { API_ENTRIES } from './tools/build/entries.mjs';
+
+const productEntries = [
+  ...API_ENTRIES.map((name) => `api/${name}.ts`),
+  ...Object.values(WORKER_SOURCES),
+  ...Object.values(PROGRAM_SOURCES),
+  'cli/main.ts',
+  'report/page/{main,live-main,live-boot}.ts',
+];
+
+export default {
+  project: ['src/**/*.ts!', '{test,tools}/**/*.{ts,js,mjs}'],
+  entry: [
+    ...productEntries.map((file) => `src/${file}!`),
+    // Vitest loads these.
+    'test/**/*.{test,browser,config}.ts',
+    'test/support/skip-reporter.ts',
+    // Tests run these by path, as programs or as simulated services.
+    'test/**/{clients,programs,services,life,visits}/*.{js,mjs}',
+    'test/packages/*.sim.js',
+    'test/scenario/programs/verdicts/*.mjs',
+    'test/services/runtime/{http2,net}/play-story.ts',
+    // Scripts that have no npm script.
+    'tools/compat/record.mjs',
+    'tools/docs/store-stories.mjs',
+    'tools/histories/{etcd,record,redis}.mjs',
+    'tools/peers/measure.mjs',
+    // Scripts bundle these and then import the bundle.
+    'tools/docs/{*-tables,reference-parts,store-stories}.ts',
+    'test/node-internals/gap-report.ts',
+  ],
+} satisfies KnipConfig;
