@@ -5,17 +5,24 @@ import type { Source } from './service.ts';
 
 /** Asks the tier where a key lives. */
 export class DirectSource implements Source {
-  readonly #callerOf: (key: string) => Caller;
+  readonly #callersByKey: ReadonlyMap<string, Caller>;
+  /** Undefined if every called tier lists its keys. */
+  readonly #defaultCaller: Caller | undefined;
 
-  constructor(callerOf: (key: string) => Caller) {
-    this.#callerOf = callerOf;
+  constructor(callersByKey: ReadonlyMap<string, Caller>, defaultCaller: Caller | undefined) {
+    this.#callersByKey = callersByKey;
+    this.#defaultCaller = defaultCaller;
+  }
+
+  #findCaller(key: string): Caller {
+    return this.#callersByKey.get(key) ?? this.#defaultCaller!;
   }
 
   read(key: string, cause: Cause): Task<Answer> {
-    return this.#callerOf(key).ask({ type: 'Read', key, cause });
+    return this.#findCaller(key).ask({ type: 'Read', key, cause });
   }
 
   write(request: Write): Task<Answer> {
-    return this.#callerOf(request.key).ask(request);
+    return this.#findCaller(request.key).ask(request);
   }
 }

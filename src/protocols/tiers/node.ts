@@ -73,7 +73,7 @@ function createService(
     ),
   );
   const usual = Object.entries(tier.asks).find(([, { keys }]) => keys === null)?.[0];
-  const data = new DirectSource((key) => elsewhere.get(key) ?? callers.get(usual!)!);
+  const data = new DirectSource(elsewhere, callers.get(usual!));
   const { cache, consumers } = tier;
   if (consumers > 0) return new classes.queue(env, tier, data, meetings, monitor);
   if (cache === null) return new classes.service(env, tier, data, callers, meetings, monitor);

@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+
+import type { BugDefinition } from '../../../../src/protocols/kit/protocol.ts';
+import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
+import type { Subject } from '../../../../src/search/documents/document.ts';
+import { parseBounds } from '../../../../src/search/explore/bounds.ts';
+import { explore, type Exploring } from '../../../../src/search/explore/explore.ts';
+import { withSetup } from '../../../../src/search/explore/ladder.ts';
+import { smallWorld } from '../../../../src/search/explore/small-world.ts';
+import { readDefaultScenario } from './subjects.ts';
+
+const BOUNDS = 'requests=2,timeouts=4,clientTimeouts=2,crashes=1,duplicates=1';
+const OPTIONS = { order: 'depth-first', stopAtFirst: false, maxStates: 150, prune: true } as const;
+
+function run(subject: Subject): Exploring {
+  const size = { servers: null, clients: 2, seed: '1' };
+  const { exploration } = smallWorld(subject, parseBounds(BOUNDS), size);
+  return { ...[...explore(exploration, OPTIONS)].at(-1)!, replayed: 0 };
+}
+
+/** Explores twice, expects equal results, and returns one. */
+function compare(protocol: string, bug: BugDefinition | null): Exploring {
+  const base = readDefaultScenario(protocol);
+  const subject =
+    bug === null ? base : withSetup({ ...base, document: { ...base.document, bug: bug.id } }, bug);
+  // A copy of a protocol counts as user-defined, so each path is replayed from its start.
+  const replayed = run({ ...subject, protocols: { [protocol]: { ...PROTOCOLS[protocol]! } } });
+  expect(run(subject)).toEqual(replayed);
+  return replayed;
+}
+
+describe('snapshots and replay find the same states and violations', () => {
+  it.each(Object.entries(PROTOCOLS))('in %s, without and with a bug', (name, { bugs }) => {
+    expect(compare(name, null).violations).toEqual([]);
+    compare(name, bugs[0]!);
+  });
+
+  it.each([
+    ['raft', 'vote-before-sync'],
+    ['multi-paxos', 'talks-before-disk'],
+    ['commit', 'decision-before-force'],
+    ['three-phase', 'pre-commit-not-forced'],
+    ['tcc', 'try-only-checks'],
+    ['saga', 'acts-before-log'],
+    ['messaging', 'ack-before-processing'],
+    ['notification', 'applies-again'],
+    ['zookeeper', 'both-sides-go-on'],
+  ])('in %s, where both find %s', (name, id) => {
+    const bug = PROTOCOLS[name]!.bugs.find((candidate) => candidate.id === id)!;
+    expect(compare(name, bug).violations).not.toEqual([]);
+  });
+});
