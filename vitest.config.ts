@@ -14,6 +14,7 @@ export default defineConfig({
   plugins: [snapshotFields(SOURCE)],
   test: {
     pool: 'forks',
+    env: { SPLITBRAIN_CHECK_INVARIANTS: '1' },
     maxWorkers: 2,
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -16,6 +16,7 @@ export default defineConfig({
   plugins: [snapshotFields(SOURCE)],
   test: {
     pool: 'forks',
+    env: { SPLITBRAIN_CHECK_INVARIANTS: '1' },
     maxWorkers: 2,
     testTimeout: 600_000,
     hookTimeout: 600_000,

@@ -11,6 +11,7 @@ export default defineConfig({
   plugins: [snapshotFields(SOURCE)],
   test: {
     pool: 'forks',
+    env: { SPLITBRAIN_CHECK_INVARIANTS: '1' },
     maxWorkers: 2,
     isolate: false,
     testTimeout: 600_000,
