@@ -3,12 +3,12 @@ import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
+import { skipUnless } from '../../support/skip.ts';
 
 /** Leaks `LEAK_MB` in each run. A few seeds are unlucky: they violate a rule, and with `GREEDY` they allocate without end. */
 const LEAKY = `
 import { simulation } from 'splitbrain';
 import { postgres } from 'splitbrain/services';
-import { skipUnless } from '../../support/skip.ts';
 
 const { LEAK_MB = '0', GREEDY, DATABASE } = process.env;
 const kept = [];
