@@ -1,5 +1,4 @@
 import { TORN_RECORD, type Disk, type DiskError } from '../../sim/engine/env.ts';
-import { removeAt } from '../../sim/engine/short-lists.ts';
 
 /** What a monitor is told of a node's log. Positions count records from 1 within one incarnation. */
 export interface LogObserver<R> {
@@ -88,7 +87,7 @@ export class StableLog<R> {
     for (let at = 0; at < waiting.length; at += 1) {
       const force = waiting[at]!;
       if (force.token !== token) continue;
-      removeAt(waiting, at);
+      waiting.splice(at, 1);
       return force;
     }
     return null;

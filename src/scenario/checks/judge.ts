@@ -1,5 +1,4 @@
 import type { History } from '../../history/history.ts';
-import { mapped } from '../../sim/engine/mapped.ts';
 import { because, fact, tell, type Fact } from '../../checker/verdict/fact.ts';
 import { judgeAgreement } from './judge-agreement.ts';
 import { judgeCoverage } from './judge-coverage.ts';
@@ -71,11 +70,9 @@ export function judgeRun(
   ]);
 }
 
-// The loops stand apart: V8 optimizes a function for its loops, and would compile every judge into it.
-
 function judgeInvariants(world: World): Findings {
   const { invariants } = world.scenario.protocol;
-  return mapped(invariants, ({ name }) => [name, judgeInvariant(world, name)] as const);
+  return invariants.map(({ name }) => [name, judgeInvariant(world, name)] as const);
 }
 
 function showsViolation(findings: Findings): boolean {
@@ -84,7 +81,7 @@ function showsViolation(findings: Findings): boolean {
 
 function propertiesOf(scenario: Scenario, findings: Findings): PropertyResult[] {
   const properties: PropertyResult[] = [];
-  for (const { 0: name, 1: judgement } of findings) {
+  for (const [name, judgement] of findings) {
     const declared = scenario.declared[name];
     // A property that this run does not have is left out, unless the scenario makes a statement about it.
     if (judgement === null && declared === undefined) continue;

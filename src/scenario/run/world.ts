@@ -15,7 +15,6 @@ import type {
 } from '../../protocols/kit/protocol.ts';
 import { buildStations, type Station } from '../../sim/capacity/station.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
-import { mapped } from '../../sim/engine/mapped.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
 import type { TraceLevel } from '../../sim/engine/trace.ts';
@@ -150,11 +149,11 @@ export class World {
     const levels = askedLevels(scenario);
     const follows = options.stopAtViolation && levels.length === 1 && levels[0] === LINEARIZABLE;
     this.follower = follows && model !== null ? new HistoryFollower(model) : null;
-    this.drivers = mapped(scenario.clients, (name) => this.#addClient(name, shared));
+    this.drivers = scenario.clients.map((name) => this.#addClient(name, shared));
     this.roles = scenario.protocol.asksItself === true ? new OwnRoles(simulation.hosts) : null;
     this.network = new Network(simulation, {
       profile: scenario.network,
-      links: mapped(scenario.links, ({ from, to, profile }) => ({
+      links: scenario.links.map(({ from, to, profile }) => ({
         from: this.#idOf(from),
         to: this.#idOf(to),
         profile,
@@ -457,7 +456,7 @@ export class World {
       network,
       disks,
       servers,
-      clients: mapped(this.drivers, (driver) => driver.host.id),
+      clients: this.drivers.map((driver) => driver.host.id),
       ...(scenario.protocol.asksItself === true
         ? { linked: simulation.hosts.map(({ id }) => id) }
         : {}),

@@ -1,4 +1,3 @@
-import { removeAt } from '../../sim/engine/short-lists.ts';
 import { action, argOf, kindOf, timerAction, timerOf, type Action } from './action.ts';
 import type { Bounds } from './bounds.ts';
 import type { Fingerprints, Given } from './causality.ts';
@@ -142,7 +141,7 @@ export class ClusterState {
       case 'duplicate': {
         const index = this.#placeOf(arg);
         const message = this.#underWay[index]!;
-        if (kind === 'deliver') removeAt(this.#underWay, index);
+        if (kind === 'deliver') this.#underWay.splice(index, 1);
         else this.#count('duplicates');
         const { to } = message.message;
         this.#takes(to, message.message, learned);
@@ -151,7 +150,7 @@ export class ClusterState {
       }
       case 'drop':
         this.#count('drops');
-        removeAt(this.#underWay, this.#placeOf(arg));
+        this.#underWay.splice(this.#placeOf(arg), 1);
         return;
       case 'request': {
         this.#count('requests');

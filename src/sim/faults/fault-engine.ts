@@ -1,6 +1,5 @@
 import type { NodeId } from '../engine/env.ts';
 import { FAULT_END, FAULT_START } from '../engine/event-kind.ts';
-import { mapped } from '../engine/mapped.ts';
 import { FaultBegun, type Fault, type FaultReport, type Moment } from './fault.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { BegunFault } from './fault-definition.ts';
@@ -38,7 +37,7 @@ export class FaultEngine {
   constructor(world: FaultWorld, hub: TriggerHub, schedule: readonly Fault[]) {
     this.#world = world;
     this.#hub = hub;
-    this.#faults = mapped(schedule, waiting);
+    this.#faults = schedule.map(waiting);
     for (const { action } of schedule) {
       const before = definitionOf(action.kind).before?.(action);
       if (before !== undefined)

@@ -9,7 +9,7 @@ import {
   type DropReason,
 } from '../engine/event-kind.ts';
 import type { Transport } from '../engine/ports.ts';
-import { exclude } from '../engine/short-lists.ts';
+import { removeItem } from '../../util/lists.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import {
   Link,
@@ -318,7 +318,7 @@ export class Network implements Transport {
   uncut(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.cuts?.push({ timeUs: this.#simulation.nowUs, from, to, isCut: false });
     this.#change(from, to, (link) => {
-      exclude(link.cuts, effect);
+      removeItem(link.cuts, effect);
     });
   }
 
@@ -328,7 +328,7 @@ export class Network implements Transport {
 
   removeRule(from: NodeId, to: NodeId, rule: LinkRule): void {
     this.#change(from, to, (link) => {
-      exclude(link.rules, rule);
+      removeItem(link.rules, rule);
     });
   }
 
@@ -338,7 +338,7 @@ export class Network implements Transport {
 
   removeJourney(from: NodeId, to: NodeId, journey: Journey): void {
     this.#change(from, to, (link) => {
-      exclude(link.journeys, journey);
+      removeItem(link.journeys, journey);
     });
   }
 
@@ -350,7 +350,7 @@ export class Network implements Transport {
   /** The pile arrives at once, in the order it came. */
   unclog(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.#change(from, to, (link) => {
-      exclude(link.clogs, effect);
+      removeItem(link.clogs, effect);
     });
     const { clogs, pile } = this.link(from, to);
     if (clogs.length > 0) return;

@@ -27,11 +27,8 @@ export const CORRECT: RaftClasses = { core: KeyValueReplica, client: StoreClient
 
 /** The voters and learners a cluster starts with: the first servers of the topology. */
 export function initialMembership(servers: readonly NodeId[], config: RaftConfig): Membership {
-  // Not `slice`, which would pass on how V8 lays `servers` out: when that changes, every rule that reads a membership is compiled anew.
-  const voters: NodeId[] = [];
-  const learners: NodeId[] = [];
-  const count = Math.min(servers.length, config.voters + config.learners);
-  for (let at = 0; at < count; at += 1) (at < config.voters ? voters : learners).push(servers[at]!);
+  const voters = servers.slice(0, config.voters);
+  const learners = servers.slice(config.voters, config.voters + config.learners);
   return { voters, outgoing: null, learners };
 }
 

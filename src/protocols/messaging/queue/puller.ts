@@ -1,5 +1,5 @@
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { exclude, removeAt } from '../../../sim/engine/short-lists.ts';
+import { removeItem } from '../../../util/lists.ts';
 import type { MessagingConfig } from './config.ts';
 import type {
   Delivery,
@@ -238,7 +238,7 @@ export class Puller {
     const owned = this.#own(queue);
     const place = owned?.running.findIndex((delivery) => delivery.offset === offset) ?? -1;
     if (owned === undefined || place < 0) return;
-    removeAt(owned.running, place);
+    owned.running.splice(place, 1);
     const timer = backTimer(queue, offset);
     this.#results.delete(timer);
     this.host.env.cancelTimer(timer);
@@ -252,7 +252,7 @@ export class Puller {
   /** The lowest unfinished offset: what is finished beyond it is not reported. */
   protected doneBelow(done: number, finished: number[]): number {
     let below = done;
-    while (exclude(finished, below)) below += 1;
+    while (removeItem(finished, below)) below += 1;
     return below;
   }
 

@@ -1,7 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { mapped } from '../../../sim/engine/mapped.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
-import { ofNode } from '../../../sim/engine/short-lists.ts';
 
 /** One row changed: the account (money) or store (goods) and by how much. Units: coins or pieces, whole numbers. */
 export interface Change {
@@ -50,7 +48,7 @@ export function ownerOf(account: string, owners: readonly NodeId[]): NodeId {
 
 /** What an audit reads: the accounts of its list, or without one that of its key. */
 export function auditedAccounts(key: string, value: unknown): string[] {
-  return Array.isArray(value) ? mapped(value, String) : [key];
+  return Array.isArray(value) ? value.map(String) : [key];
 }
 
 /** The changes to the rows of one owner. */
@@ -64,7 +62,7 @@ export function sharesOf(changes: readonly Change[], owners: readonly NodeId[]):
   const shares: { readonly node: NodeId; readonly changes: Change[] }[] = [];
   for (const change of changes) {
     const node = ownerOf(change.account, owners);
-    const share = ofNode(shares, node);
+    const share = shares.find((entry) => entry.node === node);
     if (share === undefined) shares.push({ node, changes: [change] });
     else share.changes.push(change);
   }

@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { include } from '../../../sim/engine/short-lists.ts';
+import { addUnique } from '../../../util/lists.ts';
 import {
   type AcceptorRecord,
   type CommitObserver,
@@ -240,7 +240,7 @@ export class Member extends Coordinator {
     const transaction = this.transactions.get(gid);
     if (ballot === 0) {
       const zero = this.#zero.get(gid) ?? [];
-      include(zero, from);
+      addUnique(zero, from);
       this.#zero.set(gid, zero);
       if (zero.length >= this.quorum() && transaction !== undefined)
         this.#chosen(gid, transaction.participants, this.acceptor.proposals(gid));

@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '../../../sim/engine/env.ts';
-import { include } from '../../../sim/engine/short-lists.ts';
+import { addUnique } from '../../../util/lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import {
   CommitMonitor,
@@ -39,7 +39,7 @@ export class PaxosMonitor extends CommitMonitor {
     const { gid, ballot, votes } = record;
     const subject = subjectOf(gid, ballot);
     const nodes = this.#accepted.get(subject) ?? [];
-    include(nodes, node);
+    addUnique(nodes, node);
     this.#accepted.set(subject, nodes);
     if (nodes.length === this.#quorum)
       this.decision(gid, countOf(votes, 'no') > 0 ? 'abort' : 'commit');

@@ -1,4 +1,4 @@
-import { exclude, include, removeAt } from '../../../sim/engine/short-lists.ts';
+import { addUnique, removeItem } from '../../../util/lists.ts';
 import type { Lock } from './messages.ts';
 
 interface Commit {
@@ -42,16 +42,16 @@ export class Fate {
   }
 
   rolledBack(row: string): void {
-    include(this.rollbacks, row);
+    addUnique(this.rollbacks, row);
   }
 
   forgetCommit(row: string): void {
     const at = placeOf(this.commits, row);
-    if (at >= 0) removeAt(this.commits, at);
+    if (at >= 0) this.commits.splice(at, 1);
   }
 
   forgetRollback(row: string): void {
-    exclude(this.rollbacks, row);
+    removeItem(this.rollbacks, row);
   }
 }
 

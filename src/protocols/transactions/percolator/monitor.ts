@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { removeAt } from '../../../sim/engine/short-lists.ts';
 import { fact, type Fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { type Change, initialAmount, type Kind, kindOf } from '../common/bank.ts';
@@ -113,7 +112,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     for (let at = standing.length - 1; at >= 0; at -= 1) {
       const lock = standing[at]!;
       if (lock.startTs !== startTs || lock.row !== row) continue;
-      removeAt(standing, at);
+      standing.splice(at, 1);
       return lock.sinceUs;
     }
     return null;

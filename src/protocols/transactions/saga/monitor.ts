@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { ofNode } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { addTo, type Kind, type Sums, sumsOf } from '../common/bank.ts';
@@ -240,12 +239,13 @@ export class SagaMonitor implements SagaObserver {
 
   stepped(node: NodeId, key: string): void {
     const step = this.#steps.get(key);
-    if (step?.node === node) this.#follow(step, ofNode(this.#books, node)!.book.fence.get(key));
+    if (step?.node === node)
+      this.#follow(step, this.#books.find((entry) => entry.node === node)!.book.fence.get(key));
     this.#weigh(node);
   }
 
   recovered(node: NodeId, book: StepBook): void {
-    const known = ofNode(this.#books, node);
+    const known = this.#books.find((entry) => entry.node === node);
     if (known === undefined) this.#books.push({ node, book, drift: { money: 0, goods: 0 } });
     else known.book = book;
     for (const [key, step] of this.#steps)
@@ -269,7 +269,7 @@ export class SagaMonitor implements SagaObserver {
 
   /** Money and goods are constant, with what open sagas have done so far; only at `node` has anything changed. */
   #weigh(node: NodeId): void {
-    const { book, drift } = ofNode(this.#books, node)!;
+    const { book, drift } = this.#books.find((entry) => entry.node === node)!;
     drift.money = 0;
     drift.goods = 0;
     book.amounts.forEach((amount, account) => {

@@ -1,6 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { mapped } from '../../../sim/engine/mapped.ts';
-import { exclude } from '../../../sim/engine/short-lists.ts';
+import { removeItem } from '../../../util/lists.ts';
 import { type Share, sharesOf } from '../common/bank.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
 import { RequestDesk } from '../common/request-desk.ts';
@@ -59,7 +58,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
       const { kind, gid } = record;
       const global = this.globals.get(gid);
       if (kind === 'registered') {
-        const work = mapped(record.work, ([node, changes]): Share => ({ node, changes }));
+        const work = record.work.map(([node, changes]): Share => ({ node, changes }));
         this.globals.set(gid, this.#global(gid, record.request, work, 'trying'));
         this.#desk.reopen(record.request);
       } else if (kind === 'done') this.globals.delete(gid);
@@ -79,7 +78,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   ): Global {
     const work = new Map<NodeId, Share['changes']>();
     for (const { node, changes } of shares) work.set(node, changes);
-    const services = mapped(shares, ({ node }) => node);
+    const services = shares.map(({ node }) => node);
     return {
       gid,
       request,
@@ -137,7 +136,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     const global = this.#global(gid, request, work, 'registering');
     this.globals.set(gid, global);
     this.observer?.began(gid, request, work);
-    const branches = mapped(work, (share) => [share.node, share.changes] as const);
+    const branches = work.map((share) => [share.node, share.changes] as const);
     this.log.append({ kind: 'registered', gid, request, work: branches });
     this.afterRegistration(() => {
       this.#first(global);
@@ -226,7 +225,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     const global = this.globals.get(gid);
     if (global?.settled !== true || (type === 'ConfirmReply') !== (global.status === 'confirm'))
       return;
-    exclude(global.pending, from);
+    removeItem(global.pending, from);
     if (global.pending.length === 0) this.#finish(global);
   }
 

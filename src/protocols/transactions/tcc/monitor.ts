@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { exclude, ofNode } from '../../../sim/engine/short-lists.ts';
+import { removeItem } from '../../../util/lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import { type Kind, type Share, type Sums, sumsOf } from '../common/bank.ts';
@@ -126,7 +126,11 @@ export class TccMonitor implements TccObserver {
 
   /** What a crash has undone has not happened. */
   #recount(node: NodeId, records: readonly ServiceRecord[]): void {
-    for (const { branches } of this.#ghosts.values()) exclude(branches, ofNode(branches, node));
+    for (const { branches } of this.#ghosts.values())
+      removeItem(
+        branches,
+        branches.find((branch) => branch.node === node),
+      );
     for (const { kind, gid } of records) {
       const branch = branchOf(this.#ghosts.get(gid), node, gid);
       const effect = EFFECT_OF[kind];
@@ -152,7 +156,7 @@ export class TccMonitor implements TccObserver {
 
   #done(gid: string): void {
     const ghost = this.#ghosts.get(gid);
-    if (ghost !== undefined && this.#open.delete(ghost)) exclude(this.#confirming, ghost);
+    if (ghost !== undefined && this.#open.delete(ghost)) removeItem(this.#confirming, ghost);
   }
 
   #decided(gid: string, outcome: TccOutcome): void {
@@ -168,7 +172,7 @@ export class TccMonitor implements TccObserver {
       this.#confirmedEarly(ghost);
     ghost.decision = outcome;
     if (outcome === 'confirm' && this.#open.has(ghost)) this.#confirming.push(ghost);
-    else exclude(this.#confirming, ghost);
+    else removeItem(this.#confirming, ghost);
   }
 
   #confirmedEarly({ gid, work, tried }: Ghost): void {
@@ -199,7 +203,7 @@ export class TccMonitor implements TccObserver {
   }
 
   effect(node: NodeId, gid: string, effect: Effect): void {
-    ofNode(this.#books, node)!.drift = null;
+    this.#books.find((entry) => entry.node === node)!.drift = null;
     const ghost = this.#ghosts.get(gid);
     const branch = branchOf(ghost, node, gid);
     const times = (branch[effect] += 1);
@@ -249,7 +253,7 @@ export class TccMonitor implements TccObserver {
   }
 
   recovered(node: NodeId, book: ReservationBook): void {
-    const known = ofNode(this.#books, node);
+    const known = this.#books.find((entry) => entry.node === node);
     if (known === undefined) this.#books.push({ node, book, drift: null });
     else {
       known.book = book;
@@ -294,7 +298,7 @@ export class TccMonitor implements TccObserver {
   }
 
   #isReserved(node: NodeId, gid: string): boolean {
-    return ofNode(this.#books, node)?.book.frozen.has(gid) === true;
+    return this.#books.find((entry) => entry.node === node)?.book.frozen.has(gid) === true;
   }
 
   measure(): MetricValues<typeof METRICS> {
@@ -350,7 +354,7 @@ function nameOfRecord({ kind, gid }: CoordinatorRecord | ServiceRecord): RecordN
 
 /** Of a transaction that never began, nothing is kept. */
 function branchOf(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGhost {
-  const known = ghost && ofNode(ghost.branches, node);
+  const known = ghost && ghost.branches.find((entry) => entry.node === node);
   if (known !== undefined) return known;
   const span = `${node} ${gid}`;
   const branch = { node, reserve: 0, confirm: 0, release: 0, cancelled: false, span };

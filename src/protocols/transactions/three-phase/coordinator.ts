@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { include } from '../../../sim/engine/short-lists.ts';
+import { addUnique } from '../../../util/lists.ts';
 import {
   type CommitObserver,
   Coordinator,
@@ -94,7 +94,7 @@ export class ThreePhaseCoordinator extends Coordinator {
     const transaction = this.transactions.get(gid);
     const acked = this.#acked.get(gid);
     if (transaction?.state !== 'preCommitting' || acked === undefined) return;
-    include(acked, from);
+    addUnique(acked, from);
     if (acked.length === transaction.countOf('yes')) this.decide(transaction, 'commit', '');
   }
 

@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { removeAt } from '../../../sim/engine/short-lists.ts';
 import { EndedSpans, type SpanMeasures } from '../common/spans.ts';
 
 interface OpenSpan {
@@ -38,7 +37,7 @@ export class BranchSpans {
       const span = open[at]!;
       if (span.node !== node || span.owner !== owner || (row !== null && span.row !== row))
         continue;
-      removeAt(open, at);
+      open.splice(at, 1);
       this.#ended.add(nowUs - span.sinceUs);
     }
   }
@@ -47,7 +46,7 @@ export class BranchSpans {
   forget(node: NodeId, isMeant: (owner: string) => boolean): void {
     const open = this.#open;
     for (let at = open.length - 1; at >= 0; at -= 1)
-      if (open[at]!.node === node && isMeant(open[at]!.owner)) removeAt(open, at);
+      if (open[at]!.node === node && isMeant(open[at]!.owner)) open.splice(at, 1);
   }
 
   measure(nowUs: number): SpanMeasures {

@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { exclude, removeAt } from '../../../sim/engine/short-lists.ts';
+import { removeItem } from '../../../util/lists.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
 import { BranchTimers } from './branch-timers.ts';
 import type { CommitConfig } from './config.ts';
@@ -112,7 +112,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.limitWait(gid);
     this.#lock(branch.rows, gid, () => {
       wait.missing -= 1;
-      if (wait.missing === 0 && exclude(this.#waits, wait)) this.#execute(from, work);
+      if (wait.missing === 0 && removeItem(this.#waits, wait)) this.#execute(from, work);
     });
   }
 
@@ -149,7 +149,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     for (let at = 0; at < waits.length; at += 1) {
       const wait = waits[at]!;
       if (wait.work.gid !== gid) continue;
-      removeAt(waits, at);
+      waits.splice(at, 1);
       return wait;
     }
     return null;

@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '../../../sim/engine/env.ts';
-import { include } from '../../../sim/engine/short-lists.ts';
+import { addUnique } from '../../../util/lists.ts';
 import { Decisions } from './decisions.ts';
 import { isNameFrom, transactionName } from './transaction-name.ts';
 import type { Begin, ToCoordinator, Vote, WorkReply } from './messages.ts';
@@ -129,7 +129,7 @@ export class Coordinator extends Decisions {
       return;
     }
     Object.assign(transaction.amounts, amounts);
-    include(transaction.worked, from);
+    addUnique(transaction.worked, from);
     if (transaction.worked.length < transaction.participants.length) return;
     if (this.onePhaseSuits(transaction)) this.#onePhase(transaction);
     else this.collect(transaction);

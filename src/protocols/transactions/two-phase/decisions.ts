@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { exclude } from '../../../sim/engine/short-lists.ts';
+import { removeItem } from '../../../util/lists.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
 import type { CommitConfig } from './config.ts';
 import type { Ack, CommitMessage } from './messages.ts';
@@ -200,7 +200,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     const transaction = this.transactions.get(gid);
     if (code === XA.HEURCOM || code === XA.HEURRB || code === XA.HEURMIX)
       this.#heuristic(from, gid, code, transaction);
-    if (transaction === undefined || !exclude(transaction.unacked, from)) return;
+    if (transaction === undefined || !removeItem(transaction.unacked, from)) return;
     if (transaction.state === 'onePhase' && transaction.participants.length > 1) {
       // What the last resource did is what all do.
       transaction.votes.set(from, outcome === 'commit' ? 'readOnly' : 'no');

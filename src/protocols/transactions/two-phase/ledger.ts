@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { removeAt } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { AuditWatch } from '../common/audit-watch.ts';
 import type { Judge } from '../../kit/judge.ts';
@@ -74,7 +73,7 @@ export class Ledger {
     if (books === undefined) return;
     const { debts } = books;
     for (let at = debts.length - 1; at >= 0; at -= 1)
-      if (debts[at]!.gid === gid) removeAt(debts, at);
+      if (debts[at]!.gid === gid) debts.splice(at, 1);
     this.#check(books, gid);
   }
 

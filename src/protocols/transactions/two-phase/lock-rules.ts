@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { removeAt } from '../../../sim/engine/short-lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import type { Judge } from '../../kit/judge.ts';
 import type { ParticipantRecord } from './records.ts';
@@ -45,7 +44,7 @@ export class LockRules {
   ended(node: NodeId, gid: string): void {
     const branches = this.#of(node);
     const at = placeOf(branches, gid);
-    if (at >= 0) removeAt(branches, at);
+    if (at >= 0) branches.splice(at, 1);
   }
 
   /** Whether this branch is prepared and waits for its decision. */

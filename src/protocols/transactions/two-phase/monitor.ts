@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '../../../sim/engine/env.ts';
-import { exclude, include } from '../../../sim/engine/short-lists.ts';
+import { addUnique, removeItem } from '../../../util/lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
 import { broken, Judge } from '../../kit/judge.ts';
 import type {
@@ -93,9 +93,9 @@ export class CommitMonitor implements CommitObserver {
       unended = [];
       this.#unended.set(node, unended);
     }
-    if (kind === 'end') exclude(unended, gid);
+    if (kind === 'end') removeItem(unended, gid);
     else if ((kind === 'commit' || kind === 'abort') && kind !== this.config.presume)
-      include(unended, gid);
+      addUnique(unended, gid);
   }
 
   /** Who began the transaction: its name says it. */
@@ -266,7 +266,7 @@ export class CommitMonitor implements CommitObserver {
     // Work that came again after the branch had been given up: only now there is a promise.
     if (vote === 'yes' && part.end !== null && !part.promised) {
       part.end = null;
-      exclude(ghost.enders, part);
+      removeItem(ghost.enders, part);
     }
     if (part.vote === null) ghost.setVote(part, vote);
   }

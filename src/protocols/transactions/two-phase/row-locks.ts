@@ -1,5 +1,3 @@
-import { removeAt } from '../../../sim/engine/short-lists.ts';
-
 interface Lock {
   readonly row: string;
   holder: string | null;
@@ -39,14 +37,14 @@ export class RowLocks {
   release(owner: string): void {
     const waiters = this.#waiters;
     for (let at = waiters.length - 1; at >= 0; at -= 1)
-      if (waiters[at]!.owner === owner) removeAt(waiters, at);
+      if (waiters[at]!.owner === owner) waiters.splice(at, 1);
     const held = this.#held;
     const freed: Lock[] = [];
     for (let at = held.length - 1; at >= 0; at -= 1) {
       const lock = held[at]!;
       if (lock.holder !== owner) continue;
       lock.holder = null;
-      removeAt(held, at);
+      held.splice(at, 1);
       if (waiters.length > 0) freed.push(lock);
     }
     while (freed.length > 0) this.#grantNext(freed.pop()!);
@@ -63,7 +61,7 @@ export class RowLocks {
     for (let at = 0; at < waiters.length && lock.holder === null; at += 1) {
       const next = waiters[at]!;
       if (next.lock !== lock) continue;
-      removeAt(waiters, at);
+      waiters.splice(at, 1);
       this.#take(lock, next.owner);
       next.granted(lock.row);
       return;

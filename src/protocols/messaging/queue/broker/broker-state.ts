@@ -1,4 +1,3 @@
-import { listOf } from '../../../../sim/engine/short-lists.ts';
 import type { BrokerRecord, Content, HalfEnd } from '../records.ts';
 
 export interface Half {
@@ -39,9 +38,9 @@ export class BrokerState {
   readonly known = new Set<string>();
 
   constructor(queueCount: number, groupCount: number) {
-    this.queues = listOf(queueCount, () => []);
-    this.groups = listOf(groupCount, () => ({
-      offsets: listOf(queueCount + 1, () => 0),
+    this.queues = Array.from({ length: queueCount }, () => []);
+    this.groups = Array.from({ length: groupCount }, () => ({
+      offsets: Array.from({ length: queueCount + 1 }, () => 0),
       retryQueue: [],
       waiting: new Map(),
       dead: new Set(),

@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
-import { exclude, listOf, ofNode } from '../../../../sim/engine/short-lists.ts';
+import { removeItem } from '../../../../util/lists.ts';
 import { waitingKey } from './broker-state.ts';
 import { deliveriesFor } from '../deliveries.ts';
 import { HalfStore } from './half-store.ts';
@@ -47,7 +47,10 @@ export class Broker extends HalfStore {
   protected override serve(): void {
     super.serve();
     const { queues, groups, memberTimeoutUs } = this.config;
-    this.#members = listOf(groups, () => new Membership(queues + 1, memberTimeoutUs));
+    this.#members = Array.from(
+      { length: groups },
+      () => new Membership(queues + 1, memberTimeoutUs),
+    );
     this.#readable = this.state.queues.map(({ length }) => length);
     this.#held = [];
     this.#sentBack.clear();
@@ -121,7 +124,8 @@ export class Broker extends HalfStore {
 
   /** Long polling: an answer at once when there is something to say, else when there is, or when the hold is over. */
   #pull(from: NodeId, pull: Pull): void {
-    const reader = ofNode(this.#readers, from) ?? this.#newReader(from, pull);
+    const reader =
+      this.#readers.find((entry) => entry.node === from) ?? this.#newReader(from, pull);
     reader.pull = pull;
     const { group } = reader;
     const isOfThisLife = pull.epoch === this.epoch;
@@ -148,7 +152,7 @@ export class Broker extends HalfStore {
   }
 
   #answer(reader: Reader, assigned: PullReply['assigned'], deliveries: readonly Delivery[]): void {
-    exclude(this.#held, reader);
+    removeItem(this.#held, reader);
     const { number } = reader.pull;
     this.transmit(reader.node, {
       type: 'PullReply',
@@ -193,7 +197,7 @@ export class Broker extends HalfStore {
   }
 
   #holdEnds(node: NodeId): void {
-    const reader = ofNode(this.#held, node);
+    const reader = this.#held.find((entry) => entry.node === node);
     if (reader !== undefined) this.#answer(reader, null, []);
   }
 

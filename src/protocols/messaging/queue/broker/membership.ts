@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { ofNode, removeAt } from '../../../../sim/engine/short-lists.ts';
 
 interface Member {
   readonly node: NodeId;
@@ -23,11 +22,11 @@ export class Membership {
   /** `holds`: the queues that `node` takes for its own. */
   heard(node: NodeId, holds: readonly number[], nowUs: number): void {
     const members = this.#members;
-    const member = ofNode(members, node) ?? this.#join(node, holds, nowUs);
+    const member = members.find((entry) => entry.node === node) ?? this.#join(node, holds, nowUs);
     member.heardUs = nowUs;
     member.holds = holds;
     for (let at = members.length - 1; at >= 0; at -= 1)
-      if (nowUs - members[at]!.heardUs > this.#memberUs) removeAt(members, at);
+      if (nowUs - members[at]!.heardUs > this.#memberUs) members.splice(at, 1);
   }
 
   #join(node: NodeId, holds: readonly number[], heardUs: number): Member {

@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { listOf } from '../../../../sim/engine/short-lists.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
 import type { Judge } from '../../../kit/judge.ts';
 import { BrokerState, waitingKey } from '../broker/broker-state.ts';
@@ -55,7 +54,9 @@ export class DeliveryWatch {
   }
 
   #nothingChecked(): number[][] {
-    return listOf(this.#config.groups, () => listOf(this.#config.queues + 1, () => 0));
+    return Array.from({ length: this.#config.groups }, () =>
+      Array.from({ length: this.#config.queues + 1 }, () => 0),
+    );
   }
 
   #empty(): BrokerState {

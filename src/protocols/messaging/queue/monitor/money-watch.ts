@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { listOf } from '../../../../sim/engine/short-lists.ts';
 import { fact, type Fact } from '../../../../checker/verdict/fact.ts';
 import { addTo, type Kind, type Sums } from '../../../transactions/common/bank.ts';
 import { broken, type Judge } from '../../../kit/judge.ts';
@@ -78,7 +77,7 @@ export class MoneyWatch {
       debits: 0,
       receipts: 0,
       reversals: 0,
-      credits: listOf(this.#roles.consumers.length, () => 0),
+      credits: Array.from({ length: this.#roles.consumers.length }, () => 0),
       alarmed: false,
       refused: false,
       committedUs: null,
