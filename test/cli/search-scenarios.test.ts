@@ -65,7 +65,11 @@ describe('finding scenarios by words', () => {
 
 describe('a list that was searched for', () => {
   const listed = Array.from({ length: 40 }, (_, index) => ({
-    ...{ name: `mine/number-${index}`, claim: '', tags: [], protocol: 'raft', file: '' },
+    name: `mine/number-${index}`,
+    claim: '',
+    tags: [],
+    protocol: 'raft',
+    file: '',
     title: 'A title that is longer than half a line of a usual terminal, as many are',
     declaredViolated: ['linearizable', 'liveness'],
   }));

@@ -56,7 +56,10 @@ describe('splitbrain diff', () => {
 describe('--set', () => {
   it('diff compares a scenario with what it is with another key', async () => {
     const { code, stdout } = await shop.cli([
-      ...['diff', 'failover-async', '--set', 'config.replicationDelay=10ms'],
+      'diff',
+      'failover-async',
+      '--set',
+      'config.replicationDelay=10ms',
     ]);
     expect(code).toBe(3);
     expect(stdout).toContain('Only in A is mutual-exclusion-grant violated');

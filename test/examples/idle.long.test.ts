@@ -4,8 +4,15 @@ import { splitbrain } from './splitbrain.ts';
 
 const fuzz = (name: string): string =>
   splitbrain(
-    ...['fuzz', `examples/idle.sim.js:${name}`, '--seeds', '20', '--no-state'],
-    ...['--no-files', '--no-shrink', '-j', '0'],
+    'fuzz',
+    `examples/idle.sim.js:${name}`,
+    '--seeds',
+    '20',
+    '--no-state',
+    '--no-files',
+    '--no-shrink',
+    '-j',
+    '0',
   );
 
 it('a request gets lost with a connection that the server closes', () => {

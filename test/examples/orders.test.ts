@@ -9,8 +9,14 @@ it('the default faults find that the service does not come back after a kill bet
 
 it('mended, it keeps every order that it has taken', () => {
   const text = splitbrain(
-    ...['fuzz', 'examples/orders.sim.js:orders-mended', '--seeds', '20', '--no-state'],
-    ...['--no-files', '-j', '0'],
+    'fuzz',
+    'examples/orders.sim.js:orders-mended',
+    '--seeds',
+    '20',
+    '--no-state',
+    '--no-files',
+    '-j',
+    '0',
   );
   expect(text).toContain('20 passed, 0 failed, 0 inconclusive');
 });

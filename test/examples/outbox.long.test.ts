@@ -4,8 +4,15 @@ import { splitbrain } from './splitbrain.ts';
 
 const fuzz = (name: string): string =>
   splitbrain(
-    ...['fuzz', `examples/outbox.sim.js:${name}`, '--seeds', '20', '--no-state'],
-    ...['--no-files', '--no-shrink', '-j', '0'],
+    'fuzz',
+    `examples/outbox.sim.js:${name}`,
+    '--seeds',
+    '20',
+    '--no-state',
+    '--no-files',
+    '--no-shrink',
+    '-j',
+    '0',
   );
 
 it('an outbox that takes for sent what is on its way loses mails', () => {

@@ -4,8 +4,15 @@ import { splitbrain } from './splitbrain.ts';
 
 const fuzz = (name: string): string =>
   splitbrain(
-    ...['fuzz', `examples/payments.sim.js:${name}`, '--seeds', '20', '--no-state'],
-    ...['--no-files', '--no-shrink', '-j', '0'],
+    'fuzz',
+    `examples/payments.sim.js:${name}`,
+    '--seeds',
+    '20',
+    '--no-state',
+    '--no-files',
+    '--no-shrink',
+    '-j',
+    '0',
   );
 
 it('an answer that gets lost makes the service charge twice', () => {

@@ -32,8 +32,10 @@ const registryWith = (name, entry) =>
       registry: {
         entry: new URL(entry, import.meta.url),
         argv: [
-          ...['--listen', '0.0.0.0:4873'],
-          ...['--config', new URL('verdaccio/config.yaml', import.meta.url).pathname],
+          '--listen',
+          '0.0.0.0:4873',
+          '--config',
+          new URL('verdaccio/config.yaml', import.meta.url).pathname,
         ],
       },
     },

@@ -72,7 +72,13 @@ describe('scores', () => {
 describe('numbers in a script', () => {
   it('are read with space around them, and without the limits of a score', () => {
     expect([' 7 ', '\t8\n', '0x10', '1e400', 'x', '', undefined].map(luaNumber)).toEqual([
-      ...[7, 8, 16, Infinity, null, null, null],
+      7,
+      8,
+      16,
+      Infinity,
+      null,
+      null,
+      null,
     ]);
     expect(strtod('nan')).toBeNaN();
   });

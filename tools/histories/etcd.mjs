@@ -33,10 +33,20 @@ async function ask(member, path, body, timeoutMs = 1_000) {
 async function cluster() {
   const members = MEMBERS.map((member) =>
     startServer(BINARY, [
-      ...['--name', `m${member}`, '--data-dir', dataFolder()],
-      ...['--listen-client-urls', clientUrl(member), '--advertise-client-urls', clientUrl(member)],
-      ...['--listen-peer-urls', peerUrl(member), '--initial-advertise-peer-urls', peerUrl(member)],
-      ...['--initial-cluster', MEMBERS.map((other) => `m${other}=${peerUrl(other)}`).join()],
+      '--name',
+      `m${member}`,
+      '--data-dir',
+      dataFolder(),
+      '--listen-client-urls',
+      clientUrl(member),
+      '--advertise-client-urls',
+      clientUrl(member),
+      '--listen-peer-urls',
+      peerUrl(member),
+      '--initial-advertise-peer-urls',
+      peerUrl(member),
+      '--initial-cluster',
+      MEMBERS.map((other) => `m${other}=${peerUrl(other)}`).join(),
     ]),
   );
   for (const member of MEMBERS)

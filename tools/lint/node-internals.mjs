@@ -10,9 +10,17 @@ import { nodesIn } from '../syntax-tree.mjs';
 /** Properties with a leading underscore are private by convention. These are not private parts of Node.js. */
 const NOT_PRIVATE = new Set([
   // Documented for implementers of streams.
-  ...['_construct', '_destroy', '_final', '_flush', '_read', '_transform', '_write', '_writev'],
+  '_construct',
+  '_destroy',
+  '_final',
+  '_flush',
+  '_read',
+  '_transform',
+  '_write',
+  '_writev',
   // Used by zod and by MongoDB documents.
-  ...['_zod', '_id'],
+  '_zod',
+  '_id',
 ]);
 /** splitbrain's own CommonJS loader has the same private members as Node's, because packages use them. */
 const OWN_LOADER =

@@ -8,9 +8,18 @@ import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
 /** In the short campaign the start and the compiler take half of the time. */
 const [FEW_SEEDS, MANY_SEEDS] = [500, 2500];
 const CAMPAIGNS = [
-  ...['default-faults', '2pc-nemesis', '3pc-crashes', 'paxos-commit-nemesis', 'percolator-nemesis'],
-  ...['tcc-nemesis', 'saga-nemesis', 'mq-nemesis', 'notify-nemesis'],
-  ...['redlock-faults', 'zk-faults', 'etcd-faults'],
+  'default-faults',
+  '2pc-nemesis',
+  '3pc-crashes',
+  'paxos-commit-nemesis',
+  'percolator-nemesis',
+  'tcc-nemesis',
+  'saga-nemesis',
+  'mq-nemesis',
+  'notify-nemesis',
+  'redlock-faults',
+  'zk-faults',
+  'etcd-faults',
 ];
 /** Today's file says `aof: always`, which the release took for granted. */
 const TODAYS_FILE = 'redlock-faults';
@@ -81,7 +90,8 @@ export const campaigns = {
   heads: [
     'seeds a second, of those of the first release',
     ...[FEW_SEEDS, MANY_SEEDS].map((seeds) => `${seeds.toLocaleString('en')} seeds`),
-    ...['its memory', "today's"],
+    'its memory',
+    "today's",
   ],
   async rows(places) {
     const rows = new Map();

@@ -24,8 +24,14 @@ export function transactionBenchCases(): TransactionBenchCase[] {
         transactions,
         run: (nowSeconds) => {
           const history = generateTransactions({
-            ...{ kind, transactions, clients: 10, keys: 10, writesPerKey: 100 },
-            ...{ store: 'serial', staleRead: kind === 'list-append', seed: 1 },
+            kind,
+            transactions,
+            clients: 10,
+            keys: 10,
+            writesPerKey: 100,
+            store: 'serial',
+            staleRead: kind === 'list-append',
+            seed: 1,
           });
           const begin = nowSeconds();
           const [verdict] = checkAll(history, { only: [level] }).verdicts;

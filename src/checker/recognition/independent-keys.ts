@@ -7,8 +7,20 @@ import { CheckError } from '../check-error.ts';
 
 /** Operations that carry an argument. All others ask for something, and among independent keys they still name theirs: `[key nil]`. */
 const WITH_ARGUMENT: readonly string[] = [
-  ...['write', 'put', 'w', 'set', 'cas', 'append', 'txn'],
-  ...['enqueue', 'push', 'add', 'insert', 'remove', 'delete', 'contains'],
+  'write',
+  'put',
+  'w',
+  'set',
+  'cas',
+  'append',
+  'txn',
+  'enqueue',
+  'push',
+  'add',
+  'insert',
+  'remove',
+  'delete',
+  'contains',
 ];
 
 export const READS: readonly string[] = ['read', 'get', 'r'];

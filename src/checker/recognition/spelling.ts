@@ -4,9 +4,7 @@ import { History } from '../../history/history.ts';
 import { ABSENT, NULL_VALUE, type ValueTable } from '../../history/value-table.ts';
 
 /** Operations that answer with what others put there; a length or a fencing token is a number of its own. */
-const ANSWERING: readonly string[] = [
-  ...['read', 'get', 'r', 'txn', 'dequeue', 'pop', 'peek', 'drain'],
-];
+const ANSWERING: readonly string[] = ['read', 'get', 'r', 'txn', 'dequeue', 'pop', 'peek', 'drain'];
 
 /** `Write` and `READ` as the models know them. */
 export function withPlainNames(history: History): History {

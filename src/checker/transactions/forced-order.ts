@@ -59,8 +59,12 @@ function choicesOf(
   const choices: (readonly [Dependency, Dependency])[] = [];
   for (const { key, writers, values, readers, read } of open) {
     const ww = (a: number, b: number): Dependency => ({
-      ...{ from: writers[a]!, to: writers[b]!, type: 'ww' },
-      ...{ key, earlier: values[a]!, later: values[b]! },
+      from: writers[a]!,
+      to: writers[b]!,
+      type: 'ww',
+      key,
+      earlier: values[a]!,
+      later: values[b]!,
     });
     for (const [index, from] of readers.entries()) {
       const source = read[index]!;

@@ -86,7 +86,12 @@ const isCustom = (model: Model | 'transactions'): boolean => model instanceof Sp
 /** Operations of the built-in models that exist to return the state or a part of it. */
 const QUERIES: readonly string[] = [
   ...READS,
-  ...['contains', 'length', 'peek', 'dequeue', 'poll', 'pop'],
+  'contains',
+  'length',
+  'peek',
+  'dequeue',
+  'poll',
+  'pop',
 ];
 
 function classifyCall(op: Operation, model: Model, dialect: Dialect): Contribution {

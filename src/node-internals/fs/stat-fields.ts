@@ -19,7 +19,16 @@ export function statFields(inode: Inode): number[] {
         : FOLDER_BYTES;
   const blocks = kind === 'link' ? 0 : (Math.ceil(size / PAGE_BYTES) * PAGE_BYTES) / SECTOR_BYTES;
   return [
-    ...[DEVICE, TYPES[kind] | mode, links, uid, gid, 0, PAGE_BYTES, number, size, blocks],
+    DEVICE,
+    TYPES[kind] | mode,
+    links,
+    uid,
+    gid,
+    0,
+    PAGE_BYTES,
+    number,
+    size,
+    blocks,
     ...[times.accessedUs, times.modifiedUs, times.changedUs, times.bornUs].flatMap(secondsOf),
   ];
 }

@@ -15,8 +15,15 @@ import { hostBinding, NodeLibrary } from './node-library.ts';
 
 /** Of Node's own files those that know nothing of a process: all processes share them. */
 const SHARED = [
-  ...['errors', 'util', 'validators', 'assert', 'constants', 'net'],
-  ...['linkedlist', 'priority_queue', 'freelist'],
+  'errors',
+  'util',
+  'validators',
+  'assert',
+  'constants',
+  'net',
+  'linkedlist',
+  'priority_queue',
+  'freelist',
 ].map((name) => `internal/${name}`);
 
 /** Those that each process has for itself: they keep what belongs to it, as its timers and its pool of connections. */

@@ -329,8 +329,15 @@ export class Http2Session {
     const { receiveWindow, nextStream, lastRemoteStream, sendWindow } = this.connection;
     const { encoderBytes, decoderBytes } = this.connection;
     this.#ground.sessionState.set([
-      ...[receiveWindow, 0, nextStream, receiveWindow, lastRemoteStream, sendWindow, 0],
-      ...[encoderBytes, decoderBytes],
+      receiveWindow,
+      0,
+      nextStream,
+      receiveWindow,
+      lastRemoteStream,
+      sendWindow,
+      0,
+      encoderBytes,
+      decoderBytes,
     ]);
   }
 

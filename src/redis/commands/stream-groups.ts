@@ -219,7 +219,11 @@ function xclaim([key, name, consumer, idle, ...words]: readonly string[], keys: 
 
 function claimOptions(words: readonly string[], nowMs: number): ClaimOptions | ErrorReply {
   let options: ClaimOptions = {
-    ...{ deliveredMs: nowMs, deliveries: null, isForced: false, justIds: false, last: FIRST },
+    deliveredMs: nowMs,
+    deliveries: null,
+    isForced: false,
+    justIds: false,
+    last: FIRST,
   };
   for (let at = 0; at < words.length; at += 1) {
     const word = words[at]!.toUpperCase();
@@ -354,7 +358,9 @@ function xinfo([sub, key, name]: readonly string[], keys: KeyAccess): Reply {
   if (group === undefined)
     return error(`NOGROUP No such consumer group '${name!}' for key name '${key}'`);
   return group.consumers.map((consumer) => [
-    ...['name', consumer.name, 'pending'],
+    'name',
+    consumer.name,
+    'pending',
     group.pending.filter((entry) => entry.consumer === consumer.name).length,
     'idle',
     keys.nowMs - consumer.seenMs,
@@ -364,22 +370,40 @@ function xinfo([sub, key, name]: readonly string[], keys: KeyAccess): Reply {
 function groupInfo(stream: StreamValue, group: StreamGroup): Reply {
   const { name, consumers, pending, last, read } = group;
   return [
-    ...['name', name, 'consumers', consumers.length, 'pending', pending.length],
-    ...['last-delivered-id', idText(last), 'entries-read', read, 'lag', lagOf(stream, group)],
+    'name',
+    name,
+    'consumers',
+    consumers.length,
+    'pending',
+    pending.length,
+    'last-delivered-id',
+    idText(last),
+    'entries-read',
+    read,
+    'lag',
+    lagOf(stream, group),
   ];
 }
 
 function streamInfo({ entries, last, deleted, added, groups }: StreamValue): Reply {
   const [first, top] = [entries[0], entries.at(-1)];
   return [
-    ...['length', entries.length],
-    ...['radix-tree-keys', Math.ceil(entries.length / 100)],
-    ...['radix-tree-nodes', Math.ceil(entries.length / 100) + 1],
-    ...['last-generated-id', idText(last)],
-    ...['max-deleted-entry-id', idText(deleted)],
-    ...['entries-added', added],
-    ...['recorded-first-entry-id', idText(first?.id ?? FIRST)],
-    ...['groups', groups.length],
+    'length',
+    entries.length,
+    'radix-tree-keys',
+    Math.ceil(entries.length / 100),
+    'radix-tree-nodes',
+    Math.ceil(entries.length / 100) + 1,
+    'last-generated-id',
+    idText(last),
+    'max-deleted-entry-id',
+    idText(deleted),
+    'entries-added',
+    added,
+    'recorded-first-entry-id',
+    idText(first?.id ?? FIRST),
+    'groups',
+    groups.length,
     'first-entry',
     first === undefined ? NIL : entryReply(first),
     'last-entry',

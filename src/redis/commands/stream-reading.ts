@@ -53,7 +53,11 @@ export const streamReadingVerbs: Readonly<Record<string, Verb>> = {
 export function streamRequest(verb: string, words: readonly string[]): StreamRequest | ErrorReply {
   const isGroup = verb === 'xreadgroup';
   let request: StreamRequest = {
-    ...{ count: Infinity, blockMs: null, group: null, acknowledges: false, streams: [] },
+    count: Infinity,
+    blockMs: null,
+    group: null,
+    acknowledges: false,
+    streams: [],
   };
   for (let at = 0; at < words.length; at += 1) {
     const word = words[at]!.toUpperCase();

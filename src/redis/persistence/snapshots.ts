@@ -65,7 +65,10 @@ export class Snapshots {
   load(): readonly Effect[] {
     const [entries = []] = this.#env.disk.read(FILE) as readonly Entries[];
     return entries.map(([key, { value, deadlineMs }, database]) => ({
-      ...{ op: 'set', key, value, deadlineMs },
+      op: 'set',
+      key,
+      value,
+      deadlineMs,
       ...(database === undefined ? {} : { database }),
     }));
   }

@@ -10,9 +10,18 @@ const IMPORTED: readonly (readonly [module: string, names: readonly string[]])[]
   [
     'node:crypto',
     [
-      ...['randomBytes', 'randomFill', 'randomFillSync', 'randomInt', 'randomUUID'],
-      ...['getRandomValues', 'pseudoRandomBytes', 'prng', 'rng'],
-      ...['generateKeySync', 'generateKeyPairSync', 'generatePrimeSync'],
+      'randomBytes',
+      'randomFill',
+      'randomFillSync',
+      'randomInt',
+      'randomUUID',
+      'getRandomValues',
+      'pseudoRandomBytes',
+      'prng',
+      'rng',
+      'generateKeySync',
+      'generateKeyPairSync',
+      'generatePrimeSync',
     ],
   ],
 ];
@@ -36,8 +45,19 @@ const OUTSIDE: readonly (readonly [module: string, names: readonly string[] | nu
   [
     'node:os',
     [
-      ...['hostname', 'uptime', 'loadavg', 'freemem', 'totalmem', 'cpus', 'availableParallelism'],
-      ...['networkInterfaces', 'userInfo', 'homedir', 'tmpdir', 'getPriority', 'setPriority'],
+      'hostname',
+      'uptime',
+      'loadavg',
+      'freemem',
+      'totalmem',
+      'cpus',
+      'availableParallelism',
+      'networkInterfaces',
+      'userInfo',
+      'homedir',
+      'tmpdir',
+      'getPriority',
+      'setPriority',
     ],
   ],
 ];
@@ -60,7 +80,12 @@ const OUTSIDE_METHODS: readonly (readonly [module: string, owner: string, names:
 
 /** Of `process` only the names that modules import change; the object stays as it is between runs. */
 const OF_PROCESS: readonly string[] = [
-  ...['hrtime', 'uptime', 'nextTick', 'memoryUsage', 'cpuUsage', 'resourceUsage'],
+  'hrtime',
+  'uptime',
+  'nextTick',
+  'memoryUsage',
+  'cpuUsage',
+  'resourceUsage',
 ];
 
 /** Who is asked during a run. */

@@ -27,15 +27,32 @@ export type MatcherOptions = Omit<CheckAllOptions, 'only' | 'independently'> &
   Pick<CheckOptions, 'allowNegative'>;
 
 const ANOMALIES: readonly string[] = [
-  ...['G0', 'G1a', 'G1b', 'G1c', 'G-single', 'G-nonadjacent', 'G2-item'],
+  'G0',
+  'G1a',
+  'G1b',
+  'G1c',
+  'G-single',
+  'G-nonadjacent',
+  'G2-item',
   ...['G0', 'G1c', 'G-single', 'G-nonadjacent', 'G2-item'].flatMap((name) => [
     `${name}-process`,
     `${name}-realtime`,
   ]),
-  ...['internal', 'lost-update', 'fractured-read', 'dirty-update', 'duplicate-elements'],
-  ...['incompatible-order', 'garbage-read'],
-  ...['write-skew', 'long-fork', 'read-skew', 'dirty-read', 'circular-information-flow'],
-  ...['future-read', 'stale-read', 'lost-append'],
+  'internal',
+  'lost-update',
+  'fractured-read',
+  'dirty-update',
+  'duplicate-elements',
+  'incompatible-order',
+  'garbage-read',
+  'write-skew',
+  'long-fork',
+  'read-skew',
+  'dirty-read',
+  'circular-information-flow',
+  'future-read',
+  'stale-read',
+  'lost-append',
 ];
 
 /**

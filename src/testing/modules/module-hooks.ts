@@ -15,8 +15,15 @@ const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
 /** Says in a URL that a module stands for a test runner's; what it imports itself is the runner's own. */
 const STAND_IN = 'stand-in-for';
 const IGNORED: readonly string[] = [
-  ...['test', 'it', 'bench', 'before', 'after'],
-  ...['beforeEach', 'afterEach', 'beforeAll', 'afterAll'],
+  'test',
+  'it',
+  'bench',
+  'before',
+  'after',
+  'beforeEach',
+  'afterEach',
+  'beforeAll',
+  'afterAll',
 ];
 /** Test runners, and what of theirs works outside of them. */
 const RUNNERS: Readonly<Record<string, string>> = {

@@ -22,8 +22,12 @@ function cyclesOf(
   edges: readonly Dependency[],
 ) {
   const transactions = times.map(([invoke, complete, process], operation): Transaction => ({
-    ...{ operation, process: process ?? operation, outcome: 'committed', steps: [] },
-    ...{ invoke, complete },
+    operation,
+    process: process ?? operation,
+    outcome: 'committed',
+    steps: [],
+    invoke,
+    complete,
   }));
   return findCycles({ transactions, joints: 0, edges });
 }

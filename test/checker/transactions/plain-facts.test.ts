@@ -125,8 +125,14 @@ test('a stale read is two operations among bystanders', () => {
 test('one stale read in a long history is told by the operations that show it', () => {
   for (const kind of ['list-append', 'rw-register'] as const) {
     const history = generateTransactions({
-      ...{ kind, transactions: 1_500, clients: 10, keys: 10, writesPerKey: 100 },
-      ...{ store: 'serial', staleRead: true, seed: 1 },
+      kind,
+      transactions: 1_500,
+      clients: 10,
+      keys: 10,
+      writesPerKey: 100,
+      store: 'serial',
+      staleRead: true,
+      seed: 1,
     });
     expect(judged(history, 'serializable').verdict).toBe('holds');
     const { verdict, core, coreIsMinimal } = judged(history, 'strict-serializable');
@@ -138,8 +144,14 @@ test('one stale read in a long history is told by the operations that show it', 
 
 test('a spent budget names the option that raises it', () => {
   const history = generateTransactions({
-    ...{ kind: 'rw-register', transactions: 300, clients: 10, keys: 3, writesPerKey: 1_000 },
-    ...{ store: 'serial', staleRead: false, seed: 1 },
+    kind: 'rw-register',
+    transactions: 300,
+    clients: 10,
+    keys: 3,
+    writesPerKey: 1_000,
+    store: 'serial',
+    staleRead: false,
+    seed: 1,
   });
   const [verdict] = checkAll(history, { only: ['serializable'], transactionWork: 1 }).verdicts;
   expect(verdict).toMatchObject({ verdict: 'inconclusive' });

@@ -9,12 +9,16 @@ const verdictOf = (...events: readonly object[]): string | undefined => {
 };
 
 const written = (write: string) => ({
-  ...{ type: 'invoke', process: 0, f: 'txn' },
+  type: 'invoke',
+  process: 0,
+  f: 'txn',
   value: [[write, 'x', 1]],
 });
 const reads = (read: string, value: unknown) =>
   ['invoke', 'ok'].map((type) => ({
-    ...{ type, process: 1, f: 'txn' },
+    type,
+    process: 1,
+    f: 'txn',
     value: [[read, 'x', type === 'ok' ? value : null]],
   }));
 

@@ -150,8 +150,19 @@ export function transcript(commands: Commands, replies: readonly string[]): read
 }
 
 const UNORDERED = new Set([
-  ...['SMEMBERS', 'SINTER', 'SUNION', 'SDIFF', 'KEYS', 'SCAN', 'SSCAN', 'HSCAN', 'ZSCAN', 'SPOP'],
-  ...['SRANDMEMBER', 'HRANDFIELD', 'ZRANDMEMBER'],
+  'SMEMBERS',
+  'SINTER',
+  'SUNION',
+  'SDIFF',
+  'KEYS',
+  'SCAN',
+  'SSCAN',
+  'HSCAN',
+  'ZSCAN',
+  'SPOP',
+  'SRANDMEMBER',
+  'HRANDFIELD',
+  'ZRANDMEMBER',
 ]);
 
 /** Replies whose order says nothing, by their parts. Within EXEC any command may stand. */

@@ -54,7 +54,11 @@ export class SimulatedXa {
     else
       this.#records.push({
         kind: verb === 'prepare' ? 'prepared' : 'onePhase',
-        ...{ gid, request, changes, rows, peers: [] },
+        gid,
+        request,
+        changes,
+        rows,
+        peers: [],
       });
     return code;
   }

@@ -26,10 +26,28 @@ const plainText = fc.constantFrom('x', 'y', 'k1', '', 'é', '键', '1', ' ', '{'
 const escapedText = fc.constantFrom('a"b', 'a\\b', 'tab\t', '\u0001');
 const integer = fc.integer({ min: -3, max: 12 });
 const number = fc.constantFrom(
-  ...[2 ** 30, 2 ** 30 - 1, -(2 ** 30), 2 ** 31, 999_999_999, 1e9, 1e14, 1e15, 1e17, 1e21, 0.5, -0],
+  2 ** 30,
+  2 ** 30 - 1,
+  -(2 ** 30),
+  2 ** 31,
+  999_999_999,
+  1e9,
+  1e14,
+  1e15,
+  1e17,
+  1e21,
+  0.5,
+  -0,
 );
 const composite = fc.constantFrom<unknown>(
-  ...[[], {}, [1, 2], [1, null], [[1], { a: ']' }], { b: 1, a: 2 }, { a: 2, b: 1 }, [-0, 'é']],
+  [],
+  {},
+  [1, 2],
+  [1, null],
+  [[1], { a: ']' }],
+  { b: 1, a: 2 },
+  { a: 2, b: 1 },
+  [-0, 'é'],
   [
     ['append', 1, 2],
     ['read', 1, null],

@@ -28,10 +28,14 @@ test.each(['loop', 'wait', 'sync'])(
     expect(simulation.failures).toEqual([]);
     expect(said(log)).toEqual([
       'busy begins',
-      ...['asker tick', 'asker tick', 'asker tick'],
+      'asker tick',
+      'asker tick',
+      'asker tick',
       // Its own timer comes late, and once.
-      ...['busy has ended', 'busy tick'],
-      ...[`asker /${way} done`, 'asker /quick done'],
+      'busy has ended',
+      'busy tick',
+      `asker /${way} done`,
+      'asker /quick done',
     ]);
   },
 );

@@ -19,12 +19,30 @@ export type Spell = (name: string) => string;
 
 /** Operations of workloads whose `value` is their result. */
 const RETURNING: readonly string[] = [
-  ...['drain', 'generate', 'strong-read', 'read-init', 'leader', 'inspect', 'elect'],
-  ...['take', 'receive', 'recv', 'consume'],
+  'drain',
+  'generate',
+  'strong-read',
+  'read-init',
+  'leader',
+  'inspect',
+  'elect',
+  'take',
+  'receive',
+  'recv',
+  'consume',
 ];
 /** Operations that mean nothing without an argument. */
 const CARRYING: readonly string[] = [
-  ...['write', 'put', 'w', 'set', 'cas', 'append', 'enqueue', 'push', 'transfer', 'txn'],
+  'write',
+  'put',
+  'w',
+  'set',
+  'cas',
+  'append',
+  'enqueue',
+  'push',
+  'transfer',
+  'txn',
 ];
 const MAX_NAMED_COLUMNS = 20;
 

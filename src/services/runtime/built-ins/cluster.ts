@@ -15,9 +15,16 @@ export function clusterOf(process: NodeJS.Process, fork: () => never): object {
       })
     : undefined;
   return Object.assign(new EventEmitter(), {
-    ...{ isWorker, isMaster: !isWorker, isPrimary: !isWorker, worker },
-    ...{ Worker: EventEmitter, workers: {}, settings: {} },
-    ...{ SCHED_NONE: 1, SCHED_RR: 2, schedulingPolicy: 2 },
+    isWorker,
+    isMaster: !isWorker,
+    isPrimary: !isWorker,
+    worker,
+    Worker: EventEmitter,
+    workers: {},
+    settings: {},
+    SCHED_NONE: 1,
+    SCHED_RR: 2,
+    schedulingPolicy: 2,
     setupPrimary: () => undefined,
     setupMaster: () => undefined,
     disconnect: (done?: () => void) => done?.(),

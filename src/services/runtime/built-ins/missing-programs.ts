@@ -35,9 +35,17 @@ export function childProcesses(later: Later, refusals: Refusals): typeof hostChi
     const error = report(api, file, given);
     const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
     const child = Object.assign(new EventEmitter(), {
-      ...{ stdin, stdout, stderr, stdio: [stdin, stdout, stderr] },
-      ...{ pid: undefined, exitCode: null, signalCode: null, killed: false, connected: false },
-      ...{ spawnfile: file, spawnargs: [file, ...given] },
+      stdin,
+      stdout,
+      stderr,
+      stdio: [stdin, stdout, stderr],
+      pid: undefined,
+      exitCode: null,
+      signalCode: null,
+      killed: false,
+      connected: false,
+      spawnfile: file,
+      spawnargs: [file, ...given],
       kill: () => false,
       ref: () => undefined,
       unref: () => undefined,
@@ -67,8 +75,13 @@ export function childProcesses(later: Later, refusals: Refusals): typeof hostChi
         }),
     });
   const spawnSync = (file: string, given: unknown = []): object => ({
-    ...{ error: report('spawnSync', file, toArguments(given)) },
-    ...{ status: null, signal: null, output: null, pid: 0, stdout: null, stderr: null },
+    error: report('spawnSync', file, toArguments(given)),
+    status: null,
+    signal: null,
+    output: null,
+    pid: 0,
+    stdout: null,
+    stderr: null,
   });
   return moduleWith(hostChildProcess, {
     spawn: (file: string, ...rest: unknown[]) => start('spawn', file, ...rest),

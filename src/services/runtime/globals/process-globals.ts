@@ -14,7 +14,12 @@ type Values = Record<string, unknown>;
 
 /** What Node makes of its own `undici`. */
 const FETCHING = [
-  ...['Headers', 'Request', 'Response', 'FormData', 'WebSocket', 'EventSource'],
+  'Headers',
+  'Request',
+  'Response',
+  'FormData',
+  'WebSocket',
+  'EventSource',
   ...['CloseEvent', 'ErrorEvent'].filter((name) => name in globalThis),
 ] as const;
 

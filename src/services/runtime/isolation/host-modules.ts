@@ -19,12 +19,18 @@ const PURE =
 const REMOVE = 'Turn it off in the simulation, for example with an environment variable.';
 const PROFILING = `It would measure the simulator's heap or CPU, and may write a real file. ${REMOVE}`;
 const V8_PROFILING: readonly string[] = [
-  ...['writeHeapSnapshot', 'getHeapSnapshot', 'queryObjects', 'GCProfiler'],
-  ...['startCpuProfile', 'startHeapProfile'],
+  'writeHeapSnapshot',
+  'getHeapSnapshot',
+  'queryObjects',
+  'GCProfiler',
+  'startCpuProfile',
+  'startHeapProfile',
 ];
 /** They only arrange for output that a simulated process never produces. */
 const V8_WITHOUT_EFFECT: readonly string[] = [
-  ...['takeCoverage', 'stopCoverage', 'setHeapSnapshotNearHeapLimit'],
+  'takeCoverage',
+  'stopCoverage',
+  'setHeapSnapshotNearHeapLimit',
   'setHeapProfileNearHeapLimit',
 ];
 

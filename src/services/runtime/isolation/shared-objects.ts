@@ -32,10 +32,25 @@ function listSharedObjects(): object[] {
   const values = [
     ...roots.flatMap((root) => names.map((name) => root[name])),
     ...HIDDEN_PROTOTYPES,
-    ...[HostDate, AbortSignal, EventEmitter, StringDecoder, Console, assert, inspect],
-    ...[AsyncLocalStorage, AsyncResource, Blob, File, Interface],
+    HostDate,
+    AbortSignal,
+    EventEmitter,
+    StringDecoder,
+    Console,
+    assert,
+    inspect,
+    AsyncLocalStorage,
+    AsyncResource,
+    Blob,
+    File,
+    Interface,
     ...[crypto, Intl].flatMap(listClasses),
-    ...[stream, Readable, Writable, Duplex, Transform, PassThrough],
+    stream,
+    Readable,
+    Writable,
+    Duplex,
+    Transform,
+    PassThrough,
   ];
   return [...roots, ...values]
     .filter(isObject)

@@ -36,8 +36,17 @@ const PRELUDE = new vm.Script(
 );
 /** The prelude needs the context's own values under these names. */
 const PRELUDE_NAMES: readonly string[] = [
-  ...['Object', 'Reflect', 'Proxy', 'Date', 'Math', 'Intl', 'globalThis'],
-  ...['Atomics', 'WeakRef', 'FinalizationRegistry', 'Temporal'],
+  'Object',
+  'Reflect',
+  'Proxy',
+  'Date',
+  'Math',
+  'Intl',
+  'globalThis',
+  'Atomics',
+  'WeakRef',
+  'FinalizationRegistry',
+  'Temporal',
 ];
 
 export interface VmParts {

@@ -10,9 +10,19 @@ const MEMORY = {
   arrayBuffers: 100_000,
 };
 const RESOURCE_COUNTERS = [
-  ...['sharedMemorySize', 'unsharedDataSize', 'unsharedStackSize', 'minorPageFault'],
-  ...['majorPageFault', 'swappedOut', 'fsRead', 'fsWrite', 'ipcSent', 'ipcReceived'],
-  ...['signalsCount', 'voluntaryContextSwitches', 'involuntaryContextSwitches'],
+  'sharedMemorySize',
+  'unsharedDataSize',
+  'unsharedStackSize',
+  'minorPageFault',
+  'majorPageFault',
+  'swappedOut',
+  'fsRead',
+  'fsWrite',
+  'ipcSent',
+  'ipcReceived',
+  'signalsCount',
+  'voluntaryContextSwitches',
+  'involuntaryContextSwitches',
 ];
 const USER = 1000;
 const AVAILABLE_BYTES = 4_000_000_000;

@@ -40,8 +40,12 @@ const { signals: osSignals } = constants;
 
 /** Members of `process` that only newer Node.js releases have. */
 const NEWER = [
-  ...['addUncaughtExceptionCaptureCallback', 'execve', 'finalization'],
-  ...['ref', 'threadCpuUsage', 'unref'],
+  'addUncaughtExceptionCaptureCallback',
+  'execve',
+  'finalization',
+  'ref',
+  'threadCpuUsage',
+  'unref',
 ];
 
 export interface ProcessObject {

@@ -185,8 +185,11 @@ export class Group {
       member.onJoined = null;
       this.#heard(id);
       onJoined!({
-        ...{ error: ERROR.none, generation: this.#generation, protocol: this.#protocol },
-        ...{ leader: this.#leader, member: id },
+        error: ERROR.none,
+        generation: this.#generation,
+        protocol: this.#protocol,
+        leader: this.#leader,
+        member: id,
         members: id === this.#leader ? this.#metadata() : [],
       });
     }

@@ -134,8 +134,12 @@ function batchIn(bytes: string, firstOffset: number): Batch | null {
   const end = HEAD_BYTES - 4 + length;
   if (length < 49 || end > bytes.length) throw new MalformedMessage('a batch ends too early');
   return {
-    ...{ firstOffset, nextOffset: firstOffset + lastDelta + 1, maxTimestamp },
-    ...{ producer, firstSequence, nextSequence: firstSequence + lastDelta + 1 },
+    firstOffset,
+    nextOffset: firstOffset + lastDelta + 1,
+    maxTimestamp,
+    producer,
+    firstSequence,
+    nextSequence: firstSequence + lastDelta + 1,
     bytes: bytes.slice(HEAD_BYTES, end),
   };
 }

@@ -3,8 +3,22 @@ import type { Operators } from './operators.ts';
 import type { LuaTable } from './table.ts';
 
 const PLAIN = [
-  ...['abs', 'acos', 'asin', 'atan', 'ceil', 'cos', 'cosh', 'exp', 'floor', 'log', 'log10'],
-  ...['sin', 'sinh', 'sqrt', 'tan', 'tanh'],
+  'abs',
+  'acos',
+  'asin',
+  'atan',
+  'ceil',
+  'cos',
+  'cosh',
+  'exp',
+  'floor',
+  'log',
+  'log10',
+  'sin',
+  'sinh',
+  'sqrt',
+  'tan',
+  'tanh',
 ] as const;
 const MOST = 2_147_483_647;
 

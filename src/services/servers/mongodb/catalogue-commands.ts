@@ -6,8 +6,17 @@ import { documentOf, isDocument, isEqual, isTrue, shown } from './values.ts';
 import type { Document } from './values.ts';
 
 const INDEX_OPTIONS = new Set([
-  ...['key', 'name', 'v', 'unique', 'sparse', 'partialFilterExpression', 'expireAfterSeconds'],
-  ...['background', 'hidden', 'weights', 'default_language'],
+  'key',
+  'name',
+  'v',
+  'unique',
+  'sparse',
+  'partialFilterExpression',
+  'expireAfterSeconds',
+  'background',
+  'hidden',
+  'weights',
+  'default_language',
 ]);
 
 const noNamespace = (namespace: string): MongoFailure =>

@@ -25,24 +25,24 @@ export interface Command {
 
 /** Of sessions, concerns and preferences the server takes care, the rest changes no result. */
 const ANY = new Set([
-  ...[
-    'lsid',
-    '$db',
-    'txnNumber',
-    'startTransaction',
-    'autocommit',
-    '$clusterTime',
-    '$readPreference',
-  ],
-  ...['readConcern', 'writeConcern', 'apiVersion', 'apiStrict', 'apiDeprecationErrors'],
-  ...[
-    'comment',
-    'maxTimeMS',
-    'hint',
-    'allowDiskUse',
-    'noCursorTimeout',
-    'bypassDocumentValidation',
-  ],
+  'lsid',
+  '$db',
+  'txnNumber',
+  'startTransaction',
+  'autocommit',
+  '$clusterTime',
+  '$readPreference',
+  'readConcern',
+  'writeConcern',
+  'apiVersion',
+  'apiStrict',
+  'apiDeprecationErrors',
+  'comment',
+  'maxTimeMS',
+  'hint',
+  'allowDiskUse',
+  'noCursorTimeout',
+  'bypassDocumentValidation',
 ]);
 
 export function refuseOptions({ name, body }: Call, known: readonly string[]): void {

@@ -58,7 +58,11 @@ export const MONGODB_COMMANDS: readonly string[] = ['hello', ...commands.keys(),
 );
 const WRITING: ReadonlySet<string> = new Set([
   ...Object.keys(writingCommands),
-  ...['create', 'drop', 'dropDatabase', 'createIndexes', 'dropIndexes'],
+  'create',
+  'drop',
+  'dropDatabase',
+  'createIndexes',
+  'dropIndexes',
 ]);
 
 interface Waiting {

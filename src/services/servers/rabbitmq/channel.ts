@@ -216,8 +216,11 @@ export class Channel {
         }
         const { exchange, key } = held.message;
         const values = {
-          ...{ delivery: this.#gaveOut({ held, queue, consumer: null }, is.noAck), exchange, key },
-          ...{ is: { redelivered: held.isRedelivered }, messages: queue.length },
+          delivery: this.#gaveOut({ held, queue, consumer: null }, is.noAck),
+          exchange,
+          key,
+          is: { redelivered: held.isRedelivered },
+          messages: queue.length,
         };
         this.#doors.sendMessage(basic.getOk, values, held.message);
       }),
@@ -336,8 +339,12 @@ export class Channel {
             `cannot publish to internal exchange '${exchange}' in vhost '/'`,
           );
         this.#publishing = {
-          ...{ exchange, key, isMandatory: is.mandatory, properties: '' },
-          ...{ bytesLeft: Infinity, body: [] },
+          exchange,
+          key,
+          isMandatory: is.mandatory,
+          properties: '',
+          bytesLeft: Infinity,
+          body: [],
         };
       }),
       on(confirm.select, ({ is }) => {
@@ -359,8 +366,12 @@ export class Channel {
     if (ttlMs !== null && !/^\d+$/.test(expiration!))
       throw new AmqpError('PRECONDITION_FAILED', `invalid expiration '${expiration}': no_integer`);
     const message: Message = {
-      ...{ exchange, key, properties, body: body.join('') },
-      ...{ isPersistent: deliveryMode === PERSISTENT, ttlMs },
+      exchange,
+      key,
+      properties,
+      body: body.join(''),
+      isPersistent: deliveryMode === PERSISTENT,
+      ttlMs,
     };
     const queues = this.#broker.publish(message);
     if (queues.length === 0 && isMandatory) {

@@ -117,7 +117,8 @@ export class ClientConnection {
       consumer_cancel_notify: true,
     });
     this.#send(0, methods.connection.start, {
-      ...{ major: 0, minor: 9 },
+      major: 0,
+      minor: 9,
       properties: tableOf({ product: 'RabbitMQ', version: VERSION, capabilities }),
       mechanisms: 'PLAIN',
       locales: 'en_US',
@@ -186,7 +187,10 @@ export class ClientConnection {
   #doorsOf(number: number): ChannelDoors {
     const { broker, whenSafe, newName } = this.#doors;
     return {
-      ...{ broker, whenSafe, newName, user: this },
+      broker,
+      whenSafe,
+      newName,
+      user: this,
       send: (method, values) => {
         this.#send(number, method, values);
       },

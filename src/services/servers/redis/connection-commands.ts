@@ -113,8 +113,16 @@ function hello(
 
 /** What CLIENT of Redis 7.0 knows besides. */
 const OTHER_CLIENT_WORDS = [
-  ...['CACHING', 'GETREDIR', 'KILL', 'NO-EVICT', 'PAUSE', 'REPLY', 'TRACKING', 'TRACKINGINFO'],
-  ...['UNPAUSE', 'HELP'],
+  'CACHING',
+  'GETREDIR',
+  'KILL',
+  'NO-EVICT',
+  'PAUSE',
+  'REPLY',
+  'TRACKING',
+  'TRACKINGINFO',
+  'UNPAUSE',
+  'HELP',
 ];
 
 function client(

@@ -201,9 +201,30 @@ export class LuaScripts implements ScriptCommands {
 }
 
 const NOT_IN_SCRIPTS = new Set([
-  ...['EVAL', 'EVALSHA', 'SCRIPT', 'MULTI', 'EXEC', 'DISCARD', 'WATCH', 'UNWATCH', 'SUBSCRIBE'],
-  ...['UNSUBSCRIBE', 'PSUBSCRIBE', 'PUNSUBSCRIBE', 'AUTH', 'HELLO', 'CLIENT', 'CONFIG', 'SHUTDOWN'],
-  ...['QUIT', 'RESET', 'SAVE', 'BGSAVE', 'BGREWRITEAOF', 'MONITOR', 'WAIT'],
+  'EVAL',
+  'EVALSHA',
+  'SCRIPT',
+  'MULTI',
+  'EXEC',
+  'DISCARD',
+  'WATCH',
+  'UNWATCH',
+  'SUBSCRIBE',
+  'UNSUBSCRIBE',
+  'PSUBSCRIBE',
+  'PUNSUBSCRIBE',
+  'AUTH',
+  'HELLO',
+  'CLIENT',
+  'CONFIG',
+  'SHUTDOWN',
+  'QUIT',
+  'RESET',
+  'SAVE',
+  'BGSAVE',
+  'BGREWRITEAOF',
+  'MONITOR',
+  'WAIT',
 ]);
 
 function failed(text: string): LuaTable {

@@ -55,7 +55,13 @@ export const REDIS_COMMANDS: readonly string[] = [
 const EVEN_IN_TRANSACTIONS = new Set(['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'QUIT', 'RESET']);
 const WITHOUT_PASSWORD = new Set(['AUTH', 'HELLO', 'QUIT', 'RESET']);
 const WHILE_SUBSCRIBED = new Set([
-  ...['SUBSCRIBE', 'UNSUBSCRIBE', 'PSUBSCRIBE', 'PUNSUBSCRIBE', 'PING', 'QUIT', 'RESET'],
+  'SUBSCRIBE',
+  'UNSUBSCRIBE',
+  'PSUBSCRIBE',
+  'PUNSUBSCRIBE',
+  'PING',
+  'QUIT',
+  'RESET',
 ]);
 
 /** One incarnation of a Redis server that speaks to its clients over TCP. */

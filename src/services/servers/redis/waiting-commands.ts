@@ -38,7 +38,10 @@ export const waitingCommands: Readonly<Record<string, ServerCommand>> = {
       const timeoutMs = Number(timeout);
       if (Number(count) === 0) return 0;
       return wait(server, session, {
-        ...{ keys: [], attempt: () => NIL, timeoutUs: timeoutMs * 1_000, missed: 0 },
+        keys: [],
+        attempt: () => NIL,
+        timeoutUs: timeoutMs * 1_000,
+        missed: 0,
       });
     },
   },
@@ -120,7 +123,10 @@ function readingStreams(verb: string, least: number): ServerCommand {
       if (blockMs === null) return attempt() ?? NIL_LIST;
       const keys = streams.map(([key]) => key);
       return wait(server, session, {
-        ...{ keys, attempt, timeoutUs: blockMs * 1_000, missed: NIL_LIST },
+        keys,
+        attempt,
+        timeoutUs: blockMs * 1_000,
+        missed: NIL_LIST,
       });
     },
   };

@@ -17,8 +17,14 @@ const LARGEST_SHIFT = 28;
 
 /** They differ each time, so that nobody gains when they are remembered. */
 const CHANGING = new Set([
-  ...[':path', 'age', 'content-length', 'etag', 'if-modified-since', 'if-none-match'],
-  ...['location', 'set-cookie'],
+  ':path',
+  'age',
+  'content-length',
+  'etag',
+  'if-modified-since',
+  'if-none-match',
+  'location',
+  'set-cookie',
 ]);
 
 export class CompressionError extends Error {}

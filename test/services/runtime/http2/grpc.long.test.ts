@@ -33,8 +33,11 @@ test('services speak gRPC, with deadlines and streams, and find a server again t
     '2 apples for me 1 one',
     'NOT_FOUND',
     'DEADLINE_EXCEEDED',
-    ...['news 1', 'news 2', 'news 3'],
-    ...['1 pears for me 2 one', '1 pears for me 3 one'],
+    'news 1',
+    'news 2',
+    'news 3',
+    '1 pears for me 2 one',
+    '1 pears for me 3 one',
   ]);
   const after = lines.slice(8);
   expect(after).toContain('UNAVAILABLE');

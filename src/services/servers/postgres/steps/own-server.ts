@@ -102,7 +102,8 @@ export class OwnServer {
       folder: this.#folder,
       command: [
         join(this.#programs, 'postgres'),
-        ...['-D', data],
+        '-D',
+        data,
         ...settings.flatMap(([name, value]) => ['-c', `${name}=${value}`]),
       ],
       ready: READY,
