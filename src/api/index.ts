@@ -9,7 +9,6 @@ export type {
   SimulateOptions,
 } from '../scenario/run/simulate.ts';
 export type { NodeBuilder } from '../scenario/compile/node-source.ts';
-export type { OpenOperation, Recorder } from '../protocols/kit/recorder.ts';
 export { TORN_RECORD } from '../sim/engine/env.ts';
 export type {
   CallResult,
@@ -54,6 +53,7 @@ export type {
   ClientContext,
   ClientProgram,
   CommitRule,
+  ConfigContext,
   CoreRule,
   EndedRun,
   Figure,
@@ -61,10 +61,26 @@ export type {
   FigureSeries,
   InvariantDefinition,
   InvariantViolation,
+  MetricDefinition,
+  MonitorContext,
   NotJudged,
+  OpenOperation,
   OperationRequest,
   Outcome,
+  PlantedBug,
+  ProtocolBugs,
+  ProtocolChecks,
+  ProtocolConfig,
   ProtocolDefinition,
+  ProtocolLiveness,
+  ProtocolMetrics,
+  ProtocolMonitor,
+  ProtocolNodes,
+  ProtocolOptions,
+  ProtocolReport,
+  ProtocolSearch,
+  ProtocolWorkload,
+  Recorder,
   ReportViolation,
   RunPhase,
   ServerContext,
@@ -87,6 +103,7 @@ export type {
 } from '../scenario/spec/own-simulation.ts';
 export type { Service, ServiceClient, ServiceOptions } from '../scenario/spec/services.ts';
 export type { HttpAnswer, HttpClient } from '../services/runtime/service-client.ts';
+export { configOption } from '../protocols/kit/config/config-option.ts';
 export { defineProtocol } from '../protocols/kit/define-protocol.ts';
 export type { SmallProtocol } from '../protocols/kit/define-protocol.ts';
 

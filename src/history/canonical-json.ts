@@ -1,3 +1,5 @@
+import { compareText } from '../util/text/compare.ts';
+
 /**
  * The canonical text of a plain value: JSON with sorted object keys, `undefined` as null, big integers as their digits.
  * Two values are the same value of a history exactly if their canonical texts are equal.
@@ -43,7 +45,7 @@ const FEW_KEYS = 12;
 /** Most objects have few: to insert each at its place takes less time than the host's sorting. */
 function sortedKeys(value: object): string[] {
   const keys = Object.keys(value);
-  if (keys.length > FEW_KEYS) return keys.sort(byText);
+  if (keys.length > FEW_KEYS) return keys.sort(compareText);
   for (let index = 1; index < keys.length; index += 1) {
     const key = keys[index]!;
     let place = index;
@@ -51,8 +53,4 @@ function sortedKeys(value: object): string[] {
     keys[place] = key;
   }
   return keys;
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

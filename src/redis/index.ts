@@ -7,9 +7,7 @@ export { isNeighbours } from './neighbour.ts';
 export type { AofMode } from './persistence/append-only-file.ts';
 export type { Copy, RedisObserver } from './observer.ts';
 export type { Published, RedisReply, RedisRequest } from './messages.ts';
-export { releaseChannel, turnChannel } from './channels.ts';
-export { redisMessageTypes } from './messages.ts';
-export { isNoScript, isOk } from './reply.ts';
+export { redisMessageTypes, releaseChannel, turnChannel } from './messages.ts';
 export type { Reply } from './reply.ts';
 export { RedisStore, STORE_COMMANDS } from './store.ts';
 export type { Effect } from './store.ts';
@@ -27,11 +25,11 @@ export {
   notModelled,
   wrongArity,
 } from './errors.ts';
-export { error, isError, NIL, OK } from './reply.ts';
+export { error, isError, isNoScript, isOk, NIL, OK } from './reply.ts';
 export type { ErrorReply } from './reply.ts';
 export { streamRequest } from './commands/stream-reading.ts';
 export { idText } from './commands/stream-ids.ts';
-export { integerReply, integerOf } from './integers.ts';
+export { castToInteger, integerReply, integerOf } from './integers.ts';
 export { floatText, strtod } from './floats.ts';
 export type { StoredValue } from './value.ts';
 export { shown } from './value.ts';

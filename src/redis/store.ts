@@ -4,19 +4,15 @@ import type { KeyAccess, Verb } from './key-access.ts';
 import { hashVerbs } from './commands/hashes.ts';
 import { keyspaceVerbs } from './commands/keyspace.ts';
 import { listVerbs } from './commands/lists.ts';
-import { moreListVerbs } from './commands/more-lists.ts';
-import { moreSortedSetVerbs } from './commands/more-sorted-sets.ts';
-import { moreStringVerbs } from './commands/more-strings.ts';
-import { setOfStringsVerbs } from './commands/sets.ts';
+import { sortedSetVerbs } from './commands/sorted-sets.ts';
+import { stringVerbs } from './commands/strings.ts';
+import { setVerbs } from './commands/sets.ts';
 import { sortedSetRangeVerbs } from './commands/sorted-set-ranges.ts';
 import { streamGroupVerbs } from './commands/stream-groups.ts';
 import { streamReadingVerbs } from './commands/stream-reading.ts';
 import { streamVerbs } from './commands/streams.ts';
 import { NamedScripts, type ScriptCommands } from './scripts/script-commands.ts';
-import { setVerbs } from './commands/set.ts';
 import type { ErrorReply, Reply } from './reply.ts';
-import { sortedSetVerbs } from './commands/sorted-sets.ts';
-import { stringVerbs } from './commands/strings.ts';
 import { unknownCommand } from './commands/unknown-command.ts';
 import { byteLength } from '../util/utf8.ts';
 import type { StoredValue, Value } from './value.ts';
@@ -74,14 +70,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map(
     ...keyspaceVerbs,
     ...expiryVerbs,
     ...stringVerbs,
-    ...setVerbs,
     ...listVerbs,
     ...sortedSetVerbs,
     ...hashVerbs,
-    ...moreListVerbs,
-    ...moreSortedSetVerbs,
-    ...moreStringVerbs,
-    ...setOfStringsVerbs,
+    ...setVerbs,
     ...sortedSetRangeVerbs,
     ...streamGroupVerbs,
     ...streamReadingVerbs,

@@ -12,7 +12,7 @@ import { simulate } from '../../src/scenario/run/simulate.ts';
 import { UnsupportedFeatureError } from '../../src/scenario/run/unsupported-feature-error.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { IncarnationEnv } from '../../src/sim/engine/node-env.ts';
-import type { Recorder } from '../../src/protocols/kit/recorder.ts';
+import type { Recorder } from '../../src/protocols/kit/protocol.ts';
 import { runServices } from './run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'limits.cjs');

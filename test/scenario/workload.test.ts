@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keyName } from '../../src/protocols/kit/key-name.ts';
+import { keyName } from '../../src/protocols/kit/key-value.ts';
 import { OperationSource } from '../../src/scenario/run/workload.ts';
 import type { WorkloadPlan } from '../../src/scenario/scenario.ts';
 import { RandomStream } from '../../src/sim/engine/random.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { createSimTest, type SimTestOptions } from '../../src/testing/sim-test.ts';
 import type { SimWorld } from '../../src/testing/sim-world.ts';
 import { seedFailure } from '../../src/testing/test-failure.ts';
-import type { OpenOperation, Recorder } from '../../src/protocols/kit/recorder.ts';
+import type { OpenOperation, Recorder } from '../../src/protocols/kit/protocol.ts';
 import type { NodeEnv, NodeProgram } from '../../src/sim/engine/env.ts';
 
 /** Counts what it hears; `lies` makes it count twice now and then. */

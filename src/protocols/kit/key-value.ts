@@ -40,3 +40,10 @@ function toCount(held: unknown): number {
   if (typeof held === 'number') return held;
   return typeof held === 'string' && /^-?\d+(?:\.\d+)?$/.test(held) ? Number(held) : 0;
 }
+
+const KEY_NAMES = 'xyzabcdefghijklmnopqrstuvw';
+
+/** Keys are x, y, z, a, ...; then k26, k27, ... */
+export function keyName(index: number): string {
+  return KEY_NAMES[index] ?? `k${index}`;
+}

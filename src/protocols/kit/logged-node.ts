@@ -1,6 +1,5 @@
 import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
 import { StableLog, type LogObserver } from './stable-log.ts';
-import { partsOf } from './timer-name.ts';
 
 /**
  * A server that lives from a write-ahead log: it acts once its log is read and durable, and after a failed sync it
@@ -55,4 +54,10 @@ export abstract class LoggedNode<R> implements NodeProgram {
       this.resume();
     });
   }
+}
+
+/** A timer's name `purpose:subject` in its two parts; the subject of `purpose` alone is empty. */
+export function partsOf(name: string): readonly [purpose: string, subject: string] {
+  const colon = name.indexOf(':');
+  return colon < 0 ? [name, ''] : [name.slice(0, colon), name.slice(colon + 1)];
 }

@@ -47,9 +47,11 @@ export type { ProtocolOptions } from './definition/options.ts';
 export type { ProtocolReport, ServerView } from './definition/report.ts';
 export type { CampaignHints, ProtocolSearch, StateDoor } from './definition/search.ts';
 export type {
+  OpenOperation,
   OperationRequest,
   Outcome,
   ProtocolWorkload,
+  Recorder,
   Unfit,
   ValueMisfit,
 } from './definition/workload.ts';

@@ -1,7 +1,7 @@
 import { choice, count, delay, duration, flag, row, workedOut } from '../kit/config/config-rows.ts';
 import type { Above, ConfigOf, ConfigRow } from '../kit/config/config-table.ts';
 import { shownValue } from '../kit/config/durations.ts';
-import { ConfigError, type ConfigInput } from '../kit/protocol.ts';
+import { ConfigError, type ConfigInput, type Unfit } from '../kit/protocol.ts';
 import { SYSTEM_NAMES, systemNamed } from './systems.ts';
 
 /** So many copies: a number, `majority`, or `all`. `of`: how many there are. */
@@ -195,4 +195,15 @@ export function resolveConfig(config: StoreConfig): StoreConfig {
       'write a longer failoverAfter, or a shorter heartbeat',
     );
   return config;
+}
+
+const READ_FIRST = ['cas', 'append', 'add'];
+
+/** Registers that are only read and written need no consensus; what looks first and then writes does (Herlihy 1991). */
+export function unfit({ writes, clock }: StoreConfig, operation: string): Unfit | null {
+  if (writes !== 'quorum' || clock !== 'asked' || !READ_FIRST.includes(operation)) return null;
+  return {
+    reason: `copies that are asked for versions can only be read and written: nobody decides between two that ${operation} at once`,
+    fix: 'use read, write and delete, or writes: primary',
+  };
 }

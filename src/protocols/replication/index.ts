@@ -2,7 +2,7 @@ import { defineProtocol } from '../kit/define-protocol.ts';
 import { storeMisfit } from '../kit/operation-values.ts';
 import type { ProtocolDefinition } from '../kit/protocol.ts';
 import { bugs } from './bugs.ts';
-import { configTable, expandSystem, resolveConfig, type StoreConfig } from './config.ts';
+import { configTable, expandSystem, resolveConfig, unfit, type StoreConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { clientMessageTypes } from './messages.ts';
 import { METRICS, series, type StoreMonitor } from './monitor.ts';
@@ -13,7 +13,6 @@ import { quorumMessageTypes } from './quorum/messages.ts';
 import { regionMessageTypes } from './regions/messages.ts';
 import { promises } from './promises.ts';
 import { recovery } from './recovery.ts';
-import { unfit } from './unfit.ts';
 import { lane, view } from './view.ts';
 
 /** A store that keeps copies of its data, by the rules of the system that one wants to understand. */

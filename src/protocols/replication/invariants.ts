@@ -1,6 +1,6 @@
 import type { InvariantDefinition } from '../kit/protocol.ts';
 
-/** What the copies must keep, whatever clients see. Where a configuration gives one up, its reason is told (`excuse.ts`). */
+/** What the copies must keep, whatever clients see. Where a configuration gives one up, its reason is told. */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'one-primary',

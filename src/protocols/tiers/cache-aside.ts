@@ -1,6 +1,6 @@
 import { BloomFilter } from '../../resilience/bloom-filter.ts';
 import type { Message, NodeEnv, Task } from '../../sim/engine/env.ts';
-import { keyName } from '../kit/key-name.ts';
+import { keyName } from '../kit/key-value.ts';
 import { CacheServer } from './cache-server.ts';
 import type { CacheServers } from './cache-servers.ts';
 import type { CacheUse } from './config.ts';

@@ -1,13 +1,13 @@
 import { integerOf, isInteger } from '../integers.ts';
-import { NOT_INTEGER, NOT_POSITIVE, WRONG_TYPE } from '../errors.ts';
+import { NOT_INTEGER, NOT_POSITIVE, SYNTAX, WRONG_TYPE } from '../errors.ts';
 import type { KeyAccess, Verb } from '../key-access.ts';
-import { NIL } from '../reply.ts';
-import type { Reply } from '../reply.ts';
+import { error, NIL, OK, type ErrorReply, type Reply } from '../reply.ts';
 import { listItems } from '../value.ts';
+import { grows, reads, writes } from './verb.ts';
 
 type Items = readonly string[];
 
-/** The list commands that queues are made of. */
+/** The list commands. */
 export const listVerbs: Readonly<Record<string, Verb>> = {
   RPUSH: { arity: [2, Infinity], needsFile: true, grows: true, run: rpush },
   LPOP: {
@@ -33,6 +33,52 @@ export const listVerbs: Readonly<Record<string, Verb>> = {
   LINDEX: { arity: [2, 2], needsFile: false, run: lindex },
   LRANGE: { arity: [3, 3], needsFile: false, run: lrange },
   LREM: { arity: [3, 3], needsFile: true, run: lrem },
+  LPUSH: grows(2, (args, keys) => push(args, keys, 'LEFT'), Infinity),
+  LPUSHX: grows(
+    2,
+    (args, keys) => onList(keys, args[0]!, 0, () => push(args, keys, 'LEFT')),
+    Infinity,
+  ),
+  RPUSHX: grows(
+    2,
+    (args, keys) => onList(keys, args[0]!, 0, () => push(args, keys, 'RIGHT')),
+    Infinity,
+  ),
+  LTRIM: writes(3, ([key, start, stop], keys) => {
+    if (!isInteger(start!) || !isInteger(stop!)) return NOT_INTEGER;
+    return onList(keys, key!, OK, (items) => {
+      const rest = slice(items, Number(start), Number(stop));
+      if (rest.length < items.length) storeItems(keys, key!, rest);
+      return OK;
+    });
+  }),
+  LSET: grows(3, ([key, text, element], keys) =>
+    onList(keys, key!, error('ERR no such key'), (items) => {
+      const index = integerOf(text!);
+      if (index === null) return NOT_INTEGER;
+      const at = Number(index) + (index < 0n ? items.length : 0);
+      if (at < 0 || at >= items.length) return error('ERR index out of range');
+      storeItems(keys, key!, items.with(at, element!));
+      return OK;
+    }),
+  ),
+  LINSERT: grows(4, ([key, where, pivot, element], keys) => {
+    const side = where!.toUpperCase();
+    if (side !== 'BEFORE' && side !== 'AFTER') return SYNTAX;
+    return onList(keys, key!, 0, (items) => {
+      const at = items.indexOf(pivot!);
+      if (at < 0) return -1;
+      storeItems(keys, key!, items.toSpliced(at + (side === 'AFTER' ? 1 : 0), 0, element!));
+      return items.length + 1;
+    });
+  }),
+  LPOS: reads(2, lpos, Infinity),
+  LMOVE: grows(4, ([source, target, from, to], keys) => {
+    const [out, into] = [sideOf(from!), sideOf(to!)];
+    return out === null || into === null ? SYNTAX : move(keys, source!, target!, out, into);
+  }),
+  RPOPLPUSH: grows(2, ([source, target], keys) => move(keys, source!, target!, 'RIGHT', 'LEFT')),
+  LMPOP: writes(3, lmpop, Infinity),
 };
 
 function rpush([key, ...added]: readonly string[], keys: KeyAccess): Reply {
@@ -94,11 +140,11 @@ export function slice<T>(items: readonly T[], start: number, stop: number): read
   return items.slice(from, Math.max(from, to + 1));
 }
 
-export function storeItems(keys: KeyAccess, key: string, items: Items): void {
+function storeItems(keys: KeyAccess, key: string, items: Items): void {
   keys.put(key, items.length === 0 ? null : { kind: 'list', items });
 }
 
-export function onList(
+function onList(
   keys: KeyAccess,
   key: string,
   missing: Reply,
@@ -110,7 +156,102 @@ export function onList(
 }
 
 /** Empty for a missing key, null for one of another type. */
-export function itemsOf(keys: KeyAccess, key: string): Items | null {
+function itemsOf(keys: KeyAccess, key: string): Items | null {
   const value = keys.get(key);
   return value === undefined ? [] : listItems(value);
+}
+
+type Side = 'LEFT' | 'RIGHT';
+
+function sideOf(word: string): Side | null {
+  const side = word.toUpperCase();
+  return side === 'LEFT' || side === 'RIGHT' ? side : null;
+}
+
+function push([key, ...added]: readonly string[], keys: KeyAccess, side: Side): Reply {
+  const items = itemsOf(keys, key!);
+  if (items === null) return WRONG_TYPE;
+  storeItems(
+    keys,
+    key!,
+    side === 'LEFT' ? [...added.toReversed(), ...items] : [...items, ...added],
+  );
+  return items.length + added.length;
+}
+
+function move(keys: KeyAccess, source: string, target: string, out: Side, into: Side): Reply {
+  return onList(keys, source, NIL, (items) => {
+    if (itemsOf(keys, target) === null) return WRONG_TYPE;
+    const item = items.at(out === 'LEFT' ? 0 : -1)!;
+    storeItems(keys, source, out === 'LEFT' ? items.slice(1) : items.slice(0, -1));
+    push([target, item], keys, into);
+    return item;
+  });
+}
+
+function lpos([key, element, ...options]: readonly string[], keys: KeyAccess): Reply {
+  const given = new Map<string, bigint>();
+  for (let at = 0; at < options.length; at += 2) {
+    const name = options[at]!.toUpperCase();
+    if (!['RANK', 'COUNT', 'MAXLEN'].includes(name) || options[at + 1] === undefined) return SYNTAX;
+    const value = integerOf(options[at + 1]!);
+    if (name !== 'RANK' && (value === null || value < 0n))
+      return error(`ERR ${name} can't be negative`);
+    if (value === null) return NOT_INTEGER;
+    given.set(name, value);
+  }
+  const rank = Number(given.get('RANK') ?? 1);
+  if (rank === 0)
+    return error(
+      "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list",
+    );
+  const count = given.get('COUNT');
+  const most = Number(given.get('MAXLEN') ?? 0) || Infinity;
+  return onList(keys, key!, count === undefined ? NIL : [], (items) => {
+    const places = items.flatMap((item, at) => (item === element ? [at] : []));
+    const near =
+      rank > 0
+        ? places.filter((at) => at < most)
+        : places.toReversed().filter((at) => items.length - at <= most);
+    const found = near.slice(Math.abs(rank) - 1);
+    if (count === undefined) return found[0] ?? NIL;
+    return count === 0n ? found : found.slice(0, Number(count));
+  });
+}
+
+/** `LMPOP count key... LEFT [COUNT n]`: of the first key that has something. */
+function lmpop([text, ...words]: readonly string[], keys: KeyAccess): Reply {
+  const asked = firstOf(text!, words);
+  if ('error' in asked) return asked;
+  const side = sideOf(asked.side);
+  if (side === null) return SYNTAX;
+  for (const name of asked.names) {
+    const items = itemsOf(keys, name);
+    if (items === null) return WRONG_TYPE;
+    if (items.length === 0) continue;
+    const count = Math.min(asked.count, items.length);
+    const rest = side === 'LEFT' ? items.slice(count) : items.slice(0, items.length - count);
+    storeItems(keys, name, rest);
+    return [name, side === 'LEFT' ? items.slice(0, count) : items.slice(-count).toReversed()];
+  }
+  return NIL;
+}
+
+interface Popping {
+  readonly names: readonly string[];
+  readonly side: string;
+  readonly count: number;
+}
+
+/** The words of LMPOP and ZMPOP. */
+export function firstOf(text: string, words: readonly string[]): Popping | ErrorReply {
+  const numkeys = integerOf(text);
+  if (numkeys === null || numkeys < 1n) return error('ERR numkeys should be greater than 0');
+  const rest = words.slice(Number(numkeys));
+  const [side, option, most = '1', ...more] = rest;
+  if (side === undefined || more.length > 0) return SYNTAX;
+  if (option !== undefined && (option.toUpperCase() !== 'COUNT' || rest.length < 3)) return SYNTAX;
+  const count = integerOf(most);
+  if (count === null || count < 1n) return error('ERR count should be greater than 0');
+  return { names: words.slice(0, Number(numkeys)), side, count: Number(count) };
 }

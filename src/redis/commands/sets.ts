@@ -20,7 +20,7 @@ const difference: Join = ([first = [], ...others]) => {
   return first.filter((member) => !rest.has(member));
 };
 
-export const setOfStringsVerbs: Readonly<Record<string, Verb>> = {
+export const setVerbs: Readonly<Record<string, Verb>> = {
   SADD: grows(
     2,
     ([key, ...added], keys) =>

@@ -1,4 +1,4 @@
-import { turnChannel } from '../channels.ts';
+import { turnChannel } from '../messages.ts';
 import { luaNumber } from './lua-numbers.ts';
 import type { Call, Script } from './scripts.ts';
 

@@ -1,5 +1,5 @@
 import { strtod } from '../floats.ts';
-import { MAX_INTEGER, MIN_INTEGER, integerReply, smallIntegerOf } from '../integers.ts';
+import { castToInteger, integerReply, smallIntegerOf } from '../integers.ts';
 import type { Reply } from '../reply.ts';
 
 /** A text as Lua's `tonumber` reads it: a double, with space around it. Null for what Lua has as nil. */
@@ -19,13 +19,6 @@ export function toLua(reply: Reply): Reply {
 export function fromLua(reply: Reply): Reply {
   // A sum with 0 is never a negative zero, which is no integer.
   if (typeof reply === 'number')
-    return Number.isSafeInteger(reply) ? reply + 0 : integerReply(cut(reply));
+    return Number.isSafeInteger(reply) ? reply + 0 : integerReply(castToInteger(reply));
   return Array.isArray(reply) ? (reply as readonly Reply[]).map(fromLua) : reply;
-}
-
-/** C's cast; of what is no 64-bit integer, x86 makes the least one. */
-function cut(number: number): bigint {
-  if (!Number.isFinite(number)) return MIN_INTEGER;
-  const whole = BigInt(Math.trunc(number));
-  return whole > MAX_INTEGER || whole < MIN_INTEGER ? MIN_INTEGER : whole;
 }

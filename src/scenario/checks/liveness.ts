@@ -3,7 +3,7 @@ import type { ClientDriver } from '../run/client-driver.ts';
 import { askedLevels, CONVERGENCE, judgeLevels } from '../compile/consistency-levels.ts';
 import { quorumCoreText } from '../compile/quorum-core.ts';
 import { formatDuration } from '../spec/units.ts';
-import { keyName } from '../../protocols/kit/key-name.ts';
+import { keyName } from '../../protocols/kit/key-value.ts';
 import type { Scenario } from '../scenario.ts';
 import type { World } from '../run/world.ts';
 

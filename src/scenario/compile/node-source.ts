@@ -1,4 +1,4 @@
-import type { Recorder } from '../../protocols/kit/recorder.ts';
+import type { Recorder } from '../../protocols/kit/protocol.ts';
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
 import { isCalled } from '../../sim/engine/node-names.ts';
 

@@ -1,6 +1,10 @@
 import type { HistoryBuilder } from '../../history/history-builder.ts';
-import type { ClientProgram, OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
-import type { Recorder } from '../../protocols/kit/recorder.ts';
+import type {
+  ClientProgram,
+  OperationRequest,
+  Outcome,
+  Recorder,
+} from '../../protocols/kit/protocol.ts';
 import { COMPLETE, INVOKE } from '../../sim/engine/event-kind.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import { Numbered } from '../../sim/engine/numbered.ts';

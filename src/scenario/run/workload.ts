@@ -1,5 +1,5 @@
 import { Popularity } from '../../resilience/popularity.ts';
-import { keyName } from '../../protocols/kit/key-name.ts';
+import { keyName } from '../../protocols/kit/key-value.ts';
 import type { OperationRequest, ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { RandomStream } from '../../sim/engine/random.ts';
 import type { WorkloadPlan } from '../scenario.ts';

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 import type { Machines } from '../../services/runtime/machines.ts';
 import type { HttpClient } from '../../services/runtime/service-client.ts';
-import type { Recorder } from '../../protocols/kit/recorder.ts';
+import type { Recorder } from '../../protocols/kit/protocol.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 import type { Server } from '../../services/servers/server.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';

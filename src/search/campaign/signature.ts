@@ -1,6 +1,7 @@
 import { CONSISTENCIES } from '../../checker/consistency/lattice/consistency.ts';
 import { LIVENESS } from '../../scenario/checks/property-names.ts';
 import { isFailure, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
+import { compareText } from '../../util/text/compare.ts';
 
 /** What makes two failures one bug: equal signatures go into one bucket, and shrinking keeps the signature. */
 export interface Failure {
@@ -70,9 +71,5 @@ function signatureOf({ history }: RunResult, property: PropertyResult): string {
   if (anomaly === undefined || anomaly.kind === name) return name;
   if (operations.length === 0) return `${name}: ${anomaly.kind}`;
   const functions = new Set(operations.map((index) => history.operation(index).f));
-  return `${name}: ${anomaly.kind} [${[...functions].sort(byText).join(' ')}]`;
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  return `${name}: ${anomaly.kind} [${[...functions].sort(compareText).join(' ')}]`;
 }

@@ -1,5 +1,6 @@
 import type { PropertyVerdict, RunResult } from '../../scenario/run/run-result.ts';
 import { listNotesForSum } from '../../scenario/checks/services/service-notes.ts';
+import { compareText } from '../../util/text/compare.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
 import { addFigures, mergeFigures, type FigureTallies } from './figure-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
@@ -242,7 +243,9 @@ function addCounts<Name extends string>(sum: Counts<Name>, counts: Counts<Name>)
 export function bucketsOf({ buckets }: Pick<Tally, 'buckets'>): Bucket[] {
   return Object.values(buckets).sort(
     (a, b) =>
-      b.count - a.count || byText(a.signature, b.signature) || byText(a.scenario, b.scenario),
+      b.count - a.count ||
+      compareText(a.signature, b.signature) ||
+      compareText(a.scenario, b.scenario),
   );
 }
 
@@ -297,15 +300,11 @@ function runName({ scenario, seed }: RunError): string {
 function keep<T>(list: T[], added: readonly T[], name: (item: T) => string): void {
   if (added.length === 0) return;
   list.push(...added);
-  list.sort((a, b) => byText(name(a), name(b)));
+  list.sort((a, b) => compareText(name(a), name(b)));
   list.length = Math.min(list.length, KEPT);
 }
 
 /** Shorter numbers first, so that 9 comes before 10. */
 function compareSeeds(a: string, b: string): number {
-  return a.length - b.length || byText(a, b);
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  return a.length - b.length || compareText(a, b);
 }

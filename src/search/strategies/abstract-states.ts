@@ -1,4 +1,5 @@
 import type { World } from '../../scenario/run/world.ts';
+import { compareText } from '../../util/text/compare.ts';
 
 /** Events between two looks at the cluster, beside those at marks, crashes and faults. */
 const LOOK_EVERY = 64;
@@ -42,7 +43,9 @@ export class AbstractStates {
     });
     this.#lookForNearMisses();
     // Servers are interchangeable: which of them is where makes no other state.
-    this.seen.add(hashOf([...ranked(texts).sort(byText), `faults ${faults.active}`].join('|')));
+    this.seen.add(
+      hashOf([...ranked(texts).sort(compareText), `faults ${faults.active}`].join('|')),
+    );
   }
 
   #lookForNearMisses(): void {
@@ -52,7 +55,7 @@ export class AbstractStates {
     const programs = servers.flatMap((node) => simulation.hosts[node]!.program ?? []);
     const near = look(programs);
     if (near.length === 0) return;
-    const roles = programs.map((program) => scenario.protocol.view.role(program)).sort(byText);
+    const roles = programs.map((program) => scenario.protocol.view.role(program)).sort(compareText);
     this.nearMisses.add(hashOf([...new Set(near), ...roles].join('|')));
   }
 }
@@ -76,8 +79,4 @@ function hashOf(text: string): number {
   for (let at = 0; at < text.length; at += 1)
     hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
   return hash >>> 0;
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -1,5 +1,6 @@
 import type { CampaignHints } from '../../kit/protocol.ts';
-import { nearMisses } from './near-misses.ts';
+import type { NodeProgram } from '../../../sim/engine/env.ts';
+import { serverOf } from './view.ts';
 
 const PARTITIONS = ['isolate-leader', 'halves', 'bridge', 'one-way', 'drop', 'clog'];
 const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majority'];
@@ -35,3 +36,20 @@ export const campaign: CampaignHints = {
     { name: 'order of messages', config: {}, kinds: ['reorder', 'duplicate', 'delay', 'drop'] },
   ],
 };
+
+/** Situations in which a correct cluster may be, and from which a wrong one is a step away. */
+function nearMisses(programs: readonly NodeProgram[]): readonly string[] {
+  const servers = programs.map(serverOf);
+  const near: string[] = [];
+  if (servers.filter(({ role }) => role === 'leader').length > 1) near.push('two leaders');
+  if (servers.filter(({ role }) => role === 'candidate').length > 1) near.push('two candidates');
+  const first = Math.min(...servers.map(({ chosenUpTo }) => chosenUpTo)) + 1;
+  const last = Math.max(0, ...servers.map(({ acceptor }) => acceptor.accepted.length - 1));
+  for (let slot = first; slot <= last; slot += 1) {
+    const made = servers.map(({ acceptor }) => acceptor.accepted[slot]?.value.madeIn);
+    if (new Set(made.filter((ballot) => ballot !== undefined)).size > 1)
+      near.push('two values accepted for a slot');
+    if (made.every((ballot) => ballot === undefined)) near.push('a gap');
+  }
+  return [...new Set(near)];
+}

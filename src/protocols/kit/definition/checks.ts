@@ -53,6 +53,7 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   listSkipped?(config: Config, monitor: Monitor): readonly NotJudged[];
 }
 
+/** An invariant that the monitor checks. */
 export interface InvariantDefinition {
   readonly name: string;
   /** What must be true, in one sentence. */
@@ -65,6 +66,7 @@ export interface InvariantDefinition {
   readonly from?: RunPhase;
 }
 
+/** A violated invariant and the evidence for it. */
 export interface InvariantViolation {
   /** A name from {@link ProtocolChecks.invariants}. */
   readonly invariant: string;

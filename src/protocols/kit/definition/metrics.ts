@@ -18,6 +18,7 @@ export interface ProtocolMetrics<Monitor = unknown> {
   series?(monitor: Monitor): readonly FigureSeries[];
 }
 
+/** The unit and the meaning of a metric. */
 export interface MetricDefinition {
   readonly unit: Figure['unit'];
   /** What it measures, as a lowercase phrase. */

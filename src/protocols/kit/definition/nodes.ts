@@ -1,7 +1,6 @@
 import type { NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
 import type { Watchdog } from '../../../sim/engine/ports.ts';
-import type { Recorder } from '../recorder.ts';
-import type { OperationRequest, Outcome } from './workload.ts';
+import type { OperationRequest, Outcome, Recorder } from './workload.ts';
 
 /**
  * The servers and clients. Each factory is called when a node starts and again when it restarts.

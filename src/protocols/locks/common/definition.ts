@@ -1,7 +1,7 @@
 // The parts of a protocol definition that all lock protocols share.
 import type { LockTimeline } from '../../kit/lock-timeline.ts';
 import { noValue } from '../../kit/operation-values.ts';
-import type { MetricValues, NotJudged, ProtocolWorkload } from '../../kit/protocol.ts';
+import type { MetricValues, NotJudged, ProtocolWorkload, Unfit } from '../../kit/protocol.ts';
 import type { LockJudge } from './lock-judge.ts';
 
 interface LockMonitor {
@@ -43,4 +43,13 @@ export function getLockTimeline({ judge }: LockMonitor): LockTimeline {
 
 export function endLocks({ judge }: LockMonitor): void {
   judge.ended();
+}
+
+/** Why a lock of this name would share its path with others, and what to do; null: it does not. Contenders lie under the lock's path. */
+export function unfitSlash(key: string): Unfit | null {
+  if (!key.includes('/')) return null;
+  return {
+    reason: `"${key}" cannot name a lock: it would lie among the contenders for "${key.slice(0, key.lastIndexOf('/'))}"`,
+    fix: 'write a name without a slash',
+  };
 }

@@ -1,6 +1,13 @@
 /** What every lock protocol shares: the protected resource, and the judge of belief and effect. */
 export { coreSection, ensembleRows, refuseWeakEnsemble } from './ensemble.ts';
-export { refuseUselessFence } from './useless-fence.ts';
+export { lockInvariants } from './invariants.ts';
+export { excludes, inMs, LockJudge } from './lock-judge.ts';
+export type { Grant, LockMeasures } from './lock-judge.ts';
+export { sectionWaits } from './recovery.ts';
+export { judgedRows, refuseUselessFence, workerRows } from './rows.ts';
+export { ResourceNode } from './resource.ts';
+export { resourceMessageTypes } from './resource-messages.ts';
+export type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 export {
   endLocks,
   getLockTimeline,
@@ -8,17 +15,8 @@ export {
   LOCK_METRICS,
   lockWorkload,
   measureLocks,
+  unfitSlash,
 } from './definition.ts';
-export { inMs } from './in-ms.ts';
-export { lockInvariants } from './invariants.ts';
-export { excludes, LockJudge } from './lock-judge.ts';
-export type { Grant, LockMeasures } from './lock-judge.ts';
-export { sectionWaits } from './recovery.ts';
-export { judgedRows, workerRows } from './rows.ts';
-export { ResourceNode } from './resource.ts';
-export { resourceMessageTypes } from './resource-messages.ts';
-export type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
-export { unfitSlash } from './unfit-slash.ts';
 export { LOOK_UP_US, LockWorker } from './worker.ts';
 export type { HeldLock, LockService, WorkerConfig } from './worker.ts';
 export { toldResource, workerLane } from './view.ts';

@@ -3,7 +3,6 @@ import { fact } from '../../../checker/verdict/fact.ts';
 import { broken } from '../../kit/judge.ts';
 import type { ArrivedWrite, HeldLockSpan, LockTimeline } from '../../kit/lock-timeline.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
-import { inMs } from './in-ms.ts';
 import type { ResourceRead, ResourceWrite } from './resource-messages.ts';
 
 /** A lock as its client was told: from here on the client believes. */
@@ -302,4 +301,9 @@ function placeOf(believers: readonly Known[], id: string): number {
 
 function tokenOf(token: number | null): string {
   return token === null ? '' : ` with token ${token}`;
+}
+
+/** `10204.5 ms` for 10,204,500 µs. */
+export function inMs(us: number): string {
+  return `${Math.round(us / 100) / 10} ms`;
 }

@@ -1,5 +1,6 @@
 import { lockInvariants } from '../common/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
+import { definitionOf, type FaultKind } from '../../../sim/faults/fault-kinds.ts';
 
 /** What `monitor.ts` judges of grants; belief and effect are judged for every lock service alike. */
 export const invariants: readonly InvariantDefinition[] = [
@@ -66,3 +67,13 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Redis documentation, Distributed Locks with Redis: extending the lock',
   },
 ];
+
+/**
+ * The time that is left of a lock is counted on the assumption that clocks keep time within the drift margin; whom a lock
+ * protects is judged all the same.
+ */
+export function excuse(property: string, faults: readonly string[]): string | null {
+  const wrong = faults.filter((kind) => definitionOf(kind as FaultKind).on === 'clock');
+  if (wrong.length === 0 || property !== 'validity-at-return') return null;
+  return `RedLock counts on clocks that keep time within its drift margin, and here they did not (${wrong.join(', ')}; Redis documentation, Distributed Locks with Redis: safety argument)`;
+}

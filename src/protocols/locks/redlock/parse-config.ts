@@ -1,9 +1,8 @@
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { refuseUselessFence } from '../common/index.ts';
-import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
+import { ConfigError, type ConfigContext, type Unfit } from '../../kit/protocol.ts';
 import { configTable, driftOf, type RedlockConfig } from './config.ts';
 import { redisOptions } from './server-rows.ts';
-import { unfitKey } from './unfit-key.ts';
 
 /** Checks the rules between keys and returns the configuration. @throws ConfigError */
 export function resolveConfig(
@@ -128,4 +127,21 @@ function refuseUnfair(config: RedlockConfig, refuse: Refuse): void {
       `a waiter that asks again after up to ${(retryDelayUs + retryJitterUs + nodeTimeoutUs) / 1_000} ms would be dropped in between`,
       'write well above retryDelay + retryJitter + nodeTimeout',
     );
+}
+
+/** What the clients keep on the servers beside the locks, by the first word of its name. */
+const OTHERS: Readonly<Record<string, string>> = {
+  'fence:': 'the counters of fencing tokens',
+  'queue:': 'the queues of fair locks',
+  'timeouts:': 'the timeouts of fair locks',
+};
+
+/** A lock of such a name could lie on the same key as what belongs to another lock. */
+export function unfitKey(key: string): Unfit | null {
+  const prefix = Object.keys(OTHERS).find((word) => key.startsWith(word));
+  if (prefix === undefined) return null;
+  return {
+    reason: `"${key}" cannot name a lock: ${OTHERS[prefix]} are called ${prefix}...`,
+    fix: `write a name that does not begin with ${prefix}`,
+  };
 }

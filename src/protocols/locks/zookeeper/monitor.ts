@@ -7,7 +7,7 @@ import type { InvariantViolation, ReportViolation } from '../../kit/protocol.ts'
 import { RaftMonitor, ServiceMachine, initialMembership } from '../../consensus/raft/index.ts';
 import type { Entry } from '../../consensus/raft/index.ts';
 import type { ZookeeperConfig } from './config.ts';
-import { grantIdOf } from './grant-id.ts';
+import { grantIdOf } from './paths.ts';
 import { QueueJudge } from './queue-judge.ts';
 import { SessionJudge } from './session-judge.ts';
 import type { Txn } from './server/txn.ts';

@@ -1,6 +1,11 @@
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { coreSection, refuseUselessFence, refuseWeakEnsemble } from '../common/index.ts';
-import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
+import {
+  coreSection,
+  refuseUselessFence,
+  refuseWeakEnsemble,
+  unfitSlash,
+} from '../common/index.ts';
+import { ConfigError, type ConfigContext, type Unfit } from '../../kit/protocol.ts';
 import { raft } from '../../consensus/raft/index.ts';
 import { configTable, type ZookeeperConfig } from './config.ts';
 
@@ -72,4 +77,22 @@ function refuseForeignOptions(config: ZookeeperConfig): void {
       'who waits for a permit waits for any of its holders; there is no one to ask',
       'set lock: mutex or read-write, or revokeAfter: never',
     );
+}
+
+/** A semaphore lets several hold at once: what they write, they write over each other by nature. */
+export function unfit({ lock, permits }: ZookeeperConfig, operation: string): Unfit | null {
+  if (lock !== 'semaphore' || permits === 1 || operation === 'read') return null;
+  return {
+    reason: `up to ${permits} clients hold this semaphore at once, and of two that ${operation} one would be lost by nature`,
+    fix: 'let clients read, or set permits: 1 or lock: mutex',
+  };
+}
+
+/** A lock's name is one step of a path. */
+export function unfitKey(key: string): Unfit | null {
+  if (key !== '.' && key !== '..') return unfitSlash(key);
+  return {
+    reason: `"${key}" cannot name a lock: ZooKeeper knows no relative paths`,
+    fix: 'write a name that is more than dots',
+  };
 }

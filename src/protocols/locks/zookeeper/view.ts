@@ -2,6 +2,7 @@ import { toldResource, workerLane } from '../common/index.ts';
 import type { LaneValue } from '../../kit/lane.ts';
 import { tellPrograms, told } from '../../kit/program-view.ts';
 import { replicaLane } from '../../consensus/raft/index.ts';
+import { compareText } from '../../../util/text/compare.ts';
 import { ZookeeperClient } from './client/client.ts';
 import { ZookeeperServer } from './server/server.ts';
 import type { ZnodeTree } from './server/znode-tree.ts';
@@ -41,15 +42,13 @@ function queuesOf(tree: ZnodeTree): LaneValue {
   const locks = tree.children('/lock') ?? [];
   return Object.fromEntries(
     [...locks]
-      .sort(inTextOrder)
+      .sort(compareText)
       .map((key) => [
         key,
-        [...(tree.children(`/lock/${key}`) ?? [])].map(sequenceOf).sort(inTextOrder),
+        [...(tree.children(`/lock/${key}`) ?? [])].map(sequenceOf).sort(compareText),
       ]),
   );
 }
-
-const inTextOrder = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** `0000000003` of a contender's name, and whose it is. */
 function sequenceOf(name: string): string {

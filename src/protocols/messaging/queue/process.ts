@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
-import { partsOf } from '../../kit/timer-name.ts';
+import { partsOf } from '../../kit/logged-node.ts';
 import type { MessagingConfig } from './config.ts';
 import type { MessagingMessage } from './messages.ts';
 import type { MessagingObserver } from './observer.ts';

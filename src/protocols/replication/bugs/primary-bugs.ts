@@ -2,7 +2,6 @@ import type { PlantedBug } from '../../kit/protocol.ts';
 import type { StoreClasses } from '../node.ts';
 import type { Position } from '../messages.ts';
 import { Replica } from '../primary/replica.ts';
-import { again } from './again.ts';
 
 class CountsBeforeTheDisk extends Replica {
   protected override heldHere(): number {
@@ -197,3 +196,11 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
     classes: { replica: BeginsWithNothing },
   },
 ];
+
+/** The same fault at each of these times. */
+export function again<Fault extends Readonly<Record<string, unknown>>>(
+  times: readonly string[],
+  fault: Fault,
+): readonly (Fault & { readonly id: string; readonly at: string })[] {
+  return times.map((at) => ({ id: `again-${at}`, at, ...fault }));
+}

@@ -3,7 +3,7 @@ import type { StoreClasses } from '../node.ts';
 import { StoreClient } from '../client.ts';
 import { QuorumNode } from '../quorum/quorum-node.ts';
 import { ringFrom } from '../quorum/ring.ts';
-import { again } from './again.ts';
+import { again } from './primary-bugs.ts';
 
 class ReadsTooFew extends QuorumNode {
   protected override readersAsk(): number {

@@ -1,12 +1,10 @@
 import { bankWorkload } from '../common/bank-workload.ts';
-import { metrics, search } from '../two-phase/index.ts';
+import { CommitClient, metrics, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
-import { ThreePhaseClient } from './client.ts';
-import { excuse } from './excuse.ts';
+import { excuse, invariants } from './invariants.ts';
 import { configTable, resolveConfig, type ThreePhaseConfig } from './config.ts';
-import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { ThreePhaseMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
@@ -27,7 +25,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   nodes: {
     classes: CORRECT,
     createServer,
-    createClient: (context) => new ThreePhaseClient(context),
+    createClient: (context) => new CommitClient(context),
     messageTypes,
     marks: [
       'voting',

@@ -59,3 +59,13 @@ export function mountLiveRegion(store: Store): void {
     element.textContent = `event ${event} of ${model.data.head.events}, ${visible(model.describe(state.cursor).slice(0, 200))}`;
   });
 }
+
+/** Shortens a text to `maxLength` characters and an ellipsis. */
+export function clip(text: string, maxLength: number): string {
+  return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
+}
+
+/** Like {@link clip}, and also states the full length of a shortened text. */
+export function clipAndCount(text: string, maxLength: number): string {
+  return text.length > maxLength ? `${clip(text, maxLength)} (${text.length} characters)` : text;
+}

@@ -2,7 +2,9 @@ import { firstAtLeast } from '../../../sim/engine/first-at-least.ts';
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { Store } from '../app/store.ts';
 import { filterRows } from '../model/filter-rows.ts';
-import { byId, foreign, h, replace } from './dom.ts';
+import { byId, clipAndCount, foreign, h, replace } from './dom.ts';
+
+const MAX_TEXT_LENGTH = 300;
 
 const ROW_HEIGHT = 22;
 /** Elements of the taller kind are cut by browsers; beyond it the list scrolls in proportion. */
@@ -151,11 +153,7 @@ export class EventsTable {
       h('td', { class: 'number' }, (model.timeUs(row) / 1_000_000).toFixed(6)),
       h('td', {}, model.names[rows.node[row]!] ?? ''),
       h('td', {}, kind),
-      h('td', { class: 'what' }, foreign(clip(model.describe(row)))),
+      h('td', { class: 'what' }, foreign(clipAndCount(model.describe(row), MAX_TEXT_LENGTH))),
     );
   }
-}
-
-function clip(text: string): string {
-  return text.length > 300 ? `${text.slice(0, 300)}… (${text.length} characters)` : text;
 }

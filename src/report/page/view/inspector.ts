@@ -8,7 +8,9 @@ import { guessRelatedFault, faultOfLoss } from '../model/related-faults.ts';
 import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { operationText } from '../model/operation-index.ts';
-import { byId, foreign, h, replace, visible } from './dom.ts';
+import { byId, clip, foreign, h, replace, visible } from './dom.ts';
+
+const MAX_TEXT_LENGTH = 160;
 
 const SHOWN = 2_000;
 
@@ -206,7 +208,7 @@ function rowLink(store: Store, row: number): HTMLElement {
       },
     },
     h('span', { class: 'time' }, `${time} s `),
-    foreign(clipped(model.describe(row))),
+    foreign(clip(model.describe(row), MAX_TEXT_LENGTH)),
   );
 }
 
@@ -222,10 +224,6 @@ function faultLink(store: Store, row: number, text: string): HTMLElement {
     },
     visible(text),
   );
-}
-
-function clipped(text: string): string {
-  return text.length > 160 ? `${text.slice(0, 160)}…` : text;
 }
 
 function statePart(

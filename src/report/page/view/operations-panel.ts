@@ -2,8 +2,10 @@ import type { OperationData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
 import { puzzlesOf, type Puzzle } from '../model/own-order.ts';
-import { byId, foreign, h, replace, visible } from './dom.ts';
+import { byId, clipAndCount, foreign, h, replace, visible } from './dom.ts';
 import { OwnOrder } from './own-order-view.ts';
+
+const MAX_TEXT_LENGTH = 120;
 
 const MOST_LISTED = 500;
 
@@ -187,13 +189,9 @@ function operationRow(store: Store, operation: OperationData, role: string): HTM
     },
     h('td', { class: 'number' }, `${role === 'culprit' ? '✗ ' : ''}#${operation.index}`),
     h('td', {}, visible(model.names[operation.node] ?? String(operation.process))),
-    h('td', {}, foreign(clip(requestText(operation)))),
+    h('td', {}, foreign(clipAndCount(requestText(operation), MAX_TEXT_LENGTH))),
     h('td', { class: 'number' }, seconds(operation.invokeUs)),
     h('td', { class: 'number' }, operation.complete === null ? '…' : seconds(operation.completeUs)),
-    h('td', {}, foreign(clip(outcomeText(operation)))),
+    h('td', {}, foreign(clipAndCount(outcomeText(operation), MAX_TEXT_LENGTH))),
   );
-}
-
-function clip(text: string): string {
-  return text.length > 120 ? `${text.slice(0, 120)}… (${text.length} characters)` : text;
 }

@@ -1,7 +1,9 @@
 import type { Store } from '../app/store.ts';
 import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
 import { judgeOrder, stateText, type Puzzle } from '../model/own-order.ts';
-import { foreign, h, replace, visible } from './dom.ts';
+import { clip, foreign, h, replace, visible } from './dom.ts';
+
+const MAX_TEXT_LENGTH = 40;
 
 /** So many operations fit a person's hands; of more, those around the witness are offered and the rest is placed. */
 const MOST_OPERATIONS = 60;
@@ -182,7 +184,11 @@ export class OwnOrder {
       },
       this.#text(index),
       mark === 'fine'
-        ? h('span', { class: 'after-state' }, ` then ${visible(clip(stateText(state)))}`)
+        ? h(
+            'span',
+            { class: 'after-state' },
+            ` then ${visible(clip(stateText(state), MAX_TEXT_LENGTH))}`,
+          )
         : null,
       h(
         'span',
@@ -236,8 +242,4 @@ export class OwnOrder {
     else return;
     event.preventDefault();
   }
-}
-
-function clip(text: string): string {
-  return text.length > 40 ? `${text.slice(0, 40)}…` : text;
 }

@@ -1,8 +1,6 @@
-import { integerReply, type Reply } from '../../../redis/index.ts';
+import { castToInteger, integerReply, type Reply } from '../../../redis/index.ts';
 import { LuaTable } from '../lua/table.ts';
 import type { LuaValue } from '../lua/value.ts';
-
-const LEAST = -(2n ** 63n);
 
 /** A command's reply as a script sees it: nil is false, a status or an error a table. */
 export function toLua(reply: Reply): LuaValue {
@@ -18,7 +16,7 @@ export function toLua(reply: Reply): LuaValue {
 /** What a client gets of what a script returns. */
 export function toReply(value: LuaValue): Reply {
   if (typeof value === 'string') return value;
-  if (typeof value === 'number') return integerReply(cut(value));
+  if (typeof value === 'number') return integerReply(castToInteger(value));
   if (value === true) return 1;
   if (!(value instanceof LuaTable)) return null;
   const failure = value.get('err');
@@ -29,13 +27,6 @@ export function toReply(value: LuaValue): Reply {
   for (let place = 1; value.get(place) !== undefined; place += 1)
     items.push(toReply(value.get(place)));
   return items;
-}
-
-/** C's cast to 64 bits. */
-function cut(number: number): bigint {
-  if (!Number.isFinite(number)) return LEAST;
-  const whole = BigInt(Math.trunc(number));
-  return whole >= -LEAST || whole < LEAST ? LEAST : whole;
 }
 
 function isList(reply: Reply): reply is readonly Reply[] {

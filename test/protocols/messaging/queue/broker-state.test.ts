@@ -2,7 +2,7 @@ import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 
 import { BrokerState } from '../../../../src/protocols/messaging/queue/broker/broker-state.ts';
-import { commonLength } from '../../../../src/protocols/messaging/queue/common-length.ts';
+import { commonLength } from '../../../../src/protocols/messaging/queue/broker/mirrored-node.ts';
 import { deliveriesFor } from '../../../../src/protocols/messaging/queue/deliveries.ts';
 import type {
   BrokerRecord,

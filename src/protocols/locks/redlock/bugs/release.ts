@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import type { RedisRequest } from '../../../../redis/index.ts';
-import type { Attempt } from '../client/attempt.ts';
+import type { Attempt } from '../client/lock.ts';
 import { RedLock } from '../client/redlock.ts';
 import type { RedlockClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';

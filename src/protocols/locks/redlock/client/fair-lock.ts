@@ -1,8 +1,7 @@
 import { turnChannel } from '../../../../redis/index.ts';
 import type { RedisRequest, Reply } from '../../../../redis/index.ts';
-import type { Attempt } from './attempt.ts';
+import type { Attempt, Lock } from './lock.ts';
 import { placeIn } from '../fair-order.ts';
-import type { Lock } from './lock.ts';
 import type { Ballot } from './quorum-call.ts';
 import { RedLock, type ThenLock } from './redlock.ts';
 

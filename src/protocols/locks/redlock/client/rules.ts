@@ -2,9 +2,8 @@ import type { NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
 import { hexOf } from '../../../../util/hex.ts';
 import { isOk, releaseChannel } from '../../../../redis/index.ts';
 import type { RedisRequest, Reply } from '../../../../redis/index.ts';
-import type { Attempt } from './attempt.ts';
+import type { Attempt, Lock } from './lock.ts';
 import { driftOf, quorumOf, type RedlockConfig } from '../config.ts';
-import type { Lock } from './lock.ts';
 import type { RedlockMonitor } from '../monitor.ts';
 import type { Ballot } from './quorum-call.ts';
 

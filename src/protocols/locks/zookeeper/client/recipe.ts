@@ -2,10 +2,9 @@ import type { NodeEnv, Task } from '../../../../sim/engine/env.ts';
 import { hexOf } from '../../../../util/hex.ts';
 import type { HeldLock, LockService } from '../../common/index.ts';
 import type { ZookeeperConfig } from '../config.ts';
-import { grantIdOf } from '../grant-id.ts';
+import { grantIdOf, nameOf, parentOf } from '../paths.ts';
 import type { ConnectionState, ConnectionStates } from './connection-states.ts';
 import type { ZookeeperMonitor } from '../monitor.ts';
-import { nameOf, parentOf } from '../paths.ts';
 import type { ZkSession } from './session.ts';
 import type { Stat } from '../server/txn.ts';
 

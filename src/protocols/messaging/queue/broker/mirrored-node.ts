@@ -1,6 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
 import { LoggedNode } from '../../../kit/logged-node.ts';
-import { commonLength } from '../common-length.ts';
 import type { MessagingConfig } from '../config.ts';
 import type { Aligned, MessagingMessage, Replicated } from '../messages.ts';
 import type { MessagingObserver } from '../observer.ts';
@@ -200,4 +199,12 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
     this.observer?.sending(this.env.id, to, message);
     this.env.send(to, message);
   }
+}
+
+/** How long two logs are the same: one life of the broker writes each place once, so the lives tell. */
+export function commonLength(a: readonly Entry[], b: readonly Entry[]): number {
+  const most = Math.min(a.length, b.length);
+  for (let length = most; length > 0; length -= 1)
+    if (a[length - 1]!.epoch === b[length - 1]!.epoch) return length;
+  return 0;
 }

@@ -1,0 +1,4 @@
+/** Orders strings by code unit. Unlike `localeCompare`, the result is the same on every machine. */
+export function compareText(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
