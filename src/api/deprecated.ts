@@ -79,5 +79,19 @@ export { shrink } from '../search/shrink/shrink.ts';
 /** @deprecated Use the `splitbrain zoo` command. */
 export { runZoo } from '../search/mutants/zoo.ts';
 
+/** @deprecated Use `ProtocolOptions`, which groups the members by purpose. */
+export type { SmallProtocol } from '../protocols/kit/define-protocol.ts';
+/** @deprecated Annotate the whole group with `ProtocolChecks`. */
+export type { NotJudged, WitnessVerdict } from '../protocols/kit/protocol.ts';
+/** @deprecated Annotate the whole group with `ProtocolLiveness`. */
+export type { CommitRule, CoreRule, Surroundings, Wait } from '../protocols/kit/protocol.ts';
+/** @deprecated Annotate the whole group with `ProtocolMetrics`. */
+export type { FigureDefinition } from '../protocols/kit/protocol.ts';
+/** @deprecated Annotate the whole group with `ProtocolSearch`. */
+export type { StateDoor } from '../protocols/kit/protocol.ts';
+/** @deprecated Annotate the whole group with `ProtocolWorkload`. */
+export type { Unfit } from '../protocols/kit/protocol.ts';
+/** @deprecated Use `MonitorContext['report']`. */
+export type { ReportViolation } from '../protocols/kit/protocol.ts';
 /** @deprecated It never existed at run time. Read the members of the `ProtocolDefinition`. */
 export type { ANY_WORD, isWordOf, modelNameOf, modelOf } from '../protocols/kit/protocol.ts';

@@ -52,18 +52,14 @@ export type {
   CampaignHints,
   ClientContext,
   ClientProgram,
-  CommitRule,
   ConfigContext,
-  CoreRule,
   EndedRun,
   Figure,
-  FigureDefinition,
   FigureSeries,
   InvariantDefinition,
   InvariantViolation,
   MetricDefinition,
   MonitorContext,
-  NotJudged,
   OpenOperation,
   OperationRequest,
   Outcome,
@@ -81,15 +77,9 @@ export type {
   ProtocolSearch,
   ProtocolWorkload,
   Recorder,
-  ReportViolation,
   RunPhase,
   ServerContext,
   ServerView,
-  StateDoor,
-  Surroundings,
-  Unfit,
-  Wait,
-  WitnessVerdict,
 } from '../protocols/kit/protocol.ts';
 export { ConfigError } from '../protocols/kit/protocol.ts';
 export { simulation } from '../scenario/spec/own-simulation.ts';
@@ -105,7 +95,6 @@ export type { Service, ServiceClient, ServiceOptions } from '../scenario/spec/se
 export type { HttpAnswer, HttpClient } from '../services/runtime/service-client.ts';
 export { configOption } from '../protocols/kit/config/config-option.ts';
 export { defineProtocol } from '../protocols/kit/define-protocol.ts';
-export type { SmallProtocol } from '../protocols/kit/define-protocol.ts';
 
 // Verdicts.
 export { judge } from '../scenario/checks/judged.ts';

@@ -19,9 +19,6 @@ interface Library {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** The engine's record of a task, which changed between the two releases. No program uses it. */
-const INTERNAL = /^(?:RunningTask\.|wakes\()/;
-
 /** Pairs of declarations that show what the comparison reports and what it allows. */
 const SAMPLES: readonly (readonly [old: string, now: string, problem?: string])[] = [
   ['function f(o: { a?: 1; b?: 1 }): void', 'function f(o: { b?: 1 }): void', 'f(o).a was removed'],
@@ -110,8 +107,7 @@ describe.each([...libraries])('a program written for %s', (release, { values, re
 
   it.each(Object.keys(values))('can use every value, option and result of %s', (entry) => {
     const old = join(folder, release, 'dist', `${entry}.d.ts`);
-    const changes = findBreakingChanges(old, current(entry), values[entry]!);
-    expect(changes.filter((change) => !INTERNAL.test(change))).toEqual([]);
+    expect(findBreakingChanges(old, current(entry), values[entry]!)).toEqual([]);
   });
 });
 

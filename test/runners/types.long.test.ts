@@ -6,14 +6,18 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Installed } from './installed.ts';
 
 const TSCONFIG = join(import.meta.dirname, '../../tsconfig.json');
-const PROGRAM = `import { check, simulate, simulation, type NodeEnv } from 'splitbrain';
+const PROGRAM = `import { check, Retry, simulate, simulation, type NodeEnv } from 'splitbrain';
 import * as bun from 'splitbrain/bun';
 import * as jest from 'splitbrain/jest';
 import * as node from 'splitbrain/node-test';
+import * as resilience from 'splitbrain/resilience';
+import { redis } from 'splitbrain/services';
 import * as vitest from 'splitbrain/vitest';
 
 export const idOf = (env: NodeEnv): number => env.id;
 export const library = [check, simulate, simulation];
+export const oneClass: typeof resilience.Retry = Retry;
+export const withRedis = simulation({ name: 'cache', services: { cache: redis() } });
 export const tests = [bun, jest, node, vitest].map(({ simTest, campaign }) => [simTest, campaign]);
 `;
 

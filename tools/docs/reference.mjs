@@ -1,9 +1,8 @@
-// Writes the pages that list all there is: docs/scenario-file.md, docs/properties.md, docs/presets.md, docs/commands.md and
-// docs/library.md, from what the product goes by itself. `--check` changes nothing and fails when a page is not up to date.
+// Writes the pages that list all there is: docs/scenario-file.md, docs/properties.md, docs/presets.md and
+// docs/commands.md, from what the product goes by itself. `--check` changes nothing and fails when a page is not up to date.
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
 import { parse } from 'yaml';
 
 import { importSource } from '../build/bundle.mjs';
@@ -205,54 +204,10 @@ ${commandsOf(program, '')
   .join('\n\n')}
 `;
 
-// The library.
-
-const ENTRIES = {
-  splitbrain: 'src/api/index.ts',
-  'splitbrain/services': 'src/api/services.ts',
-  'splitbrain/vitest': 'src/api/vitest.ts',
-};
-const files = Object.values(ENTRIES).map((file) => join(root, file));
-const { options } = ts.parseJsonConfigFileContent(
-  ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile).config,
-  ts.sys,
-  root,
-);
-const compiled = ts.createProgram(files, { ...options, noEmit: true });
-const checker = compiled.getTypeChecker();
-
-const KINDS = [
-  [ts.SymbolFlags.Class, 'class'],
-  [ts.SymbolFlags.Function, 'function'],
-  [ts.SymbolFlags.Variable, 'value'],
-  [ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias, 'type'],
-];
-function libraryRows(file) {
-  const module = checker.getSymbolAtLocation(compiled.getSourceFile(join(root, file)));
-  return checker.getExportsOfModule(module).flatMap((symbol) => {
-    const real =
-      (symbol.flags & ts.SymbolFlags.Alias) === 0 ? symbol : checker.getAliasedSymbol(symbol);
-    const text = ts.displayPartsToString(real.getDocumentationComment(checker));
-    const [sentence = ''] = /^[^]*?\.(?=\s|$)/.exec(text.replaceAll('\n', ' ')) ?? [text];
-    const kind = KINDS.find(([flags]) => (real.flags & flags) !== 0)?.[1] ?? 'value';
-    return [[`\`${symbol.name}\``, kind, sentence.replaceAll(/\{@link (\w+)\}/g, '`$1`')]];
-  });
-}
-const library = `# The library
-
-What programs import, with the first sentence of what its declaration says; editors show all of it. The same names are there for
-\`require\`. [The tutorial](tutorial.md) and [Test runners](test-runners.md) show them at work.
-
-${Object.entries(ENTRIES)
-  .map(([name, file]) => `## ${name}\n\n${table(['name', 'kind', 'meaning'], libraryRows(file))}`)
-  .join('\n\n')}
-`;
-
 for (const [name, text] of Object.entries({
   'scenario-file.md': scenarioFile,
   'presets.md': presets,
   'properties.md': properties,
   'commands.md': commands,
-  'library.md': library,
 }))
   await writeWholePage(root, `docs/${name}`, text, 'npm run build && npm run docs');

@@ -53,7 +53,7 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   listSkipped?(config: Config, monitor: Monitor): readonly NotJudged[];
 }
 
-/** An invariant that the monitor checks. */
+/** A property of the servers' internal state that the protocol checks during a run. */
 export interface InvariantDefinition {
   readonly name: string;
   /** What must be true, in one sentence. */
@@ -66,7 +66,7 @@ export interface InvariantDefinition {
   readonly from?: RunPhase;
 }
 
-/** A violated invariant and the evidence for it. */
+/** A violation of an invariant, with the evidence. */
 export interface InvariantViolation {
   /** A name from {@link ProtocolChecks.invariants}. */
   readonly invariant: string;

@@ -1,0 +1,56 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import ts from 'typescript';
+import { expect, it } from 'vitest';
+
+const DIST = join(import.meta.dirname, '../../dist');
+const PROGRAM = join(DIST, 'program.ts');
+
+it('ships no internal types', () => {
+  const files = readdirSync(DIST, { recursive: true }).map(String);
+  const text = files
+    .filter((file) => file.endsWith('.d.ts'))
+    .map((file) => readFileSync(join(DIST, file), 'utf8'))
+    .join('\n');
+  expect(text).toContain('declare function simulate');
+  expect(text).not.toMatch(
+    /\b(?:doorsOf|AskingLines|HuntTask|TcpMachine|EventQueue|ClientDriver)\b/,
+  );
+});
+
+it('shows deprecations, documentation and type-only exports in an editor', () => {
+  const text = `
+    import { Retry as OldRetry, Simulation, modelOf, runScenario, type Scenario } from './index.js';
+    import { Retry } from './resilience.js';
+    import { historyMatchers } from './vitest.js';
+    export const same: typeof Retry = OldRetry;
+    export const values = [Simulation, modelOf, historyMatchers.toSatisfy];
+    export const readInternals = (scenario: Scenario) =>
+      runScenario(scenario, { seed: '1' }).world.drivers.map((driver) => driver.name);`;
+  const read = (file: string) => (file === PROGRAM ? text : ts.sys.readFile(file));
+  const service = ts.createLanguageService({
+    getScriptFileNames: () => [PROGRAM],
+    getScriptVersion: () => '1',
+    getScriptSnapshot: (file) => ts.ScriptSnapshot.fromString(read(file) ?? ''),
+    getCompilationSettings: () => ({ strict: true, module: ts.ModuleKind.NodeNext, types: [] }),
+    getCurrentDirectory: () => DIST,
+    getDefaultLibFileName: ts.getDefaultLibFilePath,
+    readFile: read,
+    fileExists: (file) => read(file) !== undefined,
+  });
+  const listNames = (diagnostics: readonly ts.Diagnostic[]) => [
+    ...new Set(diagnostics.map(({ start, length }) => text.slice(start, start! + length!))),
+  ];
+  const deprecations = service
+    .getSuggestionDiagnostics(PROGRAM)
+    .filter((one) => one.reportsDeprecated);
+  expect(listNames(deprecations).sort()).toEqual([
+    'OldRetry',
+    'Retry as OldRetry',
+    'Simulation',
+    'modelOf',
+  ]);
+  expect(listNames(service.getSemanticDiagnostics(PROGRAM))).toEqual(['modelOf']);
+  const hover = service.getQuickInfoAtPosition(PROGRAM, text.indexOf('toSatisfy'));
+  expect(hover?.documentation).not.toEqual([]);
+});
