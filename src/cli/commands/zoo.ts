@@ -1,7 +1,7 @@
 import { readSubject } from '../../search/documents/document.ts';
 import { HUNT_STRATEGIES, type HuntStrategy } from '../../search/mutants/hunt.ts';
 import { runZoo } from '../../search/mutants/zoo.ts';
-import { strategiesTable } from '../../report/campaign/strategies-table.ts';
+import { strategiesTable } from '../../bench/text/strategies-table.ts';
 import { isFound, killTable, zooJson } from '../../report/campaign/kill-table.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { describeReplacedWorkers } from '../../report/campaign/campaign-notes.ts';
