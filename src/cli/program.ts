@@ -337,6 +337,7 @@ function addBench(program: Command): void {
     )
     .addOption(jsonOption())
     .option('--quick', 'a tenth of the work, for a first look')
+    .option('--histories <folder>', "with checker: also measure the folder's Jepsen etcd logs")
     .addHelpText(
       'after',
       `

@@ -1,18 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import {
-  closeSync,
-  existsSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  rmSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
-import { packageUrl, workerPath } from '../../util/package-paths.ts';
+import { workerPath } from '../../util/package-paths.ts';
 import type { Growth } from './object-growth.ts';
 import { checkerBenchCases } from './run-checker-bench.ts';
 import { transactionBenchCases } from './transaction-bench.ts';
@@ -20,16 +11,14 @@ import type { CheckerCaseResult, EtcdResult } from './checker-case.ts';
 import { median, type Metrics } from '../speed/engine-bench.ts';
 
 const CASE = workerPath('checker-case');
-/** Jepsen's runs against etcd are not ours to pass on: they are judged where they lie beside the checkout. */
-const ETCD_FOLDER = packageUrl('../shared/histories/etcd/');
 const MILLION = 1_000_000;
 const CLIENTS = 10;
 
 /**
  * `bench checker`: seconds to judge, and the highest resident memory, of each case in a fresh process. `quick` leaves out
- * the cases of a million operations.
+ * the cases of a million operations. `logs` are files of Jepsen's etcd tests, which are measured together.
  */
-export function benchChecker(quick: boolean): Metrics {
+export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
   const metrics: Metrics = {};
   const note = (name: string, result: CheckerCaseResult): void => {
     if (result.parseSeconds > 0) metrics[`${name}.parseSeconds`] = result.parseSeconds;
@@ -55,7 +44,6 @@ export function benchChecker(quick: boolean): Metrics {
     metrics[`${one.name}-${one.operations}.seconds`] = one.seconds;
     metrics[`${one.name}-${one.operations}.definite`] = one.definite ? 1 : 0;
   }
-  const logs = etcdLogs();
   if (logs.length > 0) {
     const { milliseconds } = run<EtcdResult>(['etcd', ...logs]);
     metrics['etcd-logs.count'] = logs.length;
@@ -73,15 +61,6 @@ function run<Result>(args: readonly string[]): Result {
   return JSON.parse(
     execFileSync(process.execPath, [CASE, ...args], { encoding: 'utf8' }),
   ) as Result;
-}
-
-function etcdLogs(): string[] {
-  const folder = fileURLToPath(ETCD_FOLDER);
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder)
-    .filter((file) => file.endsWith('.log'))
-    .sort((a, b) => (a < b ? -1 : 1))
-    .map((log) => join(folder, log));
 }
 
 /** A linearizable history of one register and busy clients, written in pieces: each operation takes effect at its end. */

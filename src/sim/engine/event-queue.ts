@@ -1,3 +1,4 @@
+// Not a heap library: events are stored in typed arrays, so scheduling one allocates nothing.
 import { CHECK_INVARIANTS, invariant } from './invariant.ts';
 import type { WakeLane } from './wake-lane.ts';
 
