@@ -58,7 +58,7 @@ function describeExport(symbol, checker) {
     comment: ts.displayPartsToString(target.getDocumentationComment(checker)),
     examples: tags
       .filter(({ name }) => name === 'example')
-      .map(({ text }) => ts.displayPartsToString(text)),
+      .map(({ text }) => ts.displayPartsToString(text).replaceAll(/^```\w*\n|\n```$/g, '')),
     deprecation: deprecated && ts.displayPartsToString(deprecated.text),
   };
 }
