@@ -1,7 +1,7 @@
 // Ways through an ESTree.
 
 /** The nodes right below this one. */
-export function childrenOf(node) {
+function childrenOf(node) {
   const children = [];
   for (const name in node) {
     const value = node[name];
@@ -17,40 +17,6 @@ export function nodesIn(node, enters = () => true, found = []) {
   found.push(node);
   if (enters(node)) for (const child of childrenOf(node)) nodesIn(child, enters, found);
   return found;
-}
-
-export const isFunction = ({ type }) => /^(?:Arrow)?Function(?:Expression|Declaration)$/.test(type);
-
-/** The node and all below it, but for what is inside functions. */
-export const ownNodes = (node) => nodesIn(node, (one) => !isFunction(one));
-
-/** The names that a pattern declares. */
-export function namesOf(pattern) {
-  switch (pattern?.type) {
-    case 'Identifier':
-      return [pattern.name];
-    case 'ObjectPattern':
-      return pattern.properties.flatMap((property) => namesOf(property.value ?? property));
-    case 'ArrayPattern':
-      return pattern.elements.flatMap(namesOf);
-    case 'AssignmentPattern':
-      return namesOf(pattern.left);
-    case 'RestElement':
-      return namesOf(pattern.argument);
-    default:
-      return [];
-  }
-}
-
-/** The identifiers in it that may mean variables: all but the names of properties. */
-export function variablesIn(node) {
-  const nodes = nodesIn(node, ({ type }) => !/^TSType(?:Annotation|Reference)$/.test(type));
-  const names = new Set(
-    nodes.flatMap(({ computed, shorthand, property, key }) =>
-      computed === false && shorthand !== true ? [property ?? key] : [],
-    ),
-  );
-  return nodes.filter((one) => one.type === 'Identifier' && !names.has(one));
 }
 
 /** `code` from `start` to `end`, with the text of each edit in place of its range. Edits do not overlap. */

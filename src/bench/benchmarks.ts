@@ -25,7 +25,7 @@ import {
   storeMatrixLine,
 } from './text/store-matrix-text.ts';
 
-export interface BenchContext {
+interface BenchContext {
   /** Do about a tenth of the work. */
   readonly quick: boolean;
   /** History files that `checker` measures in addition to its generated ones. */

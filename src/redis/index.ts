@@ -4,7 +4,6 @@ export type { RedisOptions } from './node.ts';
 export { EVICTION_POLICIES } from './eviction.ts';
 export type { SavePoint } from './persistence/snapshots.ts';
 export { isNeighbours } from './neighbour.ts';
-export type { AofMode } from './persistence/append-only-file.ts';
 export type { Copy, RedisObserver } from './observer.ts';
 export type { Published, RedisReply, RedisRequest } from './messages.ts';
 export { redisMessageTypes, releaseChannel, turnChannel } from './messages.ts';
@@ -20,7 +19,6 @@ export {
   FILE_FAILING,
   NOT_INTEGER,
   SNAPSHOT_FAILING,
-  SYNTAX,
   findNotModelled,
   notModelled,
   wrongArity,
@@ -30,7 +28,7 @@ export type { ErrorReply } from './reply.ts';
 export { streamRequest } from './commands/stream-reading.ts';
 export { idText } from './commands/stream-ids.ts';
 export { castToInteger, integerReply, integerOf } from './integers.ts';
-export { floatText, strtod } from './floats.ts';
+export { strtod } from './floats.ts';
 export type { StoredValue } from './value.ts';
 export { shown } from './value.ts';
 export { globs } from './glob.ts';

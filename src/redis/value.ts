@@ -1,7 +1,7 @@
 /** What a key holds. Values are never changed in place: they lie in the append-only file and in messages. */
 export type Value = string | ListValue | SortedSetValue | HashValue | SetValue | StreamValue;
 
-export interface ListValue {
+interface ListValue {
   readonly kind: 'list';
   /** Never empty: the key goes with the last one. */
   readonly items: readonly string[];
@@ -19,7 +19,7 @@ export interface HashValue {
   readonly fields: readonly (readonly [field: string, value: string])[];
 }
 
-export interface SetValue {
+interface SetValue {
   readonly kind: 'set';
   /** In the order in which they came; never empty. */
   readonly members: readonly string[];

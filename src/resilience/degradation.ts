@@ -4,7 +4,7 @@ import { callWindow, type CallWindow } from './call-window.ts';
  * How bad things are. `warning`: some requests fail, and what is not essential is left out. `error`: so many fail, or so many come, that
  * only the essential is done. `critical`: answers are wrong, and what to do is for people to say.
  */
-export const LEVELS = ['normal', 'warning', 'error', 'critical'] as const;
+const LEVELS = ['normal', 'warning', 'error', 'critical'] as const;
 /**
  * How far a service is degraded. At `warning` it skips optional work, at `error` it does only
  * essential work, and at `critical` its results are wrong and an operator must act.

@@ -42,7 +42,7 @@ export interface WorkloadPlan {
   readonly arrivals?: ArrivalPlan | undefined;
 }
 
-export interface ClockPlan {
+interface ClockPlan {
   readonly node: string;
   readonly offsetUs: number;
   readonly driftPpm: number;

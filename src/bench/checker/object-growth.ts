@@ -81,7 +81,7 @@ function collection(put: string): Worker {
 }
 
 /** All clients are always busy; each request takes effect between call and answer. */
-export function busyHistory(model: string, operations: number): History {
+function busyHistory(model: string, operations: number): History {
   const { ask, answer } = WORKERS[model]!();
   const builder = new HistoryBuilder();
   const open = new Array<{ f: string; input: unknown; told?: { output?: unknown } } | undefined>(

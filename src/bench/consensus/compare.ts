@@ -12,8 +12,8 @@ export interface ConsensusFigures {
   readonly leaderless: Leaderless;
 }
 
-export const CONSENSUS_PROTOCOLS = ['raft', 'multi-paxos'] as const;
-export const CLUSTER_SIZES = [3, 4, 5, 6, 7] as const;
+const CONSENSUS_PROTOCOLS = ['raft', 'multi-paxos'] as const;
+const CLUSTER_SIZES = [3, 4, 5, 6, 7] as const;
 
 /** The same network, the same operations, the same seeds: virtual time and counts, equal on every machine. */
 export function compareConsensus(): readonly ConsensusFigures[] {

@@ -10,7 +10,7 @@ export const NOTIONS = ['grant', 'belief', 'effect'] as const;
 export type Notion = (typeof NOTIONS)[number];
 
 /** What one run showed. */
-export interface Damage {
+interface Damage {
   readonly broken: Readonly<Record<Notion, boolean>>;
   /** Longest time that somebody believed after the service had ended its grant, µs. */
   readonly overrunUs: number;

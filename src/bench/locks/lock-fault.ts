@@ -3,7 +3,7 @@ import { writeDuration } from '../../scenario/spec/units.ts';
 import type { LockScheme } from './scheme.ts';
 
 /** How bad a fault is: a length in µs, or a drift in parts per million. */
-export type Unit = 'us' | 'ppm';
+type Unit = 'us' | 'ppm';
 
 /** A way to hurt a lock, with a severity that can be searched; or, without a unit, as it is. */
 export interface LockFault {

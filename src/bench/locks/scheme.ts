@@ -27,7 +27,7 @@ export interface LockScheme {
 }
 
 /** One lease for all: the time to live of a key, the timeout of a session. */
-export const LEASE = '10s';
+const LEASE = '10s';
 const LEASE_US = 10_000_000;
 const RETRY_US = 300_000;
 /** Of a round trip, with room for what a server has to do: the network of {@link LATENCY}. */

@@ -36,7 +36,7 @@ export function propertyOf(column: Column, protocol: string): string | null {
 }
 
 /** The scenario with this store in it; every column is judged, whatever its protocol promises. */
-export function storeDocument(base: ScenarioDocument, row: StoreRow): ScenarioDocument {
+function storeDocument(base: ScenarioDocument, row: StoreRow): ScenarioDocument {
   const document = { ...base, ...row.set };
   // What is declared violated is judged without excuses, and the run goes on.
   const names = [
@@ -171,7 +171,7 @@ export function divideStore(row: StoreRow, seed: string): Divided {
 }
 
 /** What one request takes, half of the time, without any fault. Times in virtual µs. */
-export interface StoreCost {
+interface StoreCost {
   readonly readUs: number;
   readonly writeUs: number;
 }
@@ -179,7 +179,7 @@ export interface StoreCost {
 const [NEAR, FAR] = ['500us', '40ms'];
 
 /** Servers in data centres of their own, each with clients beside it. */
-export function costOfStore(row: StoreRow, seed: string): StoreCost {
+function costOfStore(row: StoreRow, seed: string): StoreCost {
   const topology = (row.set['topology'] ?? { servers: 3 }) as ScenarioDocument['topology'];
   const servers = nodeNames(topology.servers, 'n');
   const clients = servers.map((_, at) => `c${at + 1}`);

@@ -247,7 +247,7 @@ export class Reasons {
 }
 
 /** The elements of a list; a text has none that can be told apart. */
-export function elementsOf(output: unknown): readonly unknown[] {
+function elementsOf(output: unknown): readonly unknown[] {
   return Array.isArray(output) ? (output as unknown[]) : [];
 }
 

@@ -1,7 +1,7 @@
 import type { Dialect } from '../../history/history.ts';
 
 /** How an operation ended, as far as its effect on the object goes. */
-export type Outcome =
+type Outcome =
   /** It took effect, and answered `output`. */
   | 'ok'
   /** It was carried out but declined, and tells something about the state (a compare-and-set that found another value). */

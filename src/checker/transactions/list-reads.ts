@@ -15,7 +15,7 @@ export interface ListRead {
 }
 
 /** Where an element came from. */
-export interface Append {
+interface Append {
   readonly transaction: number;
   /** Whether it was the transaction's last append to the key. */
   last: boolean;

@@ -17,7 +17,7 @@ export type MicroOperation =
   | { readonly f: 'read'; readonly key: number; readonly value: number | Int32Array };
 
 /** What is known about the outcome: committed, aborted, or maybe committed (then its reads are not known). */
-export type Outcome = 'committed' | 'aborted' | 'unknown';
+type Outcome = 'committed' | 'aborted' | 'unknown';
 
 export interface Transaction {
   /** Index of the operation in the history. */

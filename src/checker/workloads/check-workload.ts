@@ -13,7 +13,7 @@ import { listed } from './words.ts';
 import type { Finding, Judgement, Workload } from './workload.ts';
 
 /** So many findings are told by name; all are counted. */
-export const MOST_FINDINGS = 100;
+const MOST_FINDINGS = 100;
 
 /**
  * Judges a history by the rules of a workload, each independent object by itself.

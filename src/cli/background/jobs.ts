@@ -100,7 +100,7 @@ export const JOBS = {
   },
 };
 
-export type Jobs = typeof JOBS;
+type Jobs = typeof JOBS;
 export type JobName = keyof Jobs;
 export type JobInput<N extends JobName> = Parameters<Jobs[N]>[0];
 export type JobResult<N extends JobName> = Awaited<ReturnType<Jobs[N]>>;

@@ -101,7 +101,7 @@ function worldOf(name: string, options: ExploreCommandOptions): SmallWorld {
 }
 
 /** How an exploration ended, or what ended it. */
-export type Ending = ExploreEnd | 'time' | 'interrupted';
+type Ending = ExploreEnd | 'time' | 'interrupted';
 
 async function runExploration(
   { exploration }: SmallWorld,

@@ -10,7 +10,7 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 
 /** Something that stands for a real system, and what of that is left out. */
-export interface Preset {
+interface Preset {
   /** As a file writes it. */
   readonly name: string;
   readonly says: string;

@@ -22,7 +22,7 @@ function run(
   return runScenario(scenario, { seed });
 }
 
-export interface Quorum {
+interface Quorum {
   readonly readCopies: number;
   readonly writeCopies: number;
   /** From the word that a write is done to the question of the reader. */
@@ -45,7 +45,7 @@ const slow = (
 });
 
 /** Share of reads that give what was just written: three copies, writes of 10 ms on average, all else of 1 ms. */
-export function freshShare({ readCopies, writeCopies, afterMs }: Quorum, seed: string): number {
+function freshShare({ readCopies, writeCopies, afterMs }: Quorum, seed: string): number {
   const script = Array.from({ length: PAIRS }, (_, at) => [
     // c4 and c8 ask n4, which has no copy of a.
     { id: `w${at}`, at: `${at * 200}ms`, client: 'c4', do: 'write', key: 'a', value: at },

@@ -7,8 +7,6 @@ export interface Moment {
   readonly restUs: number;
 }
 
-export const NO_MOMENT: Moment = { us: NaN, restUs: 0 };
-
 const NS_PER_US = 1000n;
 const US_PER_SECOND = 1e6;
 const US_PER_MINUTE = 60 * US_PER_SECOND;

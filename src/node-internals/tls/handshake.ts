@@ -22,7 +22,7 @@ export interface Finished {
 }
 
 /** The sender has given up; the receiver fails with this OpenSSL reason. */
-export interface Alert {
+interface Alert {
   readonly type: 'alert';
   readonly reason: string;
 }

@@ -1,6 +1,5 @@
 // The types that a protocol is written against. `definition/options.ts` lists the groups, and each
 // group has its own file there.
-export type { Message } from '../../sim/engine/env.ts';
 export type { BugDefinition, BugSetup, PlantedBug, ProtocolBugs } from './definition/bugs.ts';
 export type {
   EndedRun,
@@ -26,7 +25,6 @@ export type {
   FigureDefinition,
   FigureSeries,
   MetricDefinition,
-  MetricDefinitions,
   MetricValues,
   ProtocolMetrics,
 } from './definition/metrics.ts';

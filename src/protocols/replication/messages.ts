@@ -10,7 +10,7 @@ export interface Position {
 /** Of the writes of each region, how many. */
 export type Seen = Position | readonly number[];
 
-export interface Connect {
+interface Connect {
   readonly type: 'Connect';
 }
 

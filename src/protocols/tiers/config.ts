@@ -81,7 +81,7 @@ const callTable = {
   ),
 };
 
-export const CACHE_WRITES = [
+const CACHE_WRITES = [
   'delete-after',
   'delete-before',
   'delete-twice',
@@ -266,10 +266,8 @@ export type TiersConfig = ConfigOf<typeof configTable>;
 export type TierConfig = ConfigOf<typeof tierTable>;
 export type CallConfig = ConfigOf<typeof callTable>;
 export type CacheUse = ConfigOf<typeof cacheTable>;
-export type Growth = ConfigOf<typeof growthTable>;
 
 const PLAIN_TIER: TierConfig = readConfig('a tier', tierTable, {}, 1);
-export const PLAIN_CALL: CallConfig = readConfig('a request', callTable, {}, 1);
 
 /** Those that the file says nothing of keep data, on the server of their name. */
 export function tierOf(config: TiersConfig, name: string): TierConfig {

@@ -47,7 +47,7 @@ export type Reason =
   | 'moved';
 
 /** Looks into a cache. */
-export interface Get extends Message {
+interface Get extends Message {
   readonly type: 'Get';
   readonly key: string;
   /** Asks for leave to fill the key in when it is missing. */
@@ -74,7 +74,7 @@ export interface Put extends Message {
   readonly lease: number | null;
 }
 
-export interface Drop extends Message {
+interface Drop extends Message {
   readonly type: 'Delete';
   readonly key: string;
 }

@@ -199,7 +199,7 @@ function xdel([key, ...words]: readonly string[], keys: KeyAccess): Reply {
   });
 }
 
-export function onStream(
+function onStream(
   keys: KeyAccess,
   key: string,
   missing: Reply,

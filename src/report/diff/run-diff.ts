@@ -15,14 +15,14 @@ export interface RowPair {
   readonly b: number;
 }
 
-export interface VerdictDifference {
+interface VerdictDifference {
   readonly property: string;
   readonly a: PropertyVerdict | 'absent';
   readonly b: PropertyVerdict | 'absent';
 }
 
 /** An operation that both runs have under one number, and that became something else. */
-export interface OperationDifference {
+interface OperationDifference {
   readonly operation: number;
   readonly a: string;
   readonly b: string;

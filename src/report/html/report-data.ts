@@ -208,7 +208,7 @@ export interface ScheduleData {
   readonly command: string;
 }
 
-export interface MomentData {
+interface MomentData {
   readonly row: number;
   readonly timeUs: number;
   readonly text: string;
@@ -290,7 +290,7 @@ export interface RunHead {
 }
 
 /** Where two runs part. */
-export interface DivergenceData {
+interface DivergenceData {
   /** Null: they are equal. */
   readonly event: number | null;
   /** The first row that differs, in each run; -1: that run had ended. */

@@ -4,7 +4,7 @@ import { spansOf } from './fault-spans.ts';
 import { violationRow } from './violation-row.ts';
 
 /** A place of a run that is not there; the message says which there are. */
-export class PlaceError extends Error {
+class PlaceError extends Error {
   override readonly name = 'PlaceError';
 }
 

@@ -15,7 +15,7 @@ export interface StateChange {
   readonly state: LaneState;
 }
 
-export const DOWN: LaneState = { role: 'down', text: 'down' };
+const DOWN: LaneState = { role: 'down', text: 'down' };
 
 /** The states of every server over a run, only where they change. */
 export class StateLog {

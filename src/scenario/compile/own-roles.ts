@@ -52,7 +52,7 @@ export class OwnRoles {
 }
 
 /** The role that a program says it has, in a public field; null: none. */
-export function saidRole(program: NodeProgram | null): string | null {
+function saidRole(program: NodeProgram | null): string | null {
   const role: unknown = (program as { readonly role?: unknown } | null)?.role;
   return typeof role === 'string' && role !== '' ? role : null;
 }

@@ -39,7 +39,7 @@ export interface PropertyResult {
   readonly procedure: string;
 }
 
-export interface RunTimings {
+interface RunTimings {
   /** Real milliseconds; never part of a verdict or a hash. */
   readonly simulateMs: number;
   readonly checkMs: number;

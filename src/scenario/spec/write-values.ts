@@ -70,7 +70,7 @@ export function tellValue(key: FaultKey, value: unknown): string {
 }
 
 /** A target as a scenario file writes it. */
-export function targetEntry(target: TargetSelector): TargetEntry {
+function targetEntry(target: TargetSelector): TargetEntry {
   switch (target.kind) {
     case 'nodes':
       return target.names.length === 1 ? target.names[0]! : [...target.names];

@@ -1,7 +1,7 @@
 import type { Figure } from '../../protocols/kit/protocol.ts';
 
 /** A value, and the run that had it. */
-export interface Extreme {
+interface Extreme {
   readonly value: number;
   readonly seed: string;
 }

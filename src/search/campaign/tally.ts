@@ -21,7 +21,7 @@ export interface Bucket {
   sentence: string;
 }
 
-export interface FaultCount {
+interface FaultCount {
   /** In a schedule, begun, begun with an effect, and all effects together. */
   drawn: number;
   began: number;
@@ -29,7 +29,7 @@ export interface FaultCount {
   effect: number;
 }
 
-export interface OperationTally {
+interface OperationTally {
   ok: number;
   fail: number;
   info: number;

@@ -30,7 +30,7 @@ const expectation = z.strictObject({
 /** The second file of a corpus entry, `<name>.expect.json`; the first is an ordinary scenario, `<name>.yaml`. */
 export type Expectation = z.infer<typeof expectation>;
 
-export type CorpusStatus = 'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated';
+type CorpusStatus = 'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated';
 
 export interface CorpusVerdict {
   readonly status: CorpusStatus;

@@ -8,7 +8,7 @@ const COLLECT_AT = 0.6;
 const FULL_AT = 0.4;
 
 /** Returns how much long-lived memory a thread may use. V8's own figure includes the young generation, which cannot hold a leak. */
-export function getHeapLimitBytes(): number {
+function getHeapLimitBytes(): number {
   const flags = [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv].join(' ');
   const sizeMb = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1];
   const limitBytes = getHeapStatistics().heap_size_limit;

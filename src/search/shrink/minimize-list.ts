@@ -9,7 +9,7 @@ export function minimizeList<T>(items: readonly T[], test: (kept: readonly T[]) 
 }
 
 /** As {@link minimizeList}, for whoever has to wait for the tests. */
-export function* minimizing<T>(items: readonly T[]): Search<readonly T[], T[]> {
+function* minimizing<T>(items: readonly T[]): Search<readonly T[], T[]> {
   let kept = [...items];
   for (let size = Math.ceil(kept.length / 2); size >= 1 && kept.length > 0;) {
     const before = kept.length;

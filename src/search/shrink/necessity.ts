@@ -30,7 +30,7 @@ export interface FaultNecessity {
 }
 
 /** Other seeds to ask: their latencies differ, their faults do not. */
-export const OTHER_SEEDS = 20;
+const OTHER_SEEDS = 20;
 /** Edges are bisected to this. */
 const PRECISION_US = 1_000;
 
@@ -148,7 +148,7 @@ function slackOf(
 }
 
 /** Steps away from the present time, both ways; the candidates are times. */
-export function* slackAround(of: Slack['of'], nowUs: number, endUs: number): Search<number, Slack> {
+function* slackAround(of: Slack['of'], nowUs: number, endUs: number): Search<number, Slack> {
   const down = yield* edge(nowUs, 0, -1);
   const up = yield* edge(nowUs, of === 'at' ? endUs - 1 : endUs, 1);
   return {

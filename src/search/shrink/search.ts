@@ -6,12 +6,3 @@ export function searchNow<C, R>(search: Search<C, R>, fails: (candidate: C) => b
   while (turn.done !== true) turn = search.next(fails(turn.value));
   return turn.value;
 }
-
-export async function searchInTurns<C, R>(
-  search: Search<C, R>,
-  fails: (candidate: C) => Promise<boolean>,
-): Promise<R> {
-  let turn = search.next();
-  while (turn.done !== true) turn = search.next(await fails(turn.value));
-  return turn.value;
-}

@@ -52,7 +52,7 @@ export interface ShrinkOptions {
   readonly onFound?: (found: ShrinkFindings) => void;
 }
 
-export interface ShrinkSize {
+interface ShrinkSize {
   readonly faults: number;
   /** Operations before the heal. */
   readonly operations: number;

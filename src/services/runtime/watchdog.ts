@@ -31,7 +31,7 @@ const now = performance.now.bind(performance);
  * events, so a whole part of the run is watched, and ends by itself long before that is too long. Real time decides only about runs that
  * would not end.
  */
-export class ServiceWatchdog implements Watchdog {
+class ServiceWatchdog implements Watchdog {
   readonly #limitMs: number;
   #partEndsMs = 0;
 

@@ -7,7 +7,7 @@ export class NotInstalledError extends Error {
 }
 
 /** Runs a program of Node's as this node's. */
-export type RunProgram = (start: {
+type RunProgram = (start: {
   readonly entry: string;
   readonly env: Readonly<Record<string, string>>;
 }) => NodeProgram;

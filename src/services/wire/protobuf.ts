@@ -18,7 +18,7 @@ type Fields = Readonly<Record<string, Field<never>>>;
 /** All fields; those that were not sent are 0, '', false, null or []. */
 export type ValuesOf<F> = { readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never };
 
-export class Reader {
+class Reader {
   readonly #bytes: Buffer;
   #at = 0;
 

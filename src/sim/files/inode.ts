@@ -1,6 +1,6 @@
 import { FileBytes } from './file-bytes.ts';
 
-export interface Times {
+interface Times {
   accessedUs: number;
   modifiedUs: number;
   changedUs: number;

@@ -10,7 +10,7 @@ export interface DividedSpan {
 }
 
 /** `smaller`: on any side but the larger one. `both`: no server, and it reaches servers here and there. */
-export type Side = 'larger' | 'smaller' | 'both';
+type Side = 'larger' | 'smaller' | 'both';
 
 /**
  * When the servers were divided, and who was on the larger side: the group of most servers, of equals the one with the first

@@ -11,7 +11,7 @@ export type OracleRole = (op: Operation) => 'must' | 'may' | 'nothing';
 export type Precedes = (a: Operation, b: Operation) => boolean;
 
 /** Linearizability: who ended before another one began comes first. */
-export const inRealTime: Precedes = (a, b) => a.complete < b.invoke;
+const inRealTime: Precedes = (a, b) => a.complete < b.invoke;
 /** Sequential consistency: only a client's own order counts. */
 export const inClientOrder: Precedes = (a, b) => a.process === b.process && a.invoke < b.invoke;
 

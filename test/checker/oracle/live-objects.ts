@@ -4,13 +4,13 @@ import type { Dialect, History, Operation } from '../../../src/history/history.t
 import type { OracleRole, OracleStep } from './brute-force.ts';
 import type { Draw } from './random-histories.ts';
 
-export interface Asked {
+interface Asked {
   readonly f: string;
   readonly input: unknown;
 }
 
 /** What an object does with one request: its state afterwards and its answer; `refused`: it declines, and that tells something. */
-export interface Reaction {
+interface Reaction {
   readonly state: unknown;
   readonly answer?: unknown;
   readonly refused?: boolean;

@@ -116,7 +116,7 @@ export async function simulatedAnswers(commands: Commands): Promise<readonly str
 }
 
 /** The text of each reply, as it stands on the wire. */
-export function repliesIn(text: string): readonly string[] {
+function repliesIn(text: string): readonly string[] {
   const replies: string[] = [];
   for (let at = 0; at < text.length;) {
     const end = endOf(text, at);

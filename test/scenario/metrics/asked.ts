@@ -13,7 +13,7 @@ export type Asked = readonly [
 ];
 
 /** A history of one key, in the order of its times. */
-export function historyOf(...asked: readonly Asked[]): History {
+function historyOf(...asked: readonly Asked[]): History {
   const builder = new HistoryBuilder();
   const events = asked.flatMap(([client, f, value, askedMs, endedMs, ending = 'ok']) => [
     {

@@ -57,10 +57,6 @@ export function handingOut(give: (env: NodeEnv) => void, program: NodeProgram = 
   };
 }
 
-export interface Noted extends Readonly<Record<string, unknown>> {
-  readonly type: string;
-}
-
 /** A node that notes `<time> <type>` of every message it gets. */
 export function noting(log: string[], simulation: () => Simulation): NodeFactory {
   return () => ({

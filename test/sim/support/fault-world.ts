@@ -1,14 +1,10 @@
-import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
+import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { FaultEngine } from '../../../src/sim/faults/fault-engine.ts';
 import type { FaultWorld } from '../../../src/sim/faults/fault-world.ts';
 import type { Fault, FaultAction, FaultReport, Moment } from '../../../src/sim/faults/fault.ts';
 import { TriggerHub } from '../../../src/sim/faults/trigger-hub.ts';
 import { buildWorld, type BuiltWorld } from './build-world.ts';
-
-export interface Beat extends Message {
-  readonly number: number;
-}
 
 export interface FaultedWorld extends BuiltWorld {
   readonly faults: FaultEngine;

@@ -1,5 +1,5 @@
 /** Why one step comes before another. */
-export type Reason =
+type Reason =
   /** Same process, earlier. */
   | { readonly by: 'program' }
   /** The second read what the first wrote. */

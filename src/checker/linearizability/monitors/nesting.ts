@@ -3,7 +3,7 @@ import { ExtremeTree } from './extreme-tree.ts';
 import type { Passages } from './passages.ts';
 
 /** One value's time on a stack: positions of its push and pop; `Infinity` for what never came or never ended. */
-export interface Stay {
+interface Stay {
   readonly pushBegan: number;
   readonly pushEnded: number;
   readonly popBegan: number;
@@ -21,7 +21,7 @@ export interface Stay {
  * (The idea of taking values away one by one: Lee and Mathur, "Efficient decrease-and-conquer linearizability
  * monitoring", OOPSLA 2025; here derived anew for stacks.)
  */
-export function impossibleNesting(stays: readonly Stay[]): number[] | undefined {
+function impossibleNesting(stays: readonly Stay[]): number[] | undefined {
   const sure = [...stays.keys()]
     .filter((i) => stays[i]!.pushEnded < stays[i]!.popBegan)
     .sort((a, b) => stays[a]!.pushEnded - stays[b]!.pushEnded);

@@ -6,7 +6,7 @@ import { byPosition } from './by-position.ts';
 import { WriterTable } from './writer-table.ts';
 
 /** Why the zones cannot judge a register: it compares and sets, or a value was written twice (or is the initial one). */
-export type Unjudged = 'cas' | 'repeated';
+type Unjudged = 'cas' | 'repeated';
 
 /** A value's cluster by its write; -1 stands for the initial value. */
 export type ZoneViolation =

@@ -10,7 +10,7 @@ export const VALUE = 2;
 export const TIME = 3;
 export const ERROR = 4;
 /** A field that no history has. */
-export const OTHER = 5;
+const OTHER = 5;
 export const END = 6;
 
 /** The type of an event that is no completion. */

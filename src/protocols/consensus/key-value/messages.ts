@@ -14,7 +14,7 @@ export interface ClientRequest {
  * was refused and had no effect. `unknown`: it may or may not take effect. `sessionExpired`: nobody remembers whether
  * it took effect.
  */
-export type ClientStatus = 'ok' | 'compare' | 'notLeader' | 'busy' | 'unknown' | 'sessionExpired';
+type ClientStatus = 'ok' | 'compare' | 'notLeader' | 'busy' | 'unknown' | 'sessionExpired';
 
 export interface ClientReply {
   readonly type: 'ClientReply';

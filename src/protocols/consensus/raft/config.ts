@@ -113,9 +113,6 @@ export const configTable = {
   ),
 };
 
-/** How a server answers reads; only the first three promise that a read is fresh. */
-export type ReadMode = ConfigOf<typeof configTable>['reads'];
-
 /** Durations in µs. */
 export interface RaftConfig
   extends Omit<ConfigOf<typeof configTable>, 'electionTimeoutUs' | 'quorum'>, ElectionTimeouts {}

@@ -96,6 +96,5 @@ export type { Logged, ReplicaListener, Service } from './service-replica.ts';
 export { electionWait } from './recovery.ts';
 export type { Entry } from './entry.ts';
 export type { RaftConfig } from './config.ts';
-export type { PeerMessage, RaftMessage } from './messages.ts';
-export type { RaftObserver } from './observer.ts';
+export type { PeerMessage } from './messages.ts';
 export { RaftMonitor, initialMembership };

@@ -48,7 +48,7 @@ export function readConfig<Table extends ConfigTable>(
 }
 
 /** Refuses keys that are in no row, and keys without a value. @throws ConfigError */
-export function refuseUnknown(
+function refuseUnknown(
   protocol: string,
   table: ConfigTable,
   input: Readonly<Record<string, unknown>>,

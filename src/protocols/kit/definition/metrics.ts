@@ -30,7 +30,7 @@ export interface MetricDefinition {
   readonly better?: 'high' | 'neither';
 }
 
-export type MetricDefinitions = Readonly<Record<string, MetricDefinition>>;
+type MetricDefinitions = Readonly<Record<string, MetricDefinition>>;
 
 export type MetricValues<Definitions = MetricDefinitions> = Readonly<
   Record<keyof Definitions, number>

@@ -2,12 +2,11 @@
 export { coreSection, ensembleRows, refuseWeakEnsemble } from './ensemble.ts';
 export { lockInvariants } from './invariants.ts';
 export { excludes, inMs, LockJudge } from './lock-judge.ts';
-export type { Grant, LockMeasures } from './lock-judge.ts';
+export type { Grant } from './lock-judge.ts';
 export { sectionWaits } from './recovery.ts';
 export { judgedRows, refuseUselessFence, workerRows } from './rows.ts';
 export { ResourceNode } from './resource.ts';
 export { resourceMessageTypes } from './resource-messages.ts';
-export type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 export {
   endLocks,
   getLockTimeline,
@@ -18,5 +17,5 @@ export {
   unfitSlash,
 } from './definition.ts';
 export { LOOK_UP_US, LockWorker } from './worker.ts';
-export type { HeldLock, LockService, WorkerConfig } from './worker.ts';
+export type { HeldLock, LockService } from './worker.ts';
 export { toldResource, workerLane } from './view.ts';

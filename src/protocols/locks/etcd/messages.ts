@@ -1,19 +1,19 @@
 import type { Change, Outcome } from './store.ts';
 
 /** A change or a linearizable read: both go through the log here. */
-export interface Propose {
+interface Propose {
   readonly type: 'Propose';
   readonly change: Change;
 }
 
 /** Renews a lease for its whole time to live; answered by the leader alone, and in no log. */
-export interface KeepAlive {
+interface KeepAlive {
   readonly type: 'KeepAlive';
   readonly lease: number;
 }
 
 /** Answered when the key is not there (any more), or not at all. */
-export interface WatchDelete {
+interface WatchDelete {
   readonly type: 'WatchDelete';
   readonly key: string;
 }

@@ -5,7 +5,7 @@ import { leasesLost, wait } from '../../kit/waits.ts';
 import type { EtcdConfig } from './config.ts';
 
 /** Of its six ways and two syncs a change needs three times there and back. */
-export const CHANGE_WAYS = 6;
+const CHANGE_WAYS = 6;
 
 /** The leases of the dead end, which a new leader counts anew, and after them the delay of their locks. */
 export function recovery(config: EtcdConfig, around: Surroundings): readonly Wait[] {

@@ -69,7 +69,7 @@ export type Change =
 export type LoggedChange = Change | Expire;
 
 /** Ends a lease like `revoke`, but its keys that stand first in their folder stay, lapsed. */
-export interface Expire {
+interface Expire {
   readonly op: 'expire';
   readonly lease: number;
 }

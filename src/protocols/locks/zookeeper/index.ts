@@ -92,4 +92,4 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
 export { ZookeeperServer } from './server/server.ts';
 export type { ZookeeperConfig } from './config.ts';
 export type { Closed, WatchEvent, ZkMessage, ZkReply } from './messages.ts';
-export type { Operation, OperationResult, Stat, Txn } from './server/txn.ts';
+export type { Operation, OperationResult, Stat } from './server/txn.ts';

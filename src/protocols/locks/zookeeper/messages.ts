@@ -79,7 +79,7 @@ export interface Forward {
 }
 
 /** Between servers: a session was heard of. With a request number: is it alive? */
-export interface Touch {
+interface Touch {
   readonly type: 'Touch';
   readonly session: number;
 }

@@ -63,7 +63,7 @@ export interface CallAck extends Message, Fact {
 export interface Insert extends Message, Fact {
   readonly type: 'Insert';
 }
-export interface Inserted extends Message {
+interface Inserted extends Message {
   readonly type: 'Inserted';
 }
 /** A notifier asks the shared database for what is due. */
@@ -85,12 +85,12 @@ export interface Settle extends Message, Claim {
   readonly type: 'Settle';
   readonly outcome: 'success' | 'unanswered' | 'failed';
 }
-export interface Settled extends Message {
+interface Settled extends Message {
   readonly type: 'Settled';
   readonly written: boolean;
 }
 /** B asks A for everything. */
-export interface Reconcile extends Message {
+interface Reconcile extends Message {
   readonly type: 'Reconcile';
 }
 export interface ReconcileReply extends Message {

@@ -50,7 +50,7 @@ export interface SendHalfReply extends Keyed {
   readonly status: 'stored' | 'replica-away';
 }
 /** Of the outbox relay: visible at once. */
-export interface Send extends Message {
+interface Send extends Message {
   readonly type: 'Send';
   readonly content: Content;
 }
@@ -58,7 +58,7 @@ export interface SendReply extends Keyed {
   readonly type: 'SendReply';
 }
 /** A relay asks for rows of the outbox that no other has claimed. */
-export interface PollOutbox extends Message {
+interface PollOutbox extends Message {
   readonly type: 'PollOutbox';
 }
 /** Each batch is to be sent in its order. */
@@ -67,7 +67,7 @@ export interface OutboxRows extends Message {
   readonly batches: readonly (readonly OutboxRow[])[];
 }
 /** The broker has it. One way. */
-export interface MarkSent extends Keyed {
+interface MarkSent extends Keyed {
   readonly type: 'MarkSent';
 }
 export type Verdict = 'commit' | 'rollback' | 'unknown';
@@ -78,13 +78,13 @@ export interface EndTx extends Keyed {
   readonly verdict: Verdict;
 }
 /** The broker asks how a half message ended. */
-export interface CheckTx extends Keyed {
+interface CheckTx extends Keyed {
   readonly type: 'CheckTx';
   readonly half: string;
 }
 
 /** A place in a queue. `epoch`: the life of the broker that gave it; after a restart all places are given anew. */
-export interface Place {
+interface Place {
   readonly epoch: number;
   readonly queue: number;
   readonly offset: number;
@@ -152,10 +152,10 @@ export interface ReceiptReply extends Message {
   readonly id: string;
 }
 /** B could not: A shall take it back. */
-export interface Reverse extends Keyed {
+interface Reverse extends Keyed {
   readonly type: 'Reverse';
 }
-export interface Reversed extends Keyed {
+interface Reversed extends Keyed {
   readonly type: 'Reversed';
 }
 
@@ -198,8 +198,8 @@ export type ToProducer =
   | Reverse;
 export type ToBroker = SendHalf | Send | EndTx | Pull | AckOffset | SendBack | Reversed;
 /** From the replica. */
-export type ToMirrored = Aligned | Replicated;
-export type ToConsumer = PullReply | SendBackReply | ReceiptReply;
+type ToMirrored = Aligned | Replicated;
+type ToConsumer = PullReply | SendBackReply | ReceiptReply;
 export type MessagingMessage =
   | ToProducer
   | ToBroker

@@ -15,7 +15,7 @@ export interface HasStored {
 }
 
 /** Phase 1 of Paxos for a key: `version` is the ballot. */
-export interface Prepare {
+interface Prepare {
   readonly type: 'Prepare';
   readonly key: string;
   readonly version: Version;
@@ -29,7 +29,7 @@ export interface Promised {
   readonly stored: Stored | null;
 }
 
-export interface Fetch {
+interface Fetch {
   readonly type: 'Fetch';
   readonly key: string;
 }
@@ -40,7 +40,7 @@ export interface Fetched {
 }
 
 /** Which version of each key the sender has (Dynamo §4.7; real ones send the hashes of a Merkle tree). */
-export interface Compare {
+interface Compare {
   readonly type: 'Compare';
   readonly versions: readonly (readonly [key: string, version: Version])[];
 }

@@ -13,7 +13,7 @@ export interface Lock {
   readonly wallUs: number;
 }
 
-export interface TsRequest extends Message {
+interface TsRequest extends Message {
   readonly type: 'TsRequest';
 }
 export interface TsReply extends Message {
@@ -80,7 +80,7 @@ export interface Resolve extends Message {
   readonly startTs: number;
   readonly commitTs: number;
 }
-export interface ResolveReply extends Message {
+interface ResolveReply extends Message {
   readonly type: 'ResolveReply';
 }
 

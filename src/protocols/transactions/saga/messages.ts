@@ -2,8 +2,8 @@ import type { Message } from '../../../sim/engine/env.ts';
 import type { Change } from '../common/bank.ts';
 import type { Begin, BeginReply as BankReply, Read, ReadReply } from '../common/bank-messages.ts';
 
-export type { Begin, Read, ReadReply } from '../common/bank-messages.ts';
-export type BeginReply = BankReply<'committed' | 'compensated'>;
+export type { Begin, Read } from '../common/bank-messages.ts';
+type BeginReply = BankReply<'committed' | 'compensated'>;
 
 interface Stepped extends Message {
   readonly gid: string;

@@ -2,8 +2,8 @@ import type { Message } from '../../../sim/engine/env.ts';
 import type { Change } from '../common/bank.ts';
 import type { Begin, BeginReply as BankReply, Read, ReadReply } from '../common/bank-messages.ts';
 
-export type { Begin, Read, ReadReply } from '../common/bank-messages.ts';
-export type BeginReply = BankReply<'confirm' | 'cancel'>;
+export type { Begin, Read } from '../common/bank-messages.ts';
+type BeginReply = BankReply<'confirm' | 'cancel'>;
 
 /** Check and reserve. */
 export interface Try extends Message {

@@ -6,17 +6,17 @@ interface About extends Message {
   readonly gid: string;
 }
 /** Everyone has voted yes: nobody may abort any more, unless all who know it are dead. */
-export interface PreCommit extends About {
+interface PreCommit extends About {
   readonly type: 'PreCommit';
 }
-export interface PreCommitAck extends About {
+interface PreCommitAck extends About {
   readonly type: 'PreCommitAck';
 }
 /** Of who runs the termination protocol: how do you stand? */
-export interface StateQuery extends About {
+interface StateQuery extends About {
   readonly type: 'StateQuery';
 }
-export interface StateReply extends About {
+interface StateReply extends About {
   readonly type: 'StateReply';
   readonly standing: Standing;
 }

@@ -77,9 +77,6 @@ export const onlyHere: readonly string[] = [
 
 /** Durations in µs of the node's monotonic clock. */
 export type CommitConfig = ConfigOf<typeof configTable>;
-export type Presumption = CommitConfig['presume'];
-export type Termination = CommitConfig['termination'];
-export type HeuristicMode = CommitConfig['heuristic'];
 
 /** Checks the rules between keys and returns the configuration. @throws ConfigError */
 export function resolveConfig(config: CommitConfig, { serverCount }: ConfigContext): CommitConfig {

@@ -67,7 +67,6 @@ export { Participant } from './participant.ts';
 export { decisionWaits } from './recovery.ts';
 export type { AcceptorRecord, CoordinatorRecord, ParticipantRecord } from './records.ts';
 export { subjectOf } from './records.ts';
-export type { Branch } from './resource-manager.ts';
 export { isDecided, outcomeOf, type Transaction } from './transaction.ts';
 export type { Outcome } from './xa.ts';
 export { COORDINATOR, PARTICIPANT } from './view.ts';

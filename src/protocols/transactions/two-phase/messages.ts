@@ -75,13 +75,13 @@ export interface Ack extends Branchly {
 export interface Inquiry extends Branchly {
   readonly type: 'Inquiry';
 }
-export interface Forget extends Branchly {
+interface Forget extends Branchly {
   readonly type: 'Forget';
 }
-export interface Recover extends Message {
+interface Recover extends Message {
   readonly type: 'Recover';
 }
-export interface RecoverReply extends Message {
+interface RecoverReply extends Message {
   readonly type: 'RecoverReply';
   readonly gids: readonly string[];
 }

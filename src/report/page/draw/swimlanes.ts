@@ -223,7 +223,7 @@ function drawClocks(context: CanvasRenderingContext2D, scene: Scene): void {
 }
 
 /** `clock +40 ms, 500 ppm fast`. */
-export function clockText(offsetUs: number, driftPpm: number): string {
+function clockText(offsetUs: number, driftPpm: number): string {
   const offset = offsetUs === 0 ? '' : ` ${offsetUs > 0 ? '+' : ''}${offsetUs / 1_000} ms`;
   const drift =
     driftPpm === 0

@@ -2,7 +2,7 @@ import { asSentence } from '../../../util/text/plain-text.ts';
 import type { PropertyData, RunHead } from '../../html/report-data.ts';
 
 /** How a run looks at first sight; `shown`: something broke, and the scenario says that it must. */
-export type Mood = 'holds' | 'shown' | 'broken' | 'unknown';
+type Mood = 'holds' | 'shown' | 'broken' | 'unknown';
 
 export interface Headline {
   readonly mood: Mood;

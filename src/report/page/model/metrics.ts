@@ -35,9 +35,9 @@ export interface Metrics {
   readonly unavailable: readonly (readonly [fromUs: number, toUs: number])[];
 }
 
-export type SideRequests = Readonly<Record<Ending, number[]>>;
+type SideRequests = Readonly<Record<Ending, number[]>>;
 
-export interface MeasuredSeries {
+interface MeasuredSeries {
   /** With the unit. */
   readonly name: string;
   readonly nodes: readonly { readonly name: string; readonly values: readonly (number | null)[] }[];

@@ -19,7 +19,7 @@ type Handler = (module: CommonJsModule & Compiling, filename: string) => void;
 interface Compiling {
   _compile(content: string, filename: string): unknown;
 }
-export interface Require {
+interface Require {
   (specifier: string): unknown;
   resolve: {
     (specifier: string, options?: { readonly paths?: readonly string[] }): string;

@@ -8,13 +8,13 @@ import type { ModuleFiles } from './module-files.ts';
 import { Packages, type PackageJson } from './package-json.ts';
 import { exportsTarget, importsTarget } from './package-targets.ts';
 
-export const REQUIRE_CONDITIONS: ReadonlySet<string> = new Set([
+const REQUIRE_CONDITIONS: ReadonlySet<string> = new Set([
   'require',
   'node',
   'module-sync',
   'node-addons',
 ]);
-export const IMPORT_CONDITIONS: ReadonlySet<string> = new Set([
+const IMPORT_CONDITIONS: ReadonlySet<string> = new Set([
   'import',
   'node',
   'module-sync',

@@ -9,7 +9,7 @@ export interface Joining {
   readonly protocols: readonly (readonly [name: string, metadata: string])[];
 }
 
-export interface Joined {
+interface Joined {
   readonly error: ErrorCode;
   readonly generation: number;
   readonly protocol: string;

@@ -30,8 +30,6 @@ export class LuaError extends Error {
   }
 }
 
-export const NOTHING: readonly LuaValue[] = [];
-
 export function isTrue(value: LuaValue): boolean {
   return value !== undefined && value !== false;
 }

@@ -160,7 +160,7 @@ const regexTest =
   (values) =>
     values.some((value) => typeof value === 'string' && regex.test(value));
 
-export function regexOf(value: Value, options?: Value): RegExp {
+function regexOf(value: Value, options?: Value): RegExp {
   if (typeof value !== 'string' && !isSpecial(value, 'regex'))
     throw badValue('$regex has to be a string');
   const text = typeof value === 'string' ? `${value}/` : String(value.of);

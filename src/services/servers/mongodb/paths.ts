@@ -45,7 +45,7 @@ export function valueAt(value: Value | undefined, parts: readonly string[]): Val
 }
 
 /** A copy with another value at the path; `undefined` takes the field away. Documents on the way are made where there are none. */
-export function withChange(
+function withChange(
   value: Value | undefined,
   parts: readonly string[],
   change: (before: Value | undefined) => Value | undefined,

@@ -167,7 +167,7 @@ function chosen(
 }
 
 /** What must hold whatever else does: fields of the query, also within `$and`. */
-export function conditions(query: Document): readonly (readonly [name: string, Value])[] {
+function conditions(query: Document): readonly (readonly [name: string, Value])[] {
   return [...query].flatMap(([name, value]) =>
     name === '$and' ? (value as readonly Document[]).flatMap(conditions) : [[name, value] as const],
   );

@@ -31,7 +31,7 @@ import { reportIfUnsupported, SINGLE_SERVER_ADVICE } from './unsupported.ts';
 import { WaitingClients } from './waiting-clients.ts';
 import { waitingCommands } from './waiting-commands.ts';
 
-export const DATABASES = 16;
+const DATABASES = 16;
 const EXPIRY_TIMER = 'active-expiry';
 /** Redis' `hz 10`. */
 const EXPIRY_EVERY_US = 100_000;

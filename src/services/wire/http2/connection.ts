@@ -55,7 +55,7 @@ const FRAME_BYTES = 16_384;
 /** How many streams a client opens before the server has said how many it takes. */
 const FIRST_STREAMS = 100;
 
-export const DEFAULT_SETTINGS: Settings = [
+const DEFAULT_SETTINGS: Settings = [
   [SETTING.headerTableSize, 4_096],
   [SETTING.enablePush, 1],
   [SETTING.maxConcurrentStreams, LARGEST],

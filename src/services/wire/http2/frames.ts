@@ -1,7 +1,7 @@
 // The frames of HTTP/2 (RFC 9113, sections 4 and 6).
 
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
-export const FRAME_HEADER_BYTES = 9;
+const FRAME_HEADER_BYTES = 9;
 
 export const FRAME = {
   data: 0,

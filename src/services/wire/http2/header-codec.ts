@@ -4,7 +4,7 @@
 import { HeaderTable, type Header } from './header-table.ts';
 import { huffmanDecode, huffmanEncode, huffmanLength } from './huffman.ts';
 
-export const TABLE_BYTES = 4_096;
+const TABLE_BYTES = 4_096;
 
 /** The kinds of entries: their first bits, and how many bits of the first byte are left for a number. */
 const INDEXED = { first: 0x80, bits: 7 };

@@ -16,7 +16,7 @@ export interface RandomMemoryOptions {
   readonly optional: number;
 }
 
-export const INITIAL_VALUE = 0;
+const INITIAL_VALUE = 0;
 
 /** One row of a memory. */
 interface MemoryStep {

@@ -5,7 +5,7 @@ import type { Draw } from '../../oracle/random-histories.ts';
 
 export type { Draw };
 
-export interface Request {
+interface Request {
   readonly f: string;
   readonly input: unknown;
   readonly isFinal?: boolean;

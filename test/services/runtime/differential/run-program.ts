@@ -16,7 +16,7 @@ const REAL_LIMIT_MS = 60_000;
 const SIMULATED_LIMIT_US = 60_000_000;
 
 /** Runs a file in its folder under the Node.js that runs the tests. */
-export function runReal(file: string): Promise<ProgramResult> {
+function runReal(file: string): Promise<ProgramResult> {
   const options = {
     cwd: dirname(file),
     env: { TZ: 'UTC' },

@@ -5,11 +5,11 @@ import type { ServiceStart } from '../../../../src/services/runtime/service-proc
 import { serviceWorld, type ServiceWorld, type ServiceWorldOptions } from '../service-world.ts';
 
 /** What a process has of Node's built-in modules. */
-export type Require = <T>(name: string) => T;
+type Require = <T>(name: string) => T;
 export type Later = (delayMs: number, action: () => void) => void;
 
 /** What a process does at each start. */
-export type Service = (net: typeof nodeNet, later: Later, require: Require) => void;
+type Service = (net: typeof nodeNet, later: Later, require: Require) => void;
 
 export interface NetWorldOptions extends Omit<ServiceWorldOptions, 'services' | 'project'> {
   readonly services: Readonly<Record<string, Service>>;

@@ -15,14 +15,14 @@ import { Edits } from './edits.ts';
 import { BodyRewriter, type Doors } from './rewrite-body.ts';
 
 /** One module that another asks for. */
-export interface ModuleRequest {
+interface ModuleRequest {
   readonly specifier: string;
   /** `with { type: 'json' }` */
   readonly type: string | undefined;
 }
 
 /** An exported name that comes from another module; `*` is its whole namespace. */
-export interface ForwardedExport {
+interface ForwardedExport {
   readonly name: string;
   readonly request: number;
   readonly imported: string;
