@@ -15,7 +15,7 @@ const CHUNKS = [
   ['cli-options', /src[\\/]cli[\\/]program\.ts$/],
   ['checker', /src[\\/](?:checker|history|cli[\\/]commands[\\/]check)\b/],
   ['engine', /src[\\/]sim[\\/]/],
-  ['protocols', /src[\\/]scenario[\\/]registry\.ts$/],
+  ['protocols', /src[\\/]protocols[\\/]/],
   ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run)|report[\\/]text)[\\/]/],
   ['campaigns', /src[\\/]search[\\/](?:campaign|shrink)[\\/]/],
   ['services', /src[\\/]services[\\/]runtime[\\/]inside\.ts$/],

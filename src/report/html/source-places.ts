@@ -1,9 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { SourceMap, type SourceMapPayload } from 'node:module';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-
 import type { World } from '../../scenario/run/world.ts';
+import { findNodeSourceLine } from '../../scenario/source-lines.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
@@ -12,7 +8,6 @@ import type { Trace } from '../../sim/engine/trace.ts';
 const PLACED: ReadonlySet<number> = new Set([Kind.SEND, Kind.MARK, Kind.INVOKE, Kind.COMPLETE]);
 /** Frames looked at where the engine's own stand on top of the node's. */
 const STACK_FRAMES = 9;
-const NODE_CODE = /[/\\](?:protocols|src[/\\]redis)[/\\]/;
 
 /** Where in the source the rows of a run were made. */
 export interface RowPlaces {
@@ -40,8 +35,6 @@ export class SourcePlaces {
   readonly #known = new Map<string | null, Map<number, number>>();
   readonly #names: string[] = [];
   readonly #rows: number[] = [];
-  /** By the running file's path; read before a run, which lets nobody read files. */
-  readonly #maps = readMaps(dirname(pathOf(framesBelow(framesBelow, 1)[0]!)));
 
   readonly attach = ({ simulation: { trace } }: World): void => {
     const record = trace.record.bind(trace);
@@ -76,22 +69,15 @@ export class SourcePlaces {
     this.#known.set(file, ofFile);
     let number = ofFile.get(position);
     if (number === undefined) {
-      const text = this.#textOf(
-        pathOf(frame),
+      const text = findNodeSourceLine(
+        file ?? '',
         frame.getLineNumber() ?? 1,
         frame.getColumnNumber() ?? 1,
       );
-      number = NODE_CODE.test(text) ? this.#names.push(shortPath(text)) - 1 : -1;
+      number = text === null ? -1 : this.#names.push(text) - 1;
       ofFile.set(position, number);
     }
     return number;
-  }
-
-  #textOf(file: string, line: number, column: number): string {
-    const entry = this.#maps.get(file)?.findEntry(line - 1, column - 1);
-    return entry !== undefined && 'originalSource' in entry
-      ? `${entry.originalSource}:${entry.originalLine + 1}`
-      : `${file}:${line}`;
   }
 }
 
@@ -118,24 +104,4 @@ function framesBelow(above: Running, limit: number): readonly NodeJS.CallSite[] 
 
 function sitesAlone(_: Error, frames: readonly NodeJS.CallSite[]): readonly NodeJS.CallSite[] {
   return frames;
-}
-
-function pathOf(frame: NodeJS.CallSite): string {
-  const file = frame.getFileName() ?? '';
-  return file.startsWith('file:') ? fileURLToPath(file) : file;
-}
-
-function readMaps(folder: string): ReadonlyMap<string, SourceMap> {
-  const files = readdirSync(folder).filter((name) => name.endsWith('.js.map'));
-  return new Map(
-    files.map((name) => {
-      const payload = JSON.parse(readFileSync(join(folder, name), 'utf8')) as SourceMapPayload;
-      return [join(folder, name.replace(/\.map$/, '')), new SourceMap(payload)] as const;
-    }),
-  );
-}
-
-/** The path below `src`. */
-function shortPath(place: string): string {
-  return place.replaceAll('\\', '/').replace(/^.*\/(?=protocols\/|(?<=src\/)redis\/)/, '');
 }

@@ -1,6 +1,7 @@
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { formatDuration, parseDurationUs } from '../../scenario/spec/units.ts';
+import { findNodeSourceLine } from '../../scenario/source-lines.ts';
 import type { Divergence } from '../../sim/engine/divergence.ts';
 import type { Trace, TraceRow } from '../../sim/engine/trace.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
@@ -179,8 +180,13 @@ function sourceLine(scenario: Scenario, trials: Trials, { left }: FirstAct): str
   return source;
 }
 
+const FRAME_POSITION = /^\s*at (?:.*? \()?(.+):(\d+):(\d+)\)?$/gm;
+
 /** The innermost frame in a protocol's code. */
 function protocolFrame(stack: string): string | null {
-  const frame = /[/\\]((?:protocols|(?<=src[/\\])redis)[/\\][^\s:)]+:\d+)/.exec(stack);
-  return frame === null ? null : frame[1]!.replaceAll('\\', '/');
+  for (const [, file, line, column] of stack.matchAll(FRAME_POSITION)) {
+    const found = findNodeSourceLine(file!, Number(line), Number(column));
+    if (found !== null) return found;
+  }
+  return null;
 }
