@@ -4,6 +4,7 @@ import { inflateRawSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { unpackReport } from '../../src/report/html/container.ts';
+import { packagePath } from '../../src/util/package-paths.ts';
 import { Workshop } from './cli.ts';
 
 const workshop = new Workshop();
@@ -105,4 +106,11 @@ describe('splitbrain report', () => {
     expect(code).toBe(70);
     expect(stderr).toContain('Choose another place with -o.');
   });
+});
+
+it('shrink names the source line of the first difference from a passing run', async () => {
+  const { stdout } = await workshop.cli(['shrink', 'vote-uptodate-bug']);
+  const [, file, line] = /failing: \w+ send .* at (protocols\/\S+):(\d+)/.exec(stdout)!;
+  const source = readFileSync(packagePath(`src/${file!}`), 'utf8');
+  expect(source.split('\n')[Number(line) - 1]).toContain('send');
 });
