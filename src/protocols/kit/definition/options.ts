@@ -44,4 +44,4 @@ export interface ProtocolOptions<
   readonly search?: ProtocolSearch<NoInfer<Config>, NoInfer<Monitor>>;
 }
 
-export type AnyProtocolOptions = ProtocolOptions<ConfigTable, unknown, unknown>;
+export type AnyProtocolOptions = ProtocolOptions<ConfigTable, unknown>;

@@ -1,5 +1,5 @@
 import { bankWorkload } from '../common/bank-workload.ts';
-import { metrics, search } from '../two-phase/index.ts';
+import { METRICS, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
@@ -33,7 +33,7 @@ export const paxosCommit: ProtocolDefinition<PaxosConfig, PaxosMonitor> = define
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
   checks: { invariants, listSkipped: (_config, monitor) => monitor.unasked() },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
-  metrics,
+  metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane },
   search,

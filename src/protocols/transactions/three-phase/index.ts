@@ -1,5 +1,5 @@
 import { bankWorkload } from '../common/bank-workload.ts';
-import { CommitClient, metrics, search } from '../two-phase/index.ts';
+import { CommitClient, METRICS, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
@@ -44,7 +44,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
     listSkipped: (_config, monitor) => monitor.unasked(),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
-  metrics,
+  metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane },
   search,

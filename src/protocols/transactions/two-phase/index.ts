@@ -1,5 +1,5 @@
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import type { ProtocolDefinition, ProtocolMetrics, ProtocolSearch } from '../../kit/protocol.ts';
+import type { ProtocolDefinition, ProtocolSearch } from '../../kit/protocol.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { bugs } from './bugs.ts';
 import { type CommitConfig, configTable, resolveConfig } from './config.ts';
@@ -11,11 +11,7 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-// Three-phase commit and Paxos Commit extend the monitor, and share these two groups.
-export const metrics: ProtocolMetrics<CommitMonitor> = {
-  definitions: METRICS,
-  measure: (monitor) => monitor.measure(),
-};
+/** Three-phase commit and Paxos Commit extend the monitor, and share this group. */
 export const search: ProtocolSearch = {
   monitorState: { ignored: ['metrics', 'config', '#config'] },
 };
@@ -41,7 +37,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
   checks: { invariants, listSkipped: (_config, monitor) => monitor.unasked() },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
-  metrics,
+  metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane },
   search,
@@ -57,6 +53,7 @@ export {
   type CommitConfig,
 } from './config.ts';
 export { Coordinator } from './coordinator.ts';
+export { METRICS } from './cost-meter.ts';
 export type { Ghost } from './ghost.ts';
 export { invariants } from './invariants.ts';
 export { messageTypes } from './messages.ts';
