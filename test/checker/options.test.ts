@@ -4,6 +4,7 @@ import type { CheckOptions } from '../../src/checker/check-options.ts';
 import { check } from '../../src/checker/check.ts';
 import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
 import type { Model } from '../../src/checker/models/model.ts';
+import { matchMessage } from '../message.ts';
 import { sequence, type Step } from './workloads/sequence.ts';
 
 /** By model: an initial state, a write, and a read with the result that it has with and without that state. */
@@ -40,7 +41,7 @@ describe.each(CASES)('%s', (model, initial, write, f, withIt, without) => {
   });
 
   it('rejects an initial state of another shape', () => {
-    expect(() => run(without, { initial: { a: true } })).toThrow(/--initial .* is not a state/);
+    expect(() => run(without, { initial: { a: true } })).toThrow(matchMessage('--initial'));
   });
 });
 
@@ -74,7 +75,7 @@ it.each<[Step, CheckOptions, string]>([
 ])('%j keeps its verdict with the option %j, and warns of it', (step, options, flag) => {
   const { verdict, notes } = check(sequence(step), options);
   expect(verdict).toBe(check(sequence(step)).verdict);
-  expect(notes).toContainEqual(expect.stringContaining(`${flag} has no effect`));
+  expect(notes).toContainEqual(matchMessage(flag));
 });
 
 it('rejects an initial state that a custom model does not read', () => {

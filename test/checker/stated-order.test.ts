@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
 import type { ModelVerdict } from '../../src/checker/consistency/lattice/model-verdict.ts';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
+import { matchMessage } from '../message.ts';
 
 /** One client after the other asks a store whose copies are behind; `places`: what the store says of each operation. */
 function judged(
@@ -25,19 +26,21 @@ function judged(
   return checkAll(builder.build(), { model: 'kv', only: ['sequential'] }).verdicts[0]!;
 }
 
+const STEPS = [
+  { client: 0, write: 1 },
+  { client: 0, write: null },
+  { client: 0, write: 2 },
+  { client: 1, read: null },
+  { client: 1, read: 1 },
+  { client: 1, read: null },
+  { client: 1, read: 2 },
+];
+const PLACES = [1, 2, 3, 0, 1, 2, 3];
+
 it('takes the order that the store states for a proof when it explains every answer', () => {
-  const steps = [
-    { client: 0, write: 1 },
-    { client: 0, write: null },
-    { client: 0, write: 2 },
-    { client: 1, read: null },
-    { client: 1, read: 1 },
-    { client: 1, read: null },
-    { client: 1, read: 2 },
-  ];
-  expect(judged(steps, [1, 2, 3, 0, 1, 2, 3])).toMatchObject({
+  expect(judged(STEPS, PLACES)).toMatchObject({
     verdict: 'holds',
-    procedure: 'the order that the store states',
+    procedure: matchMessage(),
     order: [3, 0, 4, 1, 5, 2, 6],
   });
 });
@@ -51,6 +54,8 @@ it('never lets a store talk it into another verdict', () => {
     ),
   );
   const place = fc.option(fc.integer({ min: 0, max: 3 }), { nil: undefined, freq: 40 });
+  const byStatedOrder = judged(STEPS, PLACES).procedure;
+  expect(byStatedOrder).not.toBe(judged(STEPS, []).procedure);
   let proofs = 0;
   fc.assert(
     fc.property(
@@ -59,7 +64,7 @@ it('never lets a store talk it into another verdict', () => {
         const steps = stated.map(([one]) => one);
         const places = stated.map(([, at]) => at);
         const { verdict, procedure } = judged(steps, places);
-        if (procedure === 'the order that the store states') proofs += 1;
+        if (procedure === byStatedOrder) proofs += 1;
         expect(verdict).toBe(judged(steps, []).verdict);
       },
     ),

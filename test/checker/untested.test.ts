@@ -8,6 +8,7 @@ import { NO_READ_NOTE } from '../../src/checker/verdict/untested.ts';
 import { History } from '../../src/history/history.ts';
 import { parseHistory } from '../../src/history/formats/read-history.ts';
 import { judge } from '../../src/scenario/checks/judged.ts';
+import { matchMessage } from '../message.ts';
 import { sequence } from './workloads/sequence.ts';
 
 type Step = readonly [f: string, input: unknown, output?: unknown];
@@ -90,7 +91,7 @@ describe.each(PAIRS)('%s', (model, [write, value], [read, input, output], empty)
     ).withDialect({ nilRead: 'value' });
 
   it.each(['fail', 'info'] as const)('is vacuous when every read ends with %s', (end) => {
-    const expected = { vacuous: 'no read succeeded (1 attempted)', vacuousCause: 'reads-failed' };
+    const expected = { vacuous: matchMessage('read', 1), vacuousCause: 'reads-failed' };
     expect(check(build('ok', end), { model })).toMatchObject(expected);
     const levels = checkAll(build('ok', end), { model }).verdicts;
     expect(levels.find(({ verdict }) => verdict === 'holds')).toMatchObject(expected);
@@ -131,7 +132,7 @@ it.each(Object.entries(CASES))(
   (model, [changes, look]) => {
     const blind = check(historyOf(changes), { model });
     expect(blind.verdict).toBe('holds');
-    expect(blind.vacuous).toMatch(/^only .* succeeded, and nobody read what came of it/);
+    expect(blind.vacuous).toEqual(matchMessage());
     const told = check(historyOf([...changes, look]), { model });
     expect(told.verdict).toBe('holds');
     expect(told.vacuous).toBeUndefined();
@@ -173,7 +174,7 @@ it('every level says so, and a run that it is not judged; a matcher asks only fo
     properties: [
       {
         name: 'linearizable',
-        notJudged: 'only add succeeded, and nobody read what came of it',
+        notJudged: matchMessage('add'),
       },
     ],
   });

@@ -7,6 +7,7 @@ import { loadChanged } from '../../src/cli/inputs/load-changed.ts';
 import { loadOwnCode } from '../../src/cli/inputs/load-own-code.ts';
 import { captured } from '../../src/cli/io/output.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { matchMessage } from '../message.ts';
 
 const entries = selectScenarios(['inconsistency-window']);
 
@@ -31,14 +32,14 @@ it.each(['faults.cut.for=2s', 'faults[0].for=2s'])('changes one fault of a list:
 
 it('names what a list has when it lacks what is to be changed', () => {
   expect(() => withChanges(selectScenarios(['showcase']), ['faults.cot.for=2s'])).toThrow(
-    /no cot in the list, which has cut, c1-moves-on/,
+    matchMessage('cot', 'cut, c1-moves-on'),
   );
 });
 
 it.each([
-  ['ttl', /expected a key of the scenario file and its value/],
-  ['config..ttl=1', /expected a key/],
-  ['config.ttl={', /no value that YAML can read/],
+  ['ttl', matchMessage('--set ttl')],
+  ['config..ttl=1', matchMessage('config..ttl')],
+  ['config.ttl={', matchMessage('YAML')],
 ])('refuses --set %s', (written, said) => {
   expect(() => withChanges(entries, [written])).toThrow(said);
 });
@@ -53,9 +54,9 @@ it('sweeps a key over values, and finds where a figure changes the most', async 
   const { code, stdout } = await captured(() => sweep('inconsistency-window', options));
   expect(code).toBe(0);
   expect(stdout).toMatch(/^config\.shipEvery +window-max\n0s +\S+ ms\n10ms +\S+ ms\n100ms /);
-  expect(stdout).toMatch(/changes the most between config\.shipEvery 10ms and 100ms/);
+  expect(stdout).toEqual(matchMessage('config.shipEvery', '10ms', '100ms'));
   expect(() => sweep('inconsistency-window', { ...options, figure: ['speed'] })).toThrow(
-    /--figure speed: no run measured it/,
+    matchMessage('--figure', 'speed'),
   );
 });
 
@@ -88,10 +89,10 @@ it('leaves services as they were where only their run changes: what is found bel
 });
 
 it.each([
-  ['clients.count=two', /: clients\.count: expected a number of clients/],
-  ['services.cache=redsi', /: services\.cache: [^]*did you mean "redis"/],
-  ['disk.snyc=5ms', /: disk\.snyc: unknown key "snyc"/],
-  ['faults=defualt', /: faults: [^]*did you mean "default"/],
+  ['clients.count=two', matchMessage('clients.count', 'clients')],
+  ['services.cache=redsi', matchMessage('services.cache', '"redis"')],
+  ['disk.snyc=5ms', matchMessage('disk.snyc', '"snyc"')],
+  ['faults=defualt', matchMessage('faults', '"default"')],
 ])('names the key of a file with services that --set %s gets wrong', async (written, said) => {
   await expect(ordersWith(written)).rejects.toThrow(said);
 });

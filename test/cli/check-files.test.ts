@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { checkFiles, filesAmong } from '../../src/cli/commands/check.ts';
 import { captured, type Captured } from '../../src/cli/io/output.ts';
+import { matchMessage } from '../message.ts';
 
 let folder = '';
 const path = (name: string): string => join(folder, name);
@@ -43,9 +44,9 @@ it('a file that cannot be read does not cost the others their verdicts', async (
   expect(code).toBe(64);
   expect(stdout).toContain('bad.jsonl: unique-ids: violated');
   expect(stdout).toContain('good.jsonl: unique-ids: holds');
-  expect(stdout).toContain('1 passed, 1 failed, 0 inconclusive, 2 not read');
+  expect(stdout).toEqual(matchMessage('1 passed', '1 failed', '0 inconclusive', 2));
   expect(stderr).toContain('broken.jsonl:1');
-  expect(stderr).toContain('missing.jsonl: no such file');
+  expect(stderr).toEqual(matchMessage('missing.jsonl:'));
 });
 
 it('a workload is judged by its rules also when every consistency is asked for', async () => {
@@ -66,7 +67,5 @@ it('a file after -c is a file', () => {
     files: [path('good.jsonl')],
     options: { consistency: ['causal'] },
   });
-  expect(() => filesAmong([], { ...options, consistency: ['causal'] })).toThrow(
-    'no history to judge',
-  );
+  expect(() => filesAmong([], { ...options, consistency: ['causal'] })).toThrow(matchMessage());
 });

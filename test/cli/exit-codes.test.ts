@@ -6,6 +6,7 @@ import { exitForError } from '../../src/cli/io/exit-for-error.ts';
 import { HistoryError } from '../../src/history/history-error.ts';
 import { ScenarioError } from '../../src/scenario/spec/scenario-error.ts';
 import { AmbientAccessError } from '../../src/sim/guard/guard.ts';
+import { matchMessage, STACK_FRAME } from '../message.ts';
 
 vi.mock('node:fs', async (importOriginal) => {
   const real = await importOriginal<typeof fs>();
@@ -61,20 +62,19 @@ describe('exit codes', () => {
 
   it('ambient access is non-determinism (3), told with its stack', () => {
     expect(exitForError(new AmbientAccessError('Date.now'))).toBe(3);
-    expect(told).toMatch(
-      /^! NON-DETERMINISTIC {2}AmbientAccessError: Date\.now used in simulated code/,
-    );
+    expect(told).toEqual(matchMessage(/^! NON-DETERMINISTIC/, 'AmbientAccessError', 'Date.now'));
     expect(told).toMatch(/\n +at .*exit-codes\.test\.ts:\d+/);
   });
 
   it('anything else is a bug of ours (70), told with its stack', () => {
     expect(exitForError(new RangeError('index 5 of 3'))).toBe(70);
-    expect(told).toMatch(/^internal error, a bug in splitbrain: RangeError: index 5 of 3\n +at /);
+    expect(told).toEqual(matchMessage('RangeError: index 5 of 3'));
+    expect(told).toMatch(STACK_FRAME);
   });
 
   it('what is thrown and is no error is one too', () => {
     expect(exitForError('a string')).toBe(70);
-    expect(told).toBe('internal error, a bug in splitbrain: a string was thrown\n');
+    expect(told).toEqual(matchMessage('a string'));
   });
 
   it('nobody to tell it to does not change the code', () => {

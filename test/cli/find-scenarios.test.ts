@@ -9,6 +9,7 @@ import {
 } from '../../src/cli/inputs/find-scenarios.ts';
 import { CommandError } from '../../src/cli/io/exit-codes.ts';
 import { SCENARIOS } from '../e2e/scenario-texts.ts';
+import { matchMessage } from '../message.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-find-')));
 
@@ -54,10 +55,13 @@ describe('what an argument selects', () => {
   it('a part of several names is exit 4, with the names, the shortest first', () => {
     const error = refused(() => names('herd'));
     expect(error.exitCode).toBe(4);
-    expect(error.message).toMatch(
-      /^"herd" is part of \d+ names; say which:\n {2}zookeeper\/zk-herd\n/,
+    expect(error.message.split('\n').slice(0, 2)).toEqual([
+      matchMessage('"herd"'),
+      '  zookeeper/zk-herd',
+    ]);
+    expect(refused(() => names('raft')).message).toEqual(
+      matchMessage(/\d+/, 'splitbrain list "raft"'),
     );
-    expect(refused(() => names('raft')).message).toMatch(/and \d+ more: splitbrain list "raft"$/);
   });
 
   it('a pattern is no regular expression', () => {
@@ -67,16 +71,14 @@ describe('what an argument selects', () => {
   it('what selects nothing is exit 4, with the nearest name', () => {
     const error = refused(() => names('defualt-faults'));
     expect(error.exitCode).toBe(4);
-    expect(error.message).toBe(
-      'no scenario, file or folder "defualt-faults": did you mean "default-faults"?',
-    );
+    expect(error.message).toEqual(matchMessage('"defualt-faults"', '"default-faults"'));
     expect(refused(() => names('zzzzzzzzzzzz')).message).toContain('`splitbrain list`');
   });
 
   it('a file that cannot be read is named with the reason', () => {
     const error = refused(() => loadScenario('nowhere.yaml'));
     expect(error.exitCode).toBe(64);
-    expect(error.message).toMatch(/^cannot read nowhere\.yaml: there is no such file$/);
+    expect(error.message).toEqual(matchMessage('nowhere.yaml'));
   });
 });
 

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Ledger, readTally, type CampaignHeader } from '../../src/search/campaign/ledger.ts';
 import { emptyTally } from '../../src/search/campaign/tally.ts';
 import { loadScenario, readText } from '../../src/cli/inputs/find-scenarios.ts';
+import { matchMessage } from '../message.ts';
 
 describe('a file that a command reads', () => {
   let folder: string;
@@ -35,7 +36,7 @@ describe('a file that a command reads', () => {
 
   it('is refused with its line when it is not UTF-8', () => {
     const file = written('latin1.yaml', Buffer.from('name: a\ntitle: caf\xe9\n', 'latin1'));
-    expect(() => readText(file)).toThrow(/latin1\.yaml:2: the byte 0xe9 after "title: caf"/);
+    expect(() => readText(file)).toThrow(matchMessage('latin1.yaml:2', '0xe9', '"title: caf"'));
   });
 
   it("is a campaign's state, too, after an editor saved it again", () => {

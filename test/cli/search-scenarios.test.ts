@@ -8,6 +8,7 @@ import { CHINESE_TERMS } from '../../src/cli/search/chinese-terms.ts';
 import { FAMILY_WORDS } from '../../src/cli/search/family-words.ts';
 import { screenful } from '../../src/cli/search/list-scenarios.ts';
 import { ScenarioSearch, type Searchable } from '../../src/cli/search/search-scenarios.ts';
+import { matchMessage } from '../message.ts';
 
 const FOLDER = fileURLToPath(new URL('../../scenarios', import.meta.url));
 const FAMILIES = readdirSync(FOLDER).filter((name) => !name.includes('.'));
@@ -80,7 +81,7 @@ describe('a list that was searched for', () => {
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
     expect(lines.join(' ').replaceAll(/ +/g, ' ')).toContain('as many are [violates linearizable');
     const shown = lines.filter((line) => line.startsWith('mine/')).length;
-    expect(lines.at(-1)).toBe(`and ${40 - shown} more: add a word, or --json for all`);
+    expect(lines.at(-1)).toEqual(matchMessage('--json', 40 - shown));
   });
 
   it('says nothing of a rest that there is not', () => {

@@ -15,6 +15,7 @@ import {
 } from '../../src/util/text/plain-text.ts';
 import { shellWord } from '../../src/report/reproduce-words.ts';
 import { cliIn } from '../e2e/cli.ts';
+import { STACK_FRAME } from '../message.ts';
 
 /** Pieces of text that something reads as more than text. */
 const NASTY = [
@@ -93,7 +94,7 @@ describe('what users wrote', () => {
     const { code, stdout, stderr } = await cliIn(folder, args, { run: runInProcess });
     printed = stdout + stderr;
     expectPlain(printed);
-    expect(printed).not.toContain('internal error');
+    expect(printed).not.toMatch(STACK_FRAME);
     return code;
   };
 

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { buildSource } from '../../tools/build/bundle.mjs';
 import { BIN, Workshop } from './cli.ts';
+import { matchMessage, STACK_FRAME } from '../message.ts';
 
 const BUGGY = `
 name: buggy
@@ -66,7 +67,7 @@ describe('a signal', () => {
     );
     expect(code).toBe(130);
     expect(stdout).toMatch(/^\d passed, [1-8] failed, 0 inconclusive$/m);
-    expect(stderr).toContain('interrupted while explaining: the campaign itself is complete');
+    expect(stderr).toEqual(matchMessage(/interrupted/i));
   });
 });
 
@@ -77,7 +78,7 @@ describe('a search that has nothing to look for', () => {
     let told = '';
     child.stderr.on('data', (data: Buffer) => (told += data.toString()));
     const code = await new Promise<number | null>((resolve) => child.once('close', resolve));
-    expect(told).toContain('there is nothing to shrink');
+    expect(told).toEqual(matchMessage('seed 1'));
     expect(code).toBe(64);
   });
 });
@@ -104,7 +105,7 @@ describe('Ctrl-C while something holds the thread', () => {
     child.stdout.on('data', (data: Buffer) => (seen += data.toString()));
     const { code, stderr } = await interrupted(child, () => seen.includes('holds'), 'SIGINT');
     expect(code).toBe(130);
-    expect(stderr).toContain('Interrupted after 1 of 2 files.');
+    expect(stderr).toEqual(matchMessage('1 of 2'));
   });
 
   it('breaks off that work alone', async () => {
@@ -134,7 +135,7 @@ describe('a folder that takes no files', () => {
     const { code, stdout, stderr } = await closed.cli(['run', 'showcase', 'leader-killed']);
     closed.remove();
     expect(stdout).toContain('2 passed, 0 failed, 0 inconclusive');
-    expect(stderr).toContain("cannot write the run's files");
+    expect(stderr).toEqual(matchMessage('.splitbrain'));
     expect(code).toBe(70);
   });
 });
@@ -150,7 +151,7 @@ describe('a reader that goes away', () => {
   ])('does not change the exit code of %s', (line, code) => {
     const ended = shop.shell(`$SPLITBRAIN ${line} | true; echo "\${PIPESTATUS[0]}"`);
     expect(ended.stdout).toBe(`${code}\n`);
-    expect(ended.stderr).not.toContain('internal error');
+    expect(ended.stderr).not.toMatch(STACK_FRAME);
   });
 });
 
@@ -162,7 +163,8 @@ describe('two campaigns with one state file', () => {
     while (!existsSync(lock)) await new Promise((resolve) => setTimeout(resolve, 20));
     const second = shop.spawned(args);
     expect(second.code).toBe(64);
-    expect(second.stderr).toContain(`another campaign writes it, process ${child.pid}.`);
+    expect(second.stderr).toEqual(matchMessage('one.jsonl'));
+    expect(second.stderr).toContain(String(child.pid));
     const gone = new Promise((resolve) => child.once('exit', resolve));
     child.kill('SIGKILL');
     await gone;

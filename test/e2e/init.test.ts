@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 let shop: Workshop;
@@ -28,7 +29,7 @@ it('leaves every file as it is, and writes the others', async () => {
   shop.write('simulation/order-numbers.test.js', '// mine');
   const { code, stdout } = await shop.cli(['init']);
   expect(code).toBe(0);
-  expect(stdout).toContain('kept    simulation/order-numbers.test.js: it was there already');
+  expect(stdout).toEqual(matchMessage('simulation/order-numbers.test.js'));
   expect(stdout).toContain('wrote   simulation/order-numbers.sim.js');
   expect(stdout).not.toContain('npm install');
   expect(readFileSync(shop.path('simulation/order-numbers.test.js'), 'utf8')).toBe('// mine');
@@ -38,7 +39,7 @@ it('says what is wrong with a package.json, and writes nothing', async () => {
   shop.write('package.json', '{ "scripts": 7 }');
   const { code, stdout, stderr } = await shop.cli(['init']);
   expect([code, stdout]).toEqual([64, '']);
-  expect(stderr).toMatch(/^error: package\.json: package\.scripts: .*Mend it, then try again\./);
+  expect(stderr).toEqual(matchMessage('package.json', 'package.scripts'));
 });
 
 it('writes a scenario for a service, without starting it, and `fuzz` finds it', async () => {
@@ -78,5 +79,5 @@ it('`fuzz` says when the service never answered anybody', async () => {
   );
   await shop.cli(['init', './mute.js']);
   const { stdout } = shop.spawned(['fuzz', '--seeds', '2', '--workers', '0']);
-  expect(stdout).toContain('no service ever answered a request: `run` it once');
+  expect(stdout).toEqual(matchMessage('run'));
 });

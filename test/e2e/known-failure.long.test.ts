@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { type CliResult, Workshop } from './cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -63,14 +64,14 @@ it('a bug that is known fails no campaign; another one does, and so does its end
   shop.write('shard.json', search('@seeds', ' --json').stdout);
   const merged = shop.spawned(['merge', 'shard.json']);
   expect(merged.code).toBe(0);
-  expect(merged.stdout).toContain('known failures, which fail no run');
+  expect(merged.stdout).toEqual(matchMessage(/known/i));
 
   const recorded = readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim();
   cpSync(join(ROOT, 'examples/orders/mended.js'), shop.path('shop.mjs'));
   const gone = shop.shell(verify!);
   expect(gone.code).toBe(1);
-  expect(gone.stdout).toContain('if it is mended, write "expected": "holds"');
+  expect(gone.stdout).toEqual(matchMessage('"expected"', '"holds"'));
   const replayed = shop.spawned(['replay', recorded]);
   expect(replayed.code).toBe(3);
-  expect(replayed.stderr).toMatch(/^! CHANGED SINCE THE RECORDING .* your code or its scenario/);
+  expect(replayed.stderr).toEqual(matchMessage(/^! /, 'scenario'));
 });

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 let shop: Workshop;
@@ -37,13 +38,13 @@ describe('splitbrain likelihood', () => {
 
   it('of a run in which nothing is violated has nothing to say, and ends with 4', async () => {
     const { code, stderr } = await shop.cli(['likelihood', 'vote-once']);
-    expect(stderr).toContain('there is nothing to be likely');
+    expect(stderr).toEqual(matchMessage());
     expect(code).toBe(4);
   });
 
   it('refuses no cuts and no runs', async () => {
     const { code, stderr } = await shop.cli(['likelihood', 'showcase', '--cuts', '0']);
-    expect(stderr).toContain('--cuts and --runs: expected 1 or more');
+    expect(stderr).toEqual(matchMessage('--cuts', '--runs', 1));
     expect(code).toBe(64);
   });
 });

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { requireBuild, Workshop } from './cli.ts';
 
 const workshop = new Workshop();
@@ -29,8 +30,8 @@ afterAll(() => {
 
 test('a package that tests for a feature and falls back passes with a note, from a .YAML file', () => {
   const { code, stdout } = workshop.spawned(['run', 'probe.YAML']);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
-    'Note: api uses dgram.createSocket at probe.cjs:1 through the package metrics',
+  expect(stdout.replaceAll(/\s+/g, ' ')).toEqual(
+    matchMessage('api', 'dgram.createSocket', 'probe.cjs:1', 'metrics'),
   );
   expect(code).toBe(0);
 });
@@ -69,18 +70,18 @@ test('a pinned failure is not reported as fixed when its run stops at a limit', 
   expect(workshop.spawned(['corpus', 'add', 'pinned.yaml', '--expect', 'holds']).code).toBe(0);
   workshop.write('pinned.cjs', "require('cluster').fork();");
   const { code, stdout } = workshop.spawned(['corpus', 'verify']);
-  expect(stdout).toContain('not simulated. api uses cluster.fork');
+  expect(stdout).toEqual(matchMessage('api', 'cluster.fork'));
   expect(code).toBe(2);
 });
 
 test.each([
-  ['show showcase --why violation --node n1', '--node has no effect together with --why'],
-  ['replay showcase --step --json', '--json has no effect together with --step'],
-  ['fuzz showcase --no-state --resume', '--resume has no effect together with --no-state'],
-  ['list --bugs --presets', '--presets has no effect together with --bugs'],
-  ['export showcase --format edn --table faults', '--table has no effect on --format edn'],
+  ['show showcase --why violation --node n1', matchMessage('--node', '--why')],
+  ['replay showcase --step --json', matchMessage('--json', '--step')],
+  ['fuzz showcase --no-state --resume', matchMessage('--resume', '--no-state')],
+  ['list --bugs --presets', matchMessage('--presets', '--bugs')],
+  ['export showcase --format edn --table faults', matchMessage('--table', '--format')],
 ])('a flag that would be ignored is rejected: %s', async (line, message) => {
   const { code, stderr } = await workshop.cli(line.split(' '));
-  expect(stderr).toContain(message);
+  expect(stderr).toEqual(message);
   expect(code).toBe(64);
 });

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 const HISTORY = [
@@ -35,9 +36,7 @@ describe('a data type of one’s own on the command line', () => {
     ]);
     expect([code, stderr]).toEqual([1, '']);
     expect(stdout).toContain('linearizable account: violated');
-    expect(stdout).toContain(
-      "c2's withdraw 50 -> true, but it can only have found a balance of 30.",
-    );
+    expect(stdout).toEqual(matchMessage('c2', 'withdraw 50 -> true', 'a balance of 30'));
   });
 
   it('may be CommonJS, and one of several in its file', () => {
@@ -52,17 +51,21 @@ describe('a data type of one’s own on the command line', () => {
     const unnamed = shop.spawned(['check', 'history.jsonl', '--model', 'types.cjs']);
     expect([unnamed.code, unnamed.stderr]).toEqual([
       64,
-      expect.stringContaining('name one of lax, other, as in types.cjs:lax'),
+      matchMessage('lax, other', 'types.cjs:lax'),
     ]);
   });
 
   it.each([
-    ['none.ts', 'export const nothing = null;', 'it exports no specification of a data type'],
-    ['half.ts', "export default { name: 'a', functions: [], init: () => 0 };", 'no function step'],
+    ['none.ts', 'export const nothing = null;', matchMessage()],
+    [
+      'half.ts',
+      "export default { name: 'a', functions: [], init: () => 0 };",
+      matchMessage('step'),
+    ],
   ])('refuses %s with words', (file, text, words) => {
     shop.write(file, text);
     const { code, stderr } = shop.spawned(['check', 'history.jsonl', '--model', file]);
-    expect([code, stderr]).toEqual([64, expect.stringContaining(words)]);
+    expect([code, stderr]).toEqual([64, words]);
   });
 
   it('judges simulated nodes, in the run, in what shows it, and in its report', () => {
@@ -97,10 +100,10 @@ export default simulation({
   model: account,
 });`,
     );
-    const sentence = "c1's withdraw 10 -> true, but it can only have found a balance of 0.";
+    const sentence = matchMessage('c1', 'withdraw 10 -> true', 'a balance of 0');
     const run = shop.spawned(['run', 'bank.ts', '-v']);
     expect([run.code, run.stderr]).toEqual([1, '']);
-    expect(run.stdout).toContain(sentence);
+    expect(run.stdout).toEqual(sentence);
     const shown = shop.spawned(['show', 'last-failed']);
     expect([shown.code, shown.stderr, shown.stdout]).toEqual([
       0,
@@ -110,6 +113,6 @@ export default simulation({
     const report = shop.spawned(['report', 'last-failed', '-o', 'bank.html']);
     expect([report.code, report.stderr]).toEqual([0, '']);
     const stopped = shop.spawned(['run', 'bank.ts', '--stop-at-violation']);
-    expect([stopped.code, stopped.stdout]).toEqual([1, expect.stringContaining(sentence)]);
+    expect([stopped.code, stopped.stdout]).toEqual([1, sentence]);
   });
 });

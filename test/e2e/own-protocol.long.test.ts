@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 const BALLOT = fileURLToPath(new URL('../../examples/ballot.ts', import.meta.url));
@@ -33,7 +34,7 @@ describe('a TypeScript file with a protocol of one’s own', () => {
     expect(stdout).toMatch(/✗ forgetful › linearizable .*--expect \w+/s);
     const replayed = shop.spawned(['replay', 'last-failed']);
     expect(replayed.code).toBe(1);
-    expect(replayed.stdout).toContain('verified: the runs are equal');
+    expect(replayed.stdout).toEqual(matchMessage('verified:'));
   });
 
   it('is searched by several threads, and adds its protocol to scenario files', () => {
@@ -61,8 +62,6 @@ describe('a TypeScript file with a protocol of one’s own', () => {
   it('without a protocol says what was expected', () => {
     const { code, stderr } = shop.spawned(['run', 'lonely.ts']);
     expect(code).toBe(64);
-    expect(stderr).toContain(
-      'lonely.ts: it has no simTest, and exports neither a simulation nor a protocol. Expected `export default',
-    );
+    expect(stderr).toEqual(matchMessage('lonely.ts', 'simTest', 'export default'));
   });
 });

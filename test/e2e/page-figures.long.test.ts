@@ -48,6 +48,7 @@ const SAID: readonly (readonly [
   [
     'transactions',
     'mq-ordered-blocks',
+    // Not product wording: a sentence of the docs.
     (figures) => `${seconds(figures['window-max'], 1)} s behind a message that fails`,
   ],
   [

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import {
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -14,6 +15,7 @@ import { inflateRawSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { unpackReport } from '../../src/report/html/container.ts';
+import { matchMessage } from '../message.ts';
 import { BIN, Workshop, type CliResult } from './cli.ts';
 
 const workshop = new Workshop();
@@ -89,11 +91,11 @@ class Project {
 
   /** Saves the files of a Markdown export and runs its command. */
   follow(markdown: string): CliResult {
-    for (const [, file, text] of markdown.matchAll(
-      /Save this as `(.+)`:\n\n```yaml\n([^]*?)```/g,
-    )) {
-      expect(readdirSync(this.folder)).not.toContain(file);
-      this.write(file!, text!);
+    for (const [, file, text] of markdown.matchAll(/`(.+)`:\n\n```yaml\n([^]*?)```/g)) {
+      // An export must never ask the user to overwrite a file.
+      const path = join(this.folder, file!);
+      if (existsSync(path)) expect(readFileSync(path, 'utf8').trimEnd()).toBe(text!.trimEnd());
+      else this.write(file!, text!);
     }
     return this.paste(/```sh\n(.*)/.exec(markdown)![1]!);
   }
@@ -109,7 +111,7 @@ function reportCommand(html: string): string {
 }
 
 function expectReproduced({ code, stdout, stderr }: CliResult): void {
-  expect(stdout, stderr).toContain('verified: the runs are equal');
+  expect(stdout, stderr).toEqual(matchMessage('verified:'));
   expect(code).toBe(1);
 }
 
@@ -138,7 +140,7 @@ describe.each([
     expect(reportCommand(project.read('report.html'))).toBe(reproduce);
     expect(project.paste(`${commandAfter('Keep', shrink)} --name ids`).code).toBe(0);
     const markdown = project.cli('export corpus/ids.yaml --format markdown').stdout;
-    expect(markdown).toContain("This run needs the project's code");
+    expect(markdown.split('## Reproduce')[1]).toEqual(matchMessage('checkout'));
     expect(markdown.split('## Reproduce')[1]).not.toContain(workshop.folder);
 
     rmSync(join(project.folder, '.splitbrain'), { recursive: true });
@@ -153,7 +155,7 @@ it('exports a services file as the user wrote it, and a copy of one that --set c
   const project = new Project('markdown');
   const plain = project.cli('export "my app/ids.yaml" --format markdown').stdout;
   expect(plain).toContain(FILES['my app/ids.yaml']);
-  expect(plain).not.toContain('Save this as');
+  expect(plain.match(/.*`:(?=\n\n```yaml)/g)).toEqual([matchMessage('`my app/ids.yaml`')]);
   expectReproduced(project.follow(plain));
 
   project.cli('run "my app/ids.yaml" --set clients.count=2');
@@ -167,12 +169,12 @@ it('exports a services file as the user wrote it, and a copy of one that --set c
 it('names a missing protocolFile, takes --protocol instead, and never overwrites a services file', () => {
   const project = new Project('missing');
   const overwrite = project.cli('corpus add "my app/ids.yaml" --dir "my app"');
-  expect(overwrite.stderr).toContain('would overwrite the services file');
+  expect(overwrite.stderr).toEqual(matchMessage());
   project.cli('corpus add "my app/ids.yaml"');
   renameSync(join(project.folder, 'my app'), join(project.folder, 'app'));
   const missing = project.cli('corpus verify');
-  expect(missing.stderr).toMatch(
-    /corpus.ids\.yaml:\d+:1: protocolFile: cannot find my app\/ids\.yaml/,
+  expect(missing.stderr).toEqual(
+    matchMessage(/corpus.ids\.yaml:\d+:1: protocolFile/, 'my app/ids.yaml'),
   );
   expect(missing.code).toBe(64);
   expect(project.cli('corpus verify --protocol app/ids.yaml').stdout).toContain('still failing');
@@ -184,9 +186,9 @@ it('selects a simulation by its name first, and otherwise by its export', () => 
   const { stdout, stderr } = project.cli(`run ${words.join(' ')} --json`);
   const { runs } = JSON.parse(stdout) as { runs: { scenario: string }[] };
   expect(runs.map(({ scenario }) => scenario)).toEqual(['calm', 'with-restart']);
-  expect(stderr).toContain('For the export calm, use my app/ids.sim.js:quiet');
+  expect(stderr).toEqual(matchMessage('calm', 'my app/ids.sim.js:quiet'));
   const unknown = project.cli('run "my app/ids.sim.js:other"');
-  expect(unknown.stderr).toContain('its exports are calm, default, withRestart');
+  expect(unknown.stderr).toEqual(matchMessage('calm, default, withRestart'));
   expect(unknown.code).toBe(4);
 });
 
@@ -205,7 +207,7 @@ it('campaign() takes names and exports, and its failure gives commands that work
   );
   const { stdout } = project.paste('"$NODE" --test --test-reporter tap a.test.js');
   expect(stdout).toMatch(/^ok \d - by name/m);
-  expect(stdout).toContain('did you mean "default-faults"?');
+  expect(stdout).toEqual(matchMessage('"default-faults"'));
   expect(stdout).toContain('clients 1 -> 0');
   expect(stdout).not.toContain('VACUOUS');
   project.move('test runner, moved');

@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 
 import { unpackReport } from '../../src/report/html/container.ts';
 import { packagePath } from '../../src/util/package-paths.ts';
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 const workshop = new Workshop();
@@ -44,22 +45,20 @@ describe('splitbrain report', () => {
 
   it('of a scenario that does not exist selects nothing', async () => {
     const { code, stderr } = await workshop.cli(['report', 'no-such-scenario']);
-    expect([code, stderr]).toEqual([4, expect.stringContaining('no scenario, file or folder')]);
+    expect([code, stderr]).toEqual([4, matchMessage()]);
   });
 
   it('of a folder that is no run says what was expected', async () => {
     mkdirSync(workshop.path('foreign'));
     const { code, stderr } = await workshop.cli(['report', 'foreign']);
     expect(code).toBe(64);
-    expect(stderr).toContain(
-      'foreign is a folder without run.json: expected one that `splitbrain run` wrote',
-    );
+    expect(stderr).toEqual(matchMessage('foreign', 'run.json', 'splitbrain run'));
   });
 
   it('of a run that is gone says so', async () => {
     const { code, stderr } = await workshop.cli(['report', '.splitbrain/runs/gone/00000000-1']);
     expect(code).toBe(64);
-    expect(stderr).toContain('there is no folder .splitbrain/runs/gone/00000000-1');
+    expect(stderr).toEqual(matchMessage('.splitbrain/runs/gone/00000000-1'));
   });
 
   it('of a record that is cut off names the file', async () => {
@@ -70,7 +69,7 @@ describe('splitbrain report', () => {
     const { code, stderr } = await workshop.cli(['report', 'last']);
     expect(code).toBe(64);
     expect(stderr).toContain('run.json: ');
-    expect(stderr).toContain('Expected the file that `splitbrain run` wrote there');
+    expect(stderr).toEqual(matchMessage('splitbrain run'));
   });
 
   it('of a run by another version that runs differently now says both, with exit 3', async () => {
@@ -84,14 +83,14 @@ describe('splitbrain report', () => {
     const { code, stderr } = await workshop.cli(['report', 'last']);
     expect(code).toBe(3);
     expect(stderr).toContain('expected trace feedfacefeedface');
-    expect(stderr).toContain('It was recorded by splitbrain 0.0.7');
+    expect(stderr).toEqual(matchMessage('0.0.7'));
   });
 
   it('of a campaign that is cut off, or of another version, is refused in words', async () => {
     workshop.write('cut.json', '{ "format": "splitbrain-fuzz/1", "seeds": 4, "buck');
     expect(await workshop.cli(['report', 'cut.json'])).toMatchObject({
       code: 64,
-      stderr: expect.stringContaining('Expected what `splitbrain fuzz --json` printed') as unknown,
+      stderr: matchMessage('splitbrain fuzz --json'),
     });
     workshop.write('other.json', '{ "format": "splitbrain-fuzz/9" }');
     expect(await workshop.cli(['report', 'other.json'])).toMatchObject({
@@ -104,7 +103,7 @@ describe('splitbrain report', () => {
     workshop.write('taken', '');
     const { code, stderr } = await workshop.cli(['report', 'vote-once', '-o', 'taken/report.html']);
     expect(code).toBe(70);
-    expect(stderr).toContain('Choose another place with -o.');
+    expect(stderr).toEqual(matchMessage('-o'));
   });
 });
 

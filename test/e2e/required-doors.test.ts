@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { matchMessage } from '../message.ts';
 
 const LIBRARY = fileURLToPath(new URL('../../dist/commonjs/index.js', import.meta.url));
 let folder = '';
@@ -33,13 +34,11 @@ simulateAsync({ seed: '1', durationUs: 9, nodes: { n: () => ({ onStart }) } }).t
 
 it('refuses what a CommonJS program took out of a module after it had loaded the library', () => {
   const words = told('readFileSync(__filename);');
-  expect(words).toContain('fs.readFileSync used in simulated code');
+  expect(words).toEqual(matchMessage('fs.readFileSync'));
   expect(words).toContain('program.cjs:3');
 });
 
 it('refuses import() of a module that is not loaded yet, and says where it belongs', () => {
-  expect(told("await import('./late.mjs');")).toContain(
-    'import() used in simulated code: the run would not repeat. Import the module at the top of the file',
-  );
+  expect(told("await import('./late.mjs');")).toEqual(matchMessage('import()'));
   expect(told("await import('node:util');")).toBe('nothing\n');
 });

@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { type CliResult, Workshop } from './cli.ts';
 
 const EXAMPLE = join(import.meta.dirname, '../../examples/orders');
@@ -74,8 +75,8 @@ describe('what CI left, where the project is not', () => {
     ['replay', 'the folder'],
   ])('%s %s says that the code is missing, and takes it from --protocol', (command, what) => {
     const args = [command, what === 'the folder' ? folder : what];
-    expect(refused(elsewhere.spawned(args))).toMatch(
-      /ran code of yours, and scenarios\/shop\.yaml is not here.*--protocol <file>/,
+    expect(refused(elsewhere.spawned(args))).toEqual(
+      matchMessage('scenarios/shop.yaml', '--protocol'),
     );
     const named = elsewhere.spawned(['--protocol', project.path('scenarios/shop.yaml'), ...args]);
     expect(named.code).toBe(command === 'replay' ? 1 : 0);

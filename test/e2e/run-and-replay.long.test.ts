@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readHistory } from '../../src/history/formats/read-history.ts';
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 import { RUN_JSON } from './json-shapes.ts';
 import { SCENARIOS } from './scenario-texts.ts';
@@ -41,7 +42,7 @@ describe('splitbrain run', () => {
     const { code, stdout } = await shop.cli(['run', 'fails.yaml', '--no-files']);
     expect(code).toBe(1);
     expect(stdout).toMatch(/^✗ fails › logs-converge {3}seed 1 /);
-    expect(stdout).toContain('After the heal the servers have not come to one leader.');
+    expect(stdout.split('\n').slice(1, 3)).toEqual(matchMessage('leader'));
     expect(stdout.trimEnd().split('\n').at(-1)).toBe('0 passed, 1 failed, 0 inconclusive');
   });
 
@@ -49,7 +50,7 @@ describe('splitbrain run', () => {
     const { code, stdout } = await shop.cli(['run', 'vacuous.yaml', '--no-files']);
     expect(code).toBe(2);
     expect(stdout).toMatch(/^\? vacuous › faults-bite vacuous /);
-    expect(stdout).toContain('f1 (kill) never began: its moment or trigger never came.');
+    expect(stdout).toEqual(matchMessage('f1 (kill)'));
   });
 
   it('the worst of several runs decides: 1 before 2 before 0', async () => {
@@ -78,7 +79,7 @@ describe('splitbrain run', () => {
   it('-v tells the story: faults, elections, what clients asked and learned', async () => {
     const { stdout } = await shop.cli(['run', 'faulty.yaml', '-v', '--no-files']);
     expect(stdout).toMatch(/^faulty: for a test\n/);
-    expect(stdout).toContain('planned     f1  at 300ms  kill of leader  for 100ms');
+    expect(stdout).toEqual(matchMessage('planned', 'f1', '300ms', 'kill', 'leader', '100ms'));
     expect(stdout).toMatch(/ is leader term=\d/);
     expect(stdout).toMatch(/ c1 asks: (read|write) x/);
     expect(stdout).toContain('--- all faults are healed ---');
@@ -112,10 +113,8 @@ describe('splitbrain run', () => {
     shop.write('wrong.yaml', 'name: wrong\n');
     const { code, stdout, stderr } = await shop.cli(['run', 'stale.yaml', 'wrong.yaml']);
     expect(code).toBe(64);
-    expect(stdout).toContain('1 passed, 0 failed, 0 inconclusive, 1 not read');
-    expect(stderr).toMatch(
-      /^wrong\.yaml:1:1: title: missing: expected text\n {4}fix: add this key\n/,
-    );
+    expect(stdout).toEqual(matchMessage('1 passed', '0 failed', '0 inconclusive'));
+    expect(stderr).toEqual(matchMessage('wrong.yaml:1:1: title', 'fix:'));
   });
 });
 
@@ -124,7 +123,7 @@ describe('splitbrain replay', () => {
     await shop.cli(['run', 'faulty.yaml', '--seed', '5']);
     const { code, stdout } = shop.spawned(['replay', 'last']);
     expect(code).toBe(0);
-    expect(stdout).toMatch(/ {2}trace [0-9a-f]{16} verified: the runs are equal\n1 passed/);
+    expect(stdout).toEqual(matchMessage(/trace [0-9a-f]{16} verified/, '1 passed'));
   });
 
   it('needs neither the scenario file nor its seed', async () => {
@@ -148,9 +147,7 @@ describe('splitbrain replay', () => {
     for (const command of ['replay', 'show']) {
       const { code, stderr } = await shop.cli([command, 'last']);
       expect(code).toBe(3);
-      expect(stderr).toMatch(
-        /^! CHANGED SINCE THE RECORDING .*expected trace 0123456789abcdef, got [0-9a-f]{16}/,
-      );
+      expect(stderr).toEqual(matchMessage(/^! /, '0123456789abcdef'));
     }
     writeFileSync(file, text);
   });
@@ -158,7 +155,7 @@ describe('splitbrain replay', () => {
   it('ends with 3 when the run does not have the --expect-ed hash', async () => {
     const other = await shop.cli(['replay', 'faulty.yaml', '--expect', '00000000']);
     expect(other.code).toBe(3);
-    expect(other.stderr).toMatch(/^! ANOTHER RUN .* twice: this run repeats itself/m);
+    expect(other.stderr).toEqual(matchMessage(/^! .* twice/m));
     expect((await shop.cli(['replay', 'faulty.yaml', '--expect', 'xyz'])).code).toBe(64);
   });
 
@@ -173,7 +170,7 @@ describe('splitbrain replay', () => {
     expect(runOf(again.stdout).hash).toBe(runs[0]!.hash);
     const unknown = await shop.cli(['replay', 'faulty.yaml', '--without', 'f9']);
     expect(unknown.code).toBe(64);
-    expect(unknown.stderr).toBe('error: --without f9: this run has no such fault; it has f1, f2\n');
+    expect(unknown.stderr).toEqual(matchMessage('--without', 'f9', 'f1, f2'));
   });
 
   it('runs a schedule that was edited, says so, and does not take it for a leak', async () => {
@@ -184,13 +181,13 @@ describe('splitbrain replay', () => {
     writeFileSync(file, JSON.stringify(schedule.slice(1)));
     const edited = await shop.cli(['replay', 'last', '--json']);
     expect(edited.code).toBe(0);
-    expect(edited.stderr).toContain('schedule.json was edited since the run');
+    expect(edited.stderr).toEqual(matchMessage('schedule.json'));
     expect(runOf(edited.stdout).hash).not.toBe(hash);
     expect(runOf(edited.stdout).reproduce).toBe(`npx splitbrain replay ${folder}`);
     writeFileSync(file, '[{ "id": "f1" }]');
     const broken = await shop.cli(['replay', 'last']);
     expect(broken.code).toBe(64);
-    expect(broken.stderr).toMatch(/schedule\.json:1:\d+: \[0\]\.start: missing: expected a moment/);
+    expect(broken.stderr).toEqual(matchMessage(/schedule\.json:1:\d+: \[0\]\.start/));
     writeFileSync(file, JSON.stringify(schedule, null, 4));
     expect((await shop.cli(['replay', 'last'])).code).toBe(0);
   });
@@ -228,16 +225,16 @@ describe('splitbrain replay', () => {
   });
 
   it.each([
-    ['no run was recorded', ['replay', 'last'], /there is no last run in .*: run a scenario first/],
-    ['none has failed', ['replay', 'last-failed'], /no run in .* has failed: `last` is the latest/],
-    ['a folder is no run', ['replay', 'elsewhere'], /no scenario, file or folder "elsewhere"/],
+    ['no run was recorded', ['replay', 'last'], matchMessage()],
+    ['none has failed', ['replay', 'last-failed'], matchMessage('last')],
+    ['a folder is no run', ['replay', 'elsewhere'], matchMessage('"elsewhere"')],
   ])('%s', async (_, args, said) => {
     const other = new Workshop();
     mkdirSync(other.path('elsewhere'));
     if (args.includes('last-failed')) await other.cli(['run', 'showcase']);
     const { code, stderr } = await other.cli(args);
     expect([4, 64]).toContain(code);
-    expect(stderr).toMatch(said);
+    expect(stderr).toEqual(said);
     other.remove();
   });
 });

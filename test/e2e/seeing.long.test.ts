@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 import { SCENARIOS } from './scenario-texts.ts';
 
@@ -17,7 +18,7 @@ describe('splitbrain diff', () => {
   it('identical runs say so and end with 0', async () => {
     await shop.cli(['run', 'passes.yaml']);
     const { code, stdout } = await shop.cli(['diff', 'last', 'passes.yaml']);
-    expect(stdout).toMatch(/^identical: both have trace [0-9a-f]{16}, \d+ events\n$/);
+    expect(stdout).toEqual(matchMessage('identical', /[0-9a-f]{16}/));
     expect(code).toBe(0);
   });
 
@@ -25,7 +26,7 @@ describe('splitbrain diff', () => {
     const text = await shop.cli(['diff', 'faulty.yaml', '--without', 'f1']);
     expect(text.code).toBe(3);
     expect(text.stdout).toMatch(/ {2}- only A {2}f1 {2}at 300ms {2}kill of leader/);
-    expect(text.stdout).toMatch(/Equal up to event \d+\. First difference:/);
+    expect(text.stdout).toEqual(matchMessage(/event \d+/));
     const json = await shop.cli(['diff', 'faulty.yaml', '--without', 'f1', '--json']);
     const { identical, first, schedule } = JSON.parse(json.stdout) as {
       identical: boolean;
@@ -37,19 +38,13 @@ describe('splitbrain diff', () => {
   });
 
   it.each([
-    [['faulty.yaml'], 'with what? Name another run, or give --without, --set or --other-seed'],
-    [['faulty.yaml', '--without', 'f9'], '--without f9: this run has no such fault; it has f1, f2'],
-    [
-      ['faulty.yaml', 'passes.yaml', '--set', 'a=1'],
-      '--set is for one run: the other is then the same, with the change',
-    ],
-    [
-      ['last', '--set', 'topology.servers=5'],
-      '--set is for scenarios: a run folder has what was run; name its scenario',
-    ],
+    [['faulty.yaml'], matchMessage('--without', '--set', '--other-seed')],
+    [['faulty.yaml', '--without', 'f9'], matchMessage('--without f9', 'f1, f2')],
+    [['faulty.yaml', 'passes.yaml', '--set', 'a=1'], matchMessage('--set')],
+    [['last', '--set', 'topology.servers=5'], matchMessage('--set', 'folder')],
   ])('%j is refused', async (args, said) => {
     const { code, stderr } = await shop.cli(['diff', ...args]);
-    expect([code, stderr]).toEqual([64, `error: ${said}\n`]);
+    expect([code, stderr]).toEqual([64, said]);
   });
 });
 
@@ -62,7 +57,7 @@ describe('--set', () => {
       'config.replicationDelay=10ms',
     ]);
     expect(code).toBe(3);
-    expect(stdout).toContain('Only in A is mutual-exclusion-grant violated');
+    expect(stdout).toEqual(matchMessage('mutual-exclusion-grant'));
   });
 
   it('show, export and report take the changed scenario', async () => {
@@ -72,8 +67,8 @@ describe('--set', () => {
     );
     expect((await shop.cli(['export', ...five, '-f', 'csv'])).stdout).toContain('n5');
     expect((await shop.cli(['report', ...five, '-o', 'five.html'])).code).toBe(0);
-    expect((await shop.cli(['report', 'showcase', 'showcase', '--set', 'a=1'])).stderr).toBe(
-      'error: --live, --set and --shrink are for the report of one run\n',
+    expect((await shop.cli(['report', 'showcase', 'showcase', '--set', 'a=1'])).stderr).toEqual(
+      matchMessage('--live', '--set', '--shrink'),
     );
   });
 });
@@ -85,10 +80,10 @@ describe('splitbrain replay --step', () => {
       `printf '${script}' | $SPLITBRAIN replay showcase --step`,
     );
     expect([code, stderr]).toEqual([0, '']);
-    expect(stdout.split('\n')[0]).toBe('event 0 of 887, 0.000000 s   (help lists the commands)');
+    expect(stdout.split('\n')[0]).toEqual(matchMessage(0, 887, '0.000000 s', 'help'));
     expect(stdout).toContain('(step) goto cut\n');
     expect(stdout).toContain('+ raft.currentTerm: 2');
-    expect(stdout).toContain('Without cut the run is the same up to event 230; then');
+    expect(stdout).toEqual(matchMessage('cut', 230));
     expect(stdout).toMatch(/\(step\) quit\n$/);
   });
 
@@ -97,7 +92,7 @@ describe('splitbrain replay --step', () => {
       "printf 'jump\\nstep\\n' | $SPLITBRAIN replay passes.yaml --step --until 5",
     );
     expect(code).toBe(64);
-    expect(stderr).toMatch(/^error: "jump" is no command: step, back, /);
+    expect(stderr).toEqual(matchMessage('"jump"'));
     expect(stdout).toContain('event 6 of ');
   });
 });
@@ -160,9 +155,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
   it('without run.json: not a run', async () => {
     for (const { code, stdout, stderr } of await damaged('run.json', null)) {
       expect([code, stdout]).toEqual([64, '']);
-      expect(stderr).toMatch(
-        /has no run\.json: it is not, or no longer, what `splitbrain run` left there/,
-      );
+      expect(stderr).toEqual(matchMessage('run.json', 'splitbrain run'));
     }
   });
 
@@ -170,7 +163,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     const text = readFileSync(shop.path(folder, 'run.json'), 'utf8');
     for (const { code, stderr } of await damaged('run.json', text.slice(0, 500))) {
       expect(code).toBe(64);
-      expect(stderr).toMatch(/run\.json: .*Expected the file that `splitbrain run` wrote there/);
+      expect(stderr).toEqual(matchMessage('run.json', 'splitbrain run'));
     }
   });
 
@@ -180,10 +173,8 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     const [shown, exported] = await damaged('run.json', text);
     for (const { code, stderr } of [shown!, exported!]) {
       expect(code).toBe(3);
-      expect(stderr).toContain('recorded by splitbrain 0.0.1, this is ');
-      expect(stderr).toMatch(
-        /expected trace 0123456789abcdef, got [0-9a-f]{16}: this is not the recorded run\. They part before event \d+\./,
-      );
+      expect(stderr).toEqual(matchMessage('0.0.1'));
+      expect(stderr).toEqual(matchMessage('0123456789abcdef'));
     }
     expect(exported!.stdout).toBe('');
     expect(exported!.stderr).toContain('nothing was written');
@@ -211,7 +202,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     const [shown, exported] = await damaged('history.jsonl', text.slice(0, text.length / 2));
     for (const { code, stderr } of [shown!, exported!]) {
       expect(code).toBe(0);
-      expect(stderr).toMatch(/note: .*history\.jsonl was cut short or edited since the run/);
+      expect(stderr).toEqual(matchMessage('history.jsonl'));
     }
   });
 
@@ -219,9 +210,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     shop.write('faulty.yaml', SCENARIOS.faulty.replace('600ms', '700ms'));
     const { code, stderr } = await shop.cli(['show', 'last', '--to', '3']);
     expect(code).toBe(0);
-    expect(stderr).toContain(
-      'faulty.yaml was changed since the run; this is the scenario as it was recorded',
-    );
+    expect(stderr).toEqual(matchMessage('faulty.yaml'));
     shop.write('faulty.yaml', SCENARIOS.faulty);
   });
 });

@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { locate } from '../scenario/service-runs.ts';
 import { Workshop } from './cli.ts';
 
@@ -35,7 +36,7 @@ model: none
   const failing = shop.spawned(['run', 'api.yaml']);
   expect(failing.code).toBe(2);
   expect(failing.stdout).toContain('1 request answered (4xx: 1)');
-  expect(failing.stdout).toContain('Note: client1 did not finish.');
+  expect(failing.stdout).toEqual(matchMessage('client1'));
   shop.write('api.yaml', `${scenario}expectedStatuses: [409]\n`);
   const expected = shop.spawned(['run', 'api.yaml', '--json']);
   expect(expected.code).toBe(0);

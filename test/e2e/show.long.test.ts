@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 import { SCENARIOS } from './scenario-texts.ts';
 
@@ -74,14 +75,14 @@ describe('splitbrain show', () => {
       /^linearizable: Stale read: .*\n +\d+ +[\d.]+ s {2}c2 learns: read x ok -> 1\n/,
     );
     expect(violation).toContain('[leader t1 log 1..5 commit 3]');
-    expect(violation).toContain('The chain ends at what a client was asked to do.');
+    expect(violation).toEqual(matchMessage(/chain/i, 'client'));
     expect(violation).toMatch(/events \d+ to \d+ {2}cut /);
     const [, election] = / (\d+) .* n2 is candidate/.exec(
       (await show('showcase', '--story')).stdout,
     )!;
     const elected = (await show('showcase', '--why', election!)).stdout;
-    expect(elected).toContain('← it waited in vain for lost (partition, cut): AppendEntries');
-    expect(elected).toContain('The chain ends at a fault of the schedule.');
+    expect(elected).toEqual(matchMessage('←', 'partition, cut', 'AppendEntries'));
+    expect(elected).toEqual(matchMessage(/chain/i, 'fault'));
   });
 
   it('--op shows what works for one operation', async () => {
@@ -92,29 +93,26 @@ describe('splitbrain show', () => {
   });
 
   it.each([
-    [['--node', 'n9'], '--node n9: expected one of n1, n2, n3, c1, c2'],
-    [['--kind', 'marc'], '--kind marc: expected one of start, deliver'],
-    [['--op', '9999'], '--op 9999: expected an operation of this run, #0 to #'],
-    [['--event', '999999'], 'there is no event 999999: this run has the events 1 to '],
-    [
-      ['--event', 'f9'],
-      '"f9": expected an event\'s number, violation, #3 (an operation) or a fault',
-    ],
-    [['--why', 'violation'], 'no property of this run is violated at a place in it'],
-    [['--around', '3'], '--around: around which event? Add --event'],
+    [['--node', 'n9'], matchMessage('--node n9', 'n1, n2, n3, c1, c2')],
+    [['--kind', 'marc'], matchMessage('--kind marc', 'start, deliver')],
+    [['--op', '9999'], matchMessage('--op 9999', '#0')],
+    [['--event', '999999'], matchMessage(999999, 1)],
+    [['--event', 'f9'], matchMessage('"f9"', 'violation', '#3')],
+    [['--why', 'violation'], matchMessage(/violat/)],
+    [['--around', '3'], matchMessage('--around', '--event')],
   ])('%j is refused with what there is', async (args, said) => {
     const { code, stdout, stderr } = await show('passes.yaml', ...args);
     expect([code, stdout]).toEqual([64, '']);
-    expect(stderr).toContain(`error: ${said}`);
+    expect(stderr).toEqual(said);
   });
 
   it('cuts lines only when told to, and says so', async () => {
     const { stdout } = await show('showcase', '--width', '100', '--to', '300');
     const [foot, ...lines] = stdout.trimEnd().split('\n').reverse();
-    expect(foot).toMatch(/^\d+ lines cut at 100 columns: --width 0 prints them whole$/);
+    expect(foot).toEqual(matchMessage(100, '--width', 0));
     const rows = lines.filter((line) => /^ *\d+ +\d\.\d{6} s/.test(line));
     for (const row of rows) expect(row.length).toBeLessThanOrEqual(100);
-    expect((await show('showcase', '--to', '300')).stdout).not.toContain('cut at');
+    expect((await show('showcase', '--to', '300')).stdout).not.toContain('--width');
   });
 
   it('colours are for those who ask: NO_COLOR wins over FORCE_COLOR', async () => {

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 const EXPLORED = z.looseObject({
@@ -79,7 +80,7 @@ describe('splitbrain explore', () => {
   it('says that the bounds were covered, and exits with 0', async () => {
     const { code, stdout } = await explore('--bounds', 'timeouts=1,requests=0');
     expect(code).toBe(0);
-    expect(stdout).toContain('covered: every state within these bounds was visited');
+    expect(stdout).toEqual(matchMessage('covered:'));
     const json = await explore('--bounds', 'timeouts=1,requests=0', '--order', 'dfs', '--json');
     const explored = EXPLORED.parse(JSON.parse(json.stdout));
     expect(explored).toMatchObject({ end: 'covered', covered: true, frontier: 0, violations: [] });
@@ -108,12 +109,12 @@ describe('splitbrain explore', () => {
   });
 
   it.each([
-    [['--bounds', 'timeout=1'], 'there is no bound "timeout"'],
-    [['--bug', 'lazy'], 'raft has no planted bug "lazy"'],
+    [['--bounds', 'timeout=1'], matchMessage('"timeout"')],
+    [['--bug', 'lazy'], matchMessage('raft', '"lazy"')],
   ])('refuses %o', async (args, message) => {
     const { code, stderr } = await explore(...args);
     expect(code).toBe(64);
-    expect(stderr).toContain(message);
+    expect(stderr).toEqual(message);
   });
 });
 

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { requireBuild } from './cli.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../examples/node-test.mjs', import.meta.url));
@@ -30,7 +31,7 @@ describe('plain node:test', () => {
     const { status, stdout } = nodeTest({ BROKEN: '1' });
     expect(status).toBe(1);
     expect(stdout).toMatch(/leader-killed › promise-after-durable {3}seed \d/);
-    expect(stdout).toContain('Smallest run that still fails');
+    expect(stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
     expect(stdout).toMatch(/Reproduce {3}SPLITBRAIN_SEED=\d node --test --test-name-pattern/);
   });
 });

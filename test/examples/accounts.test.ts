@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { splitbrain } from './splitbrain.ts';
 
 it('a kill between two files takes money from the sum of all accounts', () => {
   const text = splitbrain('run', 'examples/accounts.yaml', '--seed', '2', '--no-files');
-  expect(text).toContain('#15 adds up to 199');
+  expect(text).toEqual(matchMessage('#15', 199));
 });

@@ -16,6 +16,7 @@ const fuzz = (name: string): string =>
   );
 
 it('a request gets lost with a connection that the server closes', () => {
+  // Not product wording: the example's own error.
   expect(fuzz('idle')).toContain('a request was lost with the connection that it was sent on');
 });
 

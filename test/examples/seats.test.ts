@@ -9,6 +9,7 @@ import {
 import { describe, expect, it } from 'vitest';
 
 import { Buyer, definition as shop, Shop } from '../../examples/seats.sim.ts';
+import { matchMessage } from '../message.ts';
 
 type Run = ReturnType<typeof runScenario>;
 
@@ -87,7 +88,7 @@ describe('a simulation of one’s own nodes', () => {
   it('refuses clients before servers, for their numbers would change', () => {
     expect(() =>
       simulation({ ...shop, nodes: { b: [Buyer, 2], shop: (env) => new Shop(env) } }),
-    ).toThrow('clients come last, for nodes are numbered in this order: expected shop, b1, b2');
+    ).toThrow(matchMessage('shop, b1, b2'));
   });
 
   it('takes what any node records, client or not', () => {

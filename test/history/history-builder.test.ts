@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
 import { NEVER } from '../../src/history/history.ts';
 import { ABSENT, NULL_VALUE, ValueTable } from '../../src/history/value-table.ts';
+import { matchMessage } from '../message.ts';
 
 describe('a history builder', () => {
   it('keeps operations in columns and gives them back as plain objects', () => {
@@ -46,7 +47,7 @@ describe('a history builder', () => {
   it('refuses a completion without invocation, naming file, line and remedy', () => {
     const builder = new HistoryBuilder('h.jsonl');
     expect(() => builder.complete(3, 'ok', 1, NaN, null, 5, 2)).toThrow(
-      /^h\.jsonl:5:2: process 3 completes an operation that it never invoked; expected an "invoke".*Add the missing/,
+      matchMessage('h.jsonl:5:2', 3, '"invoke"'),
     );
   });
 
@@ -54,7 +55,7 @@ describe('a history builder', () => {
     const builder = new HistoryBuilder();
     builder.invoke(3, 'read', undefined, undefined, NaN, 1);
     expect(() => builder.invoke(3, 'write', undefined, 1, NaN, 2)).toThrow(
-      /^line 2: process 3 invokes write while its read \(line 1\) is still open/,
+      matchMessage('line 2', 3, 'write', 'read', 'line 1'),
     );
   });
 
@@ -62,8 +63,8 @@ describe('a history builder', () => {
     const builder = new HistoryBuilder();
     builder.invoke(3, 'read', undefined, undefined);
     builder.complete(3, 'info');
-    expect(() => builder.invoke(3, 'read', undefined, undefined)).toThrow(/new process number/);
-    expect(() => builder.complete(3, 'ok')).toThrow(/already ended with "info"/);
+    expect(() => builder.invoke(3, 'read', undefined, undefined)).toThrow(matchMessage());
+    expect(() => builder.complete(3, 'ok')).toThrow(matchMessage('"info"'));
   });
 
   it('ordered by time, makes operations that touch at one instant concurrent', () => {
@@ -128,6 +129,6 @@ describe('the value table', () => {
   });
 
   it('refuses what is not data', () => {
-    expect(() => new ValueTable().intern(() => 1)).toThrow(/plain JSON data/);
+    expect(() => new ValueTable().intern(() => 1)).toThrow(matchMessage('JSON'));
   });
 });

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { afterAll, describe, expect, test } from 'vitest';
+import { matchMessage } from '../message.ts';
 
 const CLI = join(import.meta.dirname, '../../bin/splitbrain.js');
 const FUTURE_NODE = join(import.meta.dirname, 'programs/future-node.cjs');
@@ -51,9 +52,7 @@ describe('a part of Node.js that splitbrain lacks', () => {
   ])('%s makes the run inconclusive, even if the service catches the error', (part, patches) => {
     const app = `try { ${SERVER} } catch {} setInterval(() => {}, 100);`;
     const { status, text } = runCli(RUN, app, imitate(patches));
-    expect(text).toContain(
-      `splitbrain does not implement ${part}, which Node.js ${process.version} uses`,
-    );
+    expect(text).toEqual(matchMessage(part, process.version));
     expect(status).toBe(2);
   });
 
@@ -89,7 +88,7 @@ test('the bindings check finds planted gaps, and otherwise only known ones on th
 
 describe('on an untested release', () => {
   const BROKEN = { net: "Server.prototype.listen = () => { throw new RangeError('changed'); };" };
-  const BLAME = 'splitbrain cannot run services on Node.js v99.0.0';
+  const BLAME = 'Node.js v99.0.0';
 
   test.each([
     ['crashes', SERVER, BROKEN],
@@ -102,9 +101,9 @@ describe('on an untested release', () => {
     ],
   ])('splitbrain is blamed if the service %s and the self-test fails too', (_, app, patches) => {
     const { status, text } = runCli(RUN, app, imitate(patches, 'v99.0.0'));
-    expect(text).toContain(BLAME);
+    expect(text).toEqual(matchMessage(BLAME));
     expect(text).toContain('RangeError: changed');
-    expect(text).not.toContain('app does not start');
+    expect(text).not.toMatch(/✗/);
     expect(status).toBe(2);
   });
 
@@ -116,7 +115,7 @@ describe('on an untested release', () => {
 
   test('doctor reports the failed self-test', () => {
     const { status, text } = runCli(['doctor'], '', imitate(BROKEN, 'v99.0.0'));
-    expect(text).toContain(`${BLAME}: its own self-test fails (http: RangeError: changed)`);
+    expect(text).toEqual(matchMessage(BLAME, 'http: RangeError: changed'));
     expect(status).toBe(2);
   });
 });

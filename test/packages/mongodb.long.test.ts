@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { mongodb } from '../../src/services/servers/mongodb/index.ts';
 import { SEND } from '../../src/sim/engine/event-kind.ts';
 import { requestIn } from '../../src/sim/tcp/spoken.ts';
+import { matchMessage } from '../message.ts';
 import { serviceWorld, type ServiceWorld } from '../services/runtime/service-world.ts';
 
 const project = import.meta.dirname;
@@ -38,7 +39,7 @@ test('mongoose finds what it is used for', async () => {
     'twice: 11000',
     'found: ["ann","1.50",11]',
     'after: [0,31]',
-    'refused: "the stage $geoNear is not simulated by splitbrain"',
+    matchMessage('refused', '$geoNear'),
   ]);
 });
 

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 
 import { outcomeOf } from '../../src/scenario/run/run-result.ts';
 import { serverNamed } from '../../src/scenario/spec/services.ts';
+import { matchMessage } from '../message.ts';
 import { runServices } from '../scenario/run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'unsupported.cjs');
@@ -30,14 +31,14 @@ describe('a feature that only the real server has', () => {
     ['redis-module', 'Redis JSON.GET'],
     ['redis-transaction', 'Redis GEOADD'],
     ['redis-script-command', 'Redis BITCOUNT'],
-    ['redis-script-library', 'struct in a Redis Lua script'],
+    ['redis-script-library', matchMessage('struct', 'Lua')],
     ['redis-tls', 'TLS'],
     ['redis-cluster', 'Redis Cluster'],
     ['redis-sentinel', 'Redis Sentinel (port 26379)'],
     ['mongodb-stage', 'the stage $changeStream (MongoDB)'],
     ['mongodb-command', 'the command serverStatus (MongoDB)'],
     ['mongodb-update', '$where in a query (MongoDB)'],
-    ['mongodb-members', 'a MongoDB write concern with w > 1'],
+    ['mongodb-members', matchMessage('MongoDB', 'w > 1')],
     ['kafka-request', 'ListGroups (Kafka)'],
     ['kafka-transactions', 'transactions (Kafka)'],
     ['rabbitmq-argument', 'queues with x-max-priority (RabbitMQ)'],

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
+import { matchMessage } from '../message.ts';
 import { runText, violatedOf } from './run-text.ts';
 
 function sentenceOf({ properties }: RunResult, name: string): string {
@@ -23,7 +24,7 @@ faults:
   it('Raft: a removed server campaigns on, and nothing protects the leaders', () => {
     const run = runText(`${REMOVED}config: { reconfigureEvery: 60s, checkQuorum: true }`, '3');
     expect(violatedOf(run)).toEqual([]);
-    expect(sentenceOf(run, 'terms-settle')).toMatch(/^not judged: n0 was removed/);
+    expect(sentenceOf(run, 'terms-settle')).toEqual(matchMessage('n0'));
   });
 
   it('Raft: with pre-votes it disturbs nobody, and the same is judged', () => {
@@ -42,9 +43,7 @@ nemesis: default
   it('three-phase commit: a partition looks like death', () => {
     const run = runText(PARTED, '41');
     expect(violatedOf(run)).toEqual([]);
-    expect(sentenceOf(run, 'agreement')).toMatch(
-      /^not judged: three-phase commit takes who is silent/,
-    );
+    expect(sentenceOf(run, 'agreement')).toEqual(matchMessage('three-phase'));
   });
 
   it('what a scenario declares violated is judged all the same', () => {

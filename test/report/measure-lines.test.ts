@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { measureLines } from '../../src/report/text/measure-lines.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
+import { matchMessage } from '../message.ts';
 
 function lines(values: Readonly<Record<string, number>>): string[] {
   const figures = Object.entries(values).map(([name, value]) => ({ name, unit: 'us', value }));
@@ -31,11 +32,11 @@ const BUSY = {
 describe('what was measured, in words', () => {
   it('is told in lines that fit a terminal', () => {
     expect(lines(BUSY)).toEqual([
-      '    reads that were stale      1,234 of 34,012, at most 410 ms old, 1,203',
+      matchMessage('1,234', '34,012', '410 ms', '1,203'),
       '                               versions behind',
-      '    requests answered          45,001 of 45,678; for 12.35 s nobody was served',
+      matchMessage('45,001', '45,678', '12.35'),
       '      partition: larger side   12,300 of 12,340',
-      '      partition: smaller side  0 of 13; for 1.5 s nobody was served',
+      matchMessage(0, 13, '1.5 s'),
       '    reads took                 median 12.3 ms, 99% within 1.23 s',
       '    writes took                900 us',
     ]);
@@ -51,8 +52,6 @@ describe('what was measured, in words', () => {
   it('tells an outage that is much longer than an answer takes', () => {
     const calm = { requests: 9, answered: 9, 'read-latency-median': 5_000 };
     expect(lines({ ...calm, 'outage-max': 40_000 })).toEqual([]);
-    expect(lines({ ...calm, 'outage-max': 640_000 })).toEqual([
-      '    requests answered  9 of 9; for 640 ms nobody was served',
-    ]);
+    expect(lines({ ...calm, 'outage-max': 640_000 })).toEqual([matchMessage(9, 640)]);
   });
 });

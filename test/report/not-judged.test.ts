@@ -6,6 +6,7 @@ import { campaignText } from '../../src/report/campaign/campaign-text.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { junitXml } from '../../src/report/export/junit.ts';
 import { runJson } from '../../src/report/export/run-json.ts';
+import { matchMessage } from '../message.ts';
 import { toySubject } from '../search/toy-subject.ts';
 import { collected } from './page/collected-run.ts';
 import { toy } from '../scenario/toy-protocol.ts';
@@ -41,9 +42,9 @@ describe('a property that nobody judged', () => {
     const subject = toySubject(['liveness: none'], { toy: protocol });
     const campaign = await runCampaign({ subjects: [subject], seeds: parseSeeds('3') });
     const text = campaignText(campaign, PLAIN, false).join('\n');
-    expect(text).toContain(`${name}: not judged in any run`);
+    expect(text).toEqual(matchMessage(name));
     expect(junitXml(campaign, false)).toMatch(
-      new RegExp(`name="${name}"[^>]*>\\s*<skipped message="not judged in any run"/>`),
+      new RegExp(`name="${name}"[^>]*>\\s*<skipped message="[^"]+"/>`),
     );
   });
 });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { pathWord } from '../../src/report/path-word.ts';
+import { matchMessage } from '../message.ts';
 import { problemsOf, scenarioText } from '../scenario/spec/marked-file.ts';
 
 it('a scenario has its own name as its folder, unless the folder of runs or an operating system needs that name', () => {
@@ -23,7 +24,7 @@ it('long names are cut, and stay apart', () => {
 
 it('a name that no file system takes is refused with the limit', () => {
   expect(problemsOf(scenarioText(`name: ${'x'.repeat(255)}`)).texts).toEqual([]);
-  expect(problemsOf(scenarioText(`name: ${'x'.repeat(256)}`)).texts[0]).toMatch(
-    /^name: expected a name of at most 255 letters .* \/ shorten it/,
+  expect(problemsOf(scenarioText(`name: ${'x'.repeat(256)}`)).texts[0]).toEqual(
+    matchMessage('name:', 255),
   );
 });

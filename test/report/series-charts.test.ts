@@ -30,6 +30,7 @@ describe('charts of two short bursts', () => {
     scenario('workload: { mix: { read: 1 }, arrivals: { at: [2s, 2s, 2s, 21s] } }'),
   );
 
+  // Not product wording: the names of two series.
   it.each(['reads of data a second', 'requests under way'])(
     'show no "%s" between or after them in the terminal',
     (name) => {

@@ -6,13 +6,14 @@ import { PLAIN } from '../../src/report/text/format.ts';
 import { momentLines } from '../../src/report/text/moment-lines.ts';
 import { bundled } from '../bundled/bundled.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
+import { matchMessage } from '../message.ts';
 import { runText } from '../protocols/run-text.ts';
 
 const run = (name: string) => runScenario(bundled(name), { seed: '1' });
 
 it('a run tells the moments that its scenario is about', () => {
   expect(momentLines(run('tcc/tcc-suspension'), PLAIN, false)).toEqual([
-    '    0.312 s  c1 transfer x {"amount":30,"to":"y"}: failed (a try is overdue)',
+    matchMessage('0.312 s', 'c1 transfer x {"amount":30,"to":"y"}', 'failed'),
     '    0.312 s  n2 gets Cancel gid n1.1.1 from n1',
     '    2.111 s  n2 gets Try gid n1.1.1 from n1',
     '    2.111 s  n2 sends n1 TryReply gid n1.1.1 ok false',
@@ -21,7 +22,7 @@ it('a run tells the moments that its scenario is about', () => {
 
 it('what happens again is counted', () => {
   const [line] = momentLines(run('zookeeper/zk-herd'), PLAIN, false);
-  expect(line).toMatch(/gets WatchEvent .*, the first of \d{3}$/);
+  expect(line).toEqual(matchMessage('WatchEvent', /\d{3}$/));
 });
 
 it('rates are drawn where users come by themselves: a peak is seen as one', () => {
@@ -34,24 +35,14 @@ workload:
   mix: { read: 1 }
   arrivals: { perSecond: 0, changes: [{ at: 1s, perSecond: 100 }, { at: 2s, perSecond: 0 }], spacing: even }`);
   const [asked] = chartLines(result, PLAIN);
-  expect(asked).toBe(
-    `    asked a second          ${' '.repeat(10)}${'█'.repeat(10)}${' '.repeat(20)}  at most 100`,
-  );
+  expect(asked).toEqual(matchMessage(`${' '.repeat(10)}${'█'.repeat(10)}${' '.repeat(20)}`, 100));
   expect(chartLines(result, { ...PLAIN, ascii: true })[0]).toContain('##########');
 });
 
 it.each([
-  [
-    'raft/leader-read-local',
-    'raft/leader-read-quorum',
-    /^Only in A is linearizable violated: Stale/,
-  ],
-  [
-    'raft/leader-read-quorum',
-    'raft/leader-read-local',
-    /^Only in B is linearizable violated: Stale/,
-  ],
-  ['load/fan-out', 'load/fan-out-hedged', /^The same holds in both, and read-latency-p99 is 103/],
+  ['raft/leader-read-local', 'raft/leader-read-quorum', matchMessage('A', 'linearizable', 'Stale')],
+  ['raft/leader-read-quorum', 'raft/leader-read-local', matchMessage('B', 'linearizable', 'Stale')],
+  ['load/fan-out', 'load/fan-out-hedged', matchMessage('read-latency-p99', /\b103/)],
 ])('of %s and %s the difference is told first', (a, b, sentence) => {
-  expect(whatDiffers(run(a), run(b))).toMatch(sentence);
+  expect(whatDiffers(run(a), run(b))).toEqual(sentence);
 });

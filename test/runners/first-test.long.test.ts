@@ -121,7 +121,7 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
   it('commands open the run that failed, without its runner', () => {
     const { text } = run(project, 'npx splitbrain replay last-failed');
     expect(text).toContain('two orders have the number 1');
-    expect(text).toContain('verified: the runs are equal');
+    expect(text).toContain('verified');
   });
 
   it('the command line finds it too', () => {

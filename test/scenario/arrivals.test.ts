@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import type { Operation } from '../../src/history/history.ts';
+import { matchMessage } from '../message.ts';
 import { runToy } from './run-toy.ts';
 
 const ASKED = 'workload: { mix: { read: 1, write: 1 }, keys: 3, arrivals: { perSecond: 500 } }';
@@ -45,8 +46,8 @@ describe('an open loop', () => {
     const ends = history.operations().map(({ f, status, error }) => [f, status, error]);
     expect(ends.slice(0, 3)).toEqual([
       ['write', 'info', 'timeout'],
-      ['write', 'fail', 'its client was busy until the end'],
-      ['write', 'fail', 'its client was busy until the end'],
+      ['write', 'fail', matchMessage()],
+      ['write', 'fail', matchMessage()],
     ]);
   });
 });

@@ -13,6 +13,7 @@ import { UnsupportedFeatureError } from '../../src/scenario/run/unsupported-feat
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { IncarnationEnv } from '../../src/sim/engine/node-env.ts';
 import type { Recorder } from '../../src/protocols/kit/protocol.ts';
+import { matchMessage } from '../message.ts';
 import { runServices } from './run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'limits.cjs');
@@ -38,7 +39,7 @@ describe('an unsupported feature', () => {
     const result = await run(mode);
     expect(outcomeOf(result.properties)).toBe('inconclusive');
     expect(summarize(result)).toContain(`api uses ${text}`);
-    expect(summarize(result)).not.toMatch(/crashed|does not start/);
+    expect(result.properties.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
     expect(runJson(result, '')).toMatchObject({ exceptions: [], unsupported: [{ node: 'api' }] });
   });
 
@@ -48,7 +49,7 @@ describe('an unsupported feature', () => {
       duration: '1s',
     });
     expect(outcomeOf(result.properties)).toBe('failed');
-    expect(summarize(result)).toContain('other crashed: Error: a bug of the service');
+    expect(summarize(result)).toEqual(matchMessage('other', 'Error: a bug'));
     expect(summarize(result)).toContain('api uses worker_threads.Worker');
   });
 

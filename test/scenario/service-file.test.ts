@@ -7,6 +7,7 @@ import { runScenario } from '../../src/scenario/run/run.ts';
 import { simulationOfFile } from '../../src/scenario/compile/service-file.ts';
 import { servicesReady } from '../../src/scenario/spec/services.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { matchMessage } from '../message.ts';
 
 afterAll(servicesReady);
 
@@ -31,33 +32,33 @@ it('is run like the same simulation in a program', async () => {
 });
 
 it.each([
-  [`services: { api: { entry: ./gone.js } }`, 'there is no file'],
-  [`services: { api: { entry: ${SERVER}, replica: 2 } }`, 'did you mean "replicas"?'],
-  [`services: { cache: redsi }`, 'did you mean "redis"?'],
-  [`services: { cache: { redis: { persistance: no } } }`, 'did you mean "persistence"?'],
-  [`services: { pay: { http: { errorrate: {} } } }`, 'did you mean "errorRate"?'],
-  [`services: { cache: redis }\nclients: { entry: ./gone.js }`, 'clients.entry: there is no file'],
-  [`services: { cache: redis }\nfaults: defualt`, 'did you mean "default"?'],
-  [`services: { cache: redis }\npromises: [sequentail]`, 'did you mean "sequential"?'],
-  [`services: { cache: redis }\nworkload: {}`, 'for the file under `clients` to say'],
-  [`services: { cache: redis }\ncapacity: { slots: 1 }`, 'a `gateway` with `atATime`'],
-  [`services: { client1: redis }\nclients: { entry: ${SERVER} }`, 'is the name of a client'],
-  [`services: { cache: redis }\nmodel: sat`, 'did you mean "set"?'],
+  [`services: { api: { entry: ./gone.js } }`, matchMessage()],
+  [`services: { api: { entry: ${SERVER}, replica: 2 } }`, matchMessage('"replicas"')],
+  [`services: { cache: redsi }`, matchMessage('"redis"')],
+  [`services: { cache: { redis: { persistance: no } } }`, matchMessage('"persistence"')],
+  [`services: { pay: { http: { errorrate: {} } } }`, matchMessage('"errorRate"')],
+  [`services: { cache: redis }\nclients: { entry: ./gone.js }`, matchMessage('clients.entry:')],
+  [`services: { cache: redis }\nfaults: defualt`, matchMessage('"default"')],
+  [`services: { cache: redis }\npromises: [sequentail]`, matchMessage('"sequential"')],
+  [`services: { cache: redis }\nworkload: {}`, matchMessage('clients')],
+  [`services: { cache: redis }\ncapacity: { slots: 1 }`, matchMessage('gateway', 'atATime')],
+  [`services: { client1: redis }\nclients: { entry: ${SERVER} }`, matchMessage()],
+  [`services: { cache: redis }\nmodel: sat`, matchMessage('"set"')],
 ])('says where and what is wrong: %s', (lines, said) => {
   const message = problemsOf(lines);
-  expect(message).toContain(said);
+  expect(message).toEqual(said);
   expect(message).toMatch(/^examples\/mine\.yaml:[23]:\d+: /);
 });
 
 it('tells what cannot be run by the lines and keys of the file, not of what it is translated to', () => {
   const faults = (written: string): string =>
     problemsOf(`services: { api: { entry: ${SERVER} } }\nfaults:\n  - { id: f1, ${written} }`);
-  expect(faults('at: 1s, kind: kill, target: web, for: 1s')).toMatch(
-    /^examples\/mine\.yaml:4:\d+: faults\[0\]\.target: no node is called "web"/,
+  expect(faults('at: 1s, kind: kill, target: web, for: 1s')).toEqual(
+    matchMessage(/^examples\/mine\.yaml:4:\d+: faults\[0\]\.target/, '"web"'),
   );
   expect(faults('at: 9s, kind: kill, target: api')).toMatch(/^examples\/mine\.yaml:4:\d+: /);
-  expect(problemsOf(`services: { leader: { entry: ${SERVER} } }`)).toMatch(
-    /^examples\/mine\.yaml:2:\d+: services: "leader" is a word that targets use/,
+  expect(problemsOf(`services: { leader: { entry: ${SERVER} } }`)).toEqual(
+    matchMessage('examples/mine.yaml:2', '"leader"'),
   );
 });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { http as mock, redis } from '../../src/api/services.ts';
+import { matchMessage } from '../message.ts';
 import { CERTIFICATE, KEY } from '../services/runtime/http2/certificate.ts';
 import {
   createService,
@@ -59,37 +60,37 @@ describe('a run is inconclusive, with the reason and the fix, when', () => {
     [
       'the service exits at once',
       { ...withApi({ EXITS: 'api' }), client: sendAll('GET /') },
-      /no request succeeded \(failed connections: 1\).* Check why api exits/,
+      matchMessage('failed connections: 1', 'api'),
     ],
     [
       'the service never listens',
       { ...withApi({ NO_PORT: 1 }), client: sendAll('GET /') },
-      /api is running but listens on no port.* Last log line: waiting for the database/,
+      matchMessage('api', 'waiting for the database'),
     ],
     [
       'every response is 500, although the client records success',
       { ...withApi({ POST: 500 }), client: recordIds('generate'), model: 'unique-ids' },
-      /no request succeeded \(5xx: 3\).* api responded 500 to POST \/id/,
+      matchMessage('5xx: 3', 'api', 500, 'POST /id'),
     ],
     [
       'every response to fetch is 404',
       { ...withApi({ POST: 404 }), client: fetchAll('http://api:3000/a?b', 'http://api:3000/c') },
-      /\(4xx: 2\).* 404 to POST \/a\. Check the request's method and path/,
+      matchMessage('4xx: 2', 404, 'POST /a'),
     ],
     [
       'the client uses localhost',
       { ...withApi(), client: fetchAll('http://localhost:3000/') },
-      /localhost is the client itself/,
+      matchMessage('localhost'),
     ],
     [
       'the client uses an unknown name',
       { ...withApi(), client: fetchAll('http://ap:3000/') },
-      /No service is named ap\. Use one of: api/,
+      matchMessage('ap', 'api'),
     ],
     [
       'the client uses the wrong port',
       { ...withApi(), client: fetchAll('http://api/') },
-      /api listens on port 3000, not on 80/,
+      matchMessage('api', 3000, 80),
     ],
     [
       'only a mock responds',
@@ -97,58 +98,58 @@ describe('a run is inconclusive, with the reason and the fix, when', () => {
         services: { ...withApi({ EXITS: 'api' }).services, bank: mock({ 'POST /': {} }) },
         client: fetchAll('http://bank/', 'http://api:3000/'),
       },
-      /no request succeeded/,
+      matchMessage(),
     ],
     [
       'only the health check and the login succeed',
       { ...withApi({ POST: 500 }), client: sendAll('GET /health', 'POST /login', 'POST /orders') },
-      /apart from health checks and logins, no request succeeded \(5xx: 1\)/,
+      matchMessage('5xx: 1'),
     ],
     [
       'every write fails',
       { ...withApi({ POST: 401 }), client: sendAll('GET /', 'POST /orders') },
-      /no write succeeded \(4xx: 1\).*credentials/,
+      matchMessage('write', '4xx: 1'),
     ],
     [
       'every read fails',
       { ...withApi({ GET: 503 }), client: sendAll('POST /', 'GET /') },
-      /no read succeeded \(5xx: 1\)/,
+      matchMessage('read', '5xx: 1'),
     ],
     [
       'every recorded read fails',
       { ...withApi({ GET: 500 }), client: useRegister('write', 'read'), model: 'kv' },
-      /linearizable vacuous: no read succeeded/,
+      matchMessage('linearizable vacuous', 'read'),
     ],
     [
       'every recorded write fails',
       { ...withApi({ PUT: 500 }), client: useRegister('write', 'read') },
-      /linearizable vacuous: no write succeeded/,
+      matchMessage('linearizable vacuous', 'write'),
     ],
     [
       'no model fits the recorded operations',
       { ...withApi(), client: recordIds('checkout') },
-      /not checked: no `model` is set, and no model has the operations checkout/,
+      matchMessage('`model`', 'checkout'),
     ],
-    ['every HTTP/2 response is 500', overHttp2({ STATUS: 500 }), /\(5xx: 2\)/],
-    ['every gRPC call fails', overHttp2({ GRPC_STATUS: 13 }), /\(grpc-error: 2\).*gRPC status 13/],
+    ['every HTTP/2 response is 500', overHttp2({ STATUS: 500 }), matchMessage('5xx: 2')],
+    ['every gRPC call fails', overHttp2({ GRPC_STATUS: 13 }), matchMessage('grpc-error: 2', 13)],
     [
       'the only worker fails',
       { services: { worker: createService('worker.mjs', { STEPS: 0, CODE: 3 }) } },
-      /worker exited with code 3, so it was not tested/,
+      matchMessage('worker', 3),
     ],
     [
       'the worker fails while clients use Redis',
       besideRedis({ STEPS: 0, CODE: 1 }),
-      /worker exited with code 1/,
+      matchMessage('worker', 1),
     ],
     [
       'it ends before the first request',
       { ...withApi(), client: ({ wait }) => wait('5s') },
-      /before any client sent a request.*Increase `duration`/,
+      matchMessage('`duration`'),
     ],
   ])('%s', async (_title, definition, expected) => {
     const { outcome, problems } = await runServices(definition);
-    expect(problems).toMatch(expected);
+    expect(problems).toEqual(expected);
     expect(outcome).toBe('inconclusive');
   });
 });
@@ -191,9 +192,7 @@ describe('the summary', () => {
     const client = sendAll(...Array<string>(8).fill('GET /'));
     const { outcome, notes, summary } = await runServices({ services: { api }, client });
     expect(outcome).toBe('passed');
-    expect(notes).toEqual([
-      'api2 exited with code 1 and was not restarted. Last log line: Error: DATABASE_URL is missing',
-    ]);
+    expect(notes).toEqual([matchMessage('api2', 1, 'Error: DATABASE_URL is missing')]);
     expect(summary!.responses['2xx']! + summary!.failedConnections).toBe(8);
   });
 
@@ -211,15 +210,13 @@ describe('the summary', () => {
     };
     const { outcome, notes } = await runServices({ ...withApi(), clients: 2, client });
     expect(outcome).toBe('passed');
-    expect(notes).toEqual([expect.stringMatching(/^client2 did not finish\./)]);
+    expect(notes).toEqual([matchMessage('client2')]);
   });
 
   it('names the service that a localhost URL was meant for', async () => {
     const { services } = withApi({ REDIS_URL: 'redis://localhost:6379' });
     const { notes } = await runServices({ services: { ...services, cache: redis() } });
-    expect(notes.join()).toMatch(
-      /^api tried to connect to localhost:6379.* cache listens on that port, and nothing connected to cache/,
-    );
+    expect(notes.join()).toEqual(matchMessage('api', 'localhost:6379', 'cache'));
   });
 });
 
@@ -235,7 +232,7 @@ describe('without a model', () => {
   it('`model: null` leaves them unchecked, with a note', async () => {
     const { outcome, notes } = await runServices({ ...restarted, model: null });
     expect(outcome).toBe('passed');
-    expect(notes.join()).toContain('(generate) were not checked');
+    expect(notes.join()).toEqual(matchMessage('generate'));
   });
 
   it.each([{}, { model: 'kv' as const }])(
@@ -247,7 +244,7 @@ describe('without a model', () => {
         ...model,
       });
       expect(outcome).toBe('passed');
-      expect(notes.join()).toContain('contains no read');
+      expect(notes.join()).toEqual(matchMessage('read'));
     },
   );
 });
@@ -262,8 +259,8 @@ describe('a killed program without a port', () => {
   it.each([0, 8])(
     'violates services-return if it exits %d steps after its restart',
     async (steps) => {
-      expect((await runWorker({ GIVES_UP: steps })).problems).toMatch(
-        /^services-return violated: worker did not come back: it exited with code 0/,
+      expect((await runWorker({ GIVES_UP: steps })).problems).toEqual(
+        matchMessage('services-return violated', 'worker', 0),
       );
     },
   );
@@ -271,7 +268,7 @@ describe('a killed program without a port', () => {
   it('passes if it is a script that finishes its work', async () => {
     const { outcome, notes } = await runWorker({ STEPS: 5 });
     expect(outcome).toBe('passed');
-    expect(notes.join()).toContain('worker exited with code 0');
+    expect(notes.join()).toEqual(matchMessage('worker', 0));
   });
 });
 
@@ -327,11 +324,11 @@ it('an inline client keeps its simulated globals after any await', async () => {
 });
 
 it.each<[string, unknown[], string]>([
-  ['post', ['api', '/', {}, { headers: {} }], 'a fourth argument'],
+  ['post', ['api', '/', {}, { headers: {} }], 'fourth'],
   ['delete', ['api', '/', undefined, undefined, 1], 'argument 5'],
-  ['get', ['api', '/', { timeout: 5 }], 'a third argument'],
-  ['get', ['http://api/items'], 'a missing service name or path'],
-  ['put', ['api', '/', new URLSearchParams('a=1')], 'a body of type URLSearchParams'],
+  ['get', ['api', '/', { timeout: 5 }], 'third'],
+  ['get', ['http://api/items'], 'path'],
+  ['put', ['api', '/', new URLSearchParams('a=1')], 'URLSearchParams'],
 ])('http.%s rejects %j by name, even if the client catches errors', async (method, given, name) => {
   const client: Client = async ({ http }) => {
     await (http[method as 'get'] as (...all: unknown[]) => Promise<unknown>)(...given).catch(
@@ -340,5 +337,5 @@ it.each<[string, unknown[], string]>([
   };
   const { outcome, problems } = await runServices({ ...withApi(), client });
   expect(outcome).toBe('inconclusive');
-  expect(problems).toContain(`client1 called http.${method} with ${name}`);
+  expect(problems).toEqual(matchMessage('client1', `http.${method}`, name));
 });

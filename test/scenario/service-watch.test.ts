@@ -7,6 +7,7 @@ import { runScenario } from '../../src/scenario/run/run.ts';
 import { servicesReady } from '../../src/scenario/spec/services.ts';
 import { http, type HttpOptions } from '../../src/api/services.ts';
 import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { matchMessage } from '../message.ts';
 
 interface Shop extends Pick<SimulationDefinition, 'faults'> {
   readonly program: string;
@@ -41,7 +42,7 @@ async function wrongIn({ program, env = {}, payments = {}, status, faults }: Sho
 it('says who waits for whom, and on which request', async () => {
   expect(await wrongIn({ program: 'forgets-answer.mjs' })).toEqual([]);
   expect(await wrongIn({ program: 'forgets-answer.mjs', status: 503 })).toEqual([
-    expect.stringMatching(/^requests-end: client1 has waited for shop since \d.*, on GET \/$/),
+    matchMessage('requests-end:', 'client1', 'shop', 'GET /'),
   ]);
 });
 
@@ -49,7 +50,7 @@ it('misses a service that does not start again after it was killed', async () =>
   const faults = [{ id: 'f1', at: '300ms', for: '200ms', kind: 'kill' as const, target: 'shop' }];
   expect(await wrongIn({ program: 'forgets-answer.mjs', faults })).toEqual([]);
   expect(await wrongIn({ program: 'starts-once.mjs', faults })).toEqual([
-    'services-return: shop did not come back: it ended by itself, and nobody starts it again',
+    matchMessage('services-return:', 'shop'),
   ]);
 });
 
@@ -57,7 +58,7 @@ it('counts what was asked for once and done twice, unless both have one key', as
   const payments = { lostAnswerRate: 0.8 };
   expect(await wrongIn({ program: 'asks-again.mjs', payments, env: { KEY: 'one' } })).toEqual([]);
   expect(await wrongIn({ program: 'asks-again.mjs', payments })).toEqual([
-    'done-once: payments did POST /charges "/" twice for one request of client1',
+    matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
   ]);
 });
 
@@ -72,6 +73,6 @@ it('counts an answer that a fault of the network kept, too', async () => {
     },
   ];
   expect(await wrongIn({ program: 'asks-again.mjs', faults })).toEqual([
-    'done-once: payments did POST /charges "/" twice for one request of client1',
+    matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
   ]);
 });

@@ -142,5 +142,6 @@ export const toy: ProtocolDefinition<ToyConfig, Monitor> = {
   operations: ['read', 'write'],
   messageTypes: ['Request', 'Answer'],
   marks: ['leader'],
+  // Not product wording: the toy protocol describes its own keys.
   configKeys: { timeoutMs: 'how long a client waits, in ms' },
 };

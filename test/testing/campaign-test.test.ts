@@ -8,6 +8,7 @@ import {
 } from '../../src/testing/campaign-test.ts';
 import { campaignFailure } from '../../src/testing/test-failure.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { matchMessage } from '../message.ts';
 import { toy } from '../scenario/toy-protocol.ts';
 import { NEMESIS, toySubject } from '../search/toy-subject.ts';
 
@@ -57,7 +58,7 @@ describe('campaign in a test', () => {
   it('runs a file with services', async () => {
     const orders = new URL('../../examples/orders.yaml', import.meta.url);
     const error = await outcome(orders, { protocols: PROTOCOLS, seeds: '7', shrink: false });
-    expect(error!.message).toContain('Lost element: client2 read without');
+    expect(error!.message).toEqual(matchMessage('Lost element', 'client2'));
   });
 
   it('changes keys of a file with services as it is written', async () => {
@@ -65,8 +66,8 @@ describe('campaign in a test', () => {
     const run = (change: NonNullable<CampaignTestOptions['change']>): Promise<Error | null> =>
       outcome(orders, { protocols: PROTOCOLS, seeds: '7', shrink: false, change });
     expect(await run({ faults: [] })).toBeNull();
-    expect((await run({ clients: { entry: './gone.js' } }))?.message).toMatch(
-      /orders\.yaml: clients\.entry: there is no file/,
+    expect((await run({ clients: { entry: './gone.js' } }))?.message).toEqual(
+      matchMessage('orders.yaml', 'clients.entry'),
     );
   });
 
@@ -75,8 +76,8 @@ describe('campaign in a test', () => {
     const lines = error!.message.split('\n');
     expect(lines[0]).toMatch(/^✗ toy-run › linearizable {3}seed \d {3}/);
     expect(error!.message).toContain('Why no order works:');
-    expect(error!.message).toMatch(/\n {2}Smallest run that still fails {3}faults \d+ -> 0,? /);
-    expect(error!.message).toMatch(/linearizable: .* of 5 runs, shortest seed \d\n/);
+    expect(error!.message).toEqual(matchMessage(/faults \d+ -> 0/));
+    expect(error!.message).toEqual(matchMessage('linearizable:', '5 runs', /seed \d/));
     expect(error!.message).toMatch(/\n {2}Reproduce {3}SPLITBRAIN_SEED=\d run "a test"$/);
     for (const line of lines.slice(0, 40)) expect(line.length).toBeLessThanOrEqual(100);
   });
@@ -88,7 +89,7 @@ describe('campaign in a test', () => {
 
   it('fails when a property was never put to the test', async () => {
     const error = await outcome(text('properties: { linearizable: violated }'));
-    expect(error!.message).toContain('linearizable is declared violated, and no run violated it');
+    expect(error!.message).toEqual(matchMessage('linearizable', 'violated'));
   });
 
   it('changes keys of the scenario for this test alone', async () => {
@@ -115,7 +116,7 @@ describe('campaign in a test', () => {
     );
     expect(timeoutMs).toBe(700);
     const startMs = performance.now();
-    await expect(body()).rejects.toThrow(/^\? INCOMPLETE .* of 1000000 seeds ran/);
+    await expect(body()).rejects.toThrow(matchMessage(/^\? INCOMPLETE/, 1000000));
     // 60 % of it is for seeds; a busy machine may add its own pauses.
     expect(performance.now() - startMs).toBeLessThan(10 * timeoutMs);
   });

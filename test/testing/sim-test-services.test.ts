@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { createSimTest, type SimTestOptions } from '../../src/testing/sim-test.ts';
 import type { SimWorld } from '../../src/testing/sim-world.ts';
 import { http } from '../../src/api/services.ts';
+import { matchMessage } from '../message.ts';
 
 const programs = join(import.meta.dirname, '../scenario/programs');
 
@@ -46,14 +47,14 @@ it('judges the services of a test without any rule', async () => {
     await sim.run('2s');
   };
   expect(await failureOf('asks-again.mjs', {}, short)).toBeNull();
-  expect(await failureOf('asks-again.mjs', { lostAnswerRate: 0.8 }, short)).toContain(
-    'payments did POST /charges "/" twice for one request of client1',
+  expect(await failureOf('asks-again.mjs', { lostAnswerRate: 0.8 }, short)).toEqual(
+    matchMessage('payments', 'POST /charges "/"', 'client1'),
   );
   const killed = async (sim: SimWorld): Promise<void> => {
     sim.at('300ms').kill('shop', '200ms');
     await sim.run('12s');
   };
-  expect(await failureOf('starts-once.mjs', {}, killed)).toContain('shop did not come back');
+  expect(await failureOf('starts-once.mjs', {}, killed)).toEqual(matchMessage(/^shop /));
 });
 
 it('judges by a model what clients were told', async () => {

@@ -5,6 +5,7 @@ import type { SimWorld } from '../../src/testing/sim-world.ts';
 import { seedFailure } from '../../src/testing/test-failure.ts';
 import type { OpenOperation, Recorder } from '../../src/protocols/kit/protocol.ts';
 import type { NodeEnv, NodeProgram } from '../../src/sim/engine/env.ts';
+import { matchMessage } from '../message.ts';
 
 /** Counts what it hears; `lies` makes it count twice now and then. */
 class Counter implements NodeProgram {
@@ -93,9 +94,7 @@ describe('simTest', () => {
     expect(text).toMatch(
       /^✗ counting › few {3}seed 1 {3}[\d.]+ ms virtual {3}\d+ events {3}trace [0-9a-f]{8}\n/,
     );
-    expect(text).toMatch(
-      /\n {2}the counter heard 20\n\n {4}- Seen at event \d+, [\d.]+ ms into the run\.\n/,
-    );
+    expect(text).toEqual(matchMessage('the counter heard 20', /event \d+, [\d.]+ ms/));
     expect(text).toMatch(
       /\d s {2}counter gets Hello from s\d .*\n.* ← because s\d sends Hello to counter/,
     );
@@ -115,25 +114,20 @@ describe('simTest', () => {
 
   it('tells the smallest run, what its fault is needed for, and where the nearest passing run parts', async () => {
     const { message } = (await outcome(cutOff))!;
-    expect(message).toMatch(
-      /\n {2}Smallest run that still fails {3}faults 3 -> 1, .* servers 3 -> 2,\n/,
-    );
+    expect(message).toEqual(matchMessage('faults 3 -> 1', 'servers 3 -> 2'));
     expect(message).toContain('\n    f2  at 100ms  isolate counter  for 700ms\n');
-    expect(message).toMatch(
-      /needed: without it this run passes, and 0 of 20 other seeds fail\s+\(with it 20\)/,
-    );
-    expect(message).toMatch(
-      /\n {2}Nearest run that passes \(f2 lasts .* shorter\): first difference at event \d+\n/,
-    );
+    expect(message).toEqual(matchMessage(/\b0(?: of |\/)20\b/));
+    expect(message).toEqual(matchMessage('f2', /event \d+/));
     expect(message).toMatch(/\n {4}failing: .*\n {4}passing: .*\n\n {2}Reproduce /);
   });
 
   it('leaves a failure as it is when told so, and when there is no time for more', async () => {
     const plain = (await outcome(cutOff, { shrink: false }))!.message;
-    expect(plain).not.toContain('Smallest run');
+    expect(plain).not.toMatch(/faults \d+ -> \d+/);
     const hasty = (await outcome(cutOff, { timeoutMs: 1 }))!.message;
-    expect(hasty).toContain('(unfinished: it ended before everything was tried');
-    expect(hasty).not.toContain('needed');
+    expect(hasty).toEqual(matchMessage('unfinished'));
+    // The reruns that show whether a fault is needed were left out.
+    expect(hasty).not.toMatch(/\b0(?: of |\/)20\b/);
   });
 
   it('keeps a fault without which the body fails otherwise', async () => {
@@ -175,7 +169,7 @@ describe('simTest', () => {
       sim.always('asks too much', () => sim.nodes<Counter>('nobody')[0]!.heard > 0);
       await sim.run('1s');
     });
-    expect(error!.message).toContain('the rule itself threw: TypeError:');
+    expect(error!.message).toEqual(matchMessage('TypeError'));
     expect(error!.message).toContain('SPLITBRAIN_SEED=1');
   });
 
@@ -185,8 +179,8 @@ describe('simTest', () => {
       await sim.run('20ms');
     };
     expect(await outcome(only('3'))).toBeNull();
-    expect((await outcome(only('9')))!.message).toMatch(
-      /^\? VACUOUS {2}counting: never so in any seed: seed 9\./,
+    expect((await outcome(only('9')))!.message).toEqual(
+      matchMessage(/^\? VACUOUS/, 'counting', 'seed 9'),
     );
   });
 
@@ -206,18 +200,18 @@ describe('simTest', () => {
         nodes: { counter: Counter, leaky },
       },
     );
-    expect(error!.message).toMatch(
-      /^! NON-DETERMINISTIC {2}counting: two runs of seed 1 differ: first divergent event \d+: leaky send/,
+    expect(error!.message).toEqual(
+      matchMessage(/^! NON-DETERMINISTIC/, 'seed 1', /event \d+: leaky send/),
     );
   });
 
   it('refuses a body that runs nothing, and a second run', async () => {
-    expect((await outcome(() => Promise.resolve()))!.message).toContain('nothing was simulated');
+    expect((await outcome(() => Promise.resolve()))!.message).toEqual(matchMessage('sim.run'));
     const twice = await outcome(async (sim) => {
       await sim.run('10ms');
       await sim.run('10ms');
     });
-    expect(twice!.message).toContain('one run for each seed');
+    expect(twice!.message.split('\n').slice(0, 3)).toEqual(matchMessage('expectations', 'run'));
   });
 
   it('takes one seed, and those of the environment instead', async () => {
@@ -291,7 +285,7 @@ describe('simTest', () => {
       sim.always('never restarts', () => heard(sim) >= sent(sim) / 4 || sent(sim) < 40);
       await sim.run('3s');
     }, options);
-    expect(failed!.message).toMatch(/Smallest run that still fails {3}faults \d+ -> 1,/);
+    expect(failed!.message).toEqual(matchMessage(/faults \d+ -> 1,/));
   });
 
   it('begins a fault when something happens', async () => {
@@ -348,12 +342,12 @@ describe('simTest', () => {
   it('says how many seeds ran, and fails under CI when most did not', async () => {
     const run = (sim: SimWorld): Promise<void> => sim.run('1s').then(() => undefined);
     const hurried = { seeds: 100_000, freshSeeds: 0, timeoutMs: 1 };
-    expect((await outcome(run, hurried))!.message).toMatch(
-      /^\? INCOMPLETE {2}counting: 1 of 100000 seeds ran .* Raise timeoutMs/,
+    expect((await outcome(run, hurried))!.message).toEqual(
+      matchMessage(/^\? INCOMPLETE/, '1 of 100000', 'timeoutMs'),
     );
     const said = vi.spyOn(console, 'warn').mockReturnValue();
     expect(await outcome(run, hurried, {})).toBeNull();
-    expect(said).toHaveBeenCalledWith(expect.stringContaining('1 of 100000 seeds ran'));
+    expect(said).toHaveBeenCalledWith(matchMessage(1, 100000));
     said.mockRestore();
   });
 });

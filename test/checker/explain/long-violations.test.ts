@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/checker/check.ts';
+import { matchMessage } from '../../message.ts';
 import { verifyVerdict } from '../oracle/verify-verdict.ts';
 import type { VerifiedObject } from '../oracle/verify-verdict.ts';
 import { LONG_KINDS, longHistory } from './long-history.ts';
@@ -36,9 +37,7 @@ describe('a core behind a cut', () => {
     const verdict = check(history, { model: 'counter' });
     const { certificate } = verdict;
     expect(certificate?.kind === 'core' && certificate.settledBefore).toBeGreaterThan(0);
-    expect(verdict.explanation).toMatch(
-      /The \d+ operations that had begun before are taken as recorded\./,
-    );
+    expect(verdict.explanation).toEqual(matchMessage('recorded'));
     expect(verifyVerdict(history, verdict, counterObject)).toMatchObject({ accepted: true });
     const forgetful = { ...verdict, certificate: { ...certificate!, settledBefore: undefined } };
     expect(verifyVerdict(history, forgetful as typeof verdict, counterObject).accepted).toBe(false);

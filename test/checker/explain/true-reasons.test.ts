@@ -73,6 +73,7 @@ function isTrue(told: Fact, history: History, object: LiveObject): boolean | und
       b.status === 'fail' &&
       (seen(a) !== value || writers(false).every((op) => op.invoke > a.complete))
     );
+  // Not product wording: the kind of a reason.
   if (kind === 'found before it was put')
     return sees(a, value) && b.invoke > a.complete && puts(b) === value;
   if (kind === 'found the start')
@@ -165,6 +166,7 @@ describe(`what is said of a violation is true (${each} histories each)`, () => {
         core.map((index) => history.operation(index)),
       );
       if (bruteForce(alone, object.initial, stepOf(object), roleOf(object)))
+        // Not product wording: a failure of this test.
         wrong('the operations of the core have an order');
       const lines = explanation.split('\n');
       const listed = lines.flatMap((line) => /^ {4}(#\d+)/.exec(line)?.[1] ?? []);

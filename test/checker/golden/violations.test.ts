@@ -12,7 +12,7 @@ describe('a violation is explained by the operations a person would name', () =>
         ...('initial' in violation ? { initial: violation.initial } : {}),
       });
       expect(verdict.verdict).toBe('violated');
-      expect(verdict.summary).toMatch(violation.says);
+      for (const detail of violation.details) expect(verdict.summary).toContain(detail);
       expect(verdict.core).toEqual(violation.core);
       expect(verdict.coreIsMinimal).toBe(true);
       await expect(`${verdict.explanation}\n`).toMatchFileSnapshot(

@@ -98,6 +98,7 @@ function verifyOrders(
       if (after === undefined)
         return {
           accepted: false,
+          // Not product wording: the oracle's own reason.
           reason: `#${index} cannot end like this after ${canonicalJson(state)}`,
         };
       state = after;

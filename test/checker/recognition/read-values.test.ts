@@ -4,6 +4,7 @@ import { check } from '../../../src/checker/check.ts';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import { readValues } from '../../../src/checker/recognition/read-values.ts';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
+import { matchMessage } from '../../message.ts';
 
 /** Operations one after the other: each line `f, input, output` in EDN. */
 function sequence(...operations: readonly (readonly [f: string, input: string, output: string])[]) {
@@ -76,16 +77,14 @@ describe('names and values as programs spell them', () => {
     expect(check(stale)).toMatchObject({ verdict: 'violated', anomaly: { kind: 'stale read' } });
     expect(check(fresh)).toMatchObject({
       verdict: 'holds',
-      evidence: [expect.stringContaining('answers are numbers (1)'), expect.anything()],
+      evidence: [matchMessage(1), expect.anything()],
     });
     const lists = sequence(
       ['txn', '[[:append x 1]]', 'nil'],
       ['txn', '[[:r x nil]]', '[[:r x ["1"]]]'],
     );
     const report = checkAll(lists, { only: ['serializable'] });
-    expect(report.verdicts).toMatchObject([
-      { verdict: 'holds', evidence: [expect.stringContaining('answers are text ("1")')] },
-    ]);
+    expect(report.verdicts).toMatchObject([{ verdict: 'holds', evidence: [matchMessage('"1"')] }]);
   });
 
   it('are left as they are where both kinds were written, or a number is no answer of others', () => {
@@ -197,7 +196,7 @@ describe('maps of a key and its value', () => {
     expect(check(apart)).toMatchObject({
       verdict: 'holds',
       model: 'kv',
-      evidence: [expect.stringContaining('every value names its own'), expect.anything()],
+      evidence: [matchMessage(), expect.anything()],
     });
     const stale = sequence(wrote('x', 1), wrote('x', 2), ['read', asked, answer]);
     expect(check(stale)).toMatchObject({ verdict: 'violated', anomaly: { kind: 'stale read' } });
@@ -214,7 +213,7 @@ describe('maps of a key and its value', () => {
 
   it('are refused with what to do when a read names no key and there are several', () => {
     const history = sequence(wrote('x', 1), wrote('y', 2), ['read', 'nil', '{:key x :value 1}']);
-    expect(() => check(history)).toThrow(/#2 \(read\) asks for none.*--no-independent/s);
+    expect(() => check(history)).toThrow(matchMessage('#2', '--no-independent'));
     expect(check(history, { independent: false }).verdict).toBe('violated');
   });
 
@@ -269,5 +268,5 @@ it('a read of a log that answers no list is told what it should answer', () => {
   const history = sequence(['append', '1', '1'], ['read', 'nil', 'nil']);
   const { model, summary } = check(history, { nilRead: 'value' });
   expect(model).toBe('log');
-  expect(summary).toMatch(/c1 read = null, but a read of a log answers the list of its entries/);
+  expect(summary).toEqual(matchMessage('c1', 'null', 'log'));
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import { ISOLATION_LEVELS } from '../../../src/checker/transactions/isolation.ts';
+import { matchMessage } from '../../message.ts';
 import { transactionStory } from '../consistency/lattice/story.ts';
 
 const story = transactionStory;
@@ -38,9 +39,7 @@ describe('a value that was there before the recording', () => {
     const history = story({ steps: [['append', 'x', 1]] }, { steps: [['r', 'x', [1]]], after: 0 });
     const [verdict] = checkAll(history, { only: ['serializable'], initial: [3] }).verdicts;
     expect(verdict).toMatchObject({ verdict: 'violated' });
-    expect(verdict!.summary).toContain(
-      '#1 read x as [1], which does not begin with the initial [3]',
-    );
+    expect(verdict!.summary).toEqual(matchMessage('#1', 'x', '[1]', '[3]'));
   });
 });
 
@@ -53,5 +52,5 @@ test('a history of lists and registers is refused with what to record instead', 
   });
   const [verdict] = checkAll(history, { only: ['serializable'] }).verdicts;
   expect(verdict!.verdict).toBe('not judged');
-  expect(verdict!.reason).toContain('record a workload that only appends, or one that only writes');
+  expect(verdict!.reason).toEqual(matchMessage());
 });

@@ -8,6 +8,7 @@ import {
   type IsolationLevel,
 } from '../../../src/checker/transactions/isolation.ts';
 import type { History } from '../../../src/history/history.ts';
+import { matchMessage } from '../../message.ts';
 import { transactionStory } from '../consistency/lattice/story.ts';
 
 const judged = (history: History, level: IsolationLevel): ModelVerdict =>
@@ -29,7 +30,7 @@ describe.each([
       level,
     );
     expect(verdict.verdict).toBe('violated');
-    expect(verdict.summary).toMatch(/^Read of its own future \(G1c\): #0 read k/);
+    expect(verdict.summary).toEqual(matchMessage('G1c', '#0', 'k'));
     expect(verdict.anomalies[0]!.aliases).toContain('future-read');
   });
 });
@@ -65,7 +66,7 @@ test('a fractured read is called that, with the read that shows it', () => {
   expect(judged(history, 'read-committed').verdict).toBe('holds');
   for (const level of ['read-atomic', 'serializable'] as const) {
     const { summary, core, because } = judged(history, level);
-    expect(summary).toMatch(/^Fractured read: #2 read x = 1 of #0 together with y = 2 of #1/);
+    expect(summary).toEqual(matchMessage('Fractured read', '#2', 'x = 1', '#0', 'y = 2', '#1'));
     expect(core).toEqual([0, 1, 2]);
     expect(because[0]).toContain('#2 read x = 1 of #0');
   }
@@ -80,7 +81,7 @@ test('an acknowledged append that no read shows is lost', () => {
     ),
     'strict-serializable',
   );
-  expect(summary).toMatch(/^Lost append \(G-single-realtime\): #2 read k without the 1 that #0/);
+  expect(summary).toEqual(matchMessage('Lost append', 'G-single-realtime', '#2', 'k', 1, '#0'));
   expect(core).toEqual([0, 2]);
 });
 
@@ -102,8 +103,8 @@ test.each([
     { steps: [[write, 'x', 1]], after: 0 },
   );
   expect(judged(history, 'serializable').verdict).toBe('holds');
-  expect(judged(history, 'strict-serializable').summary).toBe(
-    `Read of the future (G1c-realtime): #0 read ${told}, although #1 began only after #0 had ended.`,
+  expect(judged(history, 'strict-serializable').summary).toEqual(
+    matchMessage('G1c-realtime', '#0', '#1', told),
   );
   expect(historyMatchers.toHaveAnomaly(history, 'future-read').pass).toBe(true);
 });
@@ -118,7 +119,7 @@ test('a stale read is two operations among bystanders', () => {
     ),
     'strict-serializable',
   );
-  expect(summary).toMatch(/^Stale read \(G-single-realtime\): #3 read x = null and missed the 1/);
+  expect(summary).toEqual(matchMessage('Stale read', 'G-single-realtime', '#3', 'x = null', 1));
   expect(core).toEqual([0, 3]);
 });
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
+import { matchMessage } from '../../message.ts';
 import { sequence, type Step } from './sequence.ts';
 
 const send = (
@@ -92,7 +93,7 @@ it('finds transactions that poll from each other', () => {
 it('is inconclusive when every poll is empty, and lists the messages that were never polled', () => {
   expect(check(sequence(send(0, 1, 0), poll(1, ''))).verdict).toBe('inconclusive');
   const { notes } = check(sequence(send(0, 1, 0), send(0, 2, 1), poll(1, '[0 1]'), poll(1, '')));
-  expect(notes).toEqual([expect.stringContaining('(unseen): 2 in key "k" (#1)')]);
+  expect(notes).toEqual([matchMessage(2, '"k"', '#1')]);
 });
 
 it('checks a consumer that assigned its keys although another one subscribed', () => {
@@ -111,7 +112,5 @@ it('checks a consumer that assigned its keys although another one subscribed', (
 });
 
 it('rejects an offset that is not an integer, and names the operation', () => {
-  expect(() => check(sequence(send(0, 1, 0), poll(1, '["first" 1]')))).toThrow(
-    /operation #1 .*an offset is an integer/,
-  );
+  expect(() => check(sequence(send(0, 1, 0), poll(1, '["first" 1]')))).toThrow(matchMessage('#1'));
 });

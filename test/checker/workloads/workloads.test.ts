@@ -5,6 +5,7 @@ import { check } from '../../../src/checker/check.ts';
 import { MODEL_TABLE } from '../../../src/checker/model-table.ts';
 import { modelNamed, MODELS } from '../../../src/checker/models/catalogue.ts';
 import { WORKLOADS } from '../../../src/checker/workloads/catalogue.ts';
+import { matchMessage, type Message } from '../../message.ts';
 import { sequence, type Step } from './sequence.ts';
 
 interface Case {
@@ -14,7 +15,7 @@ interface Case {
   readonly bad: readonly (readonly [
     kind: string,
     steps: readonly Step[],
-    sentence: RegExp,
+    sentence: Message,
     core: readonly number[],
   ])[];
 }
@@ -36,7 +37,7 @@ const CASES: readonly Case[] = [
           [1, 'transfer', '{:from 0, :to 1, :amount 5}'],
           [0, 'read', 'nil', '{0 5, 1 10}'],
         ],
-        /#2 read add up to 15; #0 adds up to 20/,
+        matchMessage('#2', 15, '#0', 20),
         [0, 1, 2],
       ],
       [
@@ -46,7 +47,7 @@ const CASES: readonly Case[] = [
           [1, 'transfer', '{:from 0, :to 1, :amount 15}'],
           [0, 'read', 'nil', '{0 -5, 1 25}'],
         ],
-        /#2 shows account 0 at -5/,
+        matchMessage('#2', 0, '-5'),
         [2],
       ],
     ],
@@ -68,7 +69,7 @@ const CASES: readonly Case[] = [
           [1, 'read', 'nil', '[1 2]'],
           [1, 'read', 'nil', '[1]'],
         ],
-        /2 was added and acknowledged \(#1\), but is missing from #3/,
+        matchMessage(2, '#1', '#3'),
         [1, 2, 3],
       ],
       [
@@ -77,7 +78,7 @@ const CASES: readonly Case[] = [
           [0, 'add', '1'],
           [1, 'read', 'nil', '[1 7]'],
         ],
-        /#1 shows 7, which nobody added/,
+        matchMessage('#1', 7),
         [1],
       ],
       [
@@ -86,7 +87,7 @@ const CASES: readonly Case[] = [
           [0, 'add', '1', '1', 'fail'],
           [1, 'read', 'nil', '[1]'],
         ],
-        /#1 shows 1, but its add \(#0\) had failed/,
+        matchMessage('#1', 1, '#0'),
         [0, 1],
       ],
     ],
@@ -109,7 +110,7 @@ const CASES: readonly Case[] = [
           [0, 'read', 'nil', '[1]'],
           [1, 'read', 'nil', '[1]'],
         ],
-        /2 was broadcast and acknowledged \(#1\), but is missing from #3/,
+        matchMessage(2, '#1', '#3'),
         [1, 3],
       ],
     ],
@@ -131,7 +132,7 @@ const CASES: readonly Case[] = [
           [0, 'enqueue', '2'],
           [0, 'drain', 'nil', '[1]'],
         ],
-        /2 was enqueued \(#1\) and never came out, although #2 emptied the queue later/,
+        matchMessage(2, '#1', '#2'),
         [1, 2],
       ],
       [
@@ -141,7 +142,7 @@ const CASES: readonly Case[] = [
           [0, 'dequeue', 'nil', '1'],
           [0, 'drain', 'nil', '[1]'],
         ],
-        /1 came out twice \(#1 and #2\), but was enqueued once/,
+        matchMessage(1, '#1', '#2'),
         [0, 1, 2],
       ],
       [
@@ -150,7 +151,7 @@ const CASES: readonly Case[] = [
           [0, 'enqueue', '1'],
           [0, 'drain', 'nil', '[1 4]'],
         ],
-        /4 came out \(#1\), but nobody had enqueued it by then/,
+        matchMessage(4, '#1'),
         [1],
       ],
     ],
@@ -170,7 +171,7 @@ const CASES: readonly Case[] = [
           [1, 'generate', 'nil', '8'],
           [0, 'generate', 'nil', '7'],
         ],
-        /7 was given out twice: by #0 and #2/,
+        matchMessage(7, '#0', '#2'),
         [0, 2],
       ],
     ],
@@ -190,7 +191,7 @@ const CASES: readonly Case[] = [
           [0, 'write', '[5 1]'],
           [0, 'read', '[5 nil]', '[5 0]'],
         ],
-        /#2 read 0, although the same client had written the newer 1 in #1/,
+        matchMessage('#2', 0, 1, '#1'),
         [1, 2],
       ],
     ],
@@ -211,7 +212,7 @@ const CASES: readonly Case[] = [
           [1, 'write', '2'],
           [0, 'read', 'nil', '[2]'],
         ],
-        /#2 shows 2 but not 1, which had been written before 2 was/,
+        matchMessage('#2', 2, 1),
         [0, 1, 2],
       ],
     ],
@@ -229,7 +230,7 @@ const CASES: readonly Case[] = [
           [0, 'write', '1', '1', 'fail'],
           [0, 'read', 'nil', '[1 1 1]'],
         ],
-        /#1 shows 1, but its write \(#0\) had failed/,
+        matchMessage('#1', 1, '#0'),
         [0, 1],
       ],
     ],
@@ -250,7 +251,7 @@ const CASES: readonly Case[] = [
           [1, 'read', '2'],
           [2, 'strong-read', 'nil', '#{}'],
         ],
-        /#1 read 2, but no strong read shows it/,
+        matchMessage('#1', 2),
         [0, 1, 2],
       ],
     ],
@@ -268,7 +269,7 @@ const CASES: readonly Case[] = [
           [0, 'write', '7'],
           [1, 'read', '7', '[7 ["7_2" nil "7_0"]]'],
         ],
-        /#1 found "7_2", but not a part that had been written before it/,
+        matchMessage('#1', '"7_2"'),
         [0, 1],
       ],
     ],
@@ -287,7 +288,7 @@ const CASES: readonly Case[] = [
           [0, 'inc', '0', '{0 2}'],
           [1, 'read', '{0 nil}', '{0 1}'],
         ],
-        /#1 saw 0 at 1, but #0 had seen 2 before it began/,
+        matchMessage('#1', 0, 1, '#0', 2),
         [0, 1],
       ],
     ],
@@ -306,7 +307,7 @@ const CASES: readonly Case[] = [
           [0, 'add', 'nil', '{:val 2, :sts 20}'],
           [0, 'read', 'nil', '[{:val 2, :sts 20}]'],
         ],
-        /1 was added and acknowledged \(#0\), but is missing from #2/,
+        matchMessage(1, '#0', '#2'),
         [0, 2],
       ],
     ],
@@ -328,7 +329,7 @@ const CASES: readonly Case[] = [
           [0, 'send', '[[:send 5 2]]', '[[:send 5 [1 2]]]'],
           [1, 'poll', '[[:poll]]', '[[:poll {5 [[1 2]]}]]'],
         ],
-        /1 was sent to key 5 and acknowledged at offset 0 \(#0\), but nobody polled it/,
+        matchMessage(1, 5, 0, '#0'),
         [0, 2],
       ],
       [
@@ -338,7 +339,7 @@ const CASES: readonly Case[] = [
           [0, 'send', '[[:send 5 2]]', '[[:send 5 [0 2]]]'],
           [1, 'poll', '[[:poll]]', '[[:poll {5 [[0 2]]}]]'],
         ],
-        /Offset 0 of key 5 holds 1 for #0 and 2 for #1/,
+        matchMessage(0, 5, 1, '#0', 2, '#1'),
         [0, 1],
       ],
       [
@@ -349,7 +350,7 @@ const CASES: readonly Case[] = [
           [1, 'poll', '[[:poll]]', '[[:poll {5 [[0 1]]}]]'],
           [1, 'poll', '[[:poll]]', '[[:poll {5 [[0 1]]}]]'],
         ],
-        /#3 polled offset 0 of key 5 after 0/,
+        matchMessage('#3', 0, 5),
         [2, 3],
       ],
     ],
@@ -367,7 +368,7 @@ const CASES: readonly Case[] = [
           [0, 'insert', '[1 [nil 1]]'],
           [1, 'insert', '[1 [2 nil]]'],
         ],
-        /#0 and #1 both inserted a row for 1/,
+        matchMessage('#0', '#1', 1),
         [0, 1],
       ],
     ],
@@ -386,7 +387,7 @@ const CASES: readonly Case[] = [
           [0, 'inspect', 'nil', '["n1" 3]'],
           [1, 'inspect', 'nil', '["n2" 3]'],
         ],
-        /Term 3 had two leaders: #0 heard of "n1", #1 of "n2"/,
+        matchMessage(3, '#0', '"n1"', '#1', '"n2"'),
         [0, 1],
       ],
     ],
@@ -397,12 +398,12 @@ describe.each(CASES)('$model', ({ model, good, bad }) => {
   it('is told by the operations, and holds', () => {
     const verdict = check(sequence(...good));
     expect(verdict).toMatchObject({ model, verdict: 'holds', consistency: 'invariant' });
-    expect(verdict.evidence!.at(-1)).toContain(`Judged as ${model}, because `);
+    expect(verdict.evidence!.at(-1)).toEqual(matchMessage(model));
   });
 
   it.each(bad)('names what is wrong: %s', (kind, steps, sentence, core) => {
     const verdict = check(sequence(...steps), { model });
-    expect(verdict.summary).toMatch(sentence);
+    expect(verdict.summary).toEqual(sentence);
     expect(verdict).toMatchObject({ verdict: 'violated', core });
     expect(verdict.counts![kind]).toBe(1);
     for (const index of core) expect(verdict.explanation).toContain(`#${index} `);
@@ -421,10 +422,8 @@ describe('rules that have to be asked for', () => {
       check(sequence(...counter(...reads)), { model: 'counter-bounds' });
     // No order has 3 before 1, yet each lies between what was acknowledged and what was attempted.
     expect(bounds('3', '1').verdict).toBe('holds');
-    expect(bounds('4').summary).toBe(
-      '#2 read 4, but no more than 3 had been attempted before it ended.',
-    );
-    expect(bounds('0').summary).toBe('#2 read 0, but 1 had been acknowledged before it began.');
+    expect(bounds('4').summary).toEqual(matchMessage('#2', 4, 3));
+    expect(bounds('0').summary).toEqual(matchMessage('#2', 0, 1));
   });
 
   it('a counter that arrives in the end', () => {
@@ -442,7 +441,7 @@ describe('rules that have to be asked for', () => {
     );
     expect(check(twice, { model: 'at-least-once-queue' })).toMatchObject({
       verdict: 'holds',
-      notes: ['1 element came out more than once.'],
+      notes: [matchMessage(1)],
     });
   });
 
@@ -454,7 +453,7 @@ describe('rules that have to be asked for', () => {
     expect(check(forked)).toMatchObject({
       model: 'long-fork',
       verdict: 'violated',
-      summary: '#0 saw the write of 0 but not that of 1; #1 saw that of 1 but not that of 0.',
+      summary: matchMessage('#0', 0, 1, '#1'),
     });
   });
 
@@ -477,7 +476,7 @@ describe('what is not known', () => {
       [0, 'drain', 'nil', '[]'],
     );
     expect(check(history)).toMatchObject({ verdict: 'holds' });
-    expect(check(history).notes!.join()).toContain('#1, which got no answer, may have taken it');
+    expect(check(history).notes!.join()).toEqual(matchMessage('#1'));
   });
 
   it('nothing is green that was never read', () => {
@@ -495,7 +494,7 @@ describe('what is not known', () => {
       [1, 'read', 'nil', '[1 2]'],
     );
     expect(check(history)).toMatchObject({ verdict: 'holds' });
-    expect(check(history).notes!.join()).toContain('#2 did not show 2');
+    expect(check(history).notes!.join()).toEqual(matchMessage('#2', 2));
     expect(check(history, { consistency: 'linearizable' })).toMatchObject({
       verdict: 'violated',
       model: 'set',
@@ -509,9 +508,7 @@ describe('what is not known', () => {
       [0, 'read', '[1 nil]', '[1 [7]]'],
       [0, 'read', '[2 nil]', '[2 []]'],
     );
-    expect(check(history).summary).toBe(
-      '2: 7 was added and acknowledged (#1), but is missing from #3, which began later.',
-    );
+    expect(check(history).summary).toEqual(matchMessage(2, 7, '#1', '#3'));
   });
 });
 
@@ -541,6 +538,6 @@ describe('the table of models', () => {
     expect(() => check(ids, { model: 'register' })).toThrow(/say --model unique-ids/);
     const numbers = sequence([0, 'add', '1'], [0, 'read', 'nil', '1']);
     expect(() => check(numbers, { model: 'set-full' })).toThrow(/say --model counter/);
-    expect(() => check(ids, { model: 'nonsense' })).toThrow(/one of register.*unique-ids/);
+    expect(() => check(ids, { model: 'nonsense' })).toThrow(matchMessage('register', 'unique-ids'));
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/checker/check.ts';
 import { parseHistory, type ReadOptions } from '../../../src/history/formats/read-history.ts';
 import { writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
+import { matchMessage } from '../../message.ts';
 
 const verdictOf = (text: string, options: ReadOptions = {}): string =>
   check(parseHistory(text, options).history, { model: 'register' }).verdict;
@@ -45,7 +46,7 @@ describe("Porcupine's operations", () => {
   it('may all bear the same client number, as it is only for pictures', () => {
     const text = stale(0, 0, ['1', '4', '2', '3', '5', '6']);
     expect(verdictOf(text)).toBe('holds');
-    expect(parseHistory(text).notes).toEqual([expect.stringContaining('open at once')]);
+    expect(parseHistory(text).notes).toEqual([matchMessage()]);
   });
 
   it.each([
@@ -70,7 +71,9 @@ describe("Porcupine's operations", () => {
 
   it('whose answer is not understood are refused', () => {
     const text = '{"ClientId":1,"Input":{"op":"read"},"Call":3,"Output":{"result":1},"Return":4}';
-    expect(() => parseHistory(text)).toThrow(/^line 1, column 1: operation 0 has the Output/);
+    expect(() => parseHistory(text)).toThrow(
+      matchMessage('line 1, column 1', 'operation 0', 'Output'),
+    );
   });
 
   it("of etcd's robustness tests are puts and gets, or transactions", () => {
@@ -167,7 +170,7 @@ describe('a history that says less than it should', () => {
     expect(verdictOf(answers([0, 'write', 1], [0, 'write', 2], [1, 'read', 1]))).toBe('holds');
     const later = answers([0, 'write', 1], [0, 'write', 2], [1, 'read', 2], [1, 'read', 1]);
     expect(verdictOf(later)).toBe('violated');
-    expect(parseHistory(later).notes).toEqual([expect.stringContaining('has an invocation')]);
+    expect(parseHistory(later).notes).toEqual([matchMessage()]);
   });
 
   it('of a process that goes on after an unknown outcome: that may take effect later', () => {
@@ -182,7 +185,7 @@ describe('a history that says less than it should', () => {
       event('ok', 'read', '1'),
     ].join('\n');
     expect(verdictOf(text, { dialect: { initial: 0 } })).toBe('holds');
-    expect(parseHistory(text).notes).toEqual([expect.stringContaining('went on after')]);
+    expect(parseHistory(text).notes).toEqual([matchMessage()]);
   });
 });
 
@@ -264,9 +267,7 @@ describe('values', () => {
   ])('nested 500 deep in %s are read, 5,000 deep refused with their place', (_, write) => {
     const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth);
     expect(parseHistory(write(nested(500))).history.length).toBe(1);
-    expect(() => parseHistory(write(nested(5000)))).toThrow(
-      /^line 1, column \d+: brackets nested more/,
-    );
+    expect(() => parseHistory(write(nested(5000)))).toThrow(matchMessage(/^line 1, column \d+/));
   });
 });
 
@@ -285,11 +286,9 @@ it('times that cannot be read, or are missing, are named by their line', () => {
     `{"process":0,"type":"${type}","f":"write","value":1${time}}\n`;
   const read = (text: string) => (): unknown => parseHistory(text, { order: 'time' });
   expect(read(line('invoke', ',"time":"noon"'))).toThrow(
-    /^line 1, column 1: the time "noon" cannot/,
+    matchMessage('line 1, column 1', '"noon"'),
   );
-  expect(read(line('invoke', ',"time":1') + line('ok', ''))).toThrow(
-    /^line 2: a completion without/,
-  );
+  expect(read(line('invoke', ',"time":1') + line('ok', ''))).toThrow(matchMessage('line 2'));
 });
 
 describe('transactions without processes', () => {
@@ -307,8 +306,8 @@ describe('transactions without processes', () => {
 
   it('do not mix with those of named processes', () => {
     const named = '{"process":0,"type":"ok","value":[["r","x",[1]]]}';
-    expect(() => parseHistory(`${one}\n${named}`)).toThrow(/^line 2, column 1: an event with a/);
-    expect(() => parseHistory(`${named}\n${one}`)).toThrow(/^line 2, column 1: an event without/);
+    expect(() => parseHistory(`${one}\n${named}`)).toThrow(matchMessage('line 2, column 1'));
+    expect(() => parseHistory(`${named}\n${one}`)).toThrow(matchMessage('line 2, column 1'));
   });
 });
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/checker/check.ts';
 import type { Operation } from '../../../src/history/history.ts';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
+import { matchMessage } from '../../message.ts';
 
 const operationsOf = (text: string): Operation[] => parseHistory(text).history.operations();
 
@@ -26,10 +27,10 @@ describe('an operation on one line', () => {
 
   it('is refused in the words of the file when its times are wrong', () => {
     expect(() => operationsOf(write.replace('250', '50'))).toThrow(
-      'operation 0 ends before it begins: "start" is 100, "end" is 50',
+      matchMessage(0, '"start"', 100, '"end"', 50),
     );
     expect(() => operationsOf(write.replace('250', '"soon"'))).toThrow(
-      'operation 0 does not say when it was: "start" is 100, "end" is "soon"',
+      matchMessage(0, '"start"', 100, '"end"', '"soon"'),
     );
   });
 });
@@ -74,8 +75,6 @@ describe('a table of operations', () => {
     expect(() => operationsOf(exported.replace('674643', '1'))).toThrow(
       /^line 3.*"invoke_us" is 662270/,
     );
-    expect(() => operationsOf('a,b,c\n1,2,3\n')).toThrow(
-      /first line names its columns: client, op/,
-    );
+    expect(() => operationsOf('a,b,c\n1,2,3\n')).toThrow(matchMessage('client, op'));
   });
 });

@@ -5,6 +5,7 @@ import {
   outcomeText,
   requestText,
 } from '../../../src/history/formats/operation-text.ts';
+import { matchMessage } from '../../message.ts';
 
 describe('an operation reads', () => {
   it.each([
@@ -23,11 +24,11 @@ describe('an operation reads', () => {
     [{ f: 'dequeue', status: 'ok', output: 7 }, 'ok -> 7'],
     [{ f: 'write', status: 'ok', input: 2, output: 2 }, 'ok'],
     [{ f: 'increment', status: 'ok', output: 3 }, 'ok -> 3'],
-    [{ f: 'cas', status: 'fail', error: 'compare' }, 'refused: compare failed'],
+    [{ f: 'cas', status: 'fail', error: 'compare' }, matchMessage('compare')],
     [{ f: 'cas', status: 'fail', error: 'no leader' }, 'failed (no leader)'],
-    [{ f: 'write', status: 'info' }, 'no answer: may or may not have happened'],
+    [{ f: 'write', status: 'info' }, matchMessage()],
   ] as const)('%o as what was learned', (answered, text) => {
-    expect(outcomeText(answered)).toBe(text);
+    expect(outcomeText(answered)).toEqual(text);
   });
 
   it('in a table with the beginning of long values, and how many they were', () => {

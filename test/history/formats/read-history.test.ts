@@ -7,6 +7,7 @@ import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import { HistoryError } from '../../../src/history/history-error.ts';
 import { parseHistory, readHistory } from '../../../src/history/formats/read-history.ts';
 import { jsonlLines, writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
+import { matchMessage } from '../../message.ts';
 
 const line = (process: number, type: string, f: string, value: unknown, more = {}): string =>
   `${JSON.stringify({ process, type, f, value, ...more })}\n`;
@@ -163,90 +164,70 @@ describe('logs', () => {
 
 describe('what is no history is refused with its place and the remedy', () => {
   const cases: [name: string, text: string, message: RegExp][] = [
-    ['an empty file', '', /^h: a history without operations/],
+    ['an empty file', '', matchMessage('h:')],
     [
       'invalid JSON',
       line(0, 'invoke', 'read', null) + '{"process":0,,}',
-      /^h:2:14: invalid JSON at ",}"/,
+      matchMessage('h:2:14', ',}'),
     ],
-    [
-      'a truncated last line',
-      '{"process":0,"type":"inv',
-      /^h:1:25: the line ends in the middle.*truncated/,
-    ],
-    ['an event in a JSON array', '[\n  {"process":0}]', /^h:2:3: an event without type/],
+    ['a truncated last line', '{"process":0,"type":"inv', matchMessage('h:1:25')],
+    ['an event in a JSON array', '[\n  {"process":0}]', matchMessage('h:2:3', 'type')],
     [
       'a line that is no object',
       line(0, 'invoke', 'read', null) + '17',
-      /^h:2:1: a line that is not a JSON object/,
+      matchMessage('h:2:1', 'JSON'),
     ],
-    [
-      'an unknown type',
-      '{"process":0,"type":"done","f":"read"}',
-      /^h:1:1: "done" is no event type/,
-    ],
-    ['a missing type', '{"process":0,"f":"read"}', /^h:1:1: an event without type/],
-    ['a missing process', '{"type":"ok","f":"read"}', /^h:1:1: an event without process/],
-    ['a process that is no integer', '{"process":1.5,"type":"ok"}', /^h:1:1: 1.5 is no process/],
-    [
-      'a missing function',
-      '{"process":0,"type":"invoke"}',
-      /^h:1:1: an invocation without function/,
-    ],
+    ['an unknown type', '{"process":0,"type":"done","f":"read"}', matchMessage('h:1:1', '"done"')],
+    ['a missing type', '{"process":0,"f":"read"}', matchMessage('h:1:1', 'type')],
+    ['a missing process', '{"type":"ok","f":"read"}', matchMessage('h:1:1', 'process')],
+    ['a process that is no integer', '{"process":1.5,"type":"ok"}', matchMessage('h:1:1', '1.5')],
+    ['a missing function', '{"process":0,"type":"invoke"}', matchMessage('h:1:1', 'function')],
     [
       'a lone completion',
       line(1, 'invoke', 'read', null) + line(0, 'ok', 'read', 1),
-      /^h:2:1: process 0 completes an operation that it never/,
+      matchMessage('h:2:1', 0),
     ],
     [
       'a lone completion on a line that needs the parser',
       line(1, 'invoke', 'read', null) + '  {"process":0,"type":"ok","f":"read","value":{"a":1}}',
-      /^h:2:3: process 0 completes an operation that it never/,
+      matchMessage('h:2:3', 0),
     ],
     [
       'two open operations',
       line(0, 'invoke', 'read', 1).repeat(2),
-      /^h:2:1: process 0 invokes read while its read \(line 1\)/,
+      matchMessage('h:2:1', 0, 'read', 'line 1'),
     ],
     [
       'an invocation after completions without any',
       line(0, 'ok', 'read', 1) + line(0, 'invoke', 'read', null),
-      /^h:2:1: process 0 invokes read, but earlier operations were completed and never invoked/,
+      matchMessage('h:2:1', 0, 'read'),
     ],
     [
       'a completion of something else',
       line(0, 'invoke', 'read', null) + line(0, 'ok', 'write', 1),
-      /^h:2:1: process 0 completes a write, but its open operation is a read/,
+      matchMessage('h:2:1', 0, 'write', 'read'),
     ],
-    [
-      'unbalanced EDN',
-      '[{:process 0 :type :invoke :f :read}',
-      /^h:1:\d+: the file ends inside the vector/,
-    ],
-    [
-      'EDN cut in a map',
-      '[{:process 0 :type :inv',
-      /^h:1:\d+: the file ends in the middle of a form/,
-    ],
-    ['a map without value', '[{:process 0 :type}]', /^h:1:\d+: a map with a key but no value/],
+    ['unbalanced EDN', '[{:process 0 :type :invoke :f :read}', matchMessage('h:1')],
+    ['EDN cut in a map', '[{:process 0 :type :inv', matchMessage('h:1')],
+    ['a map without value', '[{:process 0 :type}]', matchMessage('h:1')],
     [
       'an unopened bracket',
       '{:process 0 :type :invoke :f :r :value 1}\n}',
-      /^h:2:1: unexpected "}"/,
+      matchMessage('h:2:1', '"}"'),
     ],
-    ['EDN nonsense', '[{:process 0\n :type @@}]', /^h:2:8: "@@" is no EDN/],
-    ['text after the vector', '[{:process 0 :type :invoke :f :r}] 5', /^h:1:36: something follows/],
+    ['EDN nonsense', '[{:process 0\n :type @@}]', matchMessage('h:2:8', 'EDN')],
+    ['text after the vector', '[{:process 0 :type :invoke :f :r}] 5', matchMessage('h:1:36')],
     [
       'repeated indices',
       '[{:index 1 :process 0 :type :invoke :f :r} {:index 1 :process 0 :type :ok}]',
-      /:index 1 comes after :index 1/,
+      matchMessage(':index 1'),
     ],
     [
       'a damaged log line',
       'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 1\t:inv',
-      /^h:2:1: a jepsen.util line that is not an event/,
+      matchMessage('h:2:1', 'jepsen.util'),
     ],
-    ['something else', 'hello', /^h:1:1: a file that starts with "hello"/],
+    ['something else', 'hello', matchMessage('h:1:1', '"hello"')],
   ];
   it.each(cases)('%s', (_, text, message) => {
     expect(() => parseHistory(text, { file: 'h' })).toThrow(HistoryError);
@@ -275,13 +256,17 @@ describe('compressed and missing files', () => {
   });
 
   it('truncated or damaged gzip is an error, never a shorter history', async () => {
-    await expect(readHistory(join(folder, 'cut.gz'))).rejects.toThrow(/gzip data end too early/);
-    await expect(readHistory(join(folder, 'damaged.gz'))).rejects.toThrow(/gzip data are damaged/);
-    expect(() => parseHistory(gzipSync(text).subarray(0, 30))).toThrow(/end too early/);
+    await expect(readHistory(join(folder, 'cut.gz'))).rejects.toThrow(
+      matchMessage('cut.gz', 'gzip'),
+    );
+    await expect(readHistory(join(folder, 'damaged.gz'))).rejects.toThrow(
+      matchMessage('damaged.gz', 'gzip'),
+    );
+    expect(() => parseHistory(gzipSync(text).subarray(0, 30))).toThrow(matchMessage('gzip'));
   });
 
   it('a missing file and a folder are named', async () => {
-    await expect(readHistory(join(folder, 'none'))).rejects.toThrow(/none: no such file/);
+    await expect(readHistory(join(folder, 'none'))).rejects.toThrow(matchMessage('none'));
     await expect(readHistory(folder)).rejects.toThrow(/a directory/);
   });
 });

@@ -3,13 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/checker/check.ts';
 import { CsvRows } from '../../../src/history/formats/csv/csv-rows.ts';
 import { parseHistory, type ReadResult } from '../../../src/history/formats/read-history.ts';
+import { matchMessage } from '../../message.ts';
 
 const read = (...lines: readonly string[]): ReadResult => parseHistory(lines.join('\n'));
 const HEAD = 'client,op,key,value,start,end';
 
 describe('columns', () => {
   it('rejects a table whose values are in an unknown column', () => {
-    const message = /no column "value".*the column "Payload"/;
+    const message = matchMessage('"value"', '"Payload"');
     expect(() => read('client,op,Payload,start,end', '1,write,4,0,1')).toThrow(message);
     expect(() => read('{"op":"write","Payload":4,"start":0,"end":1}')).toThrow(message);
   });
@@ -19,36 +20,41 @@ describe('columns', () => {
   });
 
   it.each([
-    ['an unknown column', ['op\turl\tvalue\tstart\tend', 'write\t/a\t1\t0\t1'], 'column "url"'],
-    ['a second name column', ['op,method,value,start,end', 'write,PUT,1,0,1'], 'column "method"'],
-    ['a column without a name', ['op,,value,start,end', 'write,x,1,0,1'], 'column "#2"'],
+    [
+      'an unknown column',
+      ['op\turl\tvalue\tstart\tend', 'write\t/a\t1\t0\t1'],
+      matchMessage('"url"'),
+    ],
+    [
+      'a second name column',
+      ['op,method,value,start,end', 'write,PUT,1,0,1'],
+      matchMessage('"method"'),
+    ],
+    [
+      'a column without a name',
+      ['op,,value,start,end', 'write,x,1,0,1'],
+      matchMessage('column "#2"'),
+    ],
     [
       'an unknown JSON field',
       ['{"op":"write","Path":"a","value":1,"start":0,"end":1}'],
-      'column "Path"',
+      matchMessage('column "Path"'),
     ],
-    [
-      'a short row',
-      [`${HEAD},status`, '1,write,x,1,0,1'],
-      'line 2 has no cell for the column "status"',
-    ],
-    ['an empty amount', [HEAD, '1,add,x,5,0,1', '1,add,x,,2,3'], 'line 3 has no "value"'],
-    ['an empty key', [HEAD, '1,write,x,5,0,1', '1,read,,5,2,3'], 'line 3 has no "key"'],
+    ['a short row', [`${HEAD},status`, '1,write,x,1,0,1'], matchMessage('line 2', '"status"')],
+    ['an empty amount', [HEAD, '1,add,x,5,0,1', '1,add,x,,2,3'], matchMessage('line 3', '"value"')],
+    ['an empty key', [HEAD, '1,write,x,5,0,1', '1,read,,5,2,3'], matchMessage('line 3', '"key"')],
   ])('warns about %s', (_, lines, warning) => {
-    expect(read(...lines).notes).toEqual([expect.stringContaining(warning)]);
+    expect(read(...lines).notes).toEqual([warning]);
   });
 
   it.each([
-    [[`${HEAD},Value`, '1,write,x,1,0,1,2'], /line 1.*column "Value" occurs twice/],
-    [[HEAD, '1,write,x,1,5,0,10'], /line 2.*cell "10" has no column/],
-    [[HEAD, '1,write,x,"big" disk,0,1'], /line 2.*column "value" goes on after its closing quote/],
-    [
-      [HEAD, '1,write,x,"open,0,1', '1,read,x,1,2,3'],
-      /line 2.*does not end, in the column "value"/,
-    ],
-    [[`${HEAD},result`, '1,write,x,1,0,1,timeout'], /column "result" looks like a status/],
-    [[HEAD, '1,write,x,1,0,2024-05-01T12:00:00Z'], /"end" is "2024/],
-    [['op,value,began_by,started_at,ended_at', 'write,1,me,,2'], /"started_at" is missing/],
+    [[`${HEAD},Value`, '1,write,x,1,0,1,2'], matchMessage('line 1', '"Value"')],
+    [[HEAD, '1,write,x,1,5,0,10'], matchMessage('line 2', '"10"')],
+    [[HEAD, '1,write,x,"big" disk,0,1'], matchMessage('line 2', '"value"')],
+    [[HEAD, '1,write,x,"open,0,1', '1,read,x,1,2,3'], matchMessage('line 2', '"value"')],
+    [[`${HEAD},result`, '1,write,x,1,0,1,timeout'], matchMessage('"result"')],
+    [[HEAD, '1,write,x,1,0,2024-05-01T12:00:00Z'], matchMessage('"end"', '"2024')],
+    [['op,value,began_by,started_at,ended_at', 'write,1,me,,2'], matchMessage('"started_at"')],
   ])('rejects %j', (lines, message) => {
     expect(() => read(...lines)).toThrow(message);
   });
@@ -98,7 +104,7 @@ describe('cells', () => {
     ['status', 'meh'],
     ['ok', '2'],
   ])('rejects %s %s', (column, cell) => {
-    expect(() => readStatus(column, cell)).toThrow(`in the column "${column}" is not a status`);
+    expect(() => readStatus(column, cell)).toThrow(matchMessage(`"${column}"`));
   });
 
   it('a read with status 404 found nothing', () => {

@@ -10,6 +10,7 @@ import {
   workedOut,
 } from '../../../src/protocols/kit/config/config-rows.ts';
 import { readConfig, type ConfigRow } from '../../../src/protocols/kit/config/config-table.ts';
+import { matchMessage } from '../../message.ts';
 import { complaintOf } from '../complaint.ts';
 import { shippedProtocols } from '../shipped.ts';
 
@@ -45,24 +46,15 @@ describe('a table of config keys', () => {
   });
 
   it.each([
-    [{ servres: 2 }, 'servres: toy has no config key "servres"; did you mean "servers"?'],
-    [{ loud: null }, 'loud: loud has no value; write one, or leave the key out'],
-    [{ loud: 'yes' }, 'loud: loud is "yes", not a switch; write true or false'],
-    [
-      { servers: 0 },
-      'servers: servers is 0, not a whole number of at least 1; write a whole number, for example 3',
-    ],
-    [
-      { threshold: '1s' },
-      'threshold: threshold has no effect without extend: auto; write extend: auto, or leave threshold out',
-    ],
-    [
-      { every: '1us' },
-      'every: every is "1us", less than the 1ms that it must be; write 1s, or at least 1ms',
-    ],
-    [{ every: '2m' }, 'every: every is "2m", more than the 1m that it may be; write at most 1m'],
+    [{ servres: 2 }, matchMessage('servres:', '"servres"', '"servers"')],
+    [{ loud: null }, matchMessage('loud:')],
+    [{ loud: 'yes' }, matchMessage('loud:', '"yes"', 'true', 'false')],
+    [{ servers: 0 }, matchMessage('servers:', 0, 1, 3)],
+    [{ threshold: '1s' }, matchMessage('threshold:', 'extend: auto')],
+    [{ every: '1us' }, matchMessage('every:', '"1us"', '1ms', '1s')],
+    [{ every: '2m' }, matchMessage('every:', '"2m"', '1m')],
   ])('refuses %j with the key, the reason and what to do', (input, complaint) => {
-    expect(complaintOf(() => read(input))).toBe(complaint);
+    expect(complaintOf(() => read(input))).toEqual(complaint);
   });
 });
 

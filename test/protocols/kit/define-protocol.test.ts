@@ -12,6 +12,7 @@ import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
+import { matchMessage } from '../../message.ts';
 
 interface Vote extends Message {
   readonly type: 'vote' | 'count';
@@ -134,9 +135,7 @@ workload: { mix: { acquire: 1 }, keys: 1 }
   });
 
   it('names a model that there is', () => {
-    expect(() => turns('mutx' as 'mutex')).toThrow(
-      'there is no model "mutx" for what clients of turns see: did you mean "mutex"?',
-    );
+    expect(() => turns('mutx' as 'mutex')).toThrow(matchMessage('"mutx"', 'turns', '"mutex"'));
   });
 });
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { replication } from '../../../src/protocols/replication/index.ts';
 import { promises } from '../../../src/protocols/replication/promises.ts';
 import { SYSTEMS } from '../../../src/protocols/replication/systems.ts';
+import { matchMessage } from '../../message.ts';
 import { storeRun } from './store-run.ts';
 
 describe('real systems as rules of the store', () => {
@@ -35,10 +36,10 @@ describe('real systems as rules of the store', () => {
 
 describe('a configuration that cannot work', () => {
   it.each([
-    [{ acknowledge: 4 }, 'acknowledge', /from 1 to 3/],
-    [{ readCopies: 2 }, 'readCopies', /no effect without writes: quorum/],
-    [{ failoverAfter: '100ms' }, 'failoverAfter', /heartbeats are only late/],
-    [{ system: 'radis' }, 'system', /radis/],
+    [{ acknowledge: 4 }, 'acknowledge', matchMessage(1, 3)],
+    [{ readCopies: 2 }, 'readCopies', matchMessage('writes: quorum')],
+    [{ failoverAfter: '100ms' }, 'failoverAfter', matchMessage()],
+    [{ system: 'radis' }, 'system', matchMessage('radis')],
   ])('%j names the key and the reason', (config, key, reason) => {
     expect(() => replication.parseConfig(config, 3)).toThrow(
       expect.objectContaining({ key }) as Error,

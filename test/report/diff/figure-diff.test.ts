@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { figureDifferenceLines } from '../../../src/report/diff/figure-diff.ts';
+import { matchMessage } from '../../message.ts';
 
 const outage = (value: number) => ({ name: 'outage-max', unit: 'us', value }) as const;
 const share = { name: 'availability', unit: 'percent', value: 99.5 } as const;
@@ -20,6 +21,6 @@ describe('the figures of two runs', () => {
 
   it('are not spoken of when nothing was measured', () => {
     expect(figureDifferenceLines([], [])).toEqual([]);
-    expect(figureDifferenceLines([share], [share])).toEqual(['The same figures.']);
+    expect(figureDifferenceLines([share], [share])).toEqual([matchMessage()]);
   });
 });

@@ -4,6 +4,7 @@ import { diffText } from '../../../src/report/diff/diff-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
+import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
 
 const showcase = recorded('raft/showcase');
@@ -68,15 +69,11 @@ describe('the difference of two runs', () => {
     const twin = without(showcase, 'cut');
     const options = { style: PLAIN, width: 160, lines: 10 };
     const text = [...diffText(showcase, twin, diffRuns(showcase, twin)!, options)].join('\n');
-    expect(text).toContain(
-      '  - only A  cut  30ms after r1 is completed  isolate leader  for 1.8s\n',
-    );
+    expect(text).toEqual(matchMessage('- only A', 'cut', '30ms', 'r1', 'isolate leader', '1.8s'));
     expect(text).toContain('  linearizable   A violated, B holds\n');
-    expect(text).toMatch(
-      /Equal up to event 230\. First difference:\n( +22[89]| +230) 0\.\d+ n1 gets/,
-    );
+    expect(text).toEqual(matchMessage(230, /\n( +22[89]| +230) 0\.\d+ n1 /));
     expect(text).toMatch(/\n +231 0\.704643 fault cut +<\n/);
-    expect(text).toContain('First thing that a node does otherwise:');
+    expect(text).toEqual(matchMessage('partition, cut', 'AppendEntries', '|'));
     for (const line of text.split('\n')) expect(line.length).toBeLessThanOrEqual(160);
   });
 });

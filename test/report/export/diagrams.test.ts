@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { escapeText } from '../../../src/report/export/mermaid.ts';
 import { Causes } from '../../../src/report/trace/causes.ts';
 import { violationRow } from '../../../src/report/trace/violation-row.ts';
+import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
 import { parseDot } from './dot-grammar.ts';
 import { BUSY, exported, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';
@@ -42,7 +43,7 @@ describe('the Mermaid diagram', () => {
     expect(text.length).toBeLessThanOrEqual(50_000);
     expect(parseMermaid(text).messages.length).toBeGreaterThan(0);
     const { notes } = exported(crowd, 'mermaid', { max: 5_000 });
-    expect(notes.at(-1)).toMatch(/^mermaid: \d+ characters; GitHub and others draw up to 50000/);
+    expect(notes.at(-1)).toEqual(matchMessage('mermaid:', 50000));
   });
 
   it('leaves nothing out of a small run, and then says nothing', () => {
@@ -86,9 +87,7 @@ describe('the DOT graph', () => {
     }
     expect(subgraphs).toContain('cluster_n1');
     expect(nodes.size).toBe(201);
-    expect(notes[0]).toMatch(
-      /^dot: the nearest 200 of the past of event 593; [\d,]+ rows before them are left out$/,
-    );
+    expect(notes[0]).toEqual(matchMessage('dot:', 200, 593));
   });
 
   it('of a small run has its whole past, and no note of something left out', () => {
@@ -105,7 +104,7 @@ describe('the DOT graph', () => {
     expect([...nodes.keys()]).toEqual(['op0', 'op2', 'op3']);
     const labels = edges.map(({ from, to, attributes }) => `${from} ${attributes['label']} ${to}`);
     expect(labels).toEqual(['op0 rt op2', 'op2 rt op3', 'op0 wr op3', 'op3 rw op2']);
-    expect(edges.at(-1)!.attributes['tooltip']).toBe('#3 found a value from before #2');
+    expect(edges.at(-1)!.attributes['tooltip']).toEqual(matchMessage('#3', '#2'));
   });
 
   it("of the servers' roles counts how often they changed", () => {

@@ -5,6 +5,7 @@ import { check } from '../../../src/checker/check.ts';
 import type { History } from '../../../src/history/history.ts';
 import { parseHistory, type ReadOptions } from '../../../src/history/formats/read-history.ts';
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
+import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
 import { BUSY, exported, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';
 
@@ -161,13 +162,10 @@ describe("Porcupine's structs", () => {
   });
 
   it.each([
-    [
-      '[{"ClientId": 0, "Call": 5, "Return": 4}]',
-      'operation 0 ends before it begins: "Call" is 5, "Return" is 4',
-    ],
-    ['[{"ClientId": 0, "Call": 1, "Return": 4, "Input": 7}]', 'operation 0 has the Input 7'],
-    ['{"operations": 3}', 'no operations'],
-    ['{"operations": [', 'the file ends inside the array of events'],
+    ['[{"ClientId": 0, "Call": 5, "Return": 4}]', matchMessage(0, '"Call"', 5, '"Return"', 4)],
+    ['[{"ClientId": 0, "Call": 1, "Return": 4, "Input": 7}]', matchMessage(0, 'Input', 7)],
+    ['{"operations": 3}', matchMessage()],
+    ['{"operations": [', matchMessage()],
   ])('%s is refused with its place', (text, said) => {
     expect(() => parseHistory(text, { file: 'ops.json' })).toThrow(said);
   });

@@ -6,6 +6,7 @@ import { csvCell } from '../../../src/report/export/csv.ts';
 import type { ExportOptions } from '../../../src/report/export/exporter.ts';
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import { spreadsheetText } from '../../../src/util/text/plain-text.ts';
+import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
 import { BUSY, exported, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
 
@@ -151,7 +152,7 @@ describe('ITF', () => {
     expect(states).toHaveLength(20);
     expect(JSON.stringify(states.at(-1)!['event'])).toBe('{"#bigint":"593"}');
     expect(JSON.stringify(states.at(-1)!['state'])).toContain('["currentTerm",{"#bigint":"2"}]');
-    expect(notes).toEqual(['itf: events 574 to 593 of 887; --max takes more']);
+    expect(notes).toEqual([matchMessage('itf:', 574, 593, 887, '--max')]);
   });
 });
 

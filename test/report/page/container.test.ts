@@ -8,6 +8,7 @@ import { textAt, TextBlockBuilder } from '../../../src/report/html/text-block.ts
 import { unpackJson } from '../../../src/report/html/unpack-json.ts';
 import { valueList, type ValueList } from '../../../src/report/html/value-list.ts';
 import { decodeColumn, encodeColumn } from '../../../src/report/html/varint-column.ts';
+import { matchMessage } from '../../message.ts';
 import { collected } from './collected-run.ts';
 
 function reportOf(scenario: string): ReportData {
@@ -43,7 +44,7 @@ describe('a column of numbers', () => {
     const bytes = encodeColumn([1, 2, 300], 'plain');
     expect(() => {
       decodeColumn(bytes.subarray(0, 2), 'plain', new Int32Array(3));
-    }).toThrow('a column of 3 numbers ends after 2');
+    }).toThrow(matchMessage(3, 2));
   });
 });
 
@@ -103,7 +104,7 @@ describe("values of people's own nodes", () => {
     expect(at(0)).toBe(plain);
     expect(at(1)).toEqual({ big: '5', map: { a: 1 }, set: [2], nan: null });
     expect(at(2)).toBe(null);
-    expect(() => at(3)).toThrow('there is no value 3 in a list of 3');
+    expect(() => at(3)).toThrow(matchMessage(3));
   });
 });
 
@@ -129,7 +130,7 @@ describe('a packed report', () => {
     expect(() => unpackReport(bytes.subarray(0, 3))).toThrow('cut off');
     const other = { ...reportOf('raft/vote-once'), format: 'splitbrain-report/9' };
     expect(() => unpackReport(packReport(other as unknown as ReportData))).toThrow(
-      'has the format splitbrain-report/9; this page reads splitbrain-report/1',
+      matchMessage('splitbrain-report/9', 'splitbrain-report/1'),
     );
   });
 });

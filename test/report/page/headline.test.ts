@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { headlineOf } from '../../../src/report/page/model/headline.ts';
+import { matchMessage } from '../../message.ts';
 import { collected } from './collected-run.ts';
 
 describe('the headline', () => {
@@ -11,7 +12,7 @@ describe('the headline', () => {
     expect(headlineOf(head)).toMatchObject({
       mood: 'shown',
       sign: '✗',
-      sentence: "Stale read: c2 read x = 1 after c1's write x := 2 had already been acknowledged.",
+      sentence: matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
     });
   });
 
@@ -31,7 +32,7 @@ describe('the headline', () => {
   it('says so when a declared weakness did not show', () => {
     const absent = { ...broken, verdict: 'holds' as const, declared: 'violated' as const };
     const told = { ...head, outcome: 'failed' as const, told: 0, properties: [absent] };
-    expect(headlineOf(told).sentence).toMatch(/^linearizable was declared violated, but holds/);
+    expect(headlineOf(told).sentence).toEqual(matchMessage('linearizable', 'violated', 'holds'));
   });
 
   it('begins with a capital, but leaves the names of nodes and faults alone', () => {

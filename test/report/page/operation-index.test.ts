@@ -6,6 +6,7 @@ import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import { OperationIndex } from '../../../src/report/page/model/operation-index.ts';
 import { leftOut } from '../../../src/report/html/order-data.ts';
 import type { OperationData } from '../../../src/report/html/report-data.ts';
+import { matchMessage } from '../../message.ts';
 
 function operation(index: number, change: Partial<OperationData>): OperationData {
   return {
@@ -65,9 +66,7 @@ describe('a history that is too long for an order', () => {
   };
 
   it('says so, and a shorter one says nothing', () => {
-    expect(leftOut(historyOf(20_001), 'register')).toEqual([
-      'no order of the 20001 operations is given: it is looked for up to 20000',
-    ]);
+    expect(leftOut(historyOf(20_001), 'register')).toEqual([matchMessage(20001, 20000)]);
     expect(leftOut(historyOf(20_000), 'register')).toEqual([]);
     expect(leftOut(historyOf(20_001), null)).toEqual([]);
   });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { judgeOrder, puzzlesOf, type Puzzle } from '../../../src/report/page/model/own-order.ts';
 import type { RunData } from '../../../src/report/html/report-data.ts';
+import { matchMessage } from '../../message.ts';
 import { collected } from './collected-run.ts';
 
 function puzzleOf({ head }: RunData, object: string): Puzzle {
@@ -24,7 +25,7 @@ describe("the reader's own order of a failing history", () => {
     expect(judgeOrder(puzzle, [0, 1, 2, 3])).toMatchObject({
       kind: 'breaks',
       operation: 3,
-      sentence: '#3 (read x ok -> 1) cannot come here: x is 2 then, and it answered 1.',
+      sentence: matchMessage('#3', 'x', '-> 1', 2, 1),
     });
   });
 
@@ -32,8 +33,7 @@ describe("the reader's own order of a failing history", () => {
     expect(judgeOrder(puzzle, [0, 1, 3, 2])).toMatchObject({
       kind: 'breaks',
       operation: 3,
-      sentence:
-        '#3 (read x ok -> 1) cannot come here: #2 (write x 2 ok) had ended before it began, so it has to come first.',
+      sentence: matchMessage('#3', 'x', '-> 1', '#2', 2),
     });
   });
 

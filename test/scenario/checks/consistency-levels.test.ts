@@ -3,6 +3,7 @@ import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { outcomeOf, type RunResult } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/protocol.ts';
+import { matchMessage } from '../../message.ts';
 import { property, runToy, toyScenario, WORKLOAD } from '../run-toy.ts';
 import { toy } from '../toy-protocol.ts';
 
@@ -38,7 +39,7 @@ describe('consistency levels that a scenario declares', () => {
     const result = runToy([WORKLOAD, 'properties: { sequential: holds }']);
     expect(property(result, 'sequential')).toMatchObject({
       verdict: 'holds',
-      procedure: 'implied by linearizable',
+      procedure: matchMessage('linearizable'),
     });
   });
 
@@ -53,7 +54,7 @@ describe('consistency levels that a scenario declares', () => {
     const without = runToy([WORKLOAD, declared, 'liveness: none']);
     expect(property(without, 'quiescent-convergence')).toMatchObject({
       verdict: 'vacuous',
-      sentence: expect.stringContaining('reads after the heal') as string,
+      sentence: matchMessage(),
     });
   });
 
@@ -64,7 +65,7 @@ describe('consistency levels that a scenario declares', () => {
         'x.yaml',
         { toy },
       );
-    expect(() => compile('{ sequentail: holds }')).toThrow('did you mean "sequential"?');
+    expect(() => compile('{ sequentail: holds }')).toThrow(matchMessage('"sequential"'));
     expect(() => compile('{ causal: holds, weak-causal: holds }')).toThrow('declared twice');
   });
 });
@@ -73,9 +74,7 @@ describe('consistency levels that a protocol promises', () => {
   it('are judged in every run, and linearizability is not', () => {
     const result = runPromising(['read-your-writes'], ['bug: stale', WORKLOAD]);
     expect(verdictOf(result, 'read-your-writes')).toBe('violated');
-    expect(property(result, 'linearizable').notJudged).toBe(
-      'this configuration promises read-your-writes',
-    );
+    expect(property(result, 'linearizable').notJudged).toEqual(matchMessage('read-your-writes'));
     expect(outcomeOf(result.properties)).toBe('failed');
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { outcomeOf, type RunResult } from '../../../src/scenario/run/run-result.ts';
+import { matchMessage } from '../../message.ts';
 import { runText } from '../../protocols/run-text.ts';
 import { property } from '../run-toy.ts';
 
@@ -47,9 +48,7 @@ describe('a run in which nobody got anything done is no green', () => {
 
   it('nor one whose workload succeeds only when its long fault is over', () => {
     const result = run('tcc', `${TRANSFERS}\n${DEAD('n1', ', for: 3s')}`);
-    expect(property(result, 'coverage').sentence).toMatch(
-      /^faults lasted for 3\.000 s of 4\.000 s, and nothing succeeded meanwhile/,
-    );
+    expect(property(result, 'coverage').sentence).toEqual(matchMessage('3.000', '4.000'));
   });
 
   const lost = (more: string): RunResult =>

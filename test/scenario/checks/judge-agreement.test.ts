@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
 
 import { judgeAgreement } from '../../../src/scenario/checks/judge-agreement.ts';
+import { matchMessage } from '../../message.ts';
 
 const proved = {
   verdict: 'proved',
-  sentence: 'the order of the log explains all 7 answers',
+  sentence: '7 answers proved',
 } as const;
 const refuted = {
   verdict: 'refuted',
-  sentence: 'read x = 9: nobody ever wrote this value',
+  sentence: 'read x = 9 refuted',
 } as const;
 const open = { verdict: 'open', sentence: 'a read does not fit' } as const;
 
@@ -27,8 +28,7 @@ describe('two verdicts on the same answers', () => {
     const checker = { verdict: 'violated', sentence: 'stale read', operations: [3] } as const;
     expect(judgeAgreement(proved, checker)).toMatchObject({
       verdict: 'violated',
-      sentence:
-        'checker bug: the history checker finds the answers impossible, but the order of the log explains all 7 answers.',
+      sentence: matchMessage(proved.sentence),
       operations: [3],
     });
   });
@@ -36,7 +36,7 @@ describe('two verdicts on the same answers', () => {
   it('an answer that no order explains and the checker accepts is a checker bug', () => {
     expect(judgeAgreement(refuted, { verdict: 'holds' })).toMatchObject({
       verdict: 'violated',
-      sentence: expect.stringContaining('nobody ever wrote this value') as string,
+      sentence: expect.stringContaining(refuted.sentence) as string,
     });
   });
 

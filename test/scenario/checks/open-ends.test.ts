@@ -4,6 +4,7 @@ import { Spans } from '../../../src/protocols/transactions/common/spans.ts';
 import { runText as textOf } from '../../../src/report/text/run-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
+import { matchMessage } from '../../message.ts';
 import { runText } from '../../protocols/run-text.ts';
 import { property } from '../run-toy.ts';
 
@@ -23,8 +24,8 @@ describe('what has not ended when the run ends', () => {
       `${ORPHAN}\nrequire: { outcomes: { t: info }, figures: { in-doubt-max: { atMost: 1s } } }`,
     );
     expect(outcomeOf(result.properties)).toBe('failed');
-    expect(property(result, 'as-told').sentence).toMatch(
-      /^in-doubt-max should be at most 1\.000 s, and was 7\.\d+ s\.$/,
+    expect(property(result, 'as-told').sentence).toEqual(
+      matchMessage('in-doubt-max', '1.000 s', /7\.\d+ s/),
     );
   });
 
@@ -74,7 +75,7 @@ faults:
 
   it('is not judged by a property about the time after the heal, when there is none', () => {
     const result = runText(`${ORPHAN}\nrequire: { outcomes: { t: info } }`);
-    expect(property(result, 'termination').notJudged).toMatch(/liveness is none$/);
+    expect(property(result, 'termination').notJudged).toEqual(matchMessage('liveness', 'none'));
     expect(textOf(result, PLAIN, true).join('\n')).toMatch(/ termination +not judged {2}it speaks/);
     const declared = runText(
       `${ORPHAN}\nrequire: { outcomes: { t: info } }\nproperties: { termination: holds }`,

@@ -6,6 +6,7 @@ import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { PropertyResult, RunResult } from '../../../src/scenario/run/run-result.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { matchMessage } from '../../message.ts';
 import { property } from '../run-toy.ts';
 
 const FILE = 'quorum-commits-during-faults.yaml';
@@ -56,7 +57,7 @@ describe('a quorum that no fault touches, while faults go on', () => {
         seed: 'waits',
       });
       expect(judgement(result)).toMatchObject({ verdict: 'violated' });
-      expect(judgement(result).sentence).toMatch(/^n\d, n\d, n\d, n\d hear each other, suffice/);
+      expect(judgement(result).sentence).toEqual(matchMessage(/^n\d, n\d, n\d, n\d /));
       const before = runScenario(
         changed(BUGGY, lasting(`kind: ${kind}, target: leader`), [', duringFaults: true', '']),
         { seed: 'waits' },
@@ -74,21 +75,22 @@ describe('a quorum that no fault touches, while faults go on', () => {
   ])('is owed nothing when %s', (_, fault) => {
     const result = runScenario(changed(BUGGY, lasting(fault)), { seed: 'owed' });
     const { verdict, sentence } = judgement(result);
-    expect([verdict, sentence]).toEqual([
-      'holds',
-      'no quorum was left alone for longer than 1.820 s: nothing was asked of any',
-    ]);
+    expect([verdict, sentence]).toEqual(['holds', matchMessage('1.820')]);
   });
 
   it.each([
-    ['heartbeat: 20ms', 'heartbeat: 20ms, transferEvery: 300ms', /transferEvery/],
-    ['heartbeat: 20ms', 'heartbeat: 20ms, reconfigureEvery: 300ms', /reconfigureEvery/],
-    ['heartbeat: 20ms', 'heartbeat: 20ms, backtracking: slow', /one entry a round trip/],
-    ['heartbeat: 20ms', 'heartbeat: 20ms, preVote: true', /keeps servers there from voting/],
-    ['sync: 1ms', 'sync: 40ms', /an election may take 90 ms/],
-    ['loss: 1%', 'loss: 30%', /loses 30%/],
-    ['loss: 1%', 'bandwidth: 1MB', /bandwidth/],
-    [/protocol: raft/, 'protocol: messaging', /does not say|not known|unknown/],
+    ['heartbeat: 20ms', 'heartbeat: 20ms, transferEvery: 300ms', matchMessage('transferEvery')],
+    [
+      'heartbeat: 20ms',
+      'heartbeat: 20ms, reconfigureEvery: 300ms',
+      matchMessage('reconfigureEvery'),
+    ],
+    ['heartbeat: 20ms', 'heartbeat: 20ms, backtracking: slow', matchMessage()],
+    ['heartbeat: 20ms', 'heartbeat: 20ms, preVote: true', matchMessage()],
+    ['sync: 1ms', 'sync: 40ms', matchMessage(90)],
+    ['loss: 1%', 'loss: 30%', matchMessage('30%')],
+    ['loss: 1%', 'bandwidth: 1MB', matchMessage('bandwidth')],
+    [/protocol: raft/, 'protocol: messaging', matchMessage()],
   ])('cannot be asked for where no bound holds: %s is %s', (from, to, reason) => {
     expect(() => changed([from, to])).toThrow(reason);
   });

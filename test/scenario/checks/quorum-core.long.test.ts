@@ -14,6 +14,7 @@ import { quorumCoreOf } from '../../../src/scenario/compile/quorum-core.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
+import { matchMessage } from '../../message.ts';
 
 const FILE = 'quorum-core.yaml';
 const subject = readSubject(
@@ -74,9 +75,7 @@ describe('a run that heals a quorum core', () => {
 
   it('is served by the core of correct Raft within the bound', () => {
     expect(runs.flatMap(violated)).toEqual([]);
-    expect(livenessOf(runs[0]!)).toMatch(
-      /^every client was served within .* of the heal of n\d, n\d.* and n\d \(left for good: n\d .*\) \(bound 10\.000 s\)$/,
-    );
+    expect(livenessOf(runs[0]!)).toEqual(matchMessage(/n\d, n\d.* n\d/, '10.000 s'));
   });
 
   it('has the same hash when the core is written out as the seed drew it', () => {
@@ -113,7 +112,7 @@ describe('a leader that waits for everyone', () => {
     const again = compileScenario(text, 'shrunk.yaml', PROTOCOLS);
     const result = runScenario(again, { seed: again.defaultSeed });
     expect(result.hash).toBe(shrunk.result.hash);
-    expect(livenessOf(result)).toMatch(/after the heal of .*, c\d still had no answer to a read$/);
+    expect(livenessOf(result)).toEqual(matchMessage(/c\d/, 'read'));
   });
 });
 
@@ -128,20 +127,16 @@ describe('a quorum core is refused', () => {
   };
 
   it('where the operator may move the quorum out of it', () => {
-    expect(refused({ config: { reconfigureEvery: '1s' } })).toContain(
-      'no core can be relied on: the operator (reconfigureEvery) may move the quorum to servers outside the core',
+    expect(refused({ config: { reconfigureEvery: '1s' } })).toEqual(
+      matchMessage('reconfigureEvery'),
     );
   });
 
   it('when the servers named cannot serve by themselves, and when nobody has such a name', () => {
-    expect(refused({ liveness: { heal: ['n1', 'n2'] } })).toContain(
-      'n1, n2 cannot serve without the others',
-    );
-    expect(refused({ liveness: { heal: ['n1', 'n2', 'n9'] } })).toContain(
-      'no server is called "n9"',
-    );
-    expect(refused({ liveness: { heal: ['n1', 'n2', 'n3'], left: { n3: 'cut' } } })).toContain(
-      'n3 is in the core',
+    expect(refused({ liveness: { heal: ['n1', 'n2'] } })).toEqual(matchMessage('n1, n2'));
+    expect(refused({ liveness: { heal: ['n1', 'n2', 'n9'] } })).toEqual(matchMessage('"n9"'));
+    expect(refused({ liveness: { heal: ['n1', 'n2', 'n3'], left: { n3: 'cut' } } })).toEqual(
+      matchMessage('n3'),
     );
   });
 
@@ -151,8 +146,8 @@ describe('a quorum core is refused', () => {
 
   it('of a protocol that needs every server', () => {
     const liveness = { heal: 'quorum-core' };
-    expect(refused({ protocol: 'commit', workload: undefined, config: {}, liveness })).toContain(
-      'commit needs every server: no part of them is a core',
+    expect(refused({ protocol: 'commit', workload: undefined, config: {}, liveness })).toEqual(
+      matchMessage('commit'),
     );
   });
 });

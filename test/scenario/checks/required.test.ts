@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
+import { matchMessage } from '../../message.ts';
 import { problemsOf, scenarioText, unmark } from '../spec/marked-file.ts';
 import { property, runToy, WORKLOAD } from '../run-toy.ts';
 
@@ -24,10 +25,7 @@ describe('a run must go as its `require:` tells', () => {
     });
     expect(asTold('{ outcomes: { w1: info, r1: { ok: 8 } } }')).toMatchObject({
       verdict: 'violated',
-      said: [
-        expect.stringMatching(/^w1 should end info, and ended ok/),
-        'r1 should answer 8, and answered (7).',
-      ],
+      said: [matchMessage('w1', 'info', 'ok'), matchMessage('r1', 8, 7)],
     });
   });
 
@@ -46,12 +44,7 @@ describe('a run must go as its `require:` tells', () => {
         '{ events: [{ mark: leader, node: n2 }, { message: Request, from: c2, to: n1, atMost: 0 }] }',
         WORKLOAD,
       ).said,
-    ).toEqual([
-      'mark leader at n2 should happen at least 1 times, and happened 0 times.',
-      expect.stringMatching(
-        /^Request from c2 to n1 sent should happen at most 0 times|happen 0 times/,
-      ),
-    ]);
+    ).toEqual([matchMessage('leader', 'n2', 1, 0), matchMessage('Request', 'c2', 'n1', 0)]);
   });
 
   it('a count is bounded by numbers: no duration passes for one', () => {
@@ -66,13 +59,13 @@ describe('a run must go as its `require:` tells', () => {
     const { properties } = runScenario(compileScenario(text, 't.yaml', PROTOCOLS), { seed: '1' });
     const told = properties.find(({ name }) => name === 'as-told');
     expect(told?.verdict).toBe('violated');
-    expect(told?.sentence).toMatch(/^grants is no time, it was \d+: bound it by a whole number/);
+    expect(told?.sentence).toEqual(matchMessage('grants'));
   });
 
   it('servers stand as told when the fault phase ends', () => {
     expect(asTold('{ states: { n1: a register } }').verdict).toBe('holds');
     expect(asTold('{ states: { n1: a queue } }').said).toEqual([
-      'n1 should be "a queue" when the fault phase ends, and was "a register".',
+      matchMessage('n1', '"a queue"', '"a register"'),
     ]);
   });
 
@@ -90,6 +83,6 @@ describe('a run must go as its `require:` tells', () => {
     const found = problemsOf(text);
     expect(found.texts).toHaveLength(5);
     expect(found.places).toEqual(places);
-    expect(found.texts[1]).toContain('did you mean "leader"?');
+    expect(found.texts[1]).toEqual(matchMessage('"leader"'));
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
 import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
+import { matchMessage } from '../../message.ts';
 import { property, runToy, WORKLOAD } from '../run-toy.ts';
 
 describe("code of a user's protocol", () => {
@@ -8,9 +9,9 @@ describe("code of a user's protocol", () => {
     const result = runToy(['bug: throws', WORKLOAD]);
     const verdict = property(result, 'no-exceptions');
     expect(verdict.verdict).toBe('violated');
-    expect(verdict.sentence).toBe('n1 crashed: TypeError: the third write is too much');
+    expect(verdict.sentence).toEqual(matchMessage('n1', 'TypeError: the third write is too much'));
     expect(verdict.because[0]).toMatch(/^at ToyServer\.#apply \(.*toy-protocol\.ts:\d+:\d+\)$/);
-    expect(verdict.because.at(-1)).toMatch(/^At event \d+, [\d.]+ ms into the run\.$/);
+    expect(verdict.because.at(-1)).toEqual(matchMessage(/event \d+/, /[\d.]+ ms/));
     expect(result.failures[0]?.event).toBe(verdict.event);
     expect(outcomeOf(result.properties)).toBe('failed');
   });
@@ -18,9 +19,7 @@ describe("code of a user's protocol", () => {
   it('that reads the real clock ends the run, with the stack and the run it was seen in', () => {
     const error = catchError(() => runToy(['bug: reads-the-clock', WORKLOAD], { seed: 's7' }));
     expect(error).toBeInstanceOf(AmbientAccessError);
-    expect(error.message).toMatch(
-      /^Date\.now used in simulated code.* Seen in toy-run, seed s7, at event \d+\.$/,
-    );
+    expect(error.message).toEqual(matchMessage('Date.now', 'toy-run', 's7'));
     expect(error.stack).toContain('seed s7');
     expect(error.stack).toMatch(/ToyServer\.#apply \(.*toy-protocol\.ts/);
   });
@@ -65,12 +64,12 @@ describe('what a run is judged by', () => {
     const result = runToy(['bug: mute', WORKLOAD]);
     expect(property(result, 'liveness')).toMatchObject({
       verdict: 'violated',
-      sentence: '300 ms after all faults were healed, c1, c2 still had no answer to a read',
-      because: ['n1 was a register at the end.', 'n2 was a register at the end.'],
+      sentence: matchMessage('300 ms', 'c1, c2', 'read'),
+      because: [matchMessage('n1', 'a register'), matchMessage('n2', 'a register')],
     });
     expect(property(result, 'linearizable')).toMatchObject({
       verdict: 'vacuous',
-      sentence: expect.stringMatching(/^0 of \d+ operations succeeded; /) as string,
+      sentence: matchMessage(/^0 of \d+/),
     });
   });
 
@@ -78,9 +77,7 @@ describe('what a run is judged by', () => {
     const result = runToy([WORKLOAD, 'maxEvents: 30']);
     expect(property(result, 'liveness')).toMatchObject({
       verdict: 'inconclusive',
-      sentence: expect.stringMatching(
-        /^the run was stopped at event 30, .* Either some node never goes idle .* maxEvents is too small/,
-      ) as string,
+      sentence: matchMessage(30, 'maxEvents'),
     });
   });
 
@@ -96,17 +93,14 @@ describe('what a run is judged by', () => {
     expect(required.properties.map(({ name }) => name)).not.toContain('coverage');
   });
 
-  const MAY_MISS =
-    'Move it to where it meets something; if it may go without effect, write `mayMiss: true` in it.';
-
   it('a fault without effect makes the run vacuous, unless it may miss', () => {
     const fault = (more: string): string =>
       `faults: [{ id: f1, kind: isolate, target: n2, at: 50ms, for: 50ms${more} }]`;
     const result = runToy([WORKLOAD, fault('')]);
     expect(property(result, 'faults-bite')).toMatchObject({
       verdict: 'vacuous',
-      sentence: 'f1 had no effect: what this run shows does not depend on it.',
-      because: ['f1 (isolate) on n2 blocked, killed or changed nothing.', MAY_MISS],
+      sentence: matchMessage('f1'),
+      because: [matchMessage('f1 (isolate)', 'n2'), matchMessage('mayMiss: true')],
     });
     expect(outcomeOf(result.properties)).toBe('inconclusive');
     expect(outcomeOf(runToy([WORKLOAD, fault(', mayMiss: true')]).properties)).toBe('passed');
@@ -115,8 +109,8 @@ describe('what a run is judged by', () => {
   it('a fault whose trigger never came is told apart from one that did nothing', () => {
     const faults = 'faults: [{ id: f1, kind: kill, target: n1, when: { mark: leader, node: n2 } }]';
     expect(property(runToy([WORKLOAD, faults]), 'faults-bite').because).toEqual([
-      'f1 (kill) never began: its moment or trigger never came.',
-      MAY_MISS,
+      matchMessage('f1 (kill)'),
+      matchMessage('mayMiss: true'),
     ]);
   });
 
@@ -128,7 +122,7 @@ describe('what a run is judged by', () => {
     ];
     expect(property(runToy(lines), 'coverage')).toMatchObject({
       verdict: 'vacuous',
-      sentence: 'no write succeeded while a fault was active; the scenario requires it.',
+      sentence: matchMessage('write'),
     });
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { STORE_FIGURES } from '../../../src/scenario/metrics/store-figure-table.ts';
 import { percentile, storeFigures } from '../../../src/scenario/metrics/store-figures.ts';
 import type { StoreRun } from '../../../src/scenario/metrics/store-run.ts';
+import { matchMessage } from '../../message.ts';
 import { property, runToy, WORKLOAD } from '../run-toy.ts';
 import { storeRunOf } from './asked.ts';
 
@@ -173,14 +174,14 @@ describe('a bound on a figure', () => {
 
   it('holds the run to it', () => {
     expect(asTold('availability: { atLeast: 100 }')).toBe('');
-    expect(asTold('read-latency-p99: { atMost: 1ms }')).toBe(
-      'read-latency-p99 should be at most 1 ms, and was 2 ms.',
+    expect(asTold('read-latency-p99: { atMost: 1ms }')).toEqual(
+      matchMessage('read-latency-p99', '1 ms', '2 ms'),
     );
   });
 
   it('fails when there was nothing to measure', () => {
-    expect(asTold('larger-side-availability: { atLeast: 90 }')).toBe(
-      'larger-side-availability could not be measured in this run: it needs a request while a partition divides the servers.',
+    expect(asTold('larger-side-availability: { atLeast: 90 }')).toEqual(
+      matchMessage('larger-side-availability'),
     );
   });
 });

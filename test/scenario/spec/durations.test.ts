@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { meantDuration } from '../../../src/protocols/kit/config/duration-hint.ts';
+import { matchMessage } from '../../message.ts';
 import { problemsOf, scenarioText, unmark } from './marked-file.ts';
 
 /** Every kind of place that takes a duration; `@` stands for it. */
@@ -120,8 +121,6 @@ describe('a duration of another shape', () => {
     const { text, places } = unmark(scenarioText('duration: @@0s\nnemesis: default'));
     const found = problemsOf(text);
     expect(found.places).toEqual(places);
-    expect(found.texts).toEqual([
-      'duration: a run of no time: neither a workload nor a nemesis can begin / write how long faults may happen, such as 5s',
-    ]);
+    expect(found.texts).toEqual([matchMessage('duration:', '5s')]);
   });
 });

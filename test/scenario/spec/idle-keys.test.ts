@@ -1,23 +1,21 @@
 import { describe, expect, it } from 'vitest';
 
+import { matchMessage } from '../../message.ts';
 import { scenarioText, warningsOf } from './marked-file.ts';
 
 describe('a key that changes nothing is warned about, with its place', () => {
   it.each([
-    ['network: { reorderBy: 5ms }', 'network.reorderBy: changes nothing without `reorder`'],
-    [
-      'network: { queueBytes: 900 }',
-      'network.queueBytes: changes nothing without `bytesPerSecond`',
-    ],
+    ['network: { reorderBy: 5ms }', matchMessage('network.reorderBy:', 'reorder')],
+    ['network: { queueBytes: 900 }', matchMessage('network.queueBytes:', 'bytesPerSecond')],
     [
       'network: { links: [{ from: n1, to: n2, reorderBy: 5ms }] }',
-      'network.links[0].reorderBy: changes nothing without `reorder`',
+      matchMessage('network.links[0].reorderBy', 'reorder'),
     ],
-    ['workload: { mix: { read: 1 }, values: 3 }', 'workload.values: changes nothing'],
+    ['workload: { mix: { read: 1 }, values: 3 }', matchMessage('workload.values:')],
   ])('%s', (line, said) => {
     const warnings = warningsOf(scenarioText(line));
     expect(warnings).toHaveLength(1);
-    expect(warnings[0]).toContain(said);
+    expect(warnings[0]).toEqual(said);
   });
 
   it('also where a protocol moves money, and writes no values', () => {

@@ -3,6 +3,7 @@ import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
+import { matchMessage } from '../../message.ts';
 import { shippedProtocols } from '../../protocols/shipped.ts';
 import { problemsOf, scenarioText, unmark, warningsOf } from './marked-file.ts';
 
@@ -33,34 +34,26 @@ function told(protocol: string, step: string): { found: string[]; there: boolean
 }
 
 describe('the value of a scripted operation is refused where it is written, with the shape that is wanted', () => {
-  const bank = [...BANK, ...TWO_BOOKS].flatMap((protocol): [string, string, string][] => [
+  const bank = [...BANK, ...TWO_BOOKS].flatMap((protocol): [string, string, Message][] => [
     [
       protocol,
       'do: transfer, key: x, value: { to: y, @@amout: 30 }',
-      'value.amout: transfer takes { to: y, amount: 30 }, and no "amout" / did you mean "amount"?',
+      matchMessage('value.amout:', 'transfer', 30, '"amout"', '"amount"'),
     ],
     [
       protocol,
       'do: transfer, key: x, value: { to: y, amount: @@"30" }',
-      'value.amount: transfer takes { to: y, amount: 30 }, and amount is "30" / write a whole number of 1 or more (30)',
+      matchMessage('value.amount:', 'transfer', 30, '"30"', 1),
     ],
-    [
-      protocol,
-      'do: order, key: x, @@value: {}',
-      'value: order takes { price: 7 }, and price is missing / write price',
-    ],
+    [protocol, 'do: order, key: x, @@value: {}', matchMessage('value:', 'order', 7)],
   ]);
-  const raft: [string, string, string][] = [
+  const raft: [string, string, Message][] = [
     [
       'raft',
       'do: cas, key: x, value: @@3',
-      'value: cas takes [expected, new], not 3 / write value: [1, 2]',
+      matchMessage('value:', 'cas', '[expected, new]', 3, '[1, 2]'),
     ],
-    [
-      'raft',
-      'do: append, key: x, @@value: { a: 1 }',
-      'value: append takes text, not {"a":1} / write value: \'a\'',
-    ],
+    ['raft', 'do: append, key: x, @@value: { a: 1 }', matchMessage('value:', 'append', '{"a":1}')],
   ];
 
   it.each([...bank, ...raft])('%s: %s', (protocol, step, said) => {
@@ -72,9 +65,7 @@ describe('the value of a scripted operation is refused where it is written, with
   it('who pays himself is told so, unless payer and payee are in two books', () => {
     const step = 'do: transfer, key: x, value: { to: x, amount: 3 }';
     for (const protocol of BANK)
-      expect(told(protocol, step).found).toEqual([
-        'value.to: x cannot pay itself / name another account in `to` or `key`',
-      ]);
+      expect(told(protocol, step).found).toEqual([matchMessage('value.to:', 'x', 'to', 'key')]);
     for (const protocol of TWO_BOOKS) expect(told(protocol, step).found).toEqual([]);
   });
 
@@ -89,57 +80,35 @@ describe('the value of a scripted operation is refused where it is written, with
 });
 
 describe('a value that an operation does not look at is accepted, with a warning', () => {
-  const READS =
-    'read takes no value: it only reads; what it must answer stands in require: { outcomes: { id: { ok: ... } } } / remove `value`';
-  const bank = [...BANK, ...TWO_BOOKS].flatMap((protocol): [string, string, string][] => [
-    [protocol, 'do: read, key: x, value: 5', `value: ${READS}`],
+  const bank = [...BANK, ...TWO_BOOKS].flatMap((protocol): [string, string, Message][] => [
+    [protocol, 'do: read, key: x, value: 5', matchMessage('value:', 'read', 'outcomes')],
     [
       protocol,
       'do: audit, key: x, value: "x, y"',
-      'value: audit takes a list of accounts, not "x, y" / write value: [x, y]',
+      matchMessage('value:', 'audit', '"x, y"', '[x, y]'),
     ],
     [
       protocol,
       'do: transfer, key: x, value: { to: y, amount: 3, memo: rent }',
-      'value.memo: transfer takes { to: y, amount: 30 }, and no "memo" / remove memo',
+      matchMessage('value.memo:', 'transfer', 30, '"memo"'),
     ],
   ]);
-  const locks = LOCKS.flatMap((protocol): [string, string, string][] => [
-    [
-      protocol,
-      'do: increment, key: x, value: 5',
-      'value: increment takes no value: it adds 1 under the lock / remove `value`',
-    ],
-    [
-      protocol,
-      'do: read, key: x, value: 5',
-      'value: read takes no value: it reads under the lock / remove `value`',
-    ],
+  const locks = LOCKS.flatMap((protocol): [string, string, Message][] => [
+    [protocol, 'do: increment, key: x, value: 5', matchMessage('value:', 'increment', 1, 'value')],
+    [protocol, 'do: read, key: x, value: 5', matchMessage('value:', 'read', 'value')],
   ]);
-  const others: [string, string, string][] = [
-    ['raft', 'do: read, key: x, value: 3', `value: ${READS}`],
-    [
-      'raft',
-      'do: delete, key: x, value: 3',
-      'value: delete takes no value: it removes the key / remove `value`',
-    ],
+  const others: [string, string, Message][] = [
+    ['raft', 'do: read, key: x, value: 3', matchMessage('value:', 'read', 'outcomes')],
+    ['raft', 'do: delete, key: x, value: 3', matchMessage('value:', 'delete', 'value')],
     [
       'raft',
       'do: cas, key: x, value: [1, 2, 3]',
-      'value: cas takes [expected, new], not [1,2,3] / write value: [1, 2]',
+      matchMessage('value:', 'cas', '[expected, new]', '[1,2,3]', '[1, 2]'),
     ],
-    ['raft', 'do: append, key: x, value: 7', "value: append takes text, not 7 / write value: '7'"],
-    [
-      'raft',
-      'do: write, key: x',
-      'value: write needs a value: without one it writes null, as if nobody had written / write value: 1',
-    ],
-    ['raft', 'do: append, key: x', "value: append needs a value: text / write value: 'a'"],
-    [
-      'notification',
-      'do: change, key: x, value: 2',
-      'value: change takes no value: it moves the key to its next version / remove `value`',
-    ],
+    ['raft', 'do: append, key: x, value: 7', matchMessage('value:', 'append', 7, "'7'")],
+    ['raft', 'do: write, key: x', matchMessage('value:', 'write', 1)],
+    ['raft', 'do: append, key: x', matchMessage('value:')],
+    ['notification', 'do: change, key: x, value: 2', matchMessage('value:', 'change', 'value')],
   ];
 
   it('null that is written down is meant', () => {

@@ -4,6 +4,7 @@ import { ScenarioError } from '../../../src/scenario/spec/scenario-error.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
+import { matchMessage } from '../../message.ts';
 import { scenarioText, unmark } from './marked-file.ts';
 
 const EVERY_KIND = `faults:
@@ -51,42 +52,42 @@ describe('schedule.json', () => {
   });
 
   it.each([
-    ['not JSON', '@@{"id": ', /not valid YAML/],
-    ['no list', '@@{"id": "f1"}', /expected a list of faults/],
+    ['not JSON', '@@{"id": ', matchMessage('YAML')],
+    ['no list', '@@{"id": "f1"}', matchMessage()],
     [
       'a key that no fault has',
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":"halves"},@@"for":3}]',
-      /unknown key "for"/,
+      matchMessage('"for"'),
     ],
     [
       'a time that is no number',
       '[{"id":"f1","start":{"atUs":@@"5ms"},"end":null,"action":{"kind":"halves"}}]',
-      /start\.atUs: expected virtual microseconds: a whole number of 0 or more \(got "5ms"\)/,
+      matchMessage('start.atUs', 0, '"5ms"'),
     ],
     [
       'an unknown kind',
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":@@"explode"}}]',
-      /action\.kind/,
+      matchMessage('action.kind'),
     ],
     [
       'a node that does not exist',
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":"kill","target":{"kind":"nodes","names":[@@"n9"]}}}]',
-      /no node is called "n9"\n {4}fix: did you mean "n1"\?/,
+      matchMessage('"n9"', '"n1"'),
     ],
     [
       'a node of a group that does not exist',
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":"partition","groups":[["n1"],[@@"n8"]]}}]',
-      /no node is called "n8"/,
+      matchMessage('"n8"'),
     ],
     [
       'an id used twice',
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":"halves"}},{"id":@@"f1","start":{"atUs":5},"end":null,"action":{"kind":"halves"}}]',
-      /the id "f1" is used twice/,
+      matchMessage('"f1"'),
     ],
   ])('with %s is refused at its place', (_, marked, said) => {
     const { text, places } = unmark(marked);
     const error = errorOf(() => parseSchedule(text, 'schedule.json', scenario));
-    expect(error.message).toMatch(said);
+    expect(error.message).toEqual(said);
     if (!marked.endsWith('"id": '))
       expect(error.problems.map(({ line, column }) => `${line}:${column}`)).toEqual(places);
     expect(error.message).toMatch(/^schedule\.json:1:\d+: /);

@@ -9,6 +9,7 @@ import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { bucketsOf } from '../../../src/search/campaign/tally.ts';
 import { judgeCampaign } from '../../../src/search/campaign/verdict.ts';
 import type { NodeProgram } from '../../../src/sim/engine/env.ts';
+import { matchMessage } from '../../message.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 import { NEMESIS, toySubject } from '../toy-subject.ts';
 
@@ -100,9 +101,7 @@ describe('a campaign', () => {
     const result = await campaign(subject, '1', { plan: { verifyPercent: 100 } });
     const { verdict, reasons } = judgeCampaign(result, false);
     expect(verdict).toBe('nondeterministic');
-    expect(reasons[0]).toMatch(
-      /two runs of toy-run seed 1 differ: first divergent event \d+: n\d /,
-    );
+    expect(reasons[0]).toEqual(matchMessage('toy-run seed 1', /event \d+: n\d /));
     expect(reasons[0]).toContain('Suspect: ');
   });
 
@@ -127,9 +126,7 @@ describe('a campaign', () => {
     const { verdict, reasons } = judgeCampaign(result, false);
     expect(result.tally).toMatchObject({ runs: 3, passed: 0, errorCount: 3 });
     expect(verdict).toBe('error');
-    expect(reasons[0]).toContain(
-      'toy-run seed 1 could not be judged: RangeError: no such register',
-    );
+    expect(reasons[0]).toEqual(matchMessage('toy-run seed 1', 'RangeError: no such register'));
   });
 
   it('without any operation proves nothing, and says what to add', async () => {
@@ -139,7 +136,7 @@ describe('a campaign', () => {
     const result = await campaign({ ...subject, document: silent }, '2');
     const { verdict, reasons } = judgeCampaign(result, false);
     expect(verdict).toBe('inconclusive');
-    expect(reasons.join()).toContain('no client ever asked for anything');
+    expect(reasons.join()).toEqual(matchMessage());
   });
 
   it('misses a coverage goal when a fault never bites, and only then cares when asked to', async () => {
@@ -150,7 +147,7 @@ describe('a campaign', () => {
     expect(judgeCampaign(result, false).verdict).toBe('passed');
     const strict = judgeCampaign(result, true);
     expect(strict.verdict).toBe('inconclusive');
-    expect(strict.missed).toContain('no kill fault (of 3) ever had an effect');
+    expect(strict.missed).toEqual(matchMessage('kill', 3));
   });
 
   it('fails when a declared violation never occurs', async () => {
@@ -158,7 +155,7 @@ describe('a campaign', () => {
     const result = await campaign(subject, '3');
     expect(judgeCampaign(result, false)).toMatchObject({
       verdict: 'violated',
-      reasons: ['toy-run: linearizable is declared violated, and no run violated it'],
+      reasons: [matchMessage('toy-run', 'linearizable', 'violated')],
     });
   });
 
@@ -205,7 +202,7 @@ describe('the state of a campaign', () => {
     const stateFile = join(folder, 'other.jsonl');
     await campaign(subject, '2', { stateFile });
     await expect(campaign(subject, '3', { stateFile, resume: true })).rejects.toThrow(
-      /the state of another campaign \(seeds 1\.\.2, now 1\.\.3\)/,
+      matchMessage('1..2', '1..3'),
     );
     await expect(
       campaign(subject, '3', { stateFile: join(folder, 'none'), resume: true }),

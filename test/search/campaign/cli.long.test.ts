@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
 import { BIN, Workshop } from '../../e2e/cli.ts';
+import { matchMessage } from '../../message.ts';
 
 const FUZZ_JSON = z.looseObject({
   seeds: z.number(),
@@ -168,7 +169,7 @@ describe('splitbrain fuzz', () => {
       'cd full; $SPLITBRAIN fuzz ../buggy.yaml --seeds 30 --no-shrink --no-state',
     );
     expect(stdout).toMatch(/\d+ passed, \d+ failed, 0 inconclusive\n$/);
-    expect(stderr).toContain("cannot write the run's files to .splitbrain/runs/buggy/");
+    expect(stderr).toEqual(matchMessage('.splitbrain/runs/buggy/'));
     expect(code).toBe(70);
   });
 
@@ -213,22 +214,26 @@ describe('splitbrain fuzz', () => {
   });
 
   it.each([
-    [['--seeds', '9..3'], 64, 'an empty range'],
-    [['--seeds', '10', '--shard', '3/2'], 64, 'expected i/n with i from 1 to n'],
-    [['--seeds', '2', '--shard', '1/4'], 64, 'too few for 4 shards'],
-    [['--seeds', '@nothing.txt'], 64, 'cannot read nothing.txt'],
-    [['--seeds', '5', '--resume', '--state', 'none.jsonl'], 64, '--resume: cannot read none.jsonl'],
-    [['--time', 'soon'], 64, 'expected a real time with its unit'],
+    [['--seeds', '9..3'], 64, matchMessage('9..3')],
+    [['--seeds', '10', '--shard', '3/2'], 64, matchMessage('i/n', 1)],
+    [['--seeds', '2', '--shard', '1/4'], 64, matchMessage(4)],
+    [['--seeds', '@nothing.txt'], 64, matchMessage('nothing.txt')],
+    [
+      ['--seeds', '5', '--resume', '--state', 'none.jsonl'],
+      64,
+      matchMessage('--resume', 'none.jsonl'),
+    ],
+    [['--time', 'soon'], 64, matchMessage('soon')],
   ])('refuses %o with %i', async (args, code, message) => {
     const result = await fuzz('sound.yaml', ...args);
     expect(result.code).toBe(code);
-    expect(result.stderr).toContain(message);
+    expect(result.stderr).toEqual(message);
   });
 
   it('keeps its results when the disk is full, and ends with 70', async () => {
     const { code, stdout } = await fuzz('sound.yaml', '--seeds', '10', '--state', '/dev/full');
     expect(code).toBe(70);
-    expect(stdout).toContain('the state file cannot be written (ENOSPC');
+    expect(stdout).toEqual(matchMessage('ENOSPC'));
   });
 
   it('loses at most the runs in flight when it is killed, and resumes to the same sum', async () => {
@@ -266,7 +271,7 @@ describe('splitbrain fuzz', () => {
     child.kill(signal);
     const ended = await new Promise((resolve) => child.once('close', resolve));
     expect(ended).toBe(code);
-    expect(stdout).toMatch(/Interrupted after \d+ of 1000000 seeds; --resume goes on from here\./);
+    expect(stdout).toEqual(matchMessage(1000000, '--resume'));
     expect(stdout.trimEnd()).toMatch(/\d+ passed, 0 failed, 0 inconclusive$/);
   });
 
@@ -343,15 +348,15 @@ describe('shards', () => {
     const { tally } = FUZZ_JSON.omit({ shrunk: true }).parse(JSON.parse(merged.stdout));
     expect(tally).toEqual(json(whole.stdout).tally);
     const two = await shop.cli(['merge', files[0]!, files[2]!]);
-    expect(two.stderr).toContain('incomplete: shards 2/3 are missing');
+    expect(two.stderr).toEqual(matchMessage('2/3'));
     const half = shop.write('half.json', readFileSync(shop.path(files[1]!), 'utf8').slice(0, 300));
     const killed = await shop.cli(['merge', files[0]!, half, files[2]!]);
     expect(killed).toMatchObject({ code: two.code, stdout: two.stdout });
     expect(killed.stderr).toContain('half.json: ');
-    expect(killed.stderr).toContain('incomplete: shards 2/3 are missing');
+    expect(killed.stderr).toEqual(matchMessage('2/3'));
     const twice = await shop.cli(['merge', files[0]!, files[0]!]);
     expect(twice.code).toBe(64);
-    expect(twice.stderr).toContain('overlap: shard 1/3, seeds 1..6, is in both');
+    expect(twice.stderr).toEqual(matchMessage('1/3', '1..6'));
   });
 
   it('of something else are refused', async () => {
@@ -373,7 +378,7 @@ describe('splitbrain corpus', () => {
       'small.yaml',
     ]);
     expect(shrunk.code).toBe(1);
-    expect(shrunk.stdout).toContain('Smallest run that still fails');
+    expect(shrunk.stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
     expect((await shop.cli(['corpus', 'add', 'small.yaml', '--name', 'lost-entry'])).code).toBe(0);
     expect(readFileSync(shop.path('corpus', 'lost-entry.yaml'), 'utf8')).toContain('# needed');
     const verify = await shop.cli(['corpus', 'verify']);
@@ -384,7 +389,7 @@ describe('splitbrain corpus', () => {
     const fixed = await shop.cli(['corpus', 'verify']);
     expect(fixed.code).toBe(1);
     expect(fixed.stdout).toContain('lost-entry: fixed');
-    expect(fixed.stdout).toContain('write "expected": "holds" into its .expect.json');
+    expect(fixed.stdout).toEqual(matchMessage('"expected"', '"holds"', '.expect.json'));
     const pinned = readFileSync(shop.path('corpus', 'lost-entry.expect.json'), 'utf8');
     shop.write('corpus/lost-entry.expect.json', pinned.replace('"violated"', '"holds"'));
     expect((await shop.cli(['corpus', 'verify'])).code).toBe(0);
@@ -393,7 +398,7 @@ describe('splitbrain corpus', () => {
     const some = await shop.cli(['corpus', 'verify']);
     expect(some.code).toBe(64);
     expect(some.stderr).toContain('half.expect.json: ');
-    expect(some.stdout).toContain('1 passed, 0 failed, 0 inconclusive, 1 not read');
+    expect(some.stdout).toEqual(matchMessage('1 passed', '0 failed', '0 inconclusive'));
   });
 
   it('that is empty ends with 4', async () => {

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
+import { matchMessage } from '../../message.ts';
 
 const FILES: Readonly<Record<string, string>> = {
   'package.json': '{ "type": "module" }',
@@ -115,7 +116,7 @@ describe('--resume', () => {
     old.write('shop.jsonl', text.replaceAll(/,"inputBase":"[^"]*"|,"inputs":\{[^}]*\}/g, ''));
     const { code, stdout } = fuzz(old, 'shop.yaml --state shop.jsonl --resume');
     expect(code).toBe(0);
-    expect(stdout).toContain('Some results come from an earlier version');
+    expect(stdout).toEqual(matchMessage('version', 'code'));
   });
 });
 
@@ -128,5 +129,5 @@ it('merge accepts shards from two checkouts only if they ran the same code', () 
   expect(here.spawned(['merge', '1.json', '2.json']).code).toBe(0);
   const { code, stderr } = here.spawned(['merge', '1.json', '2-changed.json']);
   expect(code).toBe(64);
-  expect(stderr).toContain('ran different code: they differ in server.js.');
+  expect(stderr).toEqual(matchMessage('server.js'));
 });

@@ -8,6 +8,7 @@ import {
   shardSeeds,
   type SeedList,
 } from '../../../src/search/campaign/seeds.ts';
+import { matchMessage } from '../../message.ts';
 
 const all = (seeds: SeedList): string[] =>
   Array.from({ length: seeds.count }, (_, position) => seeds.at(position));
@@ -30,10 +31,10 @@ describe('seeds', () => {
   });
 
   it.each([
-    ['9..3', 'an empty range; write the smaller end first, for example 3..9'],
-    ['0', 'an empty range'],
-    ['many', 'expected a number (500), a range (17..40'],
-    ['1..', 'expected a number'],
+    ['9..3', matchMessage('3..9')],
+    ['0', matchMessage()],
+    ['many', matchMessage(500, '17..40')],
+    ['1..', matchMessage()],
   ])('%s is refused, with what was expected', (text, message) => {
     expect(() => parseSeeds(text)).toThrow(message);
   });
@@ -45,14 +46,14 @@ describe('seeds', () => {
   });
 
   it('refuse more shards than seeds', () => {
-    expect(() => shardSeeds(parseSeeds('2'), { index: 1, of: 3 })).toThrow('too few for 3 shards');
+    expect(() => shardSeeds(parseSeeds('2'), { index: 1, of: 3 })).toThrow(matchMessage(3));
   });
 
   it('take a shard from what an Indexed Job sets', () => {
     const env = { JOB_COMPLETION_INDEX: '2', SPLITBRAIN_SHARDS: '8' };
     expect(parseShard('env', env)).toEqual({ index: 3, of: 8 });
     expect(() => parseShard('env', {})).toThrow('JOB_COMPLETION_INDEX');
-    expect(() => parseShard('9/8', {})).toThrow('i from 1 to n');
+    expect(() => parseShard('9/8', {})).toThrow(matchMessage(1));
   });
 });
 

@@ -6,6 +6,7 @@ import {
   parseExpectation,
   verifyEntry,
 } from '../../../src/search/corpus/entry.ts';
+import { matchMessage } from '../../message.ts';
 import { toySubject } from '../toy-subject.ts';
 
 const FAULT = 'faults: [{ id: f1, at: 20ms, for: 30ms, kind: isolate, target: n2 }]';
@@ -41,8 +42,8 @@ describe('a pinned failure', () => {
   it('is stale, and proves nothing, when its story does not happen any more', () => {
     const other = toySubject([FAULT.replace('target: n2', 'target: n3')]);
     expect(verifyEntry(other, pinned)).toMatchObject({ status: 'stale', asExpected: false });
-    expect(verifyEntry(other, pinned).sentence).toContain('f1 hits n3, and hit n2');
-    expect(verifyEntry(toySubject(), pinned).sentence).toContain('f1 never begins any more');
+    expect(verifyEntry(other, pinned).sentence).toEqual(matchMessage('f1', 'n3', 'n2'));
+    expect(verifyEntry(toySubject(), pinned).sentence).toEqual(matchMessage('f1'));
   });
 
   it('says when another property fails now', () => {
@@ -57,12 +58,12 @@ describe('a pinned failure', () => {
   });
 
   it.each([
-    ['{', 'expected what corpus add wrote'],
+    ['{', matchMessage('corpus add')],
     [
       JSON.stringify({ ...pinned, format: 'splitbrain-corpus/0' }),
-      'format "splitbrain-corpus/0", this version reads splitbrain-corpus/1',
+      matchMessage('"splitbrain-corpus/0"', 'splitbrain-corpus/1'),
     ],
-    [JSON.stringify({ ...pinned, seed: 17 }), 'x.expect.json: seed: '],
+    [JSON.stringify({ ...pinned, seed: 17 }), matchMessage('x.expect.json:')],
   ])('in a file that is no entry of this version is refused: %s', (text, message) => {
     expect(() => parseExpectation(text, 'x.expect.json')).toThrow(message);
   });

@@ -106,8 +106,16 @@ describe('drawn configurations', () => {
 
   it('tie no fault to a minority of two servers', () => {
     const fair = redlock('fair-lock-faults.yaml');
-    for (let seed = 100; seed < 130; seed += 1)
-      compileDocument(withDocument(fair, swarmDocument(fair, String(seed))));
+    const targets = (subject: Subject): unknown[] =>
+      Array.from({ length: 30 }, (_, seed) => swarmDocument(subject, String(100 + seed))).flatMap(
+        (document) => {
+          compileDocument(withDocument(subject, document));
+          return (document.faults ?? []).map(({ target }) => target);
+        },
+      );
+    expect(targets(fair)).toContain('random 1');
+    expect(targets(fair)).not.toContain('minority');
+    expect(targets(redlock('redlock-faults.yaml'))).toContain('minority');
   });
 
   it('ask for no liveness where servers answer later than their clients wait', () => {

@@ -19,6 +19,7 @@ import { omit } from '../../../src/search/documents/omit.ts';
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
+import { matchMessage } from '../../message.ts';
 import { countGreeters, greeters } from './greeters.ts';
 
 const ALL: ExploreOptions = {
@@ -159,9 +160,9 @@ describe('bounds', () => {
   });
 
   it.each([
-    ['timeout=1', 'there is no bound "timeout"; there are requests, timeouts'],
-    ['timeouts=many', 'expected a whole number from 0 to 1000'],
-    ['syncs=2', 'expected a whole number from 0 to 1'],
+    ['timeout=1', matchMessage('"timeout"')],
+    ['timeouts=many', matchMessage(0, 1000)],
+    ['syncs=2', matchMessage(0, 1)],
   ])('that cannot be are refused: %s', (text, message) => {
     expect(() => parseBounds(text)).toThrow(message);
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { runZoo, type ZooOptions } from '../../../src/search/mutants/zoo.ts';
+import { matchMessage } from '../../message.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 import { toySubject } from '../toy-subject.ts';
 
@@ -87,10 +88,10 @@ describe('the zoo', () => {
   });
 
   it.each([
-    [{ names: ['paxos'] }, 'no protocol is called "paxos": known: toy'],
-    [{ bugs: ['lazy'] }, 'no planted bug is called "lazy": known: '],
-    [{ bugs: ['stael'] }, 'no planted bug is called "stael": did you mean "stale"?'],
-    [{ subjects: [], names: ['toy'] }, 'toy has no scenario to search over'],
+    [{ names: ['paxos'] }, matchMessage('"paxos"', 'toy')],
+    [{ bugs: ['lazy'] }, matchMessage('"lazy"')],
+    [{ bugs: ['stael'] }, matchMessage('"stael"', '"stale"')],
+    [{ subjects: [], names: ['toy'] }, matchMessage('toy')],
   ])('refuses %o', async (part, message) => {
     await expect(runZoo({ ...options, ...part })).rejects.toThrow(message);
   });

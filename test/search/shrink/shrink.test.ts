@@ -11,6 +11,7 @@ import { withoutNode } from '../../../src/search/shrink/remove-node.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { parseDurationUs } from '../../../src/scenario/spec/units.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
+import { matchMessage } from '../../message.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 import { NEMESIS, toySubject } from '../toy-subject.ts';
 
@@ -205,7 +206,7 @@ describe('shrinking', () => {
 
   it('refuses a run that does not fail', () => {
     expect(() => shrink({ subject: toySubject(), seed: '1' })).toThrow(
-      'toy-run seed 1 violates nothing: there is nothing to shrink',
+      matchMessage('toy-run seed 1'),
     );
   });
 });

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
+import { matchMessage } from '../../message.ts';
 import { serviceWorld } from './service-world.ts';
 
 const project = join(import.meta.dirname, 'programs');
@@ -70,6 +71,6 @@ test('a busy loop that looks at the clock for ever is told by the name of its pr
   const { simulation } = blocked('forever');
   await simulation.runAsync({ untilUs: 1_000_000 });
   expect(simulation.failures.map(({ error }) => error.message)).toEqual([
-    expect.stringContaining('busy has blocked its event loop for 10 minutes'),
+    matchMessage('busy', '10 minutes'),
   ]);
 });

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
+import { matchMessage } from '../../message.ts';
 import { serviceWorld } from './service-world.ts';
 
 /** What Node calls the handles of real sockets, and real questions for names. */
@@ -59,8 +60,7 @@ test('a native add-on that works in threads is refused with the service, the pac
       },
     });
     await expect(simulation.runAsync({ untilUs: 1_000_000 })).rejects.toThrow(
-      'login waits here for a thread of the host, as native add-ons have them: call the synchronous functions of bcrypt, ' +
-        'or use a package in plain JavaScript in place of bcrypt, such as bcryptjs.',
+      matchMessage('login', 'bcrypt', 'bcryptjs'),
     );
   } finally {
     rmSync(project, { recursive: true });

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 
 import { afterAll, describe, expect, test } from 'vitest';
 
+import { matchMessage } from '../../message.ts';
 import { CERTIFICATE, KEY } from './http2/certificate.ts';
 import { serviceWorld, type ServiceWorld } from './service-world.ts';
 
@@ -118,9 +119,7 @@ describe('Unix domain sockets', () => {
         server.on('error', () => server.listen('app.sock')).listen('app.sock');`,
     });
     await run(world);
-    expect(listRejections(world)).toEqual([
-      expect.stringMatching(/^app listens on .* "app\.sock" at app\.cjs:2\..* TCP port instead/),
-    ]);
+    expect(listRejections(world)).toEqual([matchMessage('"app.sock"', 'app.cjs:2', 'TCP')]);
   });
 
   test.each([

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { adviceOnOutside } from '../../../src/services/runtime/outside-names.ts';
+import { matchMessage } from '../../message.ts';
 
 const env = {
   DATABASE_URL: 'postgres://me:secret@10.0.0.5:5432/db',
@@ -14,7 +15,7 @@ it.each([
   ['queue.internal', 'QUEUE_HOST', 'splitbrain/services beside it, and'],
 ])('says which variable led to %s, and what can stand there', (host, variable, server) => {
   const advice = adviceOnOutside('shop', host, env);
-  expect(advice).toContain(`shop wants ${host}, by its variable ${variable}`);
+  expect(advice).toEqual(matchMessage('shop', host, variable));
   expect(advice).toContain(server);
   expect(advice).not.toContain('secret');
 });

@@ -8,6 +8,7 @@ import { servicesReady, type ServiceOptions } from '../../../src/scenario/spec/s
 import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 import { simTest } from '../../../src/api/vitest.ts';
+import { matchMessage } from '../../message.ts';
 
 const office: ServiceOptions = {
   services: { office: { entry: new URL('./programs/seats.cjs', import.meta.url) } },
@@ -68,19 +69,17 @@ it('a client that catches nothing is told what it asked for, and where', async (
     },
   });
   const crash = properties.find(({ name }) => name === 'no-exceptions');
-  expect(crash?.sentence).toMatch(/GET office:81 \/seats: connect ECONNREFUSED .*not on 81/);
+  expect(crash?.sentence).toEqual(matchMessage('GET office:81 /seats', 'ECONNREFUSED'));
   expect(crash?.because).toEqual([
     expect.stringMatching(/^at .*own-services\.test\.ts/),
     expect.stringMatching(/^At event/),
-    'Any fault may leave a request without an answer: catch that.',
+    matchMessage(),
   ]);
 });
 
 it('an entry file that does not exist is told with its path', async () => {
   const { failures } = await run({ services: { api: { entry: './missing.js' } } });
-  expect(failures.map(({ error }) => error.message)).toEqual([
-    expect.stringContaining(`missing.js': the entry file does not exist`),
-  ]);
+  expect(failures.map(({ error }) => error.message)).toEqual([matchMessage('missing.js')]);
 });
 
 simTest(

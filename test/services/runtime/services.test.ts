@@ -2,6 +2,7 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
+import { matchMessage } from '../../message.ts';
 import { serviceWorld } from './service-world.ts';
 
 const project = join(import.meta.dirname, 'programs');
@@ -72,12 +73,21 @@ test('what is not simulated is refused with the node, the line and a way out', a
   });
   await simulation.runAsync({ untilUs: 1_000_000 });
   expect(log).toEqual([
-    '0 api ERR_NOT_SIMULATED api uses worker_threads.Worker at test/services/runtime/programs/refused.cjs:4, which is not simulated. ' +
-      'Do the work in the same thread, or start it as a node of its own.',
-    '0 api ERR_NOT_SIMULATED api uses dgram.createSocket at test/services/runtime/programs/refused.cjs:5, which is not simulated. ' +
-      'Only TCP is simulated: use net or http.',
-    '0 api ERR_NOT_SIMULATED api uses child_process.fork at test/services/runtime/programs/refused.cjs:6, which is not simulated. ' +
-      'Start that file as a node of its own.',
+    matchMessage(
+      '0 api ERR_NOT_SIMULATED',
+      'worker_threads.Worker',
+      'test/services/runtime/programs/refused.cjs:4',
+    ),
+    matchMessage(
+      '0 api ERR_NOT_SIMULATED',
+      'dgram.createSocket',
+      'test/services/runtime/programs/refused.cjs:5',
+    ),
+    matchMessage(
+      '0 api ERR_NOT_SIMULATED',
+      'child_process.fork',
+      'test/services/runtime/programs/refused.cjs:6',
+    ),
   ]);
 });
 

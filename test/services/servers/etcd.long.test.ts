@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { etcd } from '../../../src/services/servers/etcd/index.ts';
+import { matchMessage } from '../../message.ts';
 import type { ServiceWorld } from '../runtime/service-world.ts';
 import { clusterWorld, linesOf } from './cluster-world.ts';
 
@@ -28,7 +29,7 @@ test('etcd3 finds what it is used for', async () => {
     'leader first',
     'leader next',
     'in a transaction 2',
-    '12 UNIMPLEMENTED: etcdserver: the simulated etcd has no Auth/UserAdd',
+    matchMessage(12, 'UNIMPLEMENTED', 'Auth/UserAdd'),
   ]);
 });
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 
 import { splitbrain } from '../../examples/splitbrain.ts';
 import { gateway } from '../../../src/services/servers/gateway/index.ts';
+import { matchMessage } from '../../message.ts';
 
 const run = (name: string): string =>
   splitbrain('run', `examples/black-hole.sim.js:${name}`, '--no-files');
@@ -15,7 +16,5 @@ it('it leaves out who fails, as nginx does', () => {
 });
 
 it('a gateway must be told where it leads', () => {
-  expect(() => gateway({ to: 'api' })).toThrow(
-    'a gateway leads to "api": write the name and the port of a service, as http://api:3000',
-  );
+  expect(() => gateway({ to: 'api' })).toThrow(matchMessage('"api"', 'http://api:3000'));
 });

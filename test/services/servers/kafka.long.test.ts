@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { kafka, type KafkaServerOptions } from '../../../src/services/servers/kafka/index.ts';
+import { matchMessage } from '../../message.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
 const project = join(import.meta.dirname, '../../packages');
@@ -43,15 +44,15 @@ test('kafkajs finds what it is used for', async () => {
     'ends 9',
     'read 9 a aé 1 b bé 1 c cé 1',
     'committed 9',
-    'the simulated Kafka has no more than one broker',
+    matchMessage('Kafka', 'broker'),
     'refused Replication-factor is invalid',
-    'the simulated Kafka has no transactions',
+    matchMessage('Kafka', 'transactions'),
     'refused Transactional Id authorization failed',
-    'the simulated Kafka has no request 16 in version 0',
+    matchMessage('Kafka', 16, 0),
     'refused Closed connection',
   ]);
   expect(world.simulation.limits.unsupported.map(({ feature }) => feature)).toEqual([
-    'more than one broker (Kafka)',
+    matchMessage('Kafka', 'broker'),
     'transactions (Kafka)',
     'ListGroups (Kafka)',
   ]);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { postgres } from '../../../src/services/servers/postgres/index.ts';
+import { matchMessage } from '../../message.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
 const project = join(import.meta.dirname, 'programs');
@@ -54,7 +55,5 @@ test('transactions wait for each other, and the run says so', async () => {
   const words = wordsOf(log);
   expect(words.filter((line) => /^. done$/.test(line))).toHaveLength(3);
   expect(words.at(-1)).toBe('3');
-  expect(words).toContainEqual(
-    expect.stringContaining('app waits for app, which is in a transaction'),
-  );
+  expect(words).toContainEqual(matchMessage(/app .* app/, 'transaction'));
 });

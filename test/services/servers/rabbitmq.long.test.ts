@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { rabbitmq } from '../../../src/services/servers/rabbitmq/index.ts';
+import { matchMessage } from '../../message.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
 const project = join(import.meta.dirname, '../../packages');
@@ -47,7 +48,7 @@ test('amqplib finds what it is used for', async () => {
     'late late',
     expect.stringContaining("NOT_FOUND - no queue 'none' in vhost '/'"),
     expect.stringContaining("inequivalent arg 'durable' for queue 'jobs' in vhost '/'"),
-    expect.stringContaining('the simulated RabbitMQ has no queues with x-max-priority'),
+    matchMessage('RabbitMQ', 'x-max-priority'),
     'Channel ended, no reply will be forthcoming',
   ]);
 });

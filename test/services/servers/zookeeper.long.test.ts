@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { zookeeper } from '../../../src/services/servers/zookeeper/index.ts';
+import { matchMessage } from '../../message.ts';
 import type { ServiceWorld } from '../runtime/service-world.ts';
 import { clusterWorld, linesOf } from './cluster-world.ts';
 
@@ -27,7 +28,7 @@ test('node-zookeeper-client finds what it is used for', async () => {
     'multi undefined /shop/m,',
     'none BAD_VERSION 0,-103',
     'no n ',
-    'the simulated ZooKeeper has no setACL',
+    matchMessage('ZooKeeper', 'setACL'),
     'rights UNIMPLEMENTED',
     'told NODE_CHILDREN_CHANGED /shop/orders',
     'left turn-0000000000',

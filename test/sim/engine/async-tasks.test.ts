@@ -6,6 +6,7 @@ import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import type { TraceRow } from '../../../src/sim/engine/trace.ts';
+import { matchMessage } from '../../message.ts';
 import { buildWorld, rowsOf, starting } from '../support/build-world.ts';
 
 interface Answer extends Message {
@@ -143,7 +144,7 @@ describe('async tasks', () => {
     await Promise.resolve();
     expect(() => {
       simulation.run();
-    }).toThrow('`await simulation.runAsync()` in place of run');
+    }).toThrow(matchMessage('await simulation.runAsync()'));
   });
 
   it('are dropped by a crash: a promise of a dead incarnation never settles', async () => {

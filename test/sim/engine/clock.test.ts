@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { NodeClock } from '../../../src/sim/engine/clock.ts';
+import { matchMessage } from '../../message.ts';
 
 const changes = fc.array(
   fc.record({
@@ -104,6 +105,6 @@ describe('a node clock', () => {
   it.each([-1_000_000, 1_000_001, 0.5, NaN])('refuses a drift of %d ppm', (ppm) => {
     expect(() => {
       new NodeClock().setDrift(ppm, 0);
-    }).toThrow('expected a whole number in -999999..1000000');
+    }).toThrow(matchMessage('-999999..1000000'));
   });
 });

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { CONTROL } from '../../../src/sim/engine/event-kind.ts';
 import { EventQueue } from '../../../src/sim/engine/event-queue.ts';
 import { Simulation } from '../../../src/sim/engine/simulation.ts';
+import { matchMessage } from '../../message.ts';
 
 interface Expected {
   readonly timeUs: number;
@@ -226,11 +227,9 @@ describe('the run', () => {
   });
 
   it('refuses a seed that is a number, and two nodes of one name', () => {
-    expect(() => new Simulation({ seed: 7 as unknown as string })).toThrow(
-      /seed: expected a string/,
-    );
+    expect(() => new Simulation({ seed: 7 as unknown as string })).toThrow(matchMessage());
     const simulation = new Simulation({ seed: 's' });
     simulation.addNode('n1', () => ({}));
-    expect(() => simulation.addNode('n1', () => ({}))).toThrow(/two nodes are called 'n1'/);
+    expect(() => simulation.addNode('n1', () => ({}))).toThrow(matchMessage("'n1'"));
   });
 });

@@ -48,6 +48,7 @@ describe('event queue', () => {
 it('engine: time never goes back', () => {
   const { simulation } = buildWorld({ nodes: { a: idle } });
   simulation.nowUs = 1;
+  // Not product wording: the invariant's formula.
   expect(() => {
     simulation.run();
   }).toThrow('now <= time of the next event');

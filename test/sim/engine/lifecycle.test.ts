@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import type { NodeEnv, NodeFactory } from '../../../src/sim/engine/env.ts';
 import { CRASH, DROP, DROP_REASONS, START } from '../../../src/sim/engine/event-kind.ts';
+import { matchMessage } from '../../message.ts';
 import { buildWorld, countRows, handingOut, idle, rowsOf } from '../support/build-world.ts';
 
 /** Notes `<incarnation> <message type>` of what it gets. */
@@ -154,7 +155,7 @@ describe('a node', () => {
       },
     });
     simulation.run({ untilUs: 3_000 });
-    expect(simulation.failures[0]!.error.message).toMatch(/reply to call 0: expected the positive/);
+    expect(simulation.failures[0]!.error.message).toEqual(matchMessage(0));
   });
 });
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { RandomStream, RandomStreams } from '../../../src/sim/engine/random.ts';
+import { matchMessage } from '../../message.ts';
 
 /** Pinned for ever: if one moves, every recorded seed means another run. */
 const GOLDEN: readonly (readonly [seed: string, name: string, values: readonly number[]])[] = [
@@ -110,7 +111,7 @@ describe('named random streams', () => {
 
   it('say which stream was asked to pick from nothing', () => {
     expect(() => new RandomStream('s', 'faults/f1/target').pick([])).toThrow(
-      'stream faults/f1/target: pick from an empty list',
+      matchMessage('faults/f1/target'),
     );
   });
 });

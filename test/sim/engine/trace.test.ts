@@ -5,6 +5,7 @@ import { DELIVER, KIND_NAMES, SEND } from '../../../src/sim/engine/event-kind.ts
 import { firstDivergence } from '../../../src/sim/engine/divergence.ts';
 import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { CHECKPOINT_EVENTS, Trace, type TraceLevel } from '../../../src/sim/engine/trace.ts';
+import { matchMessage } from '../../message.ts';
 import { buildWorld, handingOut, idle, rowsOf, starting } from '../support/build-world.ts';
 
 /** One step of node n1 at 10 µs, in a world of three. */
@@ -183,8 +184,8 @@ describe('the trace', () => {
     expect(events!.trace.row(3).payload).toBeUndefined();
     expect(off!.trace.keptRows()).toBe(0);
     expect(off!.trace.rows).toBe(9);
-    expect(() => off!.trace.row(0)).toThrow('trace row 0 was not kept (level off, 9 rows)');
-    expect(() => full!.trace.row(9)).toThrow('was not kept');
+    expect(() => off!.trace.row(0)).toThrow(matchMessage(0, 9));
+    expect(() => full!.trace.row(9)).toThrow(matchMessage());
   });
 
   it('keeps rows over many chunks', () => {
@@ -330,7 +331,7 @@ describe('the first divergence', () => {
   it('cannot be found in traces that kept no rows, and says so', () => {
     expect(() =>
       firstDivergence(leakyWorld(Infinity, 50, 'off').trace, leakyWorld(5, 50, 'off').trace),
-    ).toThrow(/kept no rows/);
+    ).toThrow(matchMessage());
   });
 });
 

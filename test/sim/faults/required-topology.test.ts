@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { NEMESIS_KINDS, touchesClients } from '../../../src/sim/faults/nemesis-profile.ts';
 import { findMissingTopology } from '../../../src/sim/faults/required-topology.ts';
+import { matchMessage } from '../../message.ts';
 import { runText } from '../../protocols/run-text.ts';
 
 const runRaft = (servers: number, nemesis: string) =>
@@ -60,12 +61,10 @@ nemesis: { weights: { halves: 1, pause-one: 1 } }`);
 
   it.each([
     [3, 'default', []],
-    [3, '{ weights: { ring: 1, halves: 1 } }', [/not drawn: ring needs at least 4 servers\.$/]],
-    [1, 'network', [/^No fault of the nemesis can act on this topology: isolate-leader needs/]],
+    [3, '{ weights: { ring: 1, halves: 1 } }', [matchMessage('ring', 4)]],
+    [1, 'network', [matchMessage('topology', 'isolate-leader')]],
   ])('on %i servers, %s notes only what the user would miss', (servers, nemesis, expected) => {
     const { notes } = runRaft(servers, nemesis).world.simulation.limits;
-    expect(notes.map(({ message }) => message)).toEqual(
-      expected.map((pattern): unknown => expect.stringMatching(pattern)),
-    );
+    expect(notes.map(({ message }) => message)).toEqual(expected);
   });
 });

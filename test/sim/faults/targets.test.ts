@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { nodeNamed, resolveTarget } from '../../../src/sim/faults/fault-world.ts';
 import type { TargetSelector } from '../../../src/sim/faults/fault.ts';
+import { matchMessage } from '../../message.ts';
 import { faultWorld, nodes } from '../support/fault-world.ts';
 
 /** The names a selector means in a running world. */
@@ -23,9 +24,7 @@ describe('a target selector', () => {
 
   it('refuses a name that nobody has, and lists those there are', () => {
     const { world } = faultWorld({ schedule: [], servers: 2 });
-    expect(() => nodeNamed(world, 'n9')).toThrow(
-      "no node is called 'n9': expected one of n1, n2, c1, c2",
-    );
+    expect(() => nodeNamed(world, 'n9')).toThrow(matchMessage("'n9'", 'n1, n2, c1, c2'));
   });
 
   it('means the holder of a role now, and nobody when there is none', () => {

@@ -34,6 +34,7 @@ import { runScenario } from '../../../src/scenario/run/run.ts';
 import { simulate, simulateAsync } from '../../../src/scenario/run/simulate.ts';
 import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
+import { matchMessage } from '../../message.ts';
 
 const require = createRequire(import.meta.url);
 const HERE = import.meta.filename;
@@ -347,7 +348,7 @@ it('import() of a module that is not loaded yet ends the run, and is told where 
     simulateAsync({ ...common, nodes: { n: () => ({ onStart }) } }),
   );
   expect(error).toBeInstanceOf(AmbientAccessError);
-  expect((error as Error).message).toContain('Import the module at the top of the file');
+  expect((error as Error).message).toEqual(matchMessage('import()'));
 });
 
 it('nothing ever came to where the doors led', async () => {

@@ -22,6 +22,7 @@ import { describe, expect, it } from 'vitest';
 import { AmbientAccessError, AmbientGuard } from '../../../src/sim/guard/guard.ts';
 import { guardedModules } from '../../../src/sim/guard/modules.ts';
 import { Simulation } from '../../../src/sim/engine/simulation.ts';
+import { matchMessage } from '../../message.ts';
 import { buildWorld, starting } from '../support/build-world.ts';
 
 const NOWHERE = join(tmpdir(), 'splitbrain-no-such-socket');
@@ -93,7 +94,7 @@ describe.each(Object.entries(FORBIDDEN))('%s in simulated code', (api, access) =
     expect(error).toBeInstanceOf(AmbientAccessError);
     // The engine's own frames do not hide who did it.
     expect((error as Error).stack).toContain('guard.test.ts');
-    expect((error as Error).message).toMatch(/would not repeat\. Use the node's env instead/);
+    expect((error as Error).message).toEqual(matchMessage('env'));
     expect(api).toContain((error as AmbientAccessError).api.split('(')[0]!);
   });
 
@@ -163,6 +164,7 @@ describe('the guard', () => {
         expect(new Error('looked at').stack).toContain('guard.test.ts');
       }),
     ).toBeNull();
+    // Not product wording: the test reads its own source.
     expect(readFileSync(import.meta.filename, 'utf8')).toContain('in the middle of a run');
   });
 

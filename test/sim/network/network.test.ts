@@ -4,6 +4,7 @@ import type { NodeEnv, NodeFactory } from '../../../src/sim/engine/env.ts';
 import { DROP, DROP_REASONS } from '../../../src/sim/engine/event-kind.ts';
 import type { LinkRule } from '../../../src/sim/network/link.ts';
 import { wireSizeBytes } from '../../../src/sim/network/network.ts';
+import { matchMessage } from '../../message.ts';
 import { buildWorld, rowsOf, type BuiltWorld, type WorldOptions } from '../support/build-world.ts';
 
 interface Pair extends BuiltWorld {
@@ -317,9 +318,7 @@ describe('a message', () => {
     });
     simulation.run();
     expect(hosts[0]!.status).toBe('down');
-    expect(simulation.failures[0]!.error.message).toBe(
-      `n1 sent A to node ${to}: expected an id in 0..2`,
-    );
+    expect(simulation.failures[0]!.error.message).toEqual(matchMessage('n1', '0..2', to));
   });
 
   it('to oneself takes the loopback link, which no profile slows or loses', () => {

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText } from '../../../src/util/text/decode-text.ts';
 import { TextStream } from '../../../src/util/text/text-stream.ts';
+import { matchMessage } from '../../message.ts';
 
 const swapped = (text: string): Buffer => Buffer.from(text, 'utf16le').swap16();
 /** How programs save a text. */
@@ -58,11 +59,13 @@ describe('the text of a file', () => {
   it('is refused by line where bytes are not UTF-8, and never guessed', () => {
     const latin1 = Buffer.from('one\ntwo caf\xe9\nthree\n', 'latin1');
     expect(() => decodeText(latin1)).toThrow(
-      /^line 2: the byte 0xe9 after "two caf" is not UTF-8; expected text in UTF-8.*iconv/,
+      matchMessage('line 2', '0xe9', '"two caf"', 'UTF-8', 'iconv'),
     );
-    expect(() => decodeText(Buffer.from('caf\xe9', 'latin1'))).toThrow(/^line 1: the byte 0xe9/);
+    expect(() => decodeText(Buffer.from('caf\xe9', 'latin1'))).toThrow(
+      matchMessage('line 1', '0xe9'),
+    );
     expect(() => decodeText(Buffer.from([0x61, 0xed, 0xa0, 0x80]))).toThrow(
-      /^line 1: the byte 0xed/,
+      matchMessage('line 1', '0xed'),
     );
   });
 

@@ -5,10 +5,10 @@ import { story, transactionStory } from './story.ts';
 export interface GoldenStory {
   readonly name: string;
   readonly history: History;
-  /** The weakest model that the story violates, the operations a person would name, and the sentence. */
+  /** The weakest model that the story violates, the operations a person would name, and what the summary names. */
   readonly consistency: Consistency;
   readonly core: readonly number[];
-  readonly summary: string;
+  readonly details: readonly string[];
 }
 
 export const memoryStories: readonly GoldenStory[] = [
@@ -16,7 +16,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'stale read',
     consistency: 'linearizable',
     core: [3, 4],
-    summary: "Stale read: c2 read x = 1 after c0's write x := 2 had already been acknowledged.",
+    details: ['Stale read', 'c2', 'x = 1', 'c0', 'x := 2'],
     history: story(
       'c0 write y 7',
       'c0 write x 1',
@@ -30,8 +30,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'store buffering (both miss the other write)',
     consistency: 'sequential',
     core: [1, 2, 3, 4],
-    summary:
-      'No order fits: #1, #3, #2, #4 would each have to come before the next and the last before the first.',
+    details: ['No order fits', '#1', '#3', '#2', '#4'],
     history: story(
       'c2 write z 9',
       'c0 write x 1',
@@ -45,30 +44,28 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'own write lost',
     consistency: 'read-your-writes',
     core: [0, 2],
-    summary:
-      'Stale own write: c0 read x = null (#2) although the same client had already written x = 1 in #0.',
+    details: ['Stale own write', 'c0', 'x = null', '#2', 'x = 1', '#0'],
     history: story('c0 write x 1', 'c1 write y 5', 'c0 read x null', 'c1 read y 5'),
   },
   {
     name: 'own older write',
     consistency: 'read-your-writes',
     core: [0, 1, 3],
-    summary:
-      'Stale own write: c0 read x = 1 (#3) although the same client had already written x = 2 in #1.',
+    details: ['Stale own write', 'c0', 'x = 1', '#3', 'x = 2', '#1'],
     history: story('c0 write x 1', 'c0 write x 2', 'c1 read x 2', 'c0 read x 1'),
   },
   {
     name: 'non-monotonic read',
     consistency: 'monotonic-reads',
     core: [0, 1, 3, 4],
-    summary: 'Non-monotonic read: c1 read x = 1 (#4) after it had read the newer x = 2 in #3.',
+    details: ['Non-monotonic read', 'c1', 'x = 1', '#4', 'x = 2', '#3'],
     history: story('c0 write x 1', 'c0 write x 2', 'c1 read x 1', 'c1 read x 2', 'c1 read x 1'),
   },
   {
     name: 'flip-flop between concurrent writes',
     consistency: 'monotonic-reads',
     core: [0, 1, 2, 3, 4],
-    summary: 'Flip-flop: c2 read x = 2 (#3) with x = 1 already in its past, then x = 1 again (#4).',
+    details: ['Flip-flop', 'c2', 'x = 2', '#3', 'x = 1', '#4'],
     history: story(
       'c0 begins write x 1',
       'c1 begins write x 2',
@@ -83,16 +80,14 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'writes out of order',
     consistency: 'monotonic-writes',
     core: [0, 1, 2, 3],
-    summary:
-      "Writes out of order: c1 read x = null (#3) and missed #0's x = 1, but had seen #1, which the same client wrote later.",
+    details: ['Writes out of order', 'c1', 'x = null', '#3', '#0', 'x = 1', '#1'],
     history: story('c0 write x 1', 'c0 write y 2', 'c1 read y 2', 'c1 read x null'),
   },
   {
     name: 'causal reversal: the reply without the question',
     consistency: 'writes-follow-reads',
     core: [0, 1, 2, 3, 4],
-    summary:
-      "Causal reversal: c2 read question = null (#4) although #0's question = 1 lies in its causal past.",
+    details: ['Causal reversal', 'c2', '#4', '#0'],
     history: story(
       'c0 write question 1',
       'c1 read question 1',
@@ -105,7 +100,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'the reply before the question, through a chain of three',
     consistency: 'weak-causal',
     core: [0, 1, 2, 3, 4, 5, 6, 7],
-    summary: "Causal reversal: c3 read x = 1 (#7) although #1's x = 2 lies in its causal past.",
+    details: ['Causal reversal', 'c3', 'x = 1', '#7', '#1', 'x = 2'],
     history: story(
       'c0 write x 1',
       'c0 write x 2',
@@ -121,8 +116,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'replicas that never agree',
     consistency: 'causal-convergence',
     core: [0, 1, 2, 3],
-    summary:
-      "Disagreement: c0 read x = 2 (#2) and c1 read x = 1 (#3), each with the other's write in its past, so they order the two writes differently.",
+    details: ['Disagreement', 'c0', 'x = 2', '#2', 'c1', 'x = 1', '#3'],
     history: story(
       'c0 begins write x 1',
       'c1 begins write x 2',
@@ -137,8 +131,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'converged without a common view',
     consistency: 'pram',
     core: [0, 1, 2, 3, 4, 5, 6],
-    summary:
-      "No view fits: c1 read z = null (#4) although #0's z = 1 would have to come before that.",
+    details: ['No view fits', 'c1', 'z = null', '#4', '#0', 'z = 1'],
     history: story(
       'c0 write z 1',
       'c0 write x 1',
@@ -153,38 +146,36 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'dirty read',
     consistency: 'read-your-writes',
     core: [0, 1],
-    summary: 'Dirty read: c1 read x = 1 (#1), which #0 tried to write, but that write failed.',
+    details: ['Dirty read', 'c1', 'x = 1', '#1', '#0'],
     history: story('c0 write x 1 fail', 'c1 read x 1', 'c1 write x 2'),
   },
   {
     name: 'value out of nowhere',
     consistency: 'pram',
     core: [1],
-    summary:
-      'Read of a value that was never written: c1 read x = 7 (#1), but no operation wrote it.',
+    // Not product wording: the kind of the anomaly.
+    details: ['Read of a value that was never written', 'c1', 'x = 7', '#1'],
     history: story('c0 write x 1', 'c1 read x 7'),
   },
   {
     name: 'read from the future',
     consistency: 'weak-causal',
     core: [0, 2],
-    summary:
-      'Read from the future: c0 read x = 1 (#0), which the same client only wrote later in #2.',
+    details: ['Read from the future', 'c0', 'x = 1', '#0', '#2'],
     history: story('c0 read x 1', 'c1 read y null', 'c0 write x 1'),
   },
   {
     name: 'circular causality',
     consistency: 'weak-causal',
     core: [0, 1, 2, 3],
-    summary:
-      "Circular causality: c1 read y = 1 (#2), and c0 read x = 2 (#0), each before the other's cause.",
+    details: ['Circular causality', 'c1', 'y = 1', '#2', 'c0', 'x = 2', '#0'],
     history: story('c0 read x 2', 'c0 write y 1', 'c1 read y 1', 'c1 write x 2'),
   },
   {
     name: 'lost update by compare-and-set',
     consistency: 'sequential',
     core: [0, 1, 2],
-    summary: 'Lost update: #1 and #2 both replaced x = 1, but only one of them can have found it.',
+    details: ['Lost update', '#1', '#2', 'x = 1'],
     history: story(
       'c0 write x 1',
       'c1 begins cas x 1 2',
@@ -197,7 +188,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'not converged',
     consistency: 'quiescent-convergence',
     core: [2, 3],
-    summary: 'Not converged: x was quiet, but #2 and #3 do not show one final value.',
+    details: ['Not converged', '#2', '#3'],
     history: story(
       'c0 begins write x 1',
       'c1 begins write x 2',
@@ -211,7 +202,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'a write lost at the end',
     consistency: 'quiescent-convergence',
     core: [0, 2],
-    summary: 'Not converged: x was quiet, but #0 and #2 do not show one final value.',
+    details: ['Not converged', '#0', '#2'],
     history: story('c0 write x 1', 'c1 write y 1', 'c2 read x null'),
   },
 ];
@@ -221,7 +212,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'write cycle',
     consistency: 'read-committed',
     core: [0, 1, 2],
-    summary: 'Write cycle (G0): #0, #1 overwrote each other in a circle.',
+    details: ['Write cycle (G0)', '#0', '#1'],
     history: transactionStory(
       {
         steps: [
@@ -248,7 +239,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'dirty read (aborted)',
     consistency: 'read-committed',
     core: [0, 1],
-    summary: 'Dirty read (G1a): #1 read x = 1, which #0 had written, but #0 aborted.',
+    details: ['Dirty read (G1a)', '#1', 'x = 1', '#0'],
     history: transactionStory(
       { steps: [['w', 'x', 1]], status: 'fail' },
       { steps: [['r', 'x', 1]] },
@@ -259,8 +250,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'intermediate read',
     consistency: 'read-committed',
     core: [0, 1],
-    summary:
-      'Intermediate read (G1b): #1 read x = 1, an intermediate value of #0, which overwrote it before it committed.',
+    details: ['Intermediate read (G1b)', '#1', 'x = 1', '#0'],
     history: transactionStory(
       {
         steps: [
@@ -275,7 +265,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'dirty update',
     consistency: 'read-committed',
     core: [0, 2],
-    summary: 'Dirty read (G1a): #2 read 1 in x, which #0 had appended, but #0 aborted.',
+    details: ['Dirty read (G1a)', '#2', '#0'],
     history: transactionStory(
       { steps: [['append', 'x', 1]], status: 'fail' },
       { steps: [['append', 'x', 2]] },
@@ -286,7 +276,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'circular information flow',
     consistency: 'read-committed',
     core: [0, 1],
-    summary: 'Circular information flow (G1c): #0, #1 each depend on what another of them wrote.',
+    details: ['Circular information flow (G1c)', '#0', '#1'],
     history: transactionStory(
       {
         steps: [
@@ -307,8 +297,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'incompatible orders',
     consistency: 'read-committed',
     core: [2, 3],
-    summary:
-      'Incompatible orders (incompatible-order): #3 read x as [2 1] and #2 read it as [1 2]: no order of appends gives both.',
+    details: ['Incompatible orders (incompatible-order)', '#3', '#2'],
     history: transactionStory(
       { steps: [['append', 'x', 1]] },
       { steps: [['append', 'x', 2]] },
@@ -320,8 +309,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'internal inconsistency',
     consistency: 'read-atomic',
     core: [1],
-    summary:
-      'Internal inconsistency (internal): #1 read x = 1 although the same transaction had written x = 2 before.',
+    details: ['Internal inconsistency (internal)', '#1', 'x = 1', 'x = 2'],
     history: transactionStory(
       { steps: [['w', 'x', 1]] },
       {
@@ -336,8 +324,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'fractured read',
     consistency: 'read-atomic',
     core: [0, 1],
-    summary:
-      'Fractured read: #1 read x = 1 of #0, but y still with its initial value although #0 had written y = 1 too.',
+    details: ['Fractured read', '#1', 'x = 1', '#0', 'y = 1'],
     history: transactionStory(
       {
         steps: [
@@ -358,8 +345,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'lost update',
     consistency: 'snapshot-isolation',
     core: [0, 1],
-    summary:
-      "Lost update: #0 and #1 both read x = null and both wrote x: one overwrote the other's update without seeing it.",
+    details: ['Lost update', '#0', '#1', 'x = null'],
     history: transactionStory(
       {
         steps: [
@@ -380,8 +366,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'lost update of a list',
     consistency: 'snapshot-isolation',
     core: [0, 1],
-    summary:
-      "Lost update: #0 and #1 both read x as [] and appended to it: one did not see the other's append.",
+    details: ['Lost update', '#0', '#1'],
     history: transactionStory(
       {
         steps: [
@@ -402,8 +387,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'read skew of registers',
     consistency: 'snapshot-isolation',
     core: [1, 2, 3],
-    summary:
-      'Read skew (G-single): #3 read x = 1 and missed the 2 of #1, although it comes after #1.',
+    details: ['Read skew (G-single)', '#3', 'x = 1', '#1'],
     history: transactionStory(
       { steps: [['w', 'x', 1]] },
       {
@@ -430,8 +414,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'write skew that also overwrites',
     consistency: 'snapshot-isolation',
     core: [0, 1],
-    summary:
-      'Read skew (G-single): #0 read y without the 1 that #1 had appended, although it comes after #1.',
+    details: ['Read skew (G-single)', '#0', '#1'],
     history: transactionStory(
       {
         steps: [
@@ -454,8 +437,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'read skew',
     consistency: 'snapshot-isolation',
     core: [0, 1, 2],
-    summary:
-      'Read skew (G-single): #2 read x without the 1 that #0 had appended, although it comes after #0.',
+    details: ['Read skew (G-single)', '#2', '#0'],
     history: transactionStory(
       { steps: [['append', 'x', 1]] },
       {
@@ -476,7 +458,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'long fork',
     consistency: 'snapshot-isolation',
     core: [0, 1, 2, 3],
-    summary: 'Long fork (G-nonadjacent): #2 and #3 saw the writes of #0 and #1 in opposite orders.',
+    details: ['Long fork (G-nonadjacent)', '#2', '#3', '#0', '#1'],
     history: transactionStory(
       { steps: [['w', 'x', 1]] },
       { steps: [['w', 'y', 1]] },
@@ -499,8 +481,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'write skew',
     consistency: 'serializable',
     core: [0, 1],
-    summary:
-      'Write skew (G2-item): #0 and #1 each read what the other overwrote, so neither can come first.',
+    details: ['Write skew (G2-item)', '#0', '#1'],
     history: transactionStory(
       {
         steps: [
@@ -521,8 +502,7 @@ export const transactionStories: readonly GoldenStory[] = [
     name: 'stale read of a serializable store',
     consistency: 'strict-serializable',
     core: [0, 1],
-    summary:
-      'Stale read (G-single-realtime): #1 read x = null and missed the 1 of #0, although #0 had ended before #1 began.',
+    details: ['Stale read (G-single-realtime)', '#1', 'x = null', '#0'],
     history: transactionStory(
       { steps: [['w', 'x', 1]] },
       { steps: [['r', 'x', null]], after: 0 },

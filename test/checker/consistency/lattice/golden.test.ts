@@ -18,10 +18,11 @@ function weakerThan(consistency: Consistency): Consistency[] {
 }
 
 describe('hand-made violations are explained with the operations a person would name', () => {
-  test.each(stories)('$name', async ({ name, history, consistency, core, summary }) => {
+  test.each(stories)('$name', async ({ name, history, consistency, core, details }) => {
     const { verdicts } = checkAll(history);
     const verdict = verdicts.find((candidate) => candidate.consistency === consistency)!;
-    expect(verdict).toMatchObject({ verdict: 'violated', core, coreIsMinimal: true, summary });
+    expect(verdict).toMatchObject({ verdict: 'violated', core, coreIsMinimal: true });
+    for (const detail of details) expect(verdict.summary).toContain(detail);
     for (const index of core) expect(verdict.explanation).toContain(`#${String(index)}`);
     await expect(`${verdict.explanation}\n`).toMatchFileSnapshot(
       `golden/${name.replaceAll(/[^a-z]+/g, '-')}.txt`,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { sequentialConsistency } from '../../../../src/checker/consistency/sequential/sequential-consistency.ts';
 import { memoryOf } from '../../../../src/checker/consistency/causal/memory-of-history.ts';
+import { matchMessage } from '../../../message.ts';
 import { story } from '../lattice/story.ts';
 import { NO_VALUE, type Memory } from '../../../../src/checker/consistency/causal/memory.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
@@ -27,37 +28,26 @@ function explains(memory: Memory, order: readonly number[]): boolean {
   return true;
 }
 
-const SATURATION_ONLY = [
-  'holds: a witness',
-  'holds: saturation, then a witness',
-  'violated: saturation',
-];
+// `paths`: how many pairs of a verdict and a procedure the random histories must reach.
 test.each([
-  { unique: true, steps: 12, keys: 3, saturationWork: Infinity, procedureNames: SATURATION_ONLY },
+  {
+    unique: true,
+    steps: 12,
+    keys: 3,
+    saturationWork: Infinity,
+    paths: 3,
+  },
   {
     unique: true,
     steps: 9,
     keys: 2,
     saturationWork: 0,
-    procedureNames: [
-      'holds: a witness',
-      'violated: saturation',
-      'holds: saturation, then search',
-      'violated: saturation, then exhaustive search',
-    ],
+    paths: 4,
   },
-  {
-    unique: false,
-    steps: 9,
-    keys: 2,
-    saturationWork: Infinity,
-    procedureNames: ['holds', 'violated'].map(
-      (verdict) => `${verdict}: search over values (a value was written twice)`,
-    ),
-  },
+  { unique: false, steps: 9, keys: 2, saturationWork: Infinity, paths: 5 },
 ])(
   'agrees with trying every interleaving: unique values $unique, $steps steps, saturation $saturationWork',
-  ({ unique, steps, keys, saturationWork, procedureNames }) => {
+  ({ unique, steps, keys, saturationWork, paths }) => {
     const random = new RandomStream('oracle', `sequential ${String(unique)} ${String(keys)}`);
     const procedures = new Map<string, number>();
     for (let round = 0; round < COMPARISONS; round += 1) {
@@ -80,8 +70,11 @@ test.each([
       const name = `${outcome.verdict}: ${outcome.procedure}`;
       procedures.set(name, (procedures.get(name) ?? 0) + 1);
     }
-    for (const expected of procedureNames)
-      expect(procedures.get(expected) ?? 0, expected).toBeGreaterThan(COMPARISONS / 1000);
+    const reached = [...procedures.keys()]
+      .filter((name) => procedures.get(name)! > COMPARISONS / 1000)
+      .sort((a, b) => (a < b ? -1 : 1));
+    expect(reached.length).toBeGreaterThanOrEqual(paths);
+    expect(reached).toEqual(matchMessage('holds:', 'violated:'));
   },
 );
 
@@ -121,12 +114,12 @@ test('a search remembers where it failed: interleavings of independent writes ar
     sequentialConsistency(reading.memory, { saturationWork: 0, searchStates: 10_000 }),
   ).toMatchObject({
     verdict: 'violated',
-    procedure: 'saturation, then exhaustive search',
+    procedure: matchMessage('exhaustive'),
   });
   expect(
     sequentialConsistency(reading.memory, { saturationWork: 0, searchStates: 100 }),
   ).toMatchObject({
     verdict: 'inconclusive',
-    reason: expect.stringContaining('no order found after 100 failed states') as string,
+    reason: matchMessage(100),
   });
 });

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
 import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 import type { History } from '../../../../src/history/history.ts';
+import { matchMessage } from '../../../message.ts';
 
 type Step = readonly [client: number, f: string, input: unknown, output?: unknown];
 
@@ -37,13 +38,13 @@ describe('a history that is not sequential is told by few operations', () => {
         [1, 'dequeue', null, 1],
       ],
       4,
-      /^Order broken: c1 took out 2 before 1/,
+      matchMessage('Order broken', 'c1', 2, 1),
     ],
     [
       'stack',
       [...noise('push', 'pop'), [0, 'push', 1], [0, 'push', 2], [0, 'pop', null, 1]],
       3,
-      /lay on top/,
+      matchMessage('Order broken'),
     ],
     [
       'set',
@@ -53,15 +54,15 @@ describe('a history that is not sequential is told by few operations', () => {
         [1, 'add', 2],
       ],
       2,
-      /^Lost element/,
+      matchMessage('Lost element'),
     ],
   ] as const)('%s', (model, steps, most, said) => {
-    const { verdict, core, because, summary } = judged(steps as readonly Step[], model);
+    const { verdict, core, reasons, summary } = judged(steps as readonly Step[], model);
     expect(verdict).toBe('violated');
     expect(core.length).toBeGreaterThan(0);
     expect(core.length).toBeLessThanOrEqual(most);
-    expect(summary).toMatch(said);
-    expect(because.join()).not.toContain('ended before');
+    expect(summary).toEqual(said);
+    expect(reasons.map(({ kind }) => kind)).not.toContain('ended first');
   });
 
   it('and these alone, with those that put their elements there, are not sequential either', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../../src/checker/check.ts';
+import { matchMessage } from '../../../message.ts';
 import { op, recorded } from '../../golden/op.ts';
 import { LIVE_OBJECTS, liveHistory } from '../../oracle/live-objects.ts';
 import { drawFrom } from '../../oracle/random-histories.ts';
@@ -57,6 +58,6 @@ describe('the queue monitor', () => {
     const enqueue = op(1, 'enqueue', 0, 1, { input: 1 });
     const peek = op(3, 'peek', 5, 6, { output: 1 });
     const { procedure } = check(recorded([enqueue, peek]), { model: 'queue' });
-    expect(procedure).toMatch(/search for 1 object \(because the queue was peeked into\)/);
+    expect(procedure).toEqual(matchMessage('search', 1, 'queue'));
   });
 });

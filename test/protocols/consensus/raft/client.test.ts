@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../../src/sim/faults/fault.ts';
+import { matchMessage } from '../../../message.ts';
 import { World } from './world.ts';
 
 function serving(options: Omit<ConstructorParameters<typeof World>[0], 'seed'> = {}): World {
@@ -57,7 +58,7 @@ describe('a client', () => {
     world.runFor(1_000);
     expect(world.do(CLIENT, 'write', 'x', 1)).toEqual({
       type: 'fail',
-      error: 'no session could be opened',
+      error: matchMessage('session'),
     });
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
+import { matchMessage } from '../../../message.ts';
 
 function refusal(input: Readonly<Record<string, unknown>>, servers = 5): ConfigError {
   try {
@@ -70,11 +71,19 @@ describe('a configuration', () => {
     const error = refusal(input);
     expect(error.key).toBe(key);
     expect(error.fix).toContain(fix);
-    expect(error.message.length).toBeGreaterThan(10);
+    expect(error).toEqual(matchMessage());
   });
 
-  it('has a description for every key', () => {
-    for (const text of Object.values(raft.configKeys)) expect(text.length).toBeGreaterThan(20);
+  it('accepts every key that it describes, and describes each differently', () => {
+    const described = Object.keys(raft.configKeys);
+    expect(described).toEqual(expect.arrayContaining(['electionTimeout', 'heartbeat', 'voters']));
+    // No key takes this value, so the message shows whether the key itself is known.
+    const complaint = (key: string): string => refusal({ [key]: () => 0 }).message;
+    const unknown = complaint('noSuchKey');
+    for (const key of described) expect(complaint(key)).not.toBe(unknown.replace('noSuchKey', key));
+    const descriptions = Object.values(raft.configKeys);
+    expect(descriptions).not.toContain('');
+    expect(new Set(descriptions).size).toBe(described.length);
   });
 });
 
@@ -108,6 +117,6 @@ describe('the registration', () => {
         monitor: null,
         bug: 'figure-9',
       }),
-    ).toThrow(/no planted bug "figure-9"; known: double-vote/);
+    ).toThrow(matchMessage('"figure-9"', 'double-vote'));
   });
 });

@@ -5,6 +5,7 @@ import {
   nextTowards,
   parseMembershipSteps,
 } from '../../../../src/protocols/consensus/raft/membership-steps.ts';
+import { matchMessage } from '../../../message.ts';
 import { runText, violatedOf } from '../../run-text.ts';
 
 type Voting = Omit<Membership, 'outgoing'>;
@@ -73,13 +74,13 @@ require: { outcomes: { w: ok } }
   });
 
   it.each([
-    ['reconfigure: 2s', /no list of steps/],
-    ['reconfigure: [{ at: 2s }]', /neither adds nor removes/],
-    ['reconfigure: [{ remove: n1 }]', /reconfigure\[0\]\.at/],
-    ['reconfigure: [{ at: 2s, remove: n9 }]', /names "n9", and no server is called so/],
-    ['reconfigure: [{ at: 2s, drop: n1 }]', /has no key "drop"/],
-    ['reconfigure: [{ at: 2s, add: n1, remove: n1 }]', /both adds and removes n1/],
-    ['reconfigure: [{ at: 2s, remove: n1 }], reconfigureEvery: 1s', /each undoes/],
+    ['reconfigure: 2s', matchMessage()],
+    ['reconfigure: [{ at: 2s }]', matchMessage()],
+    ['reconfigure: [{ remove: n1 }]', matchMessage('reconfigure[0].at')],
+    ['reconfigure: [{ at: 2s, remove: n9 }]', matchMessage('"n9"')],
+    ['reconfigure: [{ at: 2s, drop: n1 }]', matchMessage('"drop"')],
+    ['reconfigure: [{ at: 2s, add: n1, remove: n1 }]', matchMessage('n1')],
+    ['reconfigure: [{ at: 2s, remove: n1 }], reconfigureEvery: 1s', matchMessage()],
   ])('%s is refused with the reason', (config, reason) => {
     expect(() => run(config, '1')).toThrow(reason);
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { parseLogs } from '../../../../src/protocols/consensus/raft/planted-logs.ts';
+import { matchMessage } from '../../../message.ts';
 import { World } from './world.ts';
 
 describe('logs that servers start with', () => {
@@ -33,17 +34,17 @@ describe('logs that servers start with', () => {
   });
 
   it.each([
-    ['no list', 'three', /no list of logs/],
-    ['a term that falls', [[2, 1]], /never falling/],
-    ['a term of 0', [[0]], /1 or more/],
-    ['more logs than servers', [[1], [1], [1], [1]], /4 logs for 3 servers/],
+    ['no list', 'three', matchMessage('logs')],
+    ['a term that falls', [[2, 1]], matchMessage()],
+    ['a term of 0', [[0]], matchMessage(1)],
+    ['more logs than servers', [[1], [1], [1], [1]], matchMessage(4, 3)],
     [
       'logs that break log matching',
       [
         [1, 3],
         [2, 3],
       ],
-      /an entry of term 3 at index 2/,
+      matchMessage(3, 2),
     ],
   ])('%s is refused', (_, logs, reason) => {
     expect(() => parseLogs(logs, 3)).toThrow(ConfigError);

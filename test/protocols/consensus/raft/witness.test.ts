@@ -7,6 +7,7 @@ import {
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../../src/protocols/consensus/raft/entry.ts';
 import { Judge } from '../../../../src/protocols/consensus/raft/ghost/judge.ts';
+import { matchMessage } from '../../../message.ts';
 
 const DONE: ApplyResult = { status: 'ok', value: null };
 
@@ -80,7 +81,7 @@ describe('the witness: the log is the order of everything that clients were told
     bench.write(3, 'x', 2);
     bench.read('x', 2);
     expect(bench.verdict).toBe('proved');
-    expect(bench.witness.verdict().sentence).toBe('the order of the log explains all 5 answers');
+    expect(bench.witness.verdict().sentence).toEqual(matchMessage(5));
     expect(bench.broken).toEqual([]);
   });
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
+import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
 it.each([
@@ -39,20 +40,20 @@ it('knows no lock-delay unless asked, and takes one of up to a minute', () => {
 });
 
 it('names the bound of a lock-delay, and why', () => {
-  expect(complaintOf(() => etcd.parseConfig({ lockDelay: '90s' }, 4))).toBe(
-    "lockDelay: with a lock-delay of 90 s one dead holder keeps its lock from everybody for longer than Chubby's bound of a minute; write at most 60s",
+  expect(complaintOf(() => etcd.parseConfig({ lockDelay: '90s' }, 4))).toEqual(
+    matchMessage('lockDelay', 'lock-delay', 90, '60s'),
   );
 });
 
 it('says of a period that is too short what it would do, and what is the least', () => {
-  expect(complaintOf(() => etcd.parseConfig({ expiryCheck: '1us' }, 4))).toBe(
-    'expiryCheck: a check every 0.001 ms fills the run with checks; write 500ms, or at least 1ms',
+  expect(complaintOf(() => etcd.parseConfig({ expiryCheck: '1us' }, 4))).toEqual(
+    matchMessage('expiryCheck:', '0.001', '500ms', '1ms'),
   );
 });
 
 it('says of a request that outlasts the acquire timeout both times', () => {
-  expect(complaintOf(() => etcd.parseConfig({ requestTimeout: '61s' }, 4))).toBe(
-    'requestTimeout: one request of 61000 ms would outlast the acquire timeout of 60000 ms; write at most 60000ms, or a longer acquireTimeout',
+  expect(complaintOf(() => etcd.parseConfig({ requestTimeout: '61s' }, 4))).toEqual(
+    matchMessage('requestTimeout:', 61000, 60000, '60000ms', 'acquireTimeout'),
   );
 });
 

@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 
 import { Handovers } from '../../../../src/protocols/locks/etcd/handovers.ts';
 import type { KeyValue } from '../../../../src/protocols/locks/etcd/store.ts';
+import { matchMessage } from '../../../message.ts';
 
 const LOCK_DELAY_US = 1_000_000;
 let complaints: string[];
@@ -50,7 +51,7 @@ it('complains when a lost lock is taken within the lock-delay', () => {
   end(false);
   grantAfter(999_900);
   expect(complaints).toEqual([
-    'lock-delay: c2 takes lock x with lock/x/2 999.9 ms after the lease of lock/x/1 had ended.',
+    matchMessage('lock-delay', 'c2', 'x', 'lock/x/2', '999.9', 'lock/x/1'),
   ]);
 });
 

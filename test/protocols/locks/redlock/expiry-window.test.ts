@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { ExpiryWindow } from '../../../../src/protocols/locks/redlock/expiry-window.ts';
 import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
+import { matchMessage } from '../../../message.ts';
 
 /** A server that started at 0, judged at a time set by hand. */
 function judged(config: Record<string, unknown> = {}, servers = 4) {
@@ -27,7 +28,7 @@ describe('a key whose time is over', () => {
     window.expired(1, 'x', 101);
     expect(found).toEqual([]);
     window.expired(1, 'x', 103);
-    expect(found).toEqual(['r1 stored lock x for 103 ms after its time to live was over.']);
+    expect(found).toEqual([matchMessage('r1', 'x', 103)]);
     expect(window.lateUs).toBe(103_000);
   });
 

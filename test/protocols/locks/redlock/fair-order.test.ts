@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { FairOrder } from '../../../../src/protocols/locks/redlock/fair-order.ts';
 import { RedlockMonitor } from '../../../../src/protocols/locks/redlock/monitor.ts';
 import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
+import { matchMessage } from '../../../message.ts';
 
 const config = redlock.parseConfig({ fair: true, allowEven: true, fairWait: '1s' }, 2);
 const question = (value: string): readonly string[] => [
@@ -45,9 +46,7 @@ describe('the judge of a queue', () => {
     asks('second', 2, 2);
     order.granted('x', 'second');
     expect(order.overtakes).toBe(1);
-    expect(reported).toEqual([
-      'the server gave lock x to c2 while c1, which came before it, waited and kept asking.',
-    ]);
+    expect(reported).toEqual([matchMessage('x', 'c2', 'c1')]);
   });
 
   it('reports nobody who was silent for longer than it may be', () => {

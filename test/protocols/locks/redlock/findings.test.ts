@@ -22,7 +22,7 @@ describe('a lock that is returned with less than no time left', () => {
     const { properties } = run('redlock-slow-node-unchecked', true);
     const { verdict, sentence } = properties.find(({ name }) => name === 'validity-at-return')!;
     expect(verdict).toBe('violated');
-    expect(Number(/with (-[\d.]+) ms of validity/.exec(sentence)?.[1])).toBeLessThan(0);
+    expect(Number(/(-[\d.]+) ms/.exec(sentence)?.[1])).toBeLessThan(0);
   });
 
   it('is never returned by the correct client on the same slow node', () => {

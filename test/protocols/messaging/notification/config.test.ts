@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
+import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
 /** What a `config:` section is refused with: place, reason, fix. */
@@ -23,9 +24,9 @@ describe('the configuration of notification', () => {
   });
 
   it('refuses what is no value of its key', () => {
-    expect(complaint({ schedule: [] })).toMatch(/not a list of durations/);
-    expect(complaint({ schedule: ['0s', 'soon'] })).toMatch(/"soon", not a duration/);
-    expect(complaint({ schedule: ['0s', '-1s'] })).toMatch(/"-1s", not a duration/);
+    expect(complaint({ schedule: [] })).toEqual(matchMessage());
+    expect(complaint({ schedule: ['0s', 'soon'] })).toEqual(matchMessage('"soon"'));
+    expect(complaint({ schedule: ['0s', '-1s'] })).toEqual(matchMessage('"-1s"'));
     expect(complaint({ storage: 'paper' })).toMatch(/storage is "paper"/);
     expect(complaint({ receivers: 0 })).toMatch(/^receivers: receivers is 0.* from 1 to 4; write/);
     expect(complaint({ receivers: 5 })).toMatch(/from 1 to 4/);
@@ -41,40 +42,34 @@ describe('the configuration of notification', () => {
     ['operationTimeout', '4s'],
     ['attemptTimeout', '500ms'],
   ])('refuses a %s of 0s', (key, preset) => {
-    expect(complaint({ [key]: '0s' })).toBe(
-      `${key}: ${key} is over before it begins; write more than 0s, for example ${preset}`,
-    );
+    expect(complaint({ [key]: '0s' })).toEqual(matchMessage(`${key}:`, '0s', preset));
   });
 
   it('refuses a schedule that ends before it begins: a repetition without a pause', () => {
-    expect(complaint({ schedule: ['15s', '0s'] })).toMatch(
-      /^schedule: call 2 comes without a pause after call 1: .*; write 0s only before the first call/,
-    );
-    expect(complaint({ schedule: ['0s', '15s', '0s'] })).toMatch(/call 3 comes without a pause/);
+    expect(complaint({ schedule: ['15s', '0s'] })).toEqual(matchMessage('schedule:', 2, 1, '0s'));
+    expect(complaint({ schedule: ['0s', '15s', '0s'] })).toEqual(matchMessage(3));
     expect(complaint({ schedule: ['0s'] })).toBe('none');
     expect(complaint({ schedule: ['0s', '15s', '15s', '5s'] })).toBe('none');
   });
 
   it.each(['jitter', 'clockDrift'])('refuses a %s that is no share', (key) => {
     for (const value of [-0.1, 1, 2, '10%', Number.NaN])
-      expect(complaint({ [key]: value })).toMatch(
-        new RegExp(`^${key}: ${key} is .*, not a share from 0 to less than 1; write a number`),
-      );
+      expect(complaint({ [key]: value })).toEqual(matchMessage(`${key}:`, 0, 1));
     expect(complaint({ [key]: 0 })).toBe('none');
   });
 
   it('refuses several notifiers with a table each', () => {
     for (const storage of ['db', 'memory'])
-      expect(complaint({ notifiers: 2, storage }, 4)).toMatch(
-        /^notifiers: 2 notifiers with a table each: .*; write `storage: shared`/,
+      expect(complaint({ notifiers: 2, storage }, 4)).toEqual(
+        matchMessage('notifiers:', 2, 'storage: shared'),
       );
     expect(complaint({ storage: 'shared' }, 4)).toBe('none');
   });
 
   it('refuses a lease that may run out while its call is waited for, wrong clocks included', () => {
     const shared = { ...SHARED, callTimeout: '200ms' };
-    expect(complaint({ ...shared, claimLease: '200ms' }, 6)).toMatch(
-      /^claimLease: a claim of 200ms may run out .*; write at least 246ms, or a shorter callTimeout/,
+    expect(complaint({ ...shared, claimLease: '200ms' }, 6)).toEqual(
+      matchMessage('claimLease:', '200ms', '246ms', 'callTimeout'),
     );
     expect(complaint({ ...shared, claimLease: '240ms' }, 6)).toMatch(/^claimLease/);
     expect(complaint({ ...shared, claimLease: '246ms' }, 6)).toBe('none');
@@ -82,12 +77,8 @@ describe('the configuration of notification', () => {
   });
 
   it('refuses another number of servers, and says who they are', () => {
-    expect(complaint({}, 2)).toBe(
-      'topology: notification has 3 servers with this configuration, not 2; name them in this order: A, the notifier, B',
-    );
-    expect(complaint(SHARED, 3)).toMatch(
-      /has 6 servers .*, not 3; .*: A, the database, the 2 notifiers, the 2 receivers/,
-    );
+    expect(complaint({}, 2)).toEqual(matchMessage('topology:', 'notification', 3, 2, 'A', 'B'));
+    expect(complaint(SHARED, 3)).toEqual(matchMessage(6, 3, 2));
     expect(complaint({ receivers: 3 }, 5)).toBe('none');
   });
 });

@@ -4,6 +4,7 @@ import { notification } from '../../../../src/protocols/messaging/notification/i
 import { view } from '../../../../src/protocols/messaging/notification/view.ts';
 import type { LaneState } from '../../../../src/protocols/kit/lane.ts';
 import type { NodeProgram } from '../../../../src/sim/engine/env.ts';
+import { matchMessage } from '../../../message.ts';
 import { figureOf, watchRun } from '../../watch.ts';
 
 const NAMES = ['a', 'db', 'n1', 'n2', 'b1', 'b2'];
@@ -48,8 +49,8 @@ ${cut ? 'faults: [{ id: cut, at: 1ms, kind: isolate, target: b2 }]' : ''}`;
 describe('what is seen of two notifiers before one database', () => {
   it('is nothing to do when all is told', () => {
     const { result, programs, lanes, tellers } = looks(500, false);
-    expect(view.describe(programs.get('db')!)).toBe(
-      'database with x v1 success #1, y v1 success #1',
+    expect(view.describe(programs.get('db')!)).toEqual(
+      matchMessage('x v1 success #1, y v1 success #1'),
     );
     expect(NAMES.map((name) => view.role(programs.get(name)!))).toEqual([
       'source',
@@ -71,8 +72,8 @@ describe('what is seen of two notifiers before one database', () => {
   it('is the row that waits, its attempts, and who is calling', () => {
     // Between the first call, some 60 ms into the run, and the end of its time, 200 ms later.
     const { result, programs, lanes, tellers } = looks(150, true);
-    expect(view.describe(programs.get('db')!)).toBe(
-      'database with x v1 success #1, y v1 pending #1',
+    expect(view.describe(programs.get('db')!)).toEqual(
+      matchMessage('x v1 success #1, y v1 pending #1'),
     );
     expect(lanes.get('db')).toMatchObject({
       tone: 'lead',

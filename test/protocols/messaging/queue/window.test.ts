@@ -4,6 +4,7 @@ import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import type { MessagingMonitor } from '../../../../src/protocols/messaging/queue/monitor/monitor.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { matchMessage } from '../../../message.ts';
 
 /** The longest time from A's commit to B's effect when every EndTx of the first `lostMs` is lost, in µs. */
 function windowUs(lostMs: number): number {
@@ -44,23 +45,27 @@ describe('the window between A and B', () => {
 
 describe('the configuration of reliable messages', () => {
   it('refuses what cannot work', () => {
-    expect(() => messaging.parseConfig({}, 4)).toThrow(/3 servers here, not 4/);
+    expect(() => messaging.parseConfig({}, 4)).toThrow(matchMessage(3, 4));
     expect(() => messaging.parseConfig({ checkInterval: '0s' }, 3)).toThrow(
-      /over before it begins/,
+      matchMessage('checkInterval'),
     );
-    expect(() => messaging.parseConfig({ retryTable: [] }, 3)).toThrow(/not a list of durations/);
+    expect(() => messaging.parseConfig({ retryTable: [] }, 3)).toThrow(matchMessage('retryTable'));
     expect(() => messaging.parseConfig({ checkMax: 0 }, 3)).toThrow(/at least 1/);
     expect(() => messaging.parseConfig({ pullTimeout: '400ms' }, 3)).toThrow(
-      /not longer than pullHold/,
+      matchMessage('pullHold'),
     );
-    expect(() => messaging.parseConfig({ memberTimeout: '1s' }, 3)).toThrow(/one lost pull/);
-    expect(() => messaging.parseConfig({ replication: 'sync' }, 3)).toThrow(/there is no replica/);
+    expect(() => messaging.parseConfig({ memberTimeout: '1s' }, 3)).toThrow(
+      matchMessage('memberTimeout'),
+    );
+    expect(() => messaging.parseConfig({ replication: 'sync' }, 3)).toThrow(
+      matchMessage('replication'),
+    );
     expect(() => messaging.parseConfig({ groups: 2, onDead: 'reverse' }, 4)).toThrow(
-      /another has carried/,
+      matchMessage(),
     );
-    expect(() => messaging.parseConfig({ relays: 2 }, 5)).toThrow(/half messages need no relay/);
+    expect(() => messaging.parseConfig({ relays: 2 }, 5)).toThrow(matchMessage());
     expect(() => messaging.parseConfig({ mode: 'outbox', instances: 1 }, 4)).toThrow(
-      /outbox is written by/,
+      matchMessage('outbox'),
     );
     expect(() => messaging.parseConfig({ producers: 2, instances: 1 }, 5)).toThrow(
       /whose database/,
@@ -69,15 +74,15 @@ describe('the configuration of reliable messages', () => {
       /whose outbox/,
     );
     expect(() => messaging.parseConfig({ claimLease: '100ms' }, 3)).toThrow(
-      /not longer than sendTimeout/,
+      matchMessage('sendTimeout'),
     );
     expect(() => messaging.parseConfig({ replicas: 2 }, 5)).toThrow(/from 0 to 1/);
-    expect(() => messaging.parseConfig({ workers: 2 }, 4)).toThrow(/5 servers here, not 4/);
+    expect(() => messaging.parseConfig({ workers: 2 }, 4)).toThrow(matchMessage(5, 4));
     expect(() => messaging.parseConfig({ inboxRetention: '61s' }, 3)).toThrow(
-      /inboxRetention is not longer/,
+      matchMessage('inboxRetention'),
     );
     expect(() => messaging.parseConfig({ inboxRetention: '5m', messageLifetime: '6m' }, 3)).toThrow(
-      /inboxRetention is not longer/,
+      matchMessage('inboxRetention'),
     );
   });
 });

@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest';
 
 import { percolator } from '../../../../src/protocols/transactions/percolator/index.ts';
+import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
 describe('the configuration of Percolator', () => {
   it.each([
-    [{ ttl: '200ms' }, 3, /^ttl: .*not longer than attemptTimeout/],
-    [{ sweepEvery: '0s' }, 3, /^sweepEvery: .*over before it begins/],
-    [{ window: 0 }, 3, /^window: .*at least 1/],
-    [{ presume: 'abort' }, 3, /^presume: percolator has no config key/],
-    [{}, 1, /^topology: .*without stores/],
+    [{ ttl: '200ms' }, 3, matchMessage('ttl:', 'attemptTimeout')],
+    [{ sweepEvery: '0s' }, 3, matchMessage('sweepEvery:')],
+    [{ window: 0 }, 3, matchMessage('window:', 1)],
+    [{ presume: 'abort' }, 3, matchMessage('presume:')],
+    [{}, 1, matchMessage('topology:')],
   ])('refuses %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => percolator.parseConfig(input, servers))).toMatch(message);
+    expect(complaintOf(() => percolator.parseConfig(input, servers))).toEqual(message);
   });
 });

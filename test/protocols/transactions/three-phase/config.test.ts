@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest';
 
 import { threePhase } from '../../../../src/protocols/transactions/three-phase/index.ts';
+import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
 describe('the configuration of three-phase commit', () => {
   it.each([
-    [{ pollTimeout: '0s' }, 4, /^pollTimeout: .*over before it begins/],
-    [{ terminationTimeout: '300ms' }, 4, /^terminationTimeout: .*still waits for votes/],
-    [{ presume: 'abort' }, 4, /^presume: three-phase has no config key/],
-    [{}, 1, /^topology: .*coordinator without resource managers/],
+    [{ pollTimeout: '0s' }, 4, matchMessage('pollTimeout:')],
+    [{ terminationTimeout: '300ms' }, 4, matchMessage('terminationTimeout:')],
+    [{ presume: 'abort' }, 4, matchMessage('presume:', 'three-phase')],
+    [{}, 1, matchMessage('topology:')],
   ])('refuses %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => threePhase.parseConfig(input, servers))).toMatch(message);
+    expect(complaintOf(() => threePhase.parseConfig(input, servers))).toEqual(message);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
+import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 import { crashSweep, figureOf, withVerdict } from '../../watch.ts';
 import { oneOrder, watch } from './harness.ts';
@@ -43,8 +44,6 @@ describe('a last resource that cannot prepare', () => {
 
   it('is refused where one-phase commit is off', () => {
     const input = { lastResource: true, onePhase: false };
-    expect(complaintOf(() => commit.parseConfig(input, 3))).toMatch(
-      /^lastResource: .*cannot prepare/,
-    );
+    expect(complaintOf(() => commit.parseConfig(input, 3))).toEqual(matchMessage('lastResource:'));
   });
 });

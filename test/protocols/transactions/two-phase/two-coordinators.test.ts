@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
+import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 import { figureOf, withVerdict } from '../../watch.ts';
 import { watch } from './harness.ts';
@@ -34,8 +35,8 @@ describe('two coordinators over the same managers', () => {
   });
 
   it('leave at least one manager', () => {
-    expect(complaintOf(() => commit.parseConfig({ coordinators: 3 }, 3))).toMatch(
-      /^coordinators: 3 coordinators of 3 servers leave no resource manager/,
+    expect(complaintOf(() => commit.parseConfig({ coordinators: 3 }, 3))).toEqual(
+      matchMessage('coordinators:', 3),
     );
   });
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 
+import { matchMessage } from '../../../message.ts';
 import { runProject } from './run-project.ts';
 
 /** Each prints `true` where OpenSSL accepts a result, then the result itself. */
@@ -69,5 +70,5 @@ test.each(Object.entries(OPERATIONS))('%s: valid results that follow the seed', 
 
 test('randomness that cannot follow the seed is named', async () => {
   const { notes } = await runProject({ app: `require('crypto').generateKeyPairSync('ed448');` });
-  expect(notes).toEqual([expect.stringContaining('app uses a new key of type ed448')]);
+  expect(notes).toEqual([matchMessage('app', 'ed448')]);
 });

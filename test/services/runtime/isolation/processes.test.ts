@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 
+import { matchMessage } from '../../../message.ts';
 import { restartBy, runProject } from './run-project.ts';
 
 /** An expression that changes shared state, and one that tells whether it has been changed. */
@@ -153,7 +154,7 @@ test('an error that a domain would have handled is a limit, not a crash', async 
   const { rejected } = await runProject({
     app: `require('domain').create().on('error', () => {}).run(() => setTimeout(() => { throw new Error('late'); }, 1));`,
   });
-  expect(rejected).toEqual(['node:domain to handle an uncaught error']);
+  expect(rejected).toEqual([matchMessage('node:domain')]);
 });
 
 describe('a dead process', () => {

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 
+import { matchMessage } from '../../../message.ts';
 import { runProject } from './run-project.ts';
 import { skipUnless } from '../../../support/skip.ts';
 
@@ -109,7 +110,7 @@ describe('evaluated code', () => {
 
   test('is not blamed for an import() that cannot be simulated', async () => {
     const { rejected } = await runProject({ app: `Function('return import("node:fs")')();` });
-    expect(rejected).toEqual(['import() in evaluated code']);
+    expect(rejected).toEqual([matchMessage('import()')]);
   });
 });
 
