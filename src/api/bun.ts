@@ -1,9 +1,8 @@
 /** `splitbrain/bun`: `simTest` and `campaign` for Bun's test runner. */
 import { expect, test } from 'bun:test';
 
-import { campaignWith, simTestWith } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
 import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
-import { testLine } from '../testing/test-line.ts';
 
 const face: RunnerFace = {
   register: (name, body, timeoutMs) => {

@@ -8,6 +8,7 @@ export type {
   SimulatedRun,
   SimulateOptions,
 } from '../scenario/run/simulate.ts';
+export type { SimulationSpec } from '../scenario/spec/simulation-spec.ts';
 export type { NodeBuilder } from '../scenario/compile/node-source.ts';
 export { TORN_RECORD } from '../sim/engine/env.ts';
 export type {

@@ -1,9 +1,8 @@
 /** `splitbrain/jest`: `simTest` and `campaign` for jest, in CommonJS and in ES modules. */
 import { expect, test } from '@jest/globals';
 
-import { campaignWith, simTestWith } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
 import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
-import { testLine } from '../testing/test-line.ts';
 
 const face: RunnerFace = {
   register: (name, body, timeoutMs) => {

@@ -1,9 +1,8 @@
 /** `splitbrain/node-test`: `simTest` and `campaign` for `node --test`. */
 import { test } from 'node:test';
 
-import { campaignWith, simTestWith } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
 import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
-import { testLine } from '../testing/test-line.ts';
 
 /** How Node was told to read the tests (`--import tsx`), without what chose among them. */
 function readingFlags(): string[] {

@@ -5,9 +5,8 @@
 import { expect, test } from 'vitest';
 
 import { historyMatchers, type MatcherOptions } from '../testing/matchers/history-matchers.ts';
-import { campaignWith, simTestWith } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
 import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
-import { testLine } from '../testing/test-line.ts';
 
 expect.extend(historyMatchers);
 

@@ -1,5 +1,6 @@
 import { checkKeys, type KeySet } from '../protocols/kit/config/check-keys.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
+import type { WrittenScenario } from '../scenario/spec/schema.ts';
 import type { ServiceFile } from '../scenario/spec/service-schema.ts';
 import { runScenario } from '../scenario/run/run.ts';
 import { inHostTurn } from '../sim/engine/promise-jobs.ts';
@@ -7,7 +8,6 @@ import {
   compileDocument,
   withDocument,
   type Protocols,
-  type ScenarioDocument,
   type Subject,
 } from '../search/documents/document.ts';
 import { runCampaign, type CampaignResult } from '../search/campaign/campaign.ts';
@@ -46,6 +46,7 @@ export interface FailedCampaign {
 /** How a failed campaign is told. */
 export type TellCampaign = (failed: FailedCampaign) => string;
 
+/** The options of `campaign()`. */
 export interface CampaignTestOptions extends SeedOptions {
   /** Named in errors; default: the file that was read. */
   readonly file?: string;
@@ -58,13 +59,20 @@ export interface CampaignTestOptions extends SeedOptions {
   readonly shrink?: boolean;
   /** Fail when a kind of fault never bit or an operation never succeeded. Default false. */
   readonly requireCoverage?: boolean;
-  /** Keys of the scenario as its file has them, changed for this test: `nemesis`, `require`, `duration`, ... */
-  readonly change?: Partial<ScenarioDocument> | Partial<ServiceFile>;
+  /** Keys of the scenario as its file has them, changed for this test: `faults`, `require`, `duration`, ... */
+  readonly change?: Partial<WrittenScenario> | Partial<ServiceFile>;
 }
 
 const OPTION_KEYS: KeySet<CampaignTestOptions> = {
-  ...{ seeds: true, freshSeeds: true, file: true, protocols: true, swarm: true },
-  ...{ timeoutMs: true, shrink: true, requireCoverage: true, change: true },
+  seeds: true,
+  freshSeeds: true,
+  file: true,
+  protocols: true,
+  swarm: true,
+  timeoutMs: true,
+  shrink: true,
+  requireCoverage: true,
+  change: true,
 };
 const ADVICE = Object.fromEntries(
   ['duration', 'faults', 'nemesis', 'network', 'model'].map((key) => [

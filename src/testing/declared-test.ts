@@ -1,10 +1,12 @@
-import type { ResolvedSettings } from '../scenario/spec/run-settings.ts';
-import type { SimWorld, SimWorldOptions } from './sim-world.ts';
+import type { ParsedSpec } from '../scenario/spec/program-spec.ts';
+import type { NodesOfServices } from '../scenario/spec/services.ts';
+import type { SimTestOptions } from './sim-test.ts';
+import type { SimWorld } from './sim-world.ts';
 
 /** What a `simTest` was declared with. */
-export interface DeclaredTest {
+export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
   readonly name: string;
-  readonly options: Omit<SimWorldOptions, keyof ResolvedSettings> & ResolvedSettings;
+  readonly options: Omit<SimTestOptions, keyof NodesOfServices> & NodesOfServices;
   readonly body: (sim: SimWorld) => Promise<void>;
 }
 

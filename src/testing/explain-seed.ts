@@ -3,7 +3,7 @@ import { runScenario } from '../scenario/run/run.ts';
 import { compileDocument, type Subject } from '../search/documents/document.ts';
 import { shrink, type ShrinkResult } from '../search/shrink/shrink.ts';
 import type { DeclaredTest } from './declared-test.ts';
-import { testSubject } from './test-document.ts';
+import { testSubject } from './test-run.ts';
 import type { SimWorld } from './sim-world.ts';
 
 /** A failing seed of a test as what a scenario's failing run is. */

@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
+import { checkedDocument } from '../scenario/compile/compile.ts';
 import { hasServices } from '../scenario/compile/has-services.ts';
 import { PROTOCOLS } from '../scenario/registry.ts';
 import { simulationOfFile } from '../scenario/compile/service-file.ts';
 import { servicesReady } from '../scenario/spec/services.ts';
+import { prepareChange } from '../scenario/spec/split-faults.ts';
 import { readTextFile } from '../util/text/decode-text.ts';
 import {
   readSubject,
@@ -41,8 +43,12 @@ export async function loadSubject(
   options: SubjectOptions,
 ): Promise<Subject> {
   const { change, protocols } = options;
-  const changed = (subject: Subject): Subject =>
-    withDocument(subject, { ...subject.document, ...change });
+  const changed = (subject: Subject): Subject => {
+    if (change === undefined) return subject;
+    const text = JSON.stringify(mergeChange(subject.document, change));
+    const document = checkedDocument(text, subject.file, subject.protocols, false);
+    return withDocument(subject, document);
+  };
   if (typeof scenario === 'string' && scenario.includes('\n'))
     return changed(readSubject(scenario, options.file ?? 'scenario', protocols));
   const word = typeof scenario === 'string' ? scenario : fileURLToPath(scenario);
@@ -53,9 +59,15 @@ export async function loadSubject(
   if (hasServices(text))
     return change === undefined
       ? loadModuleSubject(path)
-      : loadChangedServices({ ...written(text), ...change }, path);
+      : loadChangedServices(mergeChange(written(text), change), path);
   if (protocols === undefined) await loadProtocolFile(path);
   return changed(readSubject(text, options.file ?? path, protocols));
+}
+
+function mergeChange(document: object, change: object): object {
+  const merged: Record<string, unknown> = { ...document };
+  for (const [key, value] of Object.entries(change)) prepareChange(merged, [key], value);
+  return { ...merged, ...change };
 }
 
 /** Resolves a name as the command line does. */

@@ -1,3 +1,6 @@
+import { relative } from 'node:path';
+
+import { shellWord } from '../report/reproduce-words.ts';
 import { createCampaignTest, type CampaignTestOptions } from './campaign-test.ts';
 import type { RegisterTest } from './runner.ts';
 import { createSimTest, type SimTestOptions } from './sim-test.ts';
@@ -50,6 +53,14 @@ export function campaignWith(face: RunnerFace): CampaignTest {
     (failed) => campaignFailure(failed, face.rerun),
     process.env,
   );
+}
+
+/** The line for a shell that runs a file's tests of one name again: `npx jest -t 'one holder' lock.test.ts`. */
+export function testLine(words: readonly string[], name: string, file = ''): string {
+  // Runners read a pattern, in which some signs of a name would mean something else.
+  const pattern = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const path = file === '' ? [] : [relative(process.cwd(), file)];
+  return [...words, pattern, ...path].map(shellWord).join(' ');
 }
 
 export type { CampaignTestOptions } from './campaign-test.ts';

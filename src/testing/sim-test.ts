@@ -1,10 +1,16 @@
 import { performance } from 'node:perf_hooks';
 
-import { checkKeys, type KeySet } from '../protocols/kit/config/check-keys.ts';
+import type { ConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
+import type { ModelName } from '../checker/model-table.ts';
+import type { Model } from '../checker/models/model.ts';
+import type { KeySet } from '../protocols/kit/config/check-keys.ts';
 import { SERVICE_OPTION_KEYS } from '../scenario/compile/check-services.ts';
 import { KeptPackages } from '../scenario/run/kept-packages.ts';
-import { nodeNamesOf } from '../scenario/compile/node-source.ts';
-import { resolveSettings } from '../scenario/spec/run-settings.ts';
+import type { Watched } from '../scenario/checks/services/service-watch.ts';
+import type { OlderSpec } from '../scenario/spec/older-spellings.ts';
+import type { Rules } from '../scenario/spec/own-simulation.ts';
+import { parseSpec, type EntryPoint } from '../scenario/spec/program-spec.ts';
+import type { SimulationSpec } from '../scenario/spec/simulation-spec.ts';
 import { nodesOfServices, servicesReady, type ServiceOptions } from '../scenario/spec/services.ts';
 import { EndlessEventError } from '../sim/engine/limits.ts';
 import { firstDivergence } from '../sim/engine/divergence.ts';
@@ -13,9 +19,10 @@ import { visible } from '../util/text/visible.ts';
 import { divergenceText } from '../search/campaign/divergence.ts';
 import { isCollected, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
-import type { SimWorld, SimWorldOptions } from './sim-world.ts';
+import type { SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
 import { attempt, type Attempt } from './test-run.ts';
+import { checkTest } from './test-scenario.ts';
 import { fileOfFrame } from './user-frames.ts';
 import {
   DEFAULT_TIMEOUT_MS,
@@ -32,46 +39,82 @@ import {
   type SeedOptions,
 } from './runner.ts';
 
+/**
+ * The options of `simTest()`: the code under test, the seeds, and a {@link SimulationSpec}.
+ *
+ * Unless the test has a liveness phase (`liveness`, `idle` or an `eventually` rule), no random
+ * fault starts in the last third of the run, so that the nodes can recover before the assertions.
+ *
+ * @example
+ * ```ts
+ * simTest(
+ *   'the cluster keeps one leader',
+ *   { nodes: { n: [Server, 3] }, network: { loss: '1%' }, faults: 'default', seeds: 50 },
+ *   async (sim) => {
+ *     const leaders = () => sim.nodes<Server>('n').filter(isLeader);
+ *     sim.always('at most one leader', () => leaders().length <= 1);
+ *     sim.at('2s').kill('n1', '1s');
+ *     await sim.run('10s');
+ *     expect(leaders()).toHaveLength(1);
+ *   },
+ * );
+ * ```
+ */
 export interface SimTestOptions
-  extends Omit<SimWorldOptions, 'nodes' | 'clients'>, ServiceOptions, SeedOptions {
-  /** Only this seed. */
-  readonly seed?: string | number;
-  /** Real time of the whole test; seeds stop well before it. Default 60 s. */
+  extends Omit<SimulationSpec, keyof OlderSpec | 'seed'>, OlderSpec, ServiceOptions, SeedOptions {
+  /** Runs only this seed, instead of `seeds`. */
+  readonly seed?: string | number | undefined;
+  /** Rules that must hold after every event. The body can add more with `sim.always()`. */
+  readonly always?: Rules;
+  /** Rules that must become true after the faults have ended; see also `sim.eventually()`. */
+  readonly eventually?: Rules;
+  /**
+   * The model that checks the recorded operations; with `null`, only the body does. With services
+   * it is inferred from the operations by default, unless the body reads the run's `history`.
+   */
+  readonly model?: ModelName | Model | null;
+  /** The consistency levels that the model checks. @defaultValue `['linearizable']` */
+  readonly promises?: readonly ConsistencyLevel[];
+  /** @deprecated It is derived from `services`. */
+  readonly watched?: Watched;
+  /** The real time limit of the whole test. No seed starts late in it. @defaultValue 60000 */
   readonly timeoutMs?: number;
-  /** Shrink the first failure: the body runs many times more. Default true. */
+  /** Whether to shrink the first failure, which runs the body many more times. @defaultValue true */
   readonly shrink?: boolean;
 }
 
-const OPTION_KEYS: KeySet<SimTestOptions> = {
+const OPTION_KEYS: KeySet<Omit<SimTestOptions, keyof SimulationSpec>> = {
   ...SERVICE_OPTION_KEYS,
-  ...{ network: true, disk: true, capacity: true, ties: true, faults: true },
-  ...{ model: true, promises: true, watched: true },
-  ...{ seed: true, seeds: true, freshSeeds: true, timeoutMs: true, shrink: true },
+  always: true,
+  eventually: true,
+  model: true,
+  promises: true,
+  watched: true,
+  seeds: true,
+  freshSeeds: true,
+  timeoutMs: true,
+  shrink: true,
 };
-const ADVICE = {
-  duration: "pass it to sim.run('5s') in the body",
-  always: 'call sim.always(name, rule) in the body',
-  eventually: 'assert it in the body, after sim.run()',
-  nemesis: 'write its value under `faults`',
+const SIM_TEST: EntryPoint = {
+  name: 'simTest()',
+  // A definition that is shared with simulation() brings its labels along.
+  keys: { ...OPTION_KEYS, name: true, title: true },
+  advice: {
+    sometimes: 'call sim.sometimes(name, rule) in the body',
+    bugs: 'plant them with simulation(), and test that with campaign()',
+  },
+  olderKeys: ['seed', 'network', 'disk', 'capacity', 'faults'],
 };
 
-/** Checks the options, and returns them as the runs need them. */
-function resolveOptions(
+function declareTest(
+  name: string,
   options: SimTestOptions,
-): DeclaredTest['options'] & Pick<SimTestOptions, 'timeoutMs' | 'shrink'> {
-  // A definition that is shared with simulation() brings its labels along.
-  checkKeys('simTest()', options, { ...OPTION_KEYS, name: true, title: true }, ADVICE);
-  if (Array.isArray(options.faults))
-    throw new TypeError(
-      'simTest(): faults: expected a profile or { weights }. Plan single faults in the body, with sim.at() or sim.when().',
-    );
-  const { network, disk, ...others } = options;
-  const nodes = nodesOfServices(options);
-  return {
-    ...others,
-    ...nodes,
-    ...resolveSettings('simTest()', { ...others, network, disk }, nodeNamesOf(nodes.nodes)),
-  };
+  body: DeclaredTest['body'],
+): DeclaredTest {
+  const { spec, numeric } = parseSpec(SIM_TEST, options);
+  const test = { name, options: { ...options, ...nodesOfServices(options) }, spec, numeric, body };
+  checkTest(test);
+  return test;
 }
 
 /** What a seed did that failed. */
@@ -97,7 +140,7 @@ export function createSimTest(
 ): (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>) => void {
   return function simTest(name, options, body) {
     const declared = declaredAt(simTest);
-    const declaration = { name, options: resolveOptions(options), body };
+    const declaration = declareTest(name, options, body);
     if (isCollected(declaration)) return;
     const file = fileOfFrame(declared) ?? name;
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
@@ -145,7 +188,7 @@ interface Problem {
 }
 
 async function runSeed(
-  test: DeclaredTest & { readonly options: Pick<SimTestOptions, 'timeoutMs' | 'shrink'> },
+  test: DeclaredTest,
   seed: string,
   file: string,
   tell: TellSeed,

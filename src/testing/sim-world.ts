@@ -1,42 +1,18 @@
-import type { ConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
-import type { ModelName } from '../checker/model-table.ts';
-import type { Model } from '../checker/models/model.ts';
 import { checkKeys } from '../protocols/kit/config/check-keys.ts';
-import type { NemesisEntry } from '../scenario/compile/nemesis-entry.ts';
 import { judgeNodes } from '../scenario/checks/judged.ts';
-import { programsNamed, type NodeSources } from '../scenario/compile/node-source.ts';
-import type { Rule, RunningSimulation } from '../scenario/spec/own-simulation.ts';
-import type { DiskSetting, NetworkSetting } from '../scenario/spec/run-settings.ts';
+import { programsNamed } from '../scenario/compile/node-source.ts';
+import {
+  rulesOfRun,
+  type Rule,
+  type Rules,
+  type RunningSimulation,
+} from '../scenario/spec/own-simulation.ts';
+import { SIMULATION_DEFAULTS } from '../scenario/spec/program-spec.ts';
 import type { SimulatedRun } from '../scenario/run/simulate.ts';
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../scenario/spec/units.ts';
 import type { UnsupportedFeatureError } from '../scenario/run/unsupported-feature-error.ts';
 import type { NodeProgram } from '../sim/engine/env.ts';
 import type { Fault, FaultAction, Moment, Trigger } from '../sim/faults/fault.ts';
-import type { Watched } from '../scenario/checks/services/service-watch.ts';
-import type { Capacity } from '../sim/capacity/capacity.ts';
-
-export interface SimWorldOptions {
-  /** By name; `[Client, 2]` under `c` are the nodes c1 and c2. */
-  readonly nodes: NodeSources;
-  readonly network?: NetworkSetting;
-  readonly disk?: DiskSetting;
-  /** How much nodes can do at a time, by name. Default: they answer at once, however much it is. */
-  readonly capacity?: Readonly<Record<string, Capacity>>;
-  readonly ties?: 'fifo' | 'shuffled';
-  /** Faults drawn from each seed, beside those of the body: as `nemesis:` in a scenario file (`'default'`, `{ weights }`). */
-  readonly faults?: NemesisEntry;
-  /** Names of {@link nodes} that are clients: drawn faults spare them, except those of the profile `clients`. */
-  readonly clients?: readonly string[];
-  /** The services among them, which are judged without any rule. */
-  readonly watched?: Watched;
-  /**
-   * Checks the recorded operations; `null`: only the body does. With services it is inferred from
-   * the operations by default, unless the body reads the run's `history`.
-   */
-  readonly model?: ModelName | Model | null;
-  /** The consistency that clients are promised, by which the model judges them. Default: `linearizable`. */
-  readonly promises?: readonly ConsistencyLevel[];
-}
 
 /** What a fault of {@link SimWorld.when} waits for: the `nth` time (default 1) that it happens. */
 export type Happening =
@@ -188,6 +164,13 @@ function durationUs(text: string): number {
 /** Runs a world whose rules and faults are known, and returns what {@link SimWorld.run} does. */
 export type Drive = (world: SimWorld) => Promise<SimulatedRun>;
 
+/** The options of a test that its world needs. */
+interface BodyOptions {
+  readonly duration?: string | undefined;
+  readonly always?: Rules;
+  readonly eventually?: Rules;
+}
+
 /** One seed of a `simTest`: what must hold, what breaks when, and then one run. */
 export class SimWorld implements RunningSimulation {
   readonly seed: string;
@@ -202,22 +185,40 @@ export class SimWorld implements RunningSimulation {
   /** The faults that the body plans; those drawn from the seed come beside them. */
   readonly faults: Fault[] = [];
   readonly rules: Record<string, Rule> = {};
+  /** @internal */
+  readonly eventualRules: Record<string, Rule> = {};
+  readonly #duration: string | undefined;
   readonly #drive: Drive;
   readonly #watched: [name: string, reached: () => boolean][] = [];
+  readonly #thrownBy = new Map<string, unknown>();
   #watch: RunningSimulation | null = null;
 
-  constructor(seed: string, drive: Drive) {
+  constructor(seed: string, drive: Drive, { duration, always, eventually }: BodyOptions = {}) {
     this.seed = seed;
     this.#drive = drive;
+    this.#duration = duration;
+    for (const [name, rule] of Object.entries(rulesOfRun(always))) this.always(name, rule);
+    for (const [name, rule] of Object.entries(rulesOfRun(eventually))) this.eventually(name, rule);
   }
 
   /** Must hold after every event, from when all nodes have started; return false, or a sentence that says what is wrong. */
-  always(name: string, holds: () => boolean | string): void {
-    this.rules[name] = () => {
+  always(name: string, holds: Rule): void {
+    this.rules[name] = this.#catchErrors(name, holds);
+  }
+
+  /** Must become true within `liveness` (default 10 s) after the faults have ended. Call it before {@link run}. */
+  eventually(name: string, holds: Rule): void {
+    if (this.hasRun)
+      throw new Error(`sim.eventually('${name}') came too late: call it before sim.run()`);
+    this.eventualRules[name] = this.#catchErrors(name, holds);
+  }
+
+  #catchErrors(name: string, holds: Rule): Rule {
+    return (sim) => {
       try {
-        return holds();
+        return holds(sim);
       } catch (error) {
-        this.thrown = error;
+        this.#thrownBy.set(name, error);
         return thrownText(error);
       }
     };
@@ -273,25 +274,31 @@ export class SimWorld implements RunningSimulation {
   limit: UnsupportedFeatureError | null = null;
   /** The body has read the run's history, so it checks the recorded operations itself. */
   hasReadHistory = false;
-  /** What a rule threw, as an `expect` in it does. */
+  /** The error that the violated rule threw, such as a failed `expect`. */
   thrown: unknown = null;
   /** What the model says is wrong with the answers of the run; null: nothing, or there is no model. */
   wrongAnswers: Pick<BrokenRule, 'rule' | 'message'> | null = null;
 
   /**
-   * Runs for so much virtual time, once.
+   * Runs the simulation, once for each seed.
+   * @param time The virtual time until the faults end. Default: the test's `duration`, or `'5s'`.
    * @throws BrokenRule for an `always` that was false, an exception that left a node, and answers that the model does not allow.
    */
-  async run(time: string): Promise<SimulatedRun> {
+  async run(time: string = this.#duration ?? SIMULATION_DEFAULTS.duration): Promise<SimulatedRun> {
     if (this.hasRun) throw new Error('this world has run already: one run for each seed');
     this.hasRun = true;
     this.durationUs = durationUs(time);
+    if (this.#duration !== undefined && durationUs(this.#duration) !== this.durationUs)
+      throw new RangeError(
+        `sim.run('${time}') conflicts with the option duration: '${this.#duration}'. Remove one of them.`,
+      );
     const run = this.#watchHistory(await this.#drive(this));
     this.result = run;
     const wrong = judgeNodes(run).find(({ verdict }) => verdict === 'violated');
     if (wrong === undefined && this.wrongAnswers !== null)
       throw new BrokenRule(this.wrongAnswers.rule, this.wrongAnswers.message, run);
     if (wrong === undefined) return run;
+    this.thrown = this.#thrownBy.get(wrong.name) ?? null;
     const cause = this.thrown ?? run.failures[0]?.error;
     throw new BrokenRule(wrong.name, wrong.sentence, run, cause);
   }
@@ -302,6 +309,14 @@ export class SimWorld implements RunningSimulation {
       return run.history;
     };
     return Object.defineProperty({ ...run }, 'history', { get, enumerable: true });
+  }
+
+  /**
+   * Returns the names of the `always` and `eventually` rules.
+   * @internal
+   */
+  listRules(): string[] {
+    return Object.keys({ ...this.rules, ...this.eventualRules });
   }
 
   /** To be called after every event, before the rules are asked. */

@@ -1,7 +1,8 @@
 import { isConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
 import { INFERRED_MODEL, UNCHECKED_HISTORY } from '../scenario/checks/infer-model.ts';
-import { COVERAGE } from '../scenario/checks/property-names.ts';
+import { COVERAGE, ENDS } from '../scenario/checks/property-names.ts';
 import { listNotesForSum } from '../scenario/checks/services/service-notes.ts';
+import { listWarnings } from '../scenario/spec/program-spec.ts';
 import type { RunNote } from '../sim/engine/limits.ts';
 import {
   listCoverageGaps,
@@ -17,6 +18,8 @@ export class TestCoverage {
   readonly #test: DeclaredTest;
   readonly #tally: CoverageTally = {};
   #undecided: string | null = null;
+  /** The scheduled faults that are required to have an effect, and have had none in any seed. */
+  #idleFaults: readonly string[] | null = null;
 
   constructor(test: DeclaredTest) {
     this.#test = test;
@@ -25,7 +28,8 @@ export class TestCoverage {
   /** The notes of a run, without those about a model that the body has made unnecessary. */
   listNotes({ world, result }: Attempt): RunNote[] {
     const omitted = world.hasReadHistory ? [INFERRED_MODEL, UNCHECKED_HISTORY] : [];
-    return (result === null ? [] : listNotesForSum(result)).filter(
+    if (result === null) return [];
+    return [...listNotesForSum(result), ...listWarnings(result.scenario)].filter(
       ({ kind }) => !omitted.includes(kind),
     );
   }
@@ -39,13 +43,22 @@ export class TestCoverage {
       name === COVERAGE ? 'services' in options : isConsistencyLevel(name) && !checksItself,
     );
     mergeCoverage(this.#tally, measureCoverage('test', result, properties));
-    const open = properties.find(({ verdict }) => verdict === 'inconclusive');
+    const { faults, mayMiss } = result.scenario;
+    this.#idleFaults ??= faults.map(({ id }) => id).filter((id) => !mayMiss.has(id));
+    this.#idleFaults = this.#idleFaults.filter((id) =>
+      result.faults.some((report) => report.id === id && report.effect === 0),
+    );
+    const ends = result.properties.filter(({ name }) => name === ENDS);
+    const open = [...ends, ...properties].find(({ verdict }) => verdict === 'inconclusive');
     if (open !== undefined)
       this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${result.seed}: ${[open.sentence, ...open.because].join(' ')}`;
   }
 
   /** The message that the test fails with. Null: it has tested something. */
   describeProblem(): string | null {
+    const [idle] = this.#idleFaults ?? [];
+    if (idle !== undefined)
+      return `? VACUOUS  ${this.#test.name}: fault ${idle} had no effect in any seed. Change its time or target, or add \`mayMiss: true\` to it.`;
     const [gap] = listCoverageGaps(this.#tally);
     if (gap === undefined) return this.#undecided;
     return `? VACUOUS  ${this.#test.name}: no seed put it to the test. Seed ${gap.seed}: ${gap.reason}`;

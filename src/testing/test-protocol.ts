@@ -33,7 +33,8 @@ export function testProtocol(
   const runs = new WeakMap<RuleWatch, TestRun>();
   return {
     ...nodesProtocol({
-      ...{ name, nodes },
+      name,
+      nodes,
       ...(model === undefined ? {} : { model }),
       ...(promises === undefined ? {} : { promises }),
       ...(watched === undefined ? {} : { watched }),
@@ -44,7 +45,9 @@ export function testProtocol(
       ...(watched === undefined
         ? []
         : SERVICE_INVARIANTS.map(({ name: rule, statement, source }) => ({
-            ...{ name: rule, statement, source },
+            name: rule,
+            statement,
+            source,
           }))),
       { name: EXPECTATIONS, statement: 'The test is content.', source: name, atEnd: true },
     ],
@@ -63,7 +66,7 @@ export function testProtocol(
         return true;
       };
       const watch = new RuleWatch(
-        { always: { look, ...world.rules } },
+        { always: { look, ...world.rules }, eventually: world.eventualRules },
         names,
         report,
         nowUs,

@@ -2,9 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 
 import { isConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
 import type { EndedRun, InvariantViolation } from '../protocols/kit/protocol.ts';
-import { nemesisOf } from '../scenario/compile/nemesis-entry.ts';
-import { clientNamesOf, nodeNamesOf } from '../scenario/compile/node-source.ts';
-import { nodesScenario } from '../scenario/compile/nodes-scenario.ts';
+import { nodeNamesOf } from '../scenario/compile/node-source.ts';
 import {
   judgeExitsAfterRestart,
   listExitsAfterRestart,
@@ -13,12 +11,14 @@ import type { PropertyResult, RunResult } from '../scenario/run/run-result.ts';
 import { runScenarioInTurns, type RunOptions } from '../scenario/run/run.ts';
 import { simulatedRun, type SimulatedRun } from '../scenario/run/simulate.ts';
 import { UnsupportedFeatureError } from '../scenario/run/unsupported-feature-error.ts';
+import type { OwnSimulation } from '../scenario/spec/own-simulation.ts';
+import type { Subject } from '../search/documents/document.ts';
 import { runPromiseJobs } from '../sim/engine/promise-jobs.ts';
 import { because, fact, tell } from '../checker/verdict/fact.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { BrokenRule, SimWorld } from './sim-world.ts';
 import { EXPECTATIONS, testProtocol, type TestRun } from './test-protocol.ts';
-import { testNemesis } from './test-nemesis.ts';
+import { compileTest, writeTestDocument } from './test-scenario.ts';
 import { userFrames } from './user-frames.ts';
 
 const LONGEST_SENTENCE = 300;
@@ -56,10 +56,14 @@ async function runBody(
   options: AttemptOptions,
 ): Promise<Attempt> {
   let result: RunResult | null = null;
-  const world = new SimWorld(seed, async (sim) => {
-    result = await simulateFor(test, sim, options);
-    return deliverRun(test, sim, result);
-  });
+  const world = new SimWorld(
+    seed,
+    async (sim) => {
+      result = await simulateFor(test, sim, options);
+      return deliverRun(test, sim, result);
+    },
+    test.options,
+  );
   try {
     await test.body(world);
     return { world, error: null, result };
@@ -88,23 +92,6 @@ async function simulateFor(
   world: SimWorld,
   given: AttemptOptions,
 ): Promise<RunResult> {
-  const { nodes, network, links, disk, capacity, ties, clients = [] } = test.options;
-  const names = clientNamesOf(nodes, clients);
-  const durationUs = world.durationUs;
-  const nemesis = testNemesis(test.options, durationUs);
-  const scenario = nodesScenario({
-    protocol: testProtocol(test, Object.keys(world.rules), () => ({ world, end: () => [] })),
-    nodes: nodeNamesOf(nodes),
-    clients: names,
-    durationUs,
-    network,
-    links,
-    disk,
-    capacity,
-    ties,
-    faults: world.faults,
-    nemesis: nemesis === undefined ? null : nemesisOf(nemesis, names, durationUs),
-  });
   const { seed } = world;
   const options: RunOptions = {
     seed,
@@ -113,7 +100,7 @@ async function simulateFor(
     judgeRestarts: false,
     ...given,
   };
-  return (await runScenarioInTurns(scenario, options, () => true))!;
+  return (await runScenarioInTurns(compileTest(test, world), options, () => true))!;
 }
 
 function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {
@@ -131,7 +118,7 @@ function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): Sim
  * The same the other way round: the run goes first, and the body is carried along, up to `sim.run` before it and to its end
  * after it. So a test can be run by all that runs scenarios.
  */
-export class CarriedBody implements TestRun {
+class CarriedBody implements TestRun {
   readonly world: SimWorld;
   readonly #nodes: readonly string[];
   #goOn: (run: SimulatedRun) => void = () => undefined;
@@ -146,6 +133,7 @@ export class CarriedBody implements TestRun {
         new Promise((resolve) => {
           this.#goOn = resolve;
         }),
+      options,
     );
     body(this.world).catch((error: unknown) => {
       this.#error = error;
@@ -157,7 +145,7 @@ export class CarriedBody implements TestRun {
   end(run: EndedRun): readonly InvariantViolation[] {
     // There `sim.run` throws, and the verdict is known.
     if (run.failures.length > 0 || run.unsupported.length > 0) return [];
-    this.#goOn({ ...run, nodes: this.#nodes, always: Object.keys(this.world.rules), broken: null });
+    this.#goOn({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
     runPromiseJobs();
     return this.#error === null ? [] : [unmet(this.#error)];
   }
@@ -182,4 +170,17 @@ function unmet(thrown: unknown): InvariantViolation {
     ),
     nodes: [],
   };
+}
+
+/** The test for all that runs scenarios; `file`: where it is declared. */
+export function testSubject(test: DeclaredTest, world: SimWorld, file: string): Subject {
+  const protocol = testProtocol(test, world.listRules(), (seed) => new CarriedBody(test, seed));
+  return { document: writeTestDocument(test, world), file, protocols: { [test.name]: protocol } };
+}
+
+/** Converts a test to a simulation, with the faults that its body plans for seed 1. */
+export function testSimulation(test: DeclaredTest, file: string): OwnSimulation {
+  const { world } = new CarriedBody(test, '1');
+  const { document, protocols } = testSubject(test, world, file);
+  return { scenario: document, protocol: protocols[test.name]! };
 }

@@ -34,6 +34,6 @@ test('reads from an asynchronous backup are stale', () => {
     },
   });
   const nodes = { primary: replica, backup: replica, c1: start, c2: start };
-  const { history } = simulate({ seed: '1', nodes, durationUs: 2_000_000 });
+  const { history } = simulate({ seed: '1', nodes, duration: '2s' });
   expect(check(history, { model: 'register', initial: 0 }).verdict).toBe('violated');
 });

@@ -38,5 +38,5 @@ it('a client gives up, and the server works on its request all the same', () => 
 it('a capacity of no node is refused', () => {
   const capacity = { server: { service: null } };
   const run = () => simulate({ seed: '1', nodes: { a: () => ({}) }, durationUs: 1, capacity });
-  expect(run).toThrow("capacity: no node is called 'server', only a");
+  expect(run).toThrow('capacity.server: no node is called "server"');
 });

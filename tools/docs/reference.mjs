@@ -108,7 +108,7 @@ ${table(
 
 ${table(
   ['kind', 'what it does'],
-  protocols.properties.faults.items.properties.kind.description
+  protocols.properties.faults.anyOf[0].items.properties.kind.description
     .split('\n')
     .map((line) => [`\`${line.slice(0, line.indexOf(':'))}\``, line.slice(line.indexOf(':') + 2)]),
 )}

@@ -224,14 +224,11 @@ function listNemesis(pattern: string | undefined, json: boolean): void {
   }
   const width = measureWidest(allWords);
   if (profiles.length > 0)
-    print(
-      'profiles, for `nemesis: default` or `nemesis: { profile: default, gap: [50ms, 200ms] }`',
-    );
+    print('profiles, for `faults: default` or `faults: { profile: default, gap: [50ms, 200ms] }`');
   for (const [name, { weights }] of profiles) {
     const drawn = Object.entries(weights).map(([word, weight]) => `${word} ${weight}`);
     print(`  ${alignLeft(name, width)}  ${drawn.join(', ')}`);
   }
-  if (words.length > 0)
-    print('words, for `nemesis: { weights: { kill-one: 2, drop-clients: 1 } }`');
+  if (words.length > 0) print('words, for `faults: { weights: { kill-one: 2, drop-clients: 1 } }`');
   for (const [word, meaning] of words) print(`  ${alignLeft(word, width)}  ${meaning}`);
 }

@@ -6,7 +6,6 @@ import { simulateAsync } from '../../scenario/run/simulate.ts';
 import { programPath } from '../../util/package-paths.ts';
 
 const entry = programPath('self-test');
-const DURATION_US = 5_000_000;
 
 /** Returns why the service failed, or null. */
 async function findFailure(): Promise<string | null> {
@@ -17,7 +16,7 @@ async function findFailure(): Promise<string | null> {
     const { machinesOf, serviceProcess } = await import('../../services/runtime/inside.ts');
     const { failures } = await simulateAsync({
       seed: 'self-test',
-      durationUs: DURATION_US,
+      duration: '5s',
       nodes: { 'self-test': (env) => (service = serviceProcess(machinesOf(env), env, { entry })) },
     });
     for (const { error } of failures) throw error;

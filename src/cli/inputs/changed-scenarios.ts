@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 import { movedServices, simulationOfFile } from '../../scenario/compile/service-file.ts';
+import { prepareChange } from '../../scenario/spec/split-faults.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { loadScenario, readText, type ScenarioEntry } from './find-scenarios.ts';
@@ -68,7 +69,8 @@ export function writeChanged(file: string, written: readonly string[]): string {
   const own = hasOwnServices(file);
   const document = parse(own ? readTextFile(file) : readText(file)) as ScenarioDocument;
   const changes = written.map(changeOf);
-  for (const change of changes) setIn(document, change);
+  for (const change of changes)
+    setIn(document, { ...change, path: prepareChange(document, change.path, change.value) });
   const digest = createHash('sha256').update(written.join('\n')).digest('hex').slice(0, 8);
   const changed = join(RESOLVED, `${document.name}-${digest}.yaml`);
   const runnable = own ? withServices(document, changes, file) : document;

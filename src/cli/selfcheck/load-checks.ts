@@ -4,6 +4,7 @@ import { BloomFilter } from '../../resilience/bloom-filter.ts';
 import { Cache } from '../../resilience/cache.ts';
 import { HashRing } from '../../resilience/hash-ring.ts';
 import { Popularity } from '../../resilience/popularity.ts';
+import { writeDuration } from '../../scenario/spec/units.ts';
 import { simulate } from '../../scenario/run/simulate.ts';
 import type { Message, NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
 import { RandomStream } from '../../sim/engine/random.ts';
@@ -13,7 +14,7 @@ const SERVERS = 200;
 const REQUESTS = 60_000;
 /** All servers are idle at first. */
 const WARM_UP = 20_000;
-const SERVICE = { kind: 'exponential', minUs: 0, meanUs: 1_000 } as const;
+const SERVICE = { exponential: { mean: '1ms' } };
 /** 200 servers of 1,000 a second each, 70 % busy. */
 const PER_SECOND = 140_000;
 const DURATION_US = 500_000;
@@ -80,9 +81,9 @@ const meanMsWith =
         front: (env) => new Spreading(env, policy, tookUs),
         ...Object.fromEntries(workers.map((name) => [name, build])),
       },
-      capacity: Object.fromEntries(workers.map((name) => [name, { service: SERVICE }])),
-      network: { latency: { kind: 'constant', us: 0 } },
-      durationUs: DURATION_US,
+      capacity: { service: SERVICE, nodes: { front: 'none' } },
+      network: { latency: '0s' },
+      duration: writeDuration(DURATION_US),
     });
     const counted = tookUs.slice(WARM_UP);
     return counted.reduce((sum, us) => sum + us, 0) / counted.length / 1_000;

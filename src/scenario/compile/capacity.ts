@@ -93,8 +93,6 @@ class StationCompiler {
     if (entry === 'none') return null;
     if (typeof entry === 'object' && 'list' in entry)
       return { kind: 'list', us: entry.list.map(parseDurationUs) };
-    return compileLatency(entry, (message) => {
-      this.#problems.add(path, message, 'write the smaller one first');
-    });
+    return compileLatency(entry, path, this.#problems);
   }
 }

@@ -10,21 +10,21 @@ import { MomentCompiler } from './moment.ts';
 import { compileLiveness } from './liveness.ts';
 import { compileQuorumCommits } from './quorum-commits.ts';
 import { compileNemesis } from './nemesis.ts';
-import { compileDisk, compileLink, DEFAULT_DISK } from './network.ts';
-import { warnOfIdleKeys } from '../spec/idle-keys.ts';
+import { compileDisk, compileNetwork, DEFAULT_DISK, DEFAULT_LINK } from './network.ts';
+import type { NumericSpec } from '../spec/older-spellings.ts';
+import { resolveDefaultProfile, splitFaults } from '../spec/split-faults.ts';
 import { compileRequire } from './require.ts';
-import { compileWorkload } from './workload.ts';
-import { TARGET_WORDS } from './target.ts';
-import type { Names } from '../spec/names.ts';
+import { checkWorkloadValues, compileWorkload } from './workload.ts';
+import { TARGET_WORDS, type Names } from './target.ts';
 import { nearestWord, suggest } from '../../util/nearest.ts';
 import { OWN_WORDS, Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, propertyNamed } from '../checks/property-names.ts';
 import { recoveryBound, surroundingsOf } from './recovery-bound.ts';
 import { figureNamesOf } from '../metrics/run-figures.ts';
 import type { Declared, Scenario, ScriptStep } from '../scenario.ts';
-import { scenarioSchema, type ScenarioFile } from '../spec/schema.ts';
+import { scenarioSchema, type ScenarioFile, type WrittenScenario } from '../spec/schema.ts';
 import { keysAt } from '../spec/schema-keys.ts';
-import { YamlSource, type Path } from '../spec/source-map.ts';
+import { isMapping, YamlSource, type Path } from '../spec/source-map.ts';
 import { parseDurationUs } from '../spec/units.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
@@ -41,50 +41,108 @@ export function compileScenario(
   protocols: Readonly<Record<string, ProtocolDefinition>>,
   hasLines: boolean = !PROGRAM.test(file),
 ): Scenario {
-  return compileSource(new YamlSource(text, file), file, protocols, hasLines);
+  return compileText(text, file, protocols, hasLines).scenario;
 }
 
-/** What a scenario's text says, as data. @throws ScenarioError as {@link compileScenario} does. */
+/**
+ * Validates a scenario's text and returns it in the stored form.
+ * @throws ScenarioError as {@link compileScenario} does.
+ */
 export function checkedDocument(
   text: string,
   file: string,
   protocols: Readonly<Record<string, ProtocolDefinition>>,
+  hasLines: boolean = !PROGRAM.test(file),
 ): ScenarioFile {
-  const source = new YamlSource(text, file);
-  compileSource(source, file, protocols, !PROGRAM.test(file));
-  return source.value as ScenarioFile;
+  return compileText(text, file, protocols, hasLines).document;
 }
 
-function compileSource(
-  source: YamlSource,
+function compileText(
+  text: string,
   file: string,
   protocols: Readonly<Record<string, ProtocolDefinition>>,
   hasLines: boolean,
-): Scenario {
-  const problems = new Problems(file, source, { hasLines });
+): { readonly document: ScenarioFile; readonly scenario: Scenario } {
+  const source = new YamlSource(text, file);
+  const problems = new Problems(file, source, hasLines);
   refuseWhatIsNoMapping(source.value, problems);
   const parsed = scenarioSchema.safeParse(source.value, OWN_WORDS);
-  if (!parsed.success) {
-    problems.addSchemaIssues(parsed.error.issues, keysAt);
-    problems.throwIfAny();
-    throw parsed.error;
-  }
-  const scenario = new Compilation(parsed.data, file, problems, protocols).compile();
+  problems.addSchemaIssues(parsed.error?.issues ?? [], keysAt);
+  problems.throwIfAny();
+  const protocol = findProtocol(parsed.data!.protocol, protocols, problems);
+  // The parsed copy has its keys in the order of the schema; the document keeps the user's order.
+  const document = toStoredForm(source.value as WrittenScenario, protocol, problems);
+  const checked = toStoredForm(parsed.data!, protocol, problems);
+  checkNodeNames(checked, problems);
+  return { document, scenario: { ...compileSpec(checked, protocol, problems), file } };
+}
+
+function toStoredForm(
+  written: WrittenScenario,
+  protocol: ProtocolDefinition,
+  problems: Problems,
+): ScenarioFile {
+  const stored = splitFaults(written, problems);
+  // Stored files that say `nemesis: default` keep the profile that they were run with.
+  if (written.nemesis !== undefined || protocol.asksItself !== true) return stored;
+  return resolveDefaultProfile(stored, protocol.asksForCauses === true);
+}
+
+/**
+ * Compiles a run that has passed the schema. Every entry point ends here.
+ * @param numeric Settings that a program wrote in the older notation.
+ * @throws ScenarioError with everything that `problems` has collected.
+ */
+export function compileSpec(
+  document: ScenarioFile,
+  protocol: ProtocolDefinition,
+  problems: Problems,
+  numeric: NumericSpec = {},
+): Scenario {
+  const scenario = new Compilation(document, protocol, problems, numeric).compile();
   problems.throwIfAny();
   return scenario;
 }
 
-/** Adds to `problems` what cannot be run in a scenario that was translated from a file of another shape. */
-export function checkTranslated(
-  scenario: ScenarioFile,
-  protocol: ProtocolDefinition,
+function findProtocol(
+  name: string,
+  protocols: Readonly<Record<string, ProtocolDefinition>>,
   problems: Problems,
-): void {
-  new Compilation(scenario, '', problems, { [protocol.name]: protocol }).compile();
+): ProtocolDefinition {
+  const known = Object.keys(protocols);
+  if (!known.includes(name))
+    problems.add(
+      ['protocol'],
+      `no protocol is called "${name}"`,
+      (nearestWord(name, known) === null
+        ? 'name the file that has it, --protocol <file>, or choose one that is '
+        : '') + suggest(name, known),
+    );
+  problems.throwIfAny();
+  return protocols[name]!;
+}
+
+/** Reports node names that a scenario file could not refer to. */
+export function checkNodeNames({ topology }: ScenarioFile, problems: Problems): void {
+  const servers = names(topology.servers, 'n');
+  const clients = names(topology.clients ?? 0, 'c');
+  const seen = new Set<string>();
+  for (const [key, list] of Object.entries({ servers, clients }))
+    for (const [index, name] of list.entries()) {
+      if (seen.has(name))
+        problems.add(['topology', key, index], `two nodes are called "${name}"`, 'rename one');
+      if (TARGET_WORDS.includes(name))
+        problems.add(
+          ['topology', key, index],
+          `"${name}" is a word that targets use for nodes`,
+          'rename this node',
+        );
+      seen.add(name);
+    }
 }
 
 function refuseWhatIsNoMapping(value: unknown, problems: Problems): void {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value)) return;
+  if (isMapping(value)) return;
   problems.add(
     [],
     value === null
@@ -97,29 +155,29 @@ function refuseWhatIsNoMapping(value: unknown, problems: Problems): void {
 
 class Compilation {
   readonly #file: ScenarioFile;
-  readonly #path: string;
+  readonly #protocol: ProtocolDefinition;
   readonly #problems: Problems;
-  readonly #protocols: Readonly<Record<string, ProtocolDefinition>>;
+  readonly #numeric: NumericSpec;
 
   constructor(
     file: ScenarioFile,
-    path: string,
+    protocol: ProtocolDefinition,
     problems: Problems,
-    protocols: Readonly<Record<string, ProtocolDefinition>>,
+    numeric: NumericSpec,
   ) {
     this.#file = file;
-    this.#path = path;
+    this.#protocol = protocol;
     this.#problems = problems;
-    this.#protocols = protocols;
+    this.#numeric = numeric;
   }
 
   compile(): Scenario {
     const file = this.#file;
-    const protocol = this.#protocol();
+    const protocol = this.#protocol;
+    const numeric = this.#numeric;
     const servers = names(file.topology.servers, 'n');
     const clients = names(file.topology.clients ?? 0, 'c');
-    this.#checkNames(servers, clients);
-    const durationUs = parseDurationUs(file.duration);
+    const durationUs = numeric.durationUs ?? parseDurationUs(file.duration);
     if (durationUs === 0 && (file.workload ?? file.nemesis) !== undefined)
       this.#problems.add(
         ['duration'],
@@ -165,19 +223,14 @@ class Compilation {
     this.#checkIds(stepIds, faults);
     const config = compileConfig(file, protocol, known, this.#problems);
     this.#checkOperations(protocol, config);
-    warnOfIdleKeys(file, protocol, this.#problems);
-    const network = compileLink(
+    checkWorkloadValues(file.workload, protocol, this.#problems);
+    const { network, links } = compileNetwork(
       file.network ?? {},
-      undefined,
-      this.#complainAt(['network', 'latency']),
+      { ...DEFAULT_LINK, ...numeric.network },
+      [...servers, ...clients],
+      this.#problems,
     );
-    const links = (file.network?.links ?? []).map((entry, index) => {
-      this.#checkNode(entry.from, ['network', 'links', index, 'from'], [...servers, ...clients]);
-      this.#checkNode(entry.to, ['network', 'links', index, 'to'], [...servers, ...clients]);
-      const complain = this.#complainAt(['network', 'links', index, 'latency']);
-      return { from: entry.from, to: entry.to, profile: compileLink(entry, network, complain) };
-    });
-    const disk = compileDisk(file.disk ?? {}, DEFAULT_DISK, this.#complainAt(['disk', 'sync']));
+    const disk = compileDisk(file.disk ?? {}, { ...DEFAULT_DISK, ...numeric.disk }, this.#problems);
     const profiles = [network, ...links.map(({ profile }) => profile)];
     const around = surroundingsOf(file, servers.length, clients, profiles, disk);
     const recovery = recoveryBound(protocol, config, around);
@@ -187,7 +240,7 @@ class Compilation {
       claim: file.claim?.trim() ?? '',
       source: file.source?.trim() ?? '',
       tags: file.tags ?? [],
-      file: this.#path,
+      file: null,
       defaultSeed: file.seed ?? '1',
       protocol,
       bug: compileBug(file, protocol, this.#problems),
@@ -221,7 +274,7 @@ class Compilation {
         disk,
         this.#problems,
       ),
-      idleUs: compileIdle(file, profiles, this.#problems),
+      idleUs: compileIdle(file, protocol, profiles, this.#problems),
       maxEvents,
       workload: compileWorkload(file.workload, clients, durationUs, this.#problems),
       script: steps,
@@ -239,21 +292,6 @@ class Compilation {
       declared: this.#declared(protocol),
       warnings: this.#problems.warnings,
     };
-  }
-
-  #protocol(): ProtocolDefinition {
-    const known = Object.keys(this.#protocols);
-    const protocol = this.#protocols[this.#file.protocol];
-    if (protocol !== undefined) return protocol;
-    this.#problems.add(
-      ['protocol'],
-      `no protocol is called "${this.#file.protocol}"`,
-      (nearestWord(this.#file.protocol, known) === null
-        ? 'name the file that has it, --protocol <file>, or choose one that is '
-        : '') + suggest(this.#file.protocol, known),
-    );
-    this.#problems.throwIfAny();
-    throw new Error('unreachable');
   }
 
   #required(protocol: ProtocolDefinition): readonly string[] {
@@ -279,26 +317,6 @@ class Compilation {
       declared[name] = verdict;
     }
     return declared;
-  }
-
-  #checkNames(servers: readonly string[], clients: readonly string[]): void {
-    const seen = new Set<string>();
-    for (const [key, list] of Object.entries({ servers, clients }))
-      for (const [index, name] of list.entries()) {
-        if (seen.has(name))
-          this.#problems.add(
-            ['topology', key, index],
-            `two nodes are called "${name}"`,
-            'rename one',
-          );
-        if (TARGET_WORDS.includes(name))
-          this.#problems.add(
-            ['topology', key, index],
-            `"${name}" is a word that targets use for nodes`,
-            'rename this node',
-          );
-        seen.add(name);
-      }
   }
 
   #checkIds(stepIds: readonly string[], faults: readonly Fault[]): void {
@@ -351,12 +369,6 @@ class Compilation {
         suggest(f, protocol.operations),
         key,
       );
-  }
-
-  #complainAt(path: Path): (message: string) => void {
-    return (message) => {
-      this.#problems.add(path, message, 'write the smaller one first');
-    };
   }
 }
 

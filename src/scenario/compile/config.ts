@@ -1,6 +1,6 @@
 import { suggest } from '../../util/nearest.ts';
 import { ConfigError, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
-import type { Names } from '../spec/names.ts';
+import type { Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 

@@ -1,3 +1,4 @@
+import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { LinkProfile } from '../../sim/network/link.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
@@ -6,6 +7,7 @@ import { parseDurationUs } from '../spec/units.ts';
 /** Virtual µs of the idle phase, 0 without one. It needs a liveness phase before it, and a network that disturbs nobody. */
 export function compileIdle(
   file: ScenarioFile,
+  protocol: ProtocolDefinition,
   profiles: readonly LinkProfile[],
   problems: Problems,
 ): number {
@@ -13,7 +15,8 @@ export function compileIdle(
   if (idleUs === 0) return 0;
   if (file.liveness === 'none')
     problems.add(['idle'], 'an idle phase follows a liveness phase', 'set liveness: 5s');
-  if (profiles.some(mayDisturb))
+  // User-defined nodes have no built-in rule about leaders that a lossy link could break.
+  if (protocol.asksItself !== true && profiles.some(mayDisturb))
     problems.add(
       ['idle'],
       'links that lose or hold back messages by chance may cost a leader its office at any time, idle or not',

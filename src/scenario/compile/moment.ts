@@ -1,5 +1,5 @@
 import type { Moment, Trigger } from '../../sim/faults/fault.ts';
-import type { Names } from '../spec/names.ts';
+import type { Names } from './target.ts';
 import { suggest } from '../../util/nearest.ts';
 import { isWordOf } from '../../protocols/kit/protocol.ts';
 import type { Problems } from '../spec/problems.ts';

@@ -18,7 +18,7 @@ export function survived(
   return rest.length === 0 ? weights : Object.fromEntries(rest);
 }
 
-/** The `nemesis:` section: a profile by name, or one changed. */
+/** Compiles the profile of random faults: a name, or a mapping that changes one. */
 export function compileNemesis(
   nemesis: ScenarioFile['nemesis'],
   clients: readonly string[],
@@ -54,7 +54,7 @@ export function compileNemesis(
     problems.add(
       ['nemesis'],
       `it draws ${ofClients}, and there are no clients`,
-      'add topology.clients, or choose kinds of fault among servers',
+      'add clients, or choose kinds of fault among servers',
     );
   const fromUs = entry.from === undefined ? 0 : parseDurationUs(entry.from);
   if (durationUs > 0 && fromUs >= durationUs)

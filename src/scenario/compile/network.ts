@@ -1,14 +1,22 @@
 import type { LatencyModel } from '../../sim/network/latency.ts';
 import type { LinkProfile } from '../../sim/network/link.ts';
 import type { DiskOptions } from '../../sim/storage/disk-array.ts';
+import { suggest } from '../../util/nearest.ts';
+import type { Scenario } from '../scenario.ts';
+import type { Problems } from '../spec/problems.ts';
 import type { LatencyEntry, LinkEntry, ScenarioFile } from '../spec/schema.ts';
+import type { Path } from '../spec/source-map.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
 
-/** A latency as written, as a model. A range written the wrong way round is reported through `complain`. */
+/** Compiles a latency, and reports a range whose ends are swapped. */
 export function compileLatency(
   entry: LatencyEntry,
-  complain: (message: string) => void,
+  path: Path = [],
+  problems?: Problems,
 ): LatencyModel {
+  const complain = (message: string): void => {
+    problems?.add(path, message, 'write the smaller one first');
+  };
   if (typeof entry === 'string') return { kind: 'constant', us: parseDurationUs(entry) };
   if (Array.isArray(entry)) {
     const [minUs, maxUs] = [parseDurationUs(entry[0]), parseDurationUs(entry[1])];
@@ -30,8 +38,8 @@ export function compileLatency(
   const { fast, slow, slowShare } = entry.bimodal;
   return {
     kind: 'bimodal',
-    fast: compileLatency(fast, complain),
-    slow: compileLatency(slow, complain),
+    fast: compileLatency(fast, path, problems),
+    slow: compileLatency(slow, path, problems),
     slowPpm: parsePercentPpm(slowShare),
   };
 }
@@ -52,25 +60,48 @@ export const DEFAULT_DISK = {
 export function compileDisk(
   { sync, unsynced, torn }: NonNullable<ScenarioFile['disk']>,
   base: Required<DiskOptions>,
-  complain: (message: string) => void,
+  problems: Problems,
 ): DiskOptions {
   return {
-    syncLatency: sync === undefined ? base.syncLatency : compileLatency(sync, complain),
+    syncLatency:
+      sync === undefined ? base.syncLatency : compileLatency(sync, ['disk', 'sync'], problems),
     unsynced: unsynced ?? base.unsynced,
     tornPpm: torn === undefined ? base.tornPpm : parsePercentPpm(torn),
   };
 }
 
-/** A link as written; what it leaves out comes from `base`. */
+/** Compiles the `network` section. Each of its `links` inherits the settings that it omits. */
+export function compileNetwork(
+  entry: NonNullable<ScenarioFile['network']>,
+  base: LinkProfile,
+  nodes: readonly string[],
+  problems: Problems,
+): Pick<Scenario, 'network' | 'links'> {
+  const network = compileLink(entry, base, ['network'], problems);
+  const links = (entry.links ?? []).map((link, index) => {
+    const path = ['network', 'links', index];
+    for (const end of ['from', 'to'] as const)
+      if (!nodes.includes(link[end]))
+        problems.add([...path, end], `no node is called "${link[end]}"`, suggest(link[end], nodes));
+    return { from: link.from, to: link.to, profile: compileLink(link, network, path, problems) };
+  });
+  return { network, links };
+}
+
+/** Compiles one link; the settings that it omits come from `base`. */
 export function compileLink(
   entry: LinkEntry,
   base: LinkProfile = DEFAULT_LINK,
-  complain: (message: string) => void = () => undefined,
+  path: Path = [],
+  problems?: Problems,
 ): LinkProfile {
   const ppm = (text: string | undefined): number | undefined =>
     text === undefined ? undefined : parsePercentPpm(text);
   const own = {
-    latency: entry.latency === undefined ? undefined : compileLatency(entry.latency, complain),
+    latency:
+      entry.latency === undefined
+        ? undefined
+        : compileLatency(entry.latency, [...path, 'latency'], problems),
     lossPpm: ppm(entry.loss),
     burst:
       entry.burst === undefined
@@ -88,5 +119,18 @@ export function compileLink(
     queueLimitBytes: entry.queueBytes,
   };
   const said = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined));
-  return { ...base, ...said };
+  const link: LinkProfile = { ...base, ...said };
+  if (entry.reorderBy !== undefined && link.reorderPpm === undefined)
+    problems?.warn(
+      [...path, 'reorderBy'],
+      'changes nothing without `reorder`',
+      'add reorder: 10%, say',
+    );
+  if (entry.queueBytes !== undefined && link.bytesPerSecond === undefined)
+    problems?.warn(
+      [...path, 'queueBytes'],
+      'changes nothing without `bytesPerSecond`',
+      'add bytesPerSecond',
+    );
+  return link;
 }

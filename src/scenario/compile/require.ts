@@ -1,4 +1,4 @@
-import type { Names } from '../spec/names.ts';
+import type { Names } from './target.ts';
 import { suggest } from '../../util/nearest.ts';
 import { isWordOf } from '../../protocols/kit/protocol.ts';
 import type { Problems } from '../spec/problems.ts';

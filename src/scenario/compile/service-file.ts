@@ -5,19 +5,13 @@ import { suggest } from '../../util/nearest.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 import { ROUTE } from '../../services/servers/http/routes.ts';
 import { MAX_SERVERS } from './check-services.ts';
-import { checkTranslated } from './compile.ts';
-import { simulation, type OwnSimulation } from '../spec/own-simulation.ts';
+import { createSimulation, type OwnSimulation } from '../spec/own-simulation.ts';
 import { OWN_WORDS, Problems } from '../spec/problems.ts';
 import { keysAt } from '../spec/schema-keys.ts';
 import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
 import { serverNamed, takenByClient, type Service } from '../spec/services.ts';
-import {
-  serviceSchema,
-  serviceSchemaWithFaultList,
-  type ServiceEntry,
-  type ServiceFile,
-} from '../spec/service-schema.ts';
-import { YamlSource, type Path } from '../spec/source-map.ts';
+import { serviceSchema, type ServiceEntry, type ServiceFile } from '../spec/service-schema.ts';
+import { isMapping, YamlSource, type Path } from '../spec/source-map.ts';
 import type { NodeBuilder } from './node-source.ts';
 
 const CLIENT_DECIDES = 'what is asked, and how often, is for the file under `clients` to say';
@@ -31,7 +25,6 @@ const INSTEAD: Readonly<Record<string, string>> = {
     'let the service wait for as long as its work takes, or put a `gateway` with `atATime` before it',
   workload: CLIENT_DECIDES,
   script: CLIENT_DECIDES,
-  nemesis: 'write its value under `faults`',
 };
 
 /**
@@ -41,27 +34,13 @@ const INSTEAD: Readonly<Record<string, string>> = {
  */
 export function simulationOfFile(text: string, file: string, hasLines = true): OwnSimulation {
   const source = new YamlSource(text, file);
-  const problems = new Problems(file, source, { hasLines });
-  const hasFaultList = isMapping(source.value) && Array.isArray(source.value['faults']);
-  const parsed = (hasFaultList ? serviceSchemaWithFaultList : serviceSchema).safeParse(
-    source.value,
-    OWN_WORDS,
-  );
-  if (!parsed.success) {
-    problems.addSchemaIssues(parsed.error.issues, (path) => keysAt(path, serviceSchema), INSTEAD);
-    problems.throwIfAny();
-    throw parsed.error;
-  }
-  const {
-    services,
-    clients,
-    faults,
-    model: named,
-    promises,
-    expectedStatuses,
-    ...said
-  } = parsed.data;
-  const { name, title, duration, liveness, network, disk, ties, seed, ...others } = said;
+  const problems = new Problems(file, source, hasLines);
+  const parsed = serviceSchema.safeParse(source.value, OWN_WORDS);
+  const issues = parsed.error?.issues ?? [];
+  problems.addSchemaIssues(issues, (path) => keysAt(path, serviceSchema), INSTEAD);
+  problems.throwIfAny();
+  const { name, title, services, clients, model, promises, expectedStatuses, ...spec } =
+    parsed.data!;
   const reader = new ServiceReader(dirname(resolve(file)), problems);
   const written = {
     services: reader.services(services),
@@ -85,23 +64,11 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
       'give the service another name',
     );
   problems.throwIfAny();
-  const model = named === 'none' ? null : named;
-  const known = { title, duration, liveness, network, disk, ties, seed, faults, model, promises };
-  const made = simulation({
-    name,
-    ...written,
-    ...withoutUndefined({ ...known, expectedStatuses }),
-  });
+  const checks = { model: model === 'none' ? null : model, promises, expectedStatuses };
+  const definition = { name, ...written, ...withoutUndefined({ title, ...checks }) };
+  const made = createSimulation(definition, spec, problems);
   const protocol = { ...made.protocol, name: protocolNameOf(name, file) };
-  const scenario = {
-    ...made.scenario,
-    ...withoutUndefined(others),
-    protocol: protocol.name,
-  };
-  const untold = new Problems(file, source, { writtenAt, hasLines });
-  checkTranslated(scenario, protocol, untold);
-  untold.throwIfAny();
-  return { protocol, scenario };
+  return { protocol, scenario: { ...made.scenario, protocol: protocol.name } };
 }
 
 function countNodes(entry: ServiceEntry): number {
@@ -109,13 +76,6 @@ function countNodes(entry: ServiceEntry): number {
   if (isProgram(entry)) return entry.replicas ?? 1;
   const [{ members }] = Object.values(entry) as [{ readonly members?: unknown }];
   return typeof members === 'number' ? members : 1;
-}
-
-/** Where the file says what stands at a path of the scenario that it is translated to. */
-function writtenAt([first, ...rest]: Path): Path {
-  if (first === 'nemesis') return ['faults', ...rest];
-  if (first === 'topology') return [rest[0] === 'clients' ? 'clients' : 'services'];
-  return first === undefined ? [] : [first, ...rest];
 }
 
 /** Of `shop.yaml` with some keys changed, as a file of its own: `shop-4bc32617`. */
@@ -153,10 +113,6 @@ export function movedServices(
     ...(isMapping(services) ? { services: mapValues(services, movedServer) } : {}),
     ...(clients === undefined ? {} : { clients: movedEntry(clients) }),
   };
-}
-
-function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function mapValues(

@@ -1,9 +1,27 @@
 import type { TargetSelector } from '../../sim/faults/fault.ts';
-import type { Names } from '../spec/names.ts';
 import { suggest } from '../../util/nearest.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { TargetEntry } from '../spec/schema.ts';
 import type { Path } from '../spec/source-map.ts';
+
+/** The names that a scenario may refer to, and the limits of its run. */
+export interface Names {
+  readonly servers: readonly string[];
+  readonly clients: readonly string[];
+  /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
+  readonly linked: readonly string[];
+  readonly faultIds: readonly string[];
+  /** Faults with neither `for` nor `until`: the heal ends them, and after it nothing begins any more. */
+  readonly lastingFaultIds: readonly string[];
+  readonly stepIds: readonly string[];
+  readonly marks: readonly string[];
+  readonly messageTypes: readonly string[];
+  /** The metrics of the protocol. */
+  readonly figures: readonly string[];
+  readonly maxEvents: number;
+  /** When the fault phase ends. */
+  readonly endUs: number;
+}
 
 /** Words that mean nodes by what they are; no node may be called so. */
 export const TARGET_WORDS: readonly string[] = [
@@ -47,7 +65,7 @@ export function compileTarget(
         place,
         `"${entry}" of ${pool.length} ${word}`,
         pool.length === 0
-          ? `add topology.${word}`
+          ? `add ${word}`
           : `write random 1${suffix} to random ${pool.length}${suffix}`,
       );
     return { kind, count };
@@ -62,15 +80,15 @@ export function compileTarget(
         problems.add(
           place,
           `there is no minority of ${servers.length} servers`,
-          'name the servers, or raise topology.servers to 3 or more',
+          'name the servers, or run 3 or more',
         );
       return { kind: 'minority' };
     case 'followers':
       if (servers.length < 2)
-        problems.add(place, 'a single server has no followers', 'raise topology.servers');
+        problems.add(place, 'a single server has no followers', 'add servers');
       return { kind: 'followers' };
     case 'clients':
-      if (clients.length === 0) problems.add(place, 'there are no clients', 'add topology.clients');
+      if (clients.length === 0) problems.add(place, 'there are no clients', 'add clients');
       return { kind: 'clients' };
     case 'servers':
     case 'majority':

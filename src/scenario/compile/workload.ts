@@ -1,3 +1,4 @@
+import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import { compileArrivals } from './arrivals.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { WorkloadPlan } from '../scenario.ts';
@@ -43,4 +44,25 @@ export function compileWorkload(
     fromUs,
     arrivals: compileArrivals(workload, fromUs, problems),
   };
+}
+
+/** Operations that take no value. */
+const VALUELESS: readonly string[] = ['read', 'delete', 'increment'];
+
+/** Warns if `workload.values` has no effect on the operations in the mix. */
+export function checkWorkloadValues(
+  workload: ScenarioFile['workload'],
+  protocol: ProtocolDefinition,
+  problems: Problems,
+): void {
+  if (workload?.values === undefined) return;
+  const isUnused =
+    protocol.valueFor !== undefined ||
+    Object.entries(workload.mix).every(([f, weight]) => weight === 0 || VALUELESS.includes(f));
+  if (isUnused)
+    problems.warn(
+      ['workload', 'values'],
+      `changes nothing: what ${protocol.name} clients ask for here has no such values`,
+      'leave it out',
+    );
 }

@@ -2,57 +2,80 @@ import type { EndedRun } from '../../protocols/kit/protocol.ts';
 import { factText } from '../../checker/verdict/fact.ts';
 import type { NodeProgram } from '../../sim/engine/env.ts';
 import type { TraceLevel } from '../../sim/engine/trace.ts';
-import type { Fault } from '../../sim/faults/fault.ts';
-import type { Capacity } from '../../sim/capacity/capacity.ts';
-import { checkKeys, describeValue, type KeySet } from '../../protocols/kit/config/check-keys.ts';
-import type { NodeBuilder } from '../compile/node-source.ts';
-import { nodesScenario } from '../compile/nodes-scenario.ts';
-import { nodesProtocol, type Rule } from '../spec/own-simulation.ts';
+import { checkKeys, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { ENDS, FAULTS_BITE } from '../checks/property-names.ts';
+import type { NodeSources } from '../compile/node-source.ts';
+import { addMapView, type OlderSpec } from '../spec/older-spellings.ts';
+import {
+  nodesProtocol,
+  rulesOfRun,
+  type Rule,
+  type Rules,
+  type RunningSimulation,
+} from '../spec/own-simulation.ts';
+import {
+  compileProgram,
+  createDocument,
+  listWarnings,
+  parseSpec,
+  withProgramDefaults,
+  type EntryPoint,
+} from '../spec/program-spec.ts';
+import type { SimulationSpec } from '../spec/simulation-spec.ts';
 import { outcomeOf, type RunResult } from './run-result.ts';
-import { resolveSettings, type DiskSetting, type NetworkSetting } from '../spec/run-settings.ts';
 import { runScenario, runScenarioInTurns, type RunOptions } from './run.ts';
 import type { Scenario } from '../scenario.ts';
 import { UnsupportedFeatureError } from './unsupported-feature-error.ts';
 
-export interface SimulateOptions {
-  readonly seed: string;
-  /** The nodes by name; ids follow the order given here. */
-  readonly nodes: Readonly<Record<string, NodeBuilder>>;
-  /** Virtual µs: faults are healed at this time, and the run goes on for `healUs`. */
-  readonly durationUs: number;
-  /** Default 0. */
-  readonly healUs?: number;
-  /** Default: every message takes 1 to 10 ms, none is lost. */
-  readonly network?: NetworkSetting;
-  /** Default: a sync takes 0.5 to 3 ms. */
-  readonly disk?: DiskSetting;
-  /** How much nodes can do at a time, by name. Default: they answer at once, however much it is. */
-  readonly capacity?: Readonly<Record<string, Capacity>>;
-  readonly faults?: readonly Fault[];
-  /** The nodes that fault targets call clients, the last ones; all others are servers. Default: none. */
+/** {@link Rules} whose argument is also the map of running programs, as in earlier releases. */
+type MapRules = Readonly<
+  Record<string, (sim: RunningSimulation & RunningNodes) => boolean | string>
+>;
+
+/** The options of {@link simulate}: the nodes, their rules, and a {@link SimulationSpec}. */
+export interface SimulateOptions extends Omit<SimulationSpec, keyof OlderSpec>, OlderSpec {
+  /** The nodes by name, in the order of their ids. `c: [Client, 2]` creates the nodes c1 and c2. */
+  readonly nodes: NodeSources;
+  /** The names of the nodes that are clients. They come last, and random faults spare them. */
   readonly clients?: readonly string[];
   /**
-   * What must be true after every event, from when all nodes have started: return false, or a sentence that says what is wrong.
-   * The run stops there.
+   * Rules that must hold after every event, once all nodes have started. A rule returns true,
+   * false, or a message that says what is wrong. The run stops at the first violation.
    */
-  readonly always?: Readonly<Record<string, (world: RunningNodes) => boolean | string>>;
-  readonly ties?: 'fifo' | 'shuffled';
+  readonly always?: MapRules | (() => MapRules);
+  /** Rules that must become true within `liveness` after the faults have ended. */
+  readonly eventually?: Rules;
+  /** How much of the trace to keep. @defaultValue `'events'` */
   readonly trace?: TraceLevel;
+  /** @deprecated Use `duration`: `'5s'`. */
+  readonly durationUs?: number;
+  /** @deprecated Use `idle`: `'1s'`. */
+  readonly healUs?: number;
 }
 
-const OPTION_KEYS: KeySet<SimulateOptions> = {
-  ...{ seed: true, nodes: true, clients: true, durationUs: true, healUs: true, faults: true },
-  ...{ network: true, disk: true, capacity: true, always: true, ties: true, trace: true },
+const OPTION_KEYS: KeySet<Omit<SimulateOptions, keyof SimulationSpec | 'durationUs' | 'healUs'>> = {
+  nodes: true,
+  clients: true,
+  always: true,
+  eventually: true,
+  trace: true,
 };
-const ADVICE = {
-  duration: 'write `durationUs`, in microseconds',
-  model: 'pass the model to judge(run, { model })',
-  services: 'use simTest() or simulation() to run services',
+const SIMULATE: EntryPoint = {
+  name: 'simulate()',
+  keys: OPTION_KEYS,
+  advice: {
+    model: 'pass the model to judge(run, { model })',
+    services: 'use simTest() or simulation() to run services',
+    seeds: 'simulate() runs one `seed`: use simTest() for many',
+    sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
+  },
+  olderKeys: ['durationUs', 'healUs', 'network', 'disk', 'capacity', 'faults'],
 };
 
 /** The programs that run now, by node name; a node that is down is absent. */
 export type RunningNodes = ReadonlyMap<string, NodeProgram>;
 
+/** The first violation of an `always` or `eventually` rule. */
 export interface BrokenInvariant {
   readonly name: string;
   readonly sentence: string;
@@ -60,74 +83,82 @@ export interface BrokenInvariant {
   readonly timeUs: number;
 }
 
+/** The result of {@link simulate} or `sim.run()`: the history, the trace hash and the faults. */
 export interface SimulatedRun extends EndedRun {
   /** The nodes' names, by id. */
   readonly nodes: readonly string[];
-  /** Names of what had always to be true. */
+  /** The names of the `always` and `eventually` rules. */
   readonly always: readonly string[];
-  /** The first `always` that was false, or null. */
+  /** The first rule that was violated, or null. */
   readonly broken: BrokenInvariant | null;
 }
 
 /**
- * Runs people's own nodes in a simulated world; the library's short way in.
- * @throws AmbientAccessError when a node touches ambient time, chance, timers, files or sockets.
- * @throws UnsupportedFeatureError when the run used a feature that is not simulated.
+ * Runs your nodes once in a simulated network, and returns the result. The same options give the
+ * same run. A violated rule does not throw: read `run.broken`, or pass the run to `judge()`.
+ *
+ * @example
+ * ```ts
+ * const run = simulate({
+ *   nodes: { server: Server, client: [Client, 2] },
+ *   clients: ['client'],
+ *   seed: '7',
+ *   duration: '5s',
+ *   network: { loss: '1%' },
+ *   faults: [{ at: '1s', kind: 'kill', target: 'server', for: '500ms' }],
+ * });
+ * console.log(judge(run, { model: 'kv' }).outcome);
+ * ```
+ * @throws ScenarioError for an unknown key or an invalid setting.
+ * @throws AmbientAccessError if a node uses the real clock, randomness, timers, files or sockets.
+ * @throws UnsupportedFeatureError if the run used a feature that is not simulated.
  */
 export function simulate(options: SimulateOptions): SimulatedRun {
-  return simulatedRun(runScenario(scenarioOf(options), runOptions(options)));
+  const scenario = compileOptions(options);
+  return finishRun(runScenario(scenario, createRunOptions(scenario, options)));
 }
 
-/** As {@link simulate}, for nodes with async handlers or tasks. Several such runs in one process follow each other. */
+/**
+ * Like {@link simulate}, for nodes with async handlers or tasks. Concurrent calls take turns.
+ *
+ * @example
+ * ```ts
+ * const run = await simulateAsync({ nodes: { n: [AsyncServer, 3] }, faults: 'default' });
+ * ```
+ */
 export async function simulateAsync(options: SimulateOptions): Promise<SimulatedRun> {
-  const result = await runScenarioInTurns(scenarioOf(options), runOptions(options), () => true);
-  return simulatedRun(result!);
+  const scenario = compileOptions(options);
+  const runOptions = createRunOptions(scenario, options);
+  return finishRun((await runScenarioInTurns(scenario, runOptions, () => true))!);
 }
 
-function runOptions({ seed, trace = 'events' }: SimulateOptions): RunOptions {
-  return { seed, trace, freeze: true };
+function createRunOptions(scenario: Scenario, { trace = 'events' }: SimulateOptions): RunOptions {
+  return { seed: scenario.defaultSeed, trace, freeze: true };
 }
 
-function scenarioOf(options: SimulateOptions): Scenario {
-  checkKeys('simulate()', options, OPTION_KEYS, ADVICE);
-  const {
-    nodes,
-    clients = [],
-    always = {},
-    durationUs,
-    faults = [],
-    network,
-    disk,
-    ...others
-  } = options;
-  if (typeof durationUs !== 'number' || !(durationUs >= 0))
-    throw new TypeError(
-      `simulate(): durationUs: expected a number of microseconds, got ${describeValue(durationUs)}`,
+function compileOptions(options: SimulateOptions): Scenario {
+  const { spec, numeric, problems } = parseSpec(SIMULATE, options);
+  const { nodes, clients = [], always = {}, eventually = {} } = options;
+  checkKeys('simulate(): nodes', nodes, nodes);
+  const createRules = (): Record<string, Rule> => {
+    const rules = Object.entries(typeof always === 'function' ? always() : always);
+    return Object.fromEntries(
+      rules.map(([name, holds]) => [name, (sim) => holds(addMapView(sim))]),
     );
-  if (!Array.isArray(faults) || !(faults as readonly object[]).every((fault) => 'action' in fault))
-    throw new TypeError(
-      'simulate(): faults: expected an array of { id, start, end, action }. simulation() takes faults as a scenario file writes them.',
-    );
-  const { capacity, ties } = options;
-  const settings = resolveSettings(
-    'simulate()',
-    { network, disk, capacity, ties },
-    Object.keys(nodes),
-  );
-  const rules = Object.entries(always).map(([name, holds]): [string, Rule] => [
-    name,
-    ({ running }) => holds(running),
-  ]);
-  const protocol = nodesProtocol({ name: 'simulate', nodes, always: Object.fromEntries(rules) });
-  return nodesScenario({
-    ...others,
-    ...settings,
-    durationUs,
-    faults,
-    protocol,
-    nodes: Object.keys(nodes),
-    clients,
-  });
+  };
+  const program = { name: 'simulate', nodes, clients, always: createRules, eventually };
+  const complete = withProgramDefaults(spec, rulesOfRun(eventually));
+  const document = createDocument(program, complete, problems);
+  return compileProgram(document, nodesProtocol(program), problems, numeric);
+}
+
+/** Adds a note for each setting that had no effect, and for a run that `maxEvents` cut short. */
+function finishRun(result: RunResult): SimulatedRun {
+  const caveats = result.properties
+    .filter(({ name, verdict }) => [ENDS, FAULTS_BITE].includes(name) && verdict !== 'holds')
+    .map(({ name, sentence }) => ({ kind: name, message: sentence }));
+  const notes = [...result.notes, ...listWarnings(result.scenario), ...caveats];
+  return { ...simulatedRun(result), notes };
 }
 
 /** What {@link simulate} returns of a run. */

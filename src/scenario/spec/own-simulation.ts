@@ -19,8 +19,18 @@ import {
   programsNamed,
   type NodeSources,
 } from '../compile/node-source.ts';
-import { serversOf } from '../compile/nodes-scenario.ts';
-import type { FaultEntry, ScenarioFile } from './schema.ts';
+import { checkNodeNames, compileSpec } from '../compile/compile.ts';
+import type { Problems } from './problems.ts';
+import {
+  createDocument,
+  parseSpec,
+  SIMULATION_DEFAULTS,
+  type CompleteSpec,
+  type EntryPoint,
+} from './program-spec.ts';
+import type { ScenarioFile } from './schema.ts';
+import type { SimulationSpec } from './simulation-spec.ts';
+import type { WrittenSpec } from './spec-schema.ts';
 import {
   SERVICE_INVARIANTS,
   ServiceWatch,
@@ -65,23 +75,19 @@ export interface PlantedNodes {
   readonly nodes: NodeSources;
 }
 
-/** A fault as in a scenario file. Without an `id` it is called f1, f2, ... by its position. */
-export type PlannedFault = Omit<FaultEntry, 'id'> & { readonly id?: string | undefined };
-
-type Said = 'title' | 'duration' | 'liveness' | 'network' | 'disk' | 'capacity' | 'ties' | 'seed';
-
-/** Nodes of one's own, and what must be so. `duration`, `network` and the like are written as in a scenario file. */
-export interface SimulationDefinition extends Partial<Pick<ScenarioFile, Said>>, ServiceOptions {
+/** The options of {@link simulation}: the code under test, its rules, and a {@link SimulationSpec}. */
+export interface SimulationDefinition extends SimulationSpec, ServiceOptions {
+  /** The name that commands use for it: lower-case letters, digits and `-`. */
   readonly name: string;
-  /** By name, clients last; `[Client, 2]` under `c` are the nodes c1 and c2. */
+  /** One line for lists and reports. @defaultValue the name */
+  readonly title?: string | undefined;
+  /** The nodes by name, clients last. `c: [Client, 2]` creates the nodes c1 and c2. */
   readonly nodes?: NodeSources;
   /**
    * Names of {@link nodes} that are clients: drawn faults spare them, except those of the profile `clients`. With `client`: how many
    * run that, or a file that exports it.
    */
   readonly clients?: number | readonly string[] | ClientFile;
-  /** Faults drawn from each seed, as `nemesis:` in a scenario file: `'default'`, `{ weights }`; or a list of these, as `faults:` there. */
-  readonly faults?: ScenarioFile['nemesis'] | PlannedFault[];
   /** Must hold after every event, from when all nodes have started. */
   readonly always?: Rules;
   /** Must be so at some time after the faults have ended; the run goes on for at most `liveness` (default 10 s) until it is. */
@@ -93,19 +99,29 @@ export interface SimulationDefinition extends Partial<Pick<ScenarioFile, Said>>,
   readonly model?: ModelName | Model | null;
   /** The consistency that clients are promised, by which the model judges them: `['sequential']`. Default: `linearizable`. */
   readonly promises?: readonly ConsistencyLevel[];
+  /** Deliberately broken nodes, by bug id, to verify that the rules catch them. */
   readonly bugs?: Readonly<Record<string, PlantedNodes>>;
 }
 
-const DEFINITION_KEYS: KeySet<SimulationDefinition> = {
+const DEFINITION_KEYS: KeySet<Omit<SimulationDefinition, keyof SimulationSpec>> = {
   ...SERVICE_OPTION_KEYS,
-  ...{ name: true, title: true, duration: true, liveness: true, seed: true, ties: true },
-  ...{ network: true, disk: true, capacity: true, faults: true },
-  ...{ always: true, eventually: true, model: true, promises: true, bugs: true },
+  name: true,
+  title: true,
+  always: true,
+  eventually: true,
+  model: true,
+  promises: true,
+  bugs: true,
 };
 const BUG_KEYS: KeySet<PlantedNodes> = { mutation: true, nodes: true };
-const ADVICE = {
-  nemesis: 'write its value under `faults`',
-  seeds: 'pass --seeds to `splitbrain fuzz`',
+const SIMULATION: EntryPoint = {
+  name: 'simulation()',
+  keys: DEFINITION_KEYS,
+  advice: {
+    seeds: 'pass --seeds to `splitbrain fuzz`',
+    sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
+  },
+  olderKeys: [],
 };
 
 /** A simulation that the command line can run, and everything that runs scenarios. */
@@ -115,39 +131,47 @@ export interface OwnSimulation {
 }
 
 /**
- * A simulation of one's own nodes, for a file that `splitbrain run` is given.
- * @throws RangeError when clients are named that are no nodes, or stand before servers.
- * @throws TypeError for an unknown option.
+ * Defines a simulation of your own nodes or services. Export it from a file, and pass that file to
+ * `splitbrain run`, `fuzz` or `shrink`.
+ *
+ * @example
+ * ```ts
+ * export default simulation({
+ *   name: 'lease',
+ *   nodes: { n: [Server, 3] },
+ *   duration: '5s',
+ *   network: { latency: ['1ms', '10ms'], loss: '1%' },
+ *   faults: 'default',
+ *   always: { 'at most one leader': (sim) => sim.nodes<Server>('n').filter(isLeader).length <= 1 },
+ *   eventually: { 'a leader exists': (sim) => sim.nodes<Server>('n').some(isLeader) },
+ * });
+ * ```
+ * @throws ScenarioError for an unknown key or an invalid setting.
+ * @throws RangeError if a client is not among the nodes, or comes before a server.
  */
-export function simulation(written: SimulationDefinition): OwnSimulation {
-  checkKeys('simulation()', written, DEFINITION_KEYS, ADVICE);
+export function simulation(definition: SimulationDefinition): OwnSimulation {
+  const { spec, problems } = parseSpec(SIMULATION, definition);
+  return createSimulation(definition, spec, problems);
+}
+
+/** The part of {@link simulation} that a services file shares. `spec` has passed the schema. */
+export function createSimulation(
+  written: Omit<SimulationDefinition, keyof SimulationSpec>,
+  spec: WrittenSpec,
+  problems: Problems,
+): OwnSimulation {
   checkSize(written);
   const definition = { ...written, ...nodesOfServices(written) };
   for (const [id, bug] of Object.entries(written.bugs ?? {})) {
     checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
     checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);
   }
-  const { name, nodes, faults, title = name, duration = '5s', liveness = '10s' } = definition;
-  const names = Object.keys(nodeBuilders(nodes));
-  const clients = clientNamesOf(nodes, definition.clients);
-  const servers = serversOf(names, clients);
-  const { network, disk, capacity, ties, seed } = definition;
-  const planned = Array.isArray(faults)
-    ? { faults: assignIds(faults) }
-    : { nemesis: nemesisOfNodes(faults, written) };
-  const said = Object.entries({ network, disk, capacity, ties, seed, ...planned });
-  return {
-    protocol: { ...nodesProtocol(definition), withoutModel: () => chooseFallback(written) },
-    scenario: {
-      name,
-      title,
-      protocol: name,
-      topology: { servers, ...(clients.length === 0 ? {} : { clients }) },
-      duration,
-      liveness,
-      ...Object.fromEntries(said.filter(([, value]) => value !== undefined)),
-    },
-  };
+  const complete = { ...SIMULATION_DEFAULTS, ...spec } as CompleteSpec;
+  const scenario = createDocument(definition, complete, problems);
+  const protocol = { ...nodesProtocol(definition), withoutModel: () => chooseFallback(written) };
+  checkNodeNames(scenario, problems);
+  compileSpec(scenario, protocol, problems);
+  return { protocol, scenario };
 }
 
 /** Rules about one's own nodes often stand in for a model, because the nodes promise less than one. */
@@ -155,30 +179,6 @@ function chooseFallback(written: SimulationDefinition): 'infer' | 'note' {
   const { model, services, always, eventually } = written;
   const hasRulesInstead = services === undefined && (always ?? eventually) !== undefined;
   return model === null || hasRulesInstead ? 'note' : 'infer';
-}
-
-function assignIds(faults: readonly PlannedFault[]): FaultEntry[] {
-  const taken = new Set(faults.map(({ id }) => id));
-  return faults.map(({ id, ...fault }, index) => {
-    let number = index + 1;
-    while (id === undefined && taken.has(`f${number}`)) number += 1;
-    taken.add(id ?? `f${number}`);
-    return { id: id ?? `f${number}`, ...fault };
-  });
-}
-
-/**
- * The default faults are those for nodes of any kind, not those that aim at the leader which every consensus protocol has; for services
- * also those that come between two changes of files.
- */
-export function nemesisOfNodes(
-  faults: ScenarioFile['nemesis'],
-  { services = {} }: ServiceOptions,
-): ScenarioFile['nemesis'] {
-  const entry = typeof faults === 'string' ? { profile: faults } : faults;
-  if (entry === undefined || (entry.profile ?? 'default') !== 'default') return faults;
-  const hasFiles = Object.values(services).some((source) => typeof source !== 'function');
-  return { ...entry, profile: hasFiles ? 'services' : 'nodes' };
 }
 
 /** What {@link simulation} makes of nodes and rules. */
@@ -287,7 +287,7 @@ function withPlanted(nodes: NodeSources, { nodes: planted }: PlantedNodes): Node
   );
 }
 
-function rulesOfRun(rules: Rules = {}): Readonly<Record<string, Rule>> {
+export function rulesOfRun(rules: Rules = {}): Readonly<Record<string, Rule>> {
   return typeof rules === 'function' ? rules() : rules;
 }
 

@@ -1,33 +1,30 @@
 import type { z } from 'zod';
 
+import { describeValue } from '../../protocols/kit/config/check-keys.ts';
 import { meantDuration } from '../../protocols/kit/config/duration-hint.ts';
 import { suggest } from '../../util/nearest.ts';
 import { plainName } from './plain-name.ts';
 import { ScenarioError, type ScenarioProblem } from './scenario-error.ts';
-import { DURATION, PERCENT, PLAIN_NAME, SIGNED_DURATION } from './schema-values.ts';
-import { pathText, type Path, type YamlSource } from './source-map.ts';
+import { DURATION, FAULTS, PERCENT, PLAIN_NAME, SIGNED_DURATION } from './schema-values.ts';
+import { isMapping, pathText, type Path, type YamlSource } from './source-map.ts';
 
-/** How the places of a scenario are those of the file that people wrote. */
-export interface Places {
-  /** Where the file has what stands at a path of the scenario; default: there. */
-  readonly writtenAt?: (path: Path) => Path;
-  /** False: the text was made, and its lines say nothing. */
-  readonly hasLines?: boolean;
-}
+/** The checked value, and the text that it was parsed from, if there is one. */
+type Source = Pick<YamlSource, 'value'> & Partial<YamlSource>;
 
 /** Collects what is wrong with one file, each with its place; everything is reported at once. */
 export class Problems {
   readonly #file: string;
-  readonly #source: YamlSource;
-  readonly #places: Places;
+  readonly #source: Source;
+  readonly #hasLines: boolean;
   readonly #found: ScenarioProblem[] = [];
   /** What is worth saying of a file that can be run all the same. */
   readonly warnings: ScenarioProblem[] = [];
 
-  constructor(file: string, source: YamlSource, places: Places = {}) {
+  /** @param hasLines False for generated text, whose line numbers would mislead. */
+  constructor(file: string, source: Source, hasLines = true) {
     this.#file = file;
     this.#source = source;
-    this.#places = places;
+    this.#hasLines = hasLines;
   }
 
   add(path: Path, message: string, fix: string, key?: string): void {
@@ -39,9 +36,8 @@ export class Problems {
   }
 
   #problem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {
-    const { writtenAt = (same: Path) => same, hasLines = true } = this.#places;
-    const written = writtenAt(path);
-    const place = hasLines ? this.#source.locate(written, key) : WHOLE_FILE;
+    const written = findWrittenPath(this.#source.value, path);
+    const place = (this.#hasLines ? this.#source.locate?.(written, key) : null) ?? WHOLE_FILE;
     const told = key === undefined ? written : [...written, key];
     return { ...place, path: pathText(told), message, fix };
   }
@@ -58,7 +54,7 @@ export class Problems {
         for (const key of issue.keys) {
           const advice = path.length === 0 && Object.hasOwn(instead, key) ? instead[key]! : null;
           if (advice === null) this.#addKeyIssue(path, key, keysAt(path));
-          else this.add(path, `a file with services has no "${key}"`, advice, key);
+          else this.add(path, `"${key}" is not supported here`, advice, key);
         }
       else if (issue.code === 'invalid_key')
         // The path ends with the key itself: what is wrong is how it is written, not its value.
@@ -78,6 +74,11 @@ export class Problems {
     const forms = issue.errors.map((form) =>
       form.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] })),
     );
+    if (issue.message === FAULTS) {
+      const value = valueAt(this.#source.value, pathOf(issue));
+      const form = Array.isArray(value) ? forms[0] : isMapping(value) ? forms.at(-1) : undefined;
+      return form?.flatMap((inner) => this.#meant(inner)) ?? [issue];
+    }
     const depth = issue.path.length;
     const meant = forms.filter((form) =>
       form.every(
@@ -106,15 +107,13 @@ export class Problems {
       this.add(path, `missing: ${expectation(issue)}`, 'add this key');
       return;
     }
-    const written =
-      typeof value === 'number'
-        ? (this.#source.sourceText(path) ?? String(value))
-        : JSON.stringify(value);
+    const digits = typeof value === 'number' ? this.#source.sourceText?.(path) : undefined;
+    const written = digits ?? describeValue(value);
     const got = written.length > MAX_SHOWN ? `${written.slice(0, MAX_SHOWN - 3)}...` : written;
     this.add(
       path,
       `${expectation(issue)} (got ${got})`,
-      fixFor(issue, value, written, this.#source.usualUnit(path)),
+      fixFor(issue, value, written, this.#source.usualUnit?.(path) ?? 'ms'),
     );
   }
 
@@ -128,6 +127,17 @@ export class Problems {
       throw new ScenarioError(this.#file, this.#found);
     }
   }
+}
+
+/** Maps a path in the stored form of a scenario to the place where the user wrote that setting. */
+function findWrittenPath(written: unknown, path: Path): Path {
+  const [first, ...rest] = path;
+  const has = (...keys: Path): boolean => valueAt(written, keys) !== undefined;
+  if (first === 'nemesis' && !has('nemesis') && has('faults')) return ['faults', ...rest];
+  if (first === 'faults' && typeof rest[0] === 'number' && has('faults', 'scheduled'))
+    return ['faults', 'scheduled', ...rest];
+  if (first !== 'topology' || has('topology') || !(has('services') || has('nodes'))) return path;
+  return [rest[0] === 'clients' ? 'clients' : has('services') ? 'services' : 'nodes'];
 }
 
 const WHOLE_FILE = { line: 0, column: 0 };

@@ -4,9 +4,8 @@ import type { FaultKey, KeyValues } from '../../sim/faults/fault-keys.ts';
 import { suggest } from '../../util/nearest.ts';
 import { isWordOf } from '../../protocols/kit/protocol.ts';
 import { compileLatency } from '../compile/network.ts';
-import { compileTarget } from '../compile/target.ts';
+import { compileTarget, type Names } from '../compile/target.ts';
 import type { WrittenValues } from './fault-schema.ts';
-import type { Names } from './names.ts';
 import type { Problems } from './problems.ts';
 import type { Path } from './source-map.ts';
 import * as stored from './stored-values.ts';
@@ -75,10 +74,7 @@ const READERS: {
   ppm: { stored: z.int(), read: (ppm) => ppm },
   latency: {
     stored: stored.latency.nullable(),
-    read: (latency, { path, problems }) =>
-      compileLatency(latency, (message) => {
-        problems.add(path, message, 'write the smaller one first');
-      }),
+    read: (latency, { path, problems }) => compileLatency(latency, path, problems),
   },
   'message type': {
     stored: z.string(),

@@ -11,6 +11,8 @@ export const SIGNED_DURATION = 'expected a duration with its unit, such as 150ms
 const TOO_LONG = 'expected a duration of at most 500000m, about a year';
 export const PERCENT = 'expected a percentage, such as 5% or 0.1%';
 export const PLAIN_NAME = 'expected lower case letters, digits and -';
+export const FAULTS =
+  'expected a list of faults, a profile such as default, or {profile?, weights?, scheduled?, ...}';
 const NAME = 'expected a name: a letter, then letters, digits, - or _';
 
 /** What is no duration at all has been told so already. */

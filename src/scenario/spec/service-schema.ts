@@ -4,8 +4,9 @@ import { CONSISTENCY_LEVELS } from '../../checker/consistency/lattice/consistenc
 import { MODEL_TABLE } from '../../checker/model-table.ts';
 import { SERVERS, type OptionType } from '../../services/servers/catalogue.ts';
 import { MAX_CLIENTS, MAX_SERVERS } from '../compile/check-services.ts';
-import { nemesisEntry, scenarioSchema } from './schema.ts';
+import { scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
+import { specSchema } from './spec-schema.ts';
 
 const SHARE = 'expected a share from 0 to 1, such as 0.1';
 const share = z.number(SHARE).min(0, SHARE).max(1, SHARE);
@@ -76,20 +77,16 @@ const service = z
 const LEVELS = `expected a list of consistency levels, such as [sequential], of: ${CONSISTENCY_LEVELS.join(', ')}`;
 
 const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
-const FAULTS = 'expected default, another profile, { weights: ... }, or a list of faults';
-const { title, duration, faults, ...known } = scenarioSchema.shape;
-const faultList = z
-  .array(faults.unwrap().element.partial({ id: true }))
-  .describe('what breaks, and when');
-const { name, claim, source, tags, seed, network, disk, clocks, ties } = known;
-const { liveness, maxEvents, require, properties } = known;
+const { name, title, claim, source, tags, require, properties } = scenarioSchema.shape;
 
 /** The shape of a scenario file with services: the keys of `simulation()`, and else those of every scenario file. */
 export const serviceSchema = z
   .strictObject({
     name,
     title: title.optional(),
-    ...{ claim, source, tags, seed },
+    claim,
+    source,
+    tags,
     services: z.record(nodeName, service).describe('by the names under which they find each other'),
     clients: z
       .strictObject({
@@ -110,17 +107,11 @@ export const serviceSchema = z
       .array(z.enum(CONSISTENCY_LEVELS), LEVELS)
       .describe('the consistency that clients are promised; default: [linearizable]')
       .optional(),
-    faults: z
-      .union([nemesisEntry, faultList], FAULTS)
-      .describe('drawn from each seed (`default`), or these')
-      .optional(),
-    ...{ duration: duration.optional(), liveness, network, disk, clocks, ties, maxEvents },
-    ...{ require, properties },
+    ...specSchema.omit({ capacity: true }).shape,
+    require,
+    properties,
   })
   .describe('A splitbrain scenario with services');
-
-/** For a file whose `faults` is a list: errors then name the key of the fault that is wrong. */
-export const serviceSchemaWithFaultList = serviceSchema.extend({ faults: faultList });
 
 export type ServiceFile = z.infer<typeof serviceSchema>;
 export type ServiceEntry = z.infer<typeof service>;

@@ -157,3 +157,7 @@ export function pathText(path: Path): string {
     )
     .join('');
 }
+
+export function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -74,7 +74,7 @@ function recoveryUs(
     // Everybody may be held up once for each key, one after another.
     return stallUs === undefined ? null : stallUs * (clients.length + 1) * (workload?.keys ?? 1);
   }
-  const syncLatency = compileLatency(disk?.sync ?? '3ms', () => undefined);
+  const syncLatency = compileLatency(disk?.sync ?? '3ms');
   const links = [compileLink(network)];
   const around = surroundingsOf(document, servers, clients, links, { syncLatency });
   return recoveryBound(protocol, config, around).boundUs;

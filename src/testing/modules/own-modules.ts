@@ -9,7 +9,7 @@ import { simulationOfFile } from '../../scenario/compile/service-file.ts';
 import { servicesReady } from '../../scenario/spec/services.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { collectTests, type DeclaredTest } from '../declared-test.ts';
-import { testSimulation } from '../test-document.ts';
+import { testSimulation } from '../test-run.ts';
 import { standInForRunners } from './runner-globals.ts';
 import { has, importFile, ModuleError, valuesOf, type Exported } from './import-file.ts';
 import { addOwnModule, ownModule, type OwnModule } from '../../search/pool/loaded-modules.ts';

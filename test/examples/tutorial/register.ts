@@ -1,10 +1,10 @@
 import {
   simulate,
-  type Fault,
   type NodeEnv,
   type NodeProgram,
   type Recorder,
   type SimulatedRun,
+  type SimulationSpec,
   type Task,
 } from 'splitbrain';
 
@@ -169,7 +169,7 @@ export class DurableReplica extends Replica {
 export interface Setup {
   readonly replica: new (env: NodeEnv) => Replica;
   readonly client: new (env: NodeEnv, record: Recorder) => Client;
-  readonly faults?: readonly Fault[];
+  readonly faults?: SimulationSpec['faults'];
 }
 
 /** Three replicas and three clients, five virtual seconds, 2 % of all messages lost. */
@@ -179,8 +179,8 @@ export function run(setup: Setup, seed: number): SimulatedRun {
   return simulate({
     seed: String(seed),
     nodes: { c0: client, c1: client, c2: client, r1: replica, r2: replica, r3: replica },
-    network: { latency: { kind: 'uniform', minUs: 1_000, maxUs: 10_000 }, lossPpm: 20_000 },
-    durationUs: 5_000_000,
-    faults: setup.faults ?? [],
+    network: { latency: ['1ms', '10ms'], loss: '2%' },
+    duration: '5s',
+    faults: setup.faults,
   });
 }

@@ -1,4 +1,4 @@
-import { check, type Fault } from 'splitbrain';
+import { check } from 'splitbrain';
 import { describe, expect, it } from 'vitest';
 
 import {
@@ -15,27 +15,24 @@ import {
 const SEEDS = 300;
 
 /** Client c0 is cut off and comes back, again and again. */
-const flapping: readonly Fault[] = [
+const flapping: Setup['faults'] = [
   {
     id: 'flapping',
-    start: { atUs: 50_000 },
-    end: { forUs: 2_000_000 },
-    action: {
-      kind: 'flapping',
-      target: { kind: 'nodes', names: ['c0'] },
-      cutUs: 75_000,
-      healedUs: 75_000,
-    },
+    at: '50ms',
+    for: '2s',
+    kind: 'flapping',
+    target: 'c0',
+    cut: '75ms',
+    healed: '75ms',
   },
 ];
 
 /** One after the other, every replica loses its power for a while. */
-const outages: readonly Fault[] = ['r1', 'r2', 'r3'].map((name, index) => ({
-  id: `outage of ${name}`,
-  start: { atUs: 100_000 + index * 200_000 },
-  end: { forUs: 100_000 },
-  action: { kind: 'power-loss', target: { kind: 'nodes', names: [name] } },
-}));
+const outages: Setup['faults'] = [
+  { at: '100ms', for: '100ms', kind: 'power-loss', target: 'r1' },
+  { at: '300ms', for: '100ms', kind: 'power-loss', target: 'r2' },
+  { at: '500ms', for: '100ms', kind: 'power-loss', target: 'r3' },
+];
 
 /** What the checker says of the first seed that breaks the register, or null. */
 function firstViolation(setup: Setup): string | null {

@@ -58,12 +58,12 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     said: [
       'workload: a workload without clients / add topology.clients',
       'faults[0].target: "random 3" of 2 servers / write random 1 to random 2',
-      'faults[1].target: there is no minority of 2 servers / name the servers, or raise topology.servers to 3 or more',
-      'faults[2].kind: a bridge partition needs at least 3 servers, and there are 2 / raise topology.servers or choose another kind',
-      'faults[3].kind: a ring partition needs at least 4 servers, and there are 2 / raise topology.servers or choose another kind',
-      'faults[4].target: there are no clients / add topology.clients',
-      'faults[5].target: "random 1 client" of 0 clients / add topology.clients',
-      'nemesis: it draws isolate-client, and there are no clients / add topology.clients, or choose kinds of fault among servers',
+      'faults[1].target: there is no minority of 2 servers / name the servers, or run 3 or more',
+      'faults[2].kind: a bridge partition needs at least 3 servers, and there are 2 / add servers or choose another kind',
+      'faults[3].kind: a ring partition needs at least 4 servers, and there are 2 / add servers or choose another kind',
+      'faults[4].target: there are no clients / add clients',
+      'faults[5].target: "random 1 client" of 0 clients / add clients',
+      'nemesis: it draws isolate-client, and there are no clients / add clients, or choose kinds of fault among servers',
     ],
   },
   {

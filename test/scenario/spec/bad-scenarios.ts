@@ -174,7 +174,7 @@ const KEYS: readonly BadScenario[] = [
     mistake: 'keys with nothing behind them',
     yaml: 'faults:@@\nconfig:@@',
     said: [
-      'faults: expected a list (got null) / nothing is written here: write a value, or remove the key',
+      'faults: expected a list of faults, a profile such as default, or {profile?, weights?, scheduled?, ...} (got null) / nothing is written here: write a value, or remove the key',
       'config: expected a mapping (key: value) (got null) / nothing is written here: write a value, or remove the key',
     ],
   },

@@ -77,7 +77,8 @@ describe('the network setting', () => {
     [{ network: { links: [{ from: 'a', to: 'c' }] } }, /no node is called "c"/],
     [{ network: 'slow' }, /network: expected a mapping/],
     [{ disk: { synk: '1ms' } }, /did you mean "sync"/],
-    [{ capacity: { a: { service: '2ms' } } }, /capacity\.a: expected a service time/],
+    [{ capacity: { a: { service: '2ms' } } }, /capacity\.a: unknown key "a"\s+fix: .*nodes/],
+    [{ capacity: { a: { service: { kind: 'fast' } } } }, /capacity\.a\.service.*: expected/],
     [{ ties: 'random' }, /ties: expected one of fifo, shuffled/],
   ])('%j is rejected before the run', (settings, message) => {
     const { nodes } = createPair();
@@ -95,7 +96,7 @@ describe('an option that would be ignored is rejected by name', () => {
   const withEnv = (env: object) => define({ services: { api: { entry, env } } });
 
   test.each<[string, () => unknown]>([
-    ['"durration": did you mean "duration"', define({ durration: '1s' })],
+    ['unknown key "durration"\n    fix: did you mean "duration"', define({ durration: '1s' })],
     [
       'services.api: unknown option "replica"',
       define({ services: { api: { entry, replica: 2 } } }),
@@ -116,15 +117,15 @@ describe('an option that would be ignored is rejected by name', () => {
     ['TZ="Asia/Tokyo" is not simulated', withEnv({ TZ: 'Asia/Tokyo' })],
     ['NODE_PATH="src" is not simulated', withEnv({ NODE_PATH: 'src' })],
     [
-      'simTest(): unknown option "duration"',
+      'simTest(): sometimes: "sometimes" is not supported here',
       () => {
-        simTest('a', { duration: '1s' } as object, never);
+        simTest('a', { sometimes: {} } as object, never);
       },
     ],
     [
-      'simTest(): faults: expected a profile',
+      'simTest(): durationUs: unknown key',
       () => {
-        simTest('a', { faults: [] } as object, never);
+        simTest('a', { durationUs: 1 } as object, never);
       },
     ],
     [

@@ -1,0 +1,71 @@
+import type { WrittenScenario } from './schema.ts';
+
+/**
+ * Describes a run: how long it lasts, how the environment behaves and what breaks. Scenario files,
+ * services files, `simulation()`, `simulate()` and `simTest()` all accept these keys.
+ *
+ * Durations have a unit (`'500us'`, `'150ms'`, `'5s'`, `'1m'`), and rates are percentages (`'1%'`).
+ *
+ * @example
+ * ```ts
+ * const spec: SimulationSpec = { duration: '5s', network: { loss: '1%' }, faults: 'default' };
+ * const run = simulate({ ...spec, nodes });
+ * export default simulation({ ...spec, name: 'lease', nodes });
+ * ```
+ */
+export interface SimulationSpec {
+  /** Determines every random choice of the run. @defaultValue `'1'` */
+  readonly seed?: string | undefined;
+  /** The virtual time during which faults happen. At its end they are healed. @defaultValue `'5s'` */
+  readonly duration?: string | undefined;
+  /**
+   * How long the system may take to recover after `duration`, or `'none'` to end the run there.
+   * @defaultValue `'10s'`. In `simulate()` and `simTest()` it is `'none'`, unless they have
+   * `eventually` rules or `idle`.
+   */
+  readonly liveness?: WrittenScenario['liveness'];
+  /** How long the run continues after the system has recovered. @defaultValue `'0s'` */
+  readonly idle?: string | undefined;
+  /**
+   * Stops the run after this many events.
+   * @defaultValue 1,000,000. `simulate()` and `simTest()` have no limit.
+   */
+  readonly maxEvents?: number | undefined;
+  /**
+   * How messages travel. By default they take 1 to 10 ms, and none is lost.
+   * @example `{ latency: ['1ms', '10ms'], loss: '1%', links: [{ from: 'a', to: 'b', loss: '50%' }] }`
+   */
+  readonly network?: WrittenScenario['network'];
+  /**
+   * How disks behave. By default a sync takes 0.5 to 3 ms.
+   * @example `{ sync: '2ms', torn: '1%' }`
+   */
+  readonly disk?: WrittenScenario['disk'];
+  /**
+   * How many messages a node processes at a time, and how fast. By default there is no limit.
+   * @example `{ nodes: { db: { slots: 4, service: '2ms' } } }`
+   */
+  readonly capacity?: WrittenScenario['capacity'];
+  /**
+   * The clocks that are wrong from the start, by node.
+   * @example `{ n1: { offset: '-2s', driftPpm: 500 } }`
+   */
+  readonly clocks?: WrittenScenario['clocks'];
+  /** The order of events in the same microsecond. @defaultValue `'fifo'` */
+  readonly ties?: 'fifo' | 'shuffled' | undefined;
+  /**
+   * What breaks: a profile that draws random faults from the seed, a list of scheduled faults, or
+   * both. By default nothing does.
+   *
+   * @example
+   * ```ts
+   * faults: 'default'
+   * faults: { weights: { 'kill-one': 2, 'isolate-one': 1 }, gap: ['100ms', '1s'] }
+   * faults: [{ at: '1s', kind: 'kill', target: 'db', for: '2s' }]
+   * faults: { profile: 'default', scheduled: [{ at: '1s', kind: 'kill', target: 'db' }] }
+   * ```
+   */
+  readonly faults?: WrittenScenario['faults'];
+  /** @deprecated Write the profile under `faults`. */
+  readonly nemesis?: WrittenScenario['nemesis'];
+}

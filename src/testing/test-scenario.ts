@@ -1,0 +1,74 @@
+// Combines the options of a `simTest` with what its body planned for one seed.
+import { LONGEST_US } from '../protocols/kit/config/durations.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { writeNumericSpec, type NumericSpec } from '../scenario/spec/older-spellings.ts';
+import { plainName } from '../scenario/spec/plain-name.ts';
+import { Problems } from '../scenario/spec/problems.ts';
+import {
+  compileProgram,
+  createDocument,
+  withProgramDefaults,
+} from '../scenario/spec/program-spec.ts';
+import type { ScenarioFile } from '../scenario/spec/schema.ts';
+import { takeFaultId } from '../scenario/spec/split-faults.ts';
+import { parseDurationUs, writeDuration } from '../scenario/spec/units.ts';
+import type { DeclaredTest } from './declared-test.ts';
+import { SimWorld } from './sim-world.ts';
+import { testProtocol } from './test-protocol.ts';
+
+/** The name also names the folder of the test's runs. */
+const MAX_NAME_LENGTH = 60;
+
+/**
+ * Validates a test when it is declared. If only its body knows the duration, the checks that depend
+ * on it are repeated at `sim.run()`.
+ * @throws ScenarioError
+ */
+export function checkTest(test: DeclaredTest): void {
+  const { duration } = test.spec;
+  const world = new SimWorld('1', () => Promise.reject(new Error('not run')), test.options);
+  world.durationUs = duration === undefined ? LONGEST_US : parseDurationUs(duration);
+  compileTest(test, world);
+}
+
+/** Compiles the run of a body that has reached `sim.run()`. */
+export function compileTest(test: DeclaredTest, world: SimWorld): Scenario {
+  const { document, numeric, problems } = planRun(test, world);
+  const protocol = testProtocol(test, world.listRules(), () => ({ world, end: () => [] }));
+  return compileProgram(document, protocol, problems, numeric);
+}
+
+/** Returns the same run as a document, whose protocol has the name of the test. */
+export function writeTestDocument(test: DeclaredTest, world: SimWorld): ScenarioFile {
+  const { document, numeric } = planRun(test, world);
+  const name = plainName(test.name, MAX_NAME_LENGTH) || 'test';
+  return { ...writeNumericSpec(document, numeric), name };
+}
+
+function planRun(
+  { name, options, spec, numeric }: DeclaredTest,
+  world: SimWorld,
+): { document: ScenarioFile; numeric: NumericSpec; problems: Problems } {
+  const problems = new Problems('simTest()', { value: options });
+  const duration = writeDuration(world.durationUs);
+  const complete = withProgramDefaults({ ...spec, duration }, world.eventualRules);
+  const document = createDocument({ ...options, name, title: name }, complete, problems);
+  // The test runner chooses the seeds.
+  delete document.seed;
+  if (spec.liveness === undefined && document.liveness === 'none') stopFaultsEarly(document);
+  const { faults: older = [] } = numeric;
+  const taken = new Set([...(document.faults ?? []), ...older].map(({ id }) => id));
+  const planned = world.faults.map((fault, index) => ({ ...fault, id: takeFaultId(taken, index) }));
+  return { document, numeric: { ...numeric, faults: [...older, ...planned] }, problems };
+}
+
+/** Without a liveness phase, the nodes need the last third of the run to recover. */
+function stopFaultsEarly(document: ScenarioFile): void {
+  const { nemesis, duration } = document;
+  if (nemesis === undefined) return;
+  const untilMs = Math.ceil((2 * parseDurationUs(duration)) / 3 / 1_000);
+  document.nemesis = {
+    until: writeDuration(untilMs * 1_000),
+    ...(typeof nemesis === 'string' ? { profile: nemesis } : nemesis),
+  };
+}
