@@ -124,11 +124,13 @@ export { MODELS } from '../checker/models/catalogue.ts';
 // Adapters for test runners that have no entry point.
 export { campaignWith, simTestWith } from '../testing/runner-adapter.ts';
 export type {
+  CampaignTest,
   CampaignTestOptions,
   FaultPlan,
   Happening,
   NodeSource,
   RunnerFace,
+  SimTest,
   SimTestOptions,
   SimWorld,
 } from '../testing/runner-adapter.ts';

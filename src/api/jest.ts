@@ -32,11 +32,13 @@ export const simTest: SimTest = simTestWith(face);
 export const campaign: CampaignTest = campaignWith(face);
 
 export type {
+  CampaignTest,
   CampaignTestOptions,
   FaultPlan,
   Happening,
   NodeSource,
   RunnerFace,
+  SimTest,
   SimTestOptions,
   SimWorld,
   campaignWith,

@@ -69,10 +69,12 @@ export const simTest: SimTest = simTestWith(face);
 export const campaign: CampaignTest = campaignWith(face);
 
 export type {
+  CampaignTest,
   CampaignTestOptions,
   FaultPlan,
   Happening,
   NodeSource,
+  SimTest,
   SimTestOptions,
   SimWorld,
 } from '../testing/runner-adapter.ts';

@@ -14,7 +14,7 @@ import type { UnsupportedFeatureError } from '../scenario/run/unsupported-featur
 import type { NodeProgram } from '../sim/engine/env.ts';
 import type { Fault, FaultAction, Moment, Trigger } from '../sim/faults/fault.ts';
 
-/** What a fault of {@link SimWorld.when} waits for: the `nth` time (default 1) that it happens. */
+/** The event that `sim.when()` waits for. `nth` selects an occurrence, and defaults to 1. */
 export type Happening =
   | {
       /** As in `env.mark('leader', { term: 3 })`. */
@@ -60,7 +60,7 @@ export class BrokenRule extends Error {
   }
 }
 
-/** Faults that begin at one time. Durations and times are written with their unit: `15s`. */
+/** Schedules faults that start at the same moment. Write durations with a unit, such as `'15s'`. */
 export class FaultPlan {
   readonly #add: (action: FaultAction, forTime: string | null) => void;
 
@@ -171,7 +171,10 @@ interface BodyOptions {
   readonly eventually?: Rules;
 }
 
-/** One seed of a `simTest`: what must hold, what breaks when, and then one run. */
+/**
+ * The `sim` argument of a `simTest` body. Use it to add rules and faults, and then run the
+ * simulation once.
+ */
 export class SimWorld implements RunningSimulation {
   readonly seed: string;
   /** What the run came to; null before {@link run}. */

@@ -32,8 +32,10 @@ const DEFAULT_MAX_EVENTS = 1_000_000;
 const PROGRAM = /\.[cm]?[jt]sx?(?::[^/]*)?$/;
 
 /**
- * A scenario from its YAML text; `file` names it in errors. `hasLines`: whether that file has this text; that of a program has not.
- * @throws ScenarioError listing everything that is wrong, each with line and column.
+ * Parses and validates the YAML text of a scenario.
+ * @param file The name of the file, for error messages.
+ * @param hasLines False if the text was generated, so errors cannot refer to lines of `file`.
+ * @throws ScenarioError with every problem and its position.
  */
 export function compileScenario(
   text: string,

@@ -72,10 +72,10 @@ const SIMULATE: EntryPoint = {
   olderKeys: ['durationUs', 'healUs', 'network', 'disk', 'capacity', 'faults'],
 };
 
-/** The programs that run now, by node name; a node that is down is absent. */
+/** The programs that are running, by node name. A node that is down has no entry. */
 export type RunningNodes = ReadonlyMap<string, NodeProgram>;
 
-/** The first violation of an `always` or `eventually` rule. */
+/** The first violation of a rule in a `simulate()` run, and when it happened. */
 export interface BrokenInvariant {
   readonly name: string;
   readonly sentence: string;
@@ -83,7 +83,7 @@ export interface BrokenInvariant {
   readonly timeUs: number;
 }
 
-/** The result of {@link simulate} or `sim.run()`: the history, the trace hash and the faults. */
+/** The result of `simulate()`. Pass it to `judge()` for the verdicts. */
 export interface SimulatedRun extends EndedRun {
   /** The nodes' names, by id. */
   readonly nodes: readonly string[];

@@ -45,7 +45,7 @@ import {
   watchdogForServices,
 } from './services.ts';
 
-/** What rules see: the programs that run now, and the true time. */
+/** The argument of a rule: the running programs and the true simulated time. */
 export interface RunningSimulation {
   /** Virtual time in µs since the start, whatever the nodes' clocks say. */
   readonly nowUs: number;
@@ -58,16 +58,25 @@ export interface RunningSimulation {
   nodes<T extends NodeProgram = NodeProgram>(name: string): T[];
 }
 
-/** Whether something is so; a sentence says what is wrong. */
+/**
+ * A condition on the running nodes. It returns `true` if it holds, and otherwise `false` or a
+ * message that explains the violation.
+ */
 export type Rule = (sim: RunningSimulation) => boolean | string;
 
 /**
- * What must be so, by the sentences that say it. As a function it is called once for each run, and its rules may remember what
- * they saw in that run: `() => { const seen = new Map(); return { 'no number is given twice': (sim) => ... }; }`.
+ * A set of rules, by name. A function is called once for each run, so its rules can keep state for
+ * that run.
+ *
+ * @example
+ * const always = () => {
+ *   const leadersByTerm = new Map();
+ *   return { 'one leader in each term': (sim) => checkLeaders(sim, leadersByTerm) };
+ * };
  */
 export type Rules = Readonly<Record<string, Rule>> | (() => Readonly<Record<string, Rule>>);
 
-/** What is wrong in the nodes of a bug, planted to see whether it would be found. */
+/** A planted bug: faulty versions of some nodes, which show whether the rules detect it. */
 export interface PlantedNodes {
   /** What they do wrong, one sentence. */
   readonly mutation?: string;
@@ -124,7 +133,7 @@ const SIMULATION: EntryPoint = {
   olderKeys: [],
 };
 
-/** A simulation that the command line can run, and everything that runs scenarios. */
+/** The result of `simulation()`. The command line and `campaign()` can run it. */
 export interface OwnSimulation {
   readonly protocol: ProtocolDefinition;
   readonly scenario: ScenarioFile;
