@@ -120,37 +120,17 @@ async function campaignRow(places, name, processor) {
 }
 
 export const explore = {
-  needs: 'release',
-  heads: [
-    '`splitbrain explore`',
-    'states',
-    'a second',
-    'steps a second, of those of the first release',
-  ],
-  async rows(places) {
+  heads: ['`splitbrain explore`', 'states', 'states per CPU second'],
+  async rows({ root, folder }) {
     const rows = [];
     for (const words of [...EXPLORATIONS, WHOLE]) {
-      const [name, ...options] = words;
-      const most = words === WHOLE ? [] : ['--states', String(STATES)];
-      const args = [
-        'explore',
-        fileOf(places, name),
-        ...options,
-        ...most,
-        '--time',
-        '10m',
-        '--json',
-      ];
-      const [then, now] = (await sideBySide(places, args, [0, 2])).map(({ seconds, stdout }) => {
-        const { states, transitions } = JSON.parse(stdout);
-        return { states, seconds, stepsPerSecond: transitions / seconds };
-      });
-      const counts = [now.states, Math.round(now.states / now.seconds / 100) * 100];
-      rows.push([
-        `\`${words.join(' ')}\``,
-        ...counts.map((count) => count.toLocaleString('en')),
-        ratio(now.stepsPerSecond / then.stepsPerSecond),
-      ]);
+      const limit = words === WHOLE ? [] : ['--states', String(STATES)];
+      const args = ['explore', ...words, ...limit, '--time', '10m', '--json'];
+      const command = commandOf(root, ...args);
+      const { seconds, stdout } = await cost(command, { cwd: folder, codes: [0, 2] });
+      const { states } = JSON.parse(stdout);
+      const counts = [states, Math.round(states / seconds / 100) * 100];
+      rows.push([`\`${words.join(' ')}\``, ...counts.map((count) => count.toLocaleString('en'))]);
     }
     return rows;
   },
