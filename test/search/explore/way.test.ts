@@ -93,7 +93,8 @@ describe('a cluster that goes back is in every state as one that never left it',
         more,
         60,
       );
-      expect(replayed).toBeLessThan(executed);
+      // RedLock has no snapshots: it saves steps only when a path extends the previous one.
+      expect(replayed).toBeLessThan(protocol === 'redlock' ? executed : executed / 10);
     }
   });
 });
