@@ -4,8 +4,15 @@ import { splitbrain } from '../examples/splitbrain.ts';
 
 const fuzz = (name: string): string =>
   splitbrain(
-    ...['fuzz', `test/packages/lock.sim.js:${name}`, '--seeds', '24', '--no-state'],
-    ...['--no-files', '--no-shrink', '-j', '0'],
+    'fuzz',
+    `test/packages/lock.sim.js:${name}`,
+    '--seeds',
+    '24',
+    '--no-state',
+    '--no-files',
+    '--no-shrink',
+    '-j',
+    '0',
   );
 
 it('who holds a lock longer than its lease undoes what the next holder wrote', () => {

@@ -81,8 +81,19 @@ describe('a cluster that goes back is in every state as one that never left it',
   );
 
   it.each([
-    ...['commit', 'etcd', 'messaging', 'notification', 'paxos-commit', 'percolator'],
-    ...['redlock', 'replication', 'saga', 'tcc', 'three-phase', 'zookeeper', 'multi-paxos'],
+    'commit',
+    'etcd',
+    'messaging',
+    'notification',
+    'paxos-commit',
+    'percolator',
+    'redlock',
+    'replication',
+    'saga',
+    'tcc',
+    'three-phase',
+    'zookeeper',
+    'multi-paxos',
   ])('of %s', (protocol) => {
     const name = protocol === 'multi-paxos' ? 'multi-paxos/multi-paxos-default-faults' : null;
     const file = `scenarios/${name ?? `defaults/${protocol}-defaults`}.yaml`;
