@@ -1,27 +1,22 @@
-import { join } from 'node:path';
+import { configDefaults, mergeConfig } from 'vitest/config';
 
-import { configDefaults, defineConfig } from 'vitest/config';
+import shared from './support/shared-config.ts';
 
-import { snapshotFields } from '../tools/build/snapshot-fields.mjs';
+const ISOLATED = [
+  // It interrupts programs at any point. Node.js may then refuse new async hooks until the process
+  // ends, and `AsyncLocalStorage` needs them.
+  'test/services/runtime/endless.long.test.ts',
+  // Clients of killed servers leave sockets and timers, whose errors would fail a later file.
+  'test/conformance/copies/*.long.test.ts',
+  'test/conformance/**/*-real.long.test.ts',
+];
 
-const SOURCE = join(import.meta.dirname, '../src');
-/**
- * It breaks programs off in the middle of anything. Node then may take no new async hooks until the process ends, and without them
- * `AsyncLocalStorage` keeps nothing.
- */
-const ALONE = 'test/services/runtime/endless.long.test.ts';
-
-/** `npm run test:long`: searches, sweeps over many seeds, oracles, and what starts many processes. */
-export default defineConfig({
-  plugins: [snapshotFields(SOURCE)],
+/** `npm run test:long`: searches, sweeps over many seeds, oracles, processes and real servers. */
+export default mergeConfig(shared, {
   test: {
-    pool: 'forks',
-    env: { SPLITBRAIN_CHECK_INVARIANTS: '1' },
-    maxWorkers: 2,
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
-    reporters: ['default'],
-    // The copies of the checker that test/checker/mutation writes are compiled already: Node loads them as they are.
+    // One more than CI has processors, because many of these tests wait for a server or a timer.
+    maxWorkers: 3,
+    // The copies of the checker that test/checker/mutation writes are compiled already.
     server: { deps: { external: [/\/mutants-\w{6}\//] } },
     projects: [
       {
@@ -29,11 +24,10 @@ export default defineConfig({
         test: {
           name: 'all',
           include: ['test/**/*.long.test.ts'],
-          exclude: [...configDefaults.exclude, ALONE],
-          isolate: false,
+          exclude: [...configDefaults.exclude, ...ISOLATED],
         },
       },
-      { extends: true, test: { name: 'alone', include: [ALONE] } },
+      { extends: true, test: { name: 'isolated', include: ISOLATED, isolate: true } },
     ],
   },
 });

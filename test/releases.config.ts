@@ -1,22 +1,10 @@
-import { join } from 'node:path';
+import { mergeConfig } from 'vitest/config';
 
-import { defineConfig } from 'vitest/config';
-
-import { snapshotFields } from '../tools/build/snapshot-fields.mjs';
-
-const SOURCE = join(import.meta.dirname, '../src');
+import shared from './support/shared-config.ts';
 
 /** `npm run test:services`: the tests that depend on the Node.js release. `.ci/run` repeats them on each supported one. */
-export default defineConfig({
-  plugins: [snapshotFields(SOURCE)],
+export default mergeConfig(shared, {
   test: {
-    pool: 'forks',
-    env: { SPLITBRAIN_CHECK_INVARIANTS: '1' },
-    maxWorkers: 2,
-    isolate: false,
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
-    reporters: ['default'],
     include: [
       'test/node-internals/**/*.test.ts',
       'test/services/runtime/**/*.test.ts',

@@ -19,7 +19,8 @@ const PROFILES: Readonly<Record<string, number>> = {
 const isOfAnySeed = (name: string): boolean => !/^seed:/m.test(textOf(name));
 
 it.each(BUNDLED.filter(isOfAnySeed))('%s ends as declared, whatever the seed', (name) => {
-  expect(complaints(bundled(name), seedsOr(3))).toEqual([]);
+  // The `declared` tests run seed 1, the default.
+  expect(complaints(bundled(name), seedsOr(3).slice(1))).toEqual([]);
 });
 
 it.each(Object.entries(PROFILES))('%s raises no false alarm in %i runs', (name, runs) => {

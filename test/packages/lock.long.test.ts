@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
 
 import { splitbrain } from '../examples/splitbrain.ts';
+import { IS_FULL_RUN } from '../support/full-run.ts';
+
+const SEEDS = IS_FULL_RUN ? '24' : '12';
 
 const fuzz = (name: string): string =>
   splitbrain(
     'fuzz',
     `test/packages/lock.sim.js:${name}`,
     '--seeds',
-    '24',
+    SEEDS,
     '--no-state',
     '--no-files',
     '--no-shrink',
@@ -20,5 +23,5 @@ it('who holds a lock longer than its lease undoes what the next holder wrote', (
 });
 
 it('a resource that checks what a write was made of loses none', () => {
-  expect(fuzz('lock-fenced')).toContain('24 passed, 0 failed, 0 inconclusive');
+  expect(fuzz('lock-fenced')).toContain(`${SEEDS} passed, 0 failed, 0 inconclusive`);
 });

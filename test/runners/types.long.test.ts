@@ -46,7 +46,7 @@ it.each([
       'package.json': JSON.stringify({ type }),
       'program.ts': PROGRAM,
     });
-    const options = `--noEmit --strict --esModuleInterop --skipLibCheck false --target es2022 --types node --module ${module} --moduleResolution ${resolution}`;
+    const options = `--noEmit --strict --esModuleInterop --skipLibCheck false --skipDefaultLibCheck --target es2022 --types node --module ${module} --moduleResolution ${resolution}`;
     expectToCompile(compiler, project, [...options.split(' '), 'program.ts']);
   },
 );

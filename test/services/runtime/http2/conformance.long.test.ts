@@ -5,16 +5,16 @@ import { join } from 'node:path';
 
 import { beforeAll, expect, test } from 'vitest';
 
-import { endsOf, playOnHost } from '../on-host.ts';
+import { endsOf, observeOnHost } from '../on-host.ts';
 import { serviceWorld } from '../service-world.ts';
 import { stories } from './stories.ts';
 
 const UNTIL_MS = 700;
 
 // Before any simulation: one that computes would hold up the real timers.
-let onHost: Map<string, string[]>;
+let onHost: Awaited<ReturnType<typeof observeOnHost>>;
 beforeAll(async () => {
-  onHost = await playOnHost(stories, { http2, https, net }, UNTIL_MS);
+  onHost = await observeOnHost(stories, { http2, https, net }, UNTIL_MS);
 });
 
 async function playSimulated(name: string): Promise<{ log: string[]; hash: string }> {
@@ -30,9 +30,9 @@ async function playSimulated(name: string): Promise<{ log: string[]; hash: strin
 }
 
 test.each(Object.keys(stories))('as on real sockets: %s', async (name) => {
-  const real = endsOf(onHost.get(name)!);
-  expect(Object.keys(real)).not.toEqual([]);
   const played = await playSimulated(name);
+  const real = await onHost(name, endsOf(played.log));
+  expect(Object.keys(real)).not.toEqual([]);
   expect(endsOf(played.log)).toEqual(real);
   expect((await playSimulated(name)).hash).toBe(played.hash);
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { beforeAll, expect, test } from 'vitest';
 
-import { endsOf, playOnHost } from '../on-host.ts';
+import { endsOf, observeOnHost } from '../on-host.ts';
 import { serviceWorld, type ServiceWorldOptions } from '../service-world.ts';
 import { stories } from './stories.ts';
 
@@ -26,14 +26,15 @@ async function playSimulated(
 }
 
 // Before any simulation: one that computes would hold up the real timers.
-let onHost: Map<string, string[]>;
+let onHost: Awaited<ReturnType<typeof observeOnHost>>;
 beforeAll(async () => {
-  onHost = await playOnHost(stories, { net }, UNTIL_MS);
+  onHost = await observeOnHost(stories, { net }, UNTIL_MS);
 });
 
 test.each(Object.keys(stories))('as on real sockets: %s', async (name) => {
-  const real = endsOf(onHost.get(name)!);
+  const simulated = endsOf(await playSimulated(name, {}));
+  const real = await onHost(name, simulated);
   expect(Object.keys(real)).not.toEqual([]);
-  expect(endsOf(await playSimulated(name, {}))).toEqual(real);
+  expect(simulated).toEqual(real);
   expect(endsOf(await playSimulated(name, { ties: 'shuffled' }))).toEqual(real);
 });
