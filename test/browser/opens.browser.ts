@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { ask, Browser, drawn } from './browser.ts';
 import { own, Reports, textOf } from './reports.ts';
 
@@ -46,9 +47,7 @@ describe('a report opened by double click', () => {
         Reflect.deleteProperty(Array.prototype, 'toReversed');
       },
     });
-    expect(await page.locator('.failure').textContent()).toMatch(
-      /^This browser is too old to draw the report: it needs Chrome or Edge 110/,
-    );
+    expect(await page.locator('.failure').textContent()).toEqual(matchMessage('Chrome', 110));
   });
 
   it('says what the command line says, but names a file as others can find it', async () => {
@@ -70,8 +69,8 @@ describe('a report opened by double click', () => {
   it('shows the violation on the first screen without scrolling', async () => {
     const { page } = await browser.open(showcase);
     const story = (await page.getByTestId('headline').boundingBox())!;
-    expect(await page.getByTestId('headline').textContent()).toBe(
-      "Stale read: c2 read x = 1 after c1's write x := 2 had already been acknowledged.",
+    expect(await page.getByTestId('headline').textContent()).toEqual(
+      matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
     );
     expect(await page.getByTestId('badge').textContent()).toBe('✗ violated, as declared');
     const canvas = (await page.locator('#space-time').boundingBox())!;

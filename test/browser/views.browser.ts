@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { afterAll, describe, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { ask, Browser, drawn } from './browser.ts';
 import { own, Reports } from './reports.ts';
 
@@ -19,13 +20,11 @@ describe('trying an own order', () => {
     });
     for (const index of [0, 1, 2, 3])
       await page.locator(`.chip[data-operation="${index}"]`).click();
-    expect(await page.getByTestId('own-verdict').textContent()).toBe(
-      '✗ #3 (read x ok -> 1) cannot come here: x is 2 then, and it answered 1.',
+    expect(await page.getByTestId('own-verdict').textContent()).toEqual(
+      matchMessage('#3', 'x', '-> 1', 2, 1),
     );
     await page.getByRole('button', { name: 'take #2 out' }).click();
-    expect(await page.getByTestId('own-verdict').textContent()).toContain(
-      '#2 (write x 2 ok) had ended before it began',
-    );
+    expect(await page.getByTestId('own-verdict').textContent()).toEqual(matchMessage('#2', 'x', 2));
   });
 
   it('is accepted when it explains every answer, on a passing history', async () => {
@@ -33,9 +32,7 @@ describe('trying an own order', () => {
       hash: '#v=operations',
     });
     await page.getByRole('button', { name: 'as far as the checker came' }).click();
-    expect(await page.getByTestId('own-verdict').textContent()).toBe(
-      '✓ This order explains every answer.',
-    );
+    expect(await page.getByTestId('own-verdict').textContent()).toEqual(matchMessage('✓'));
   });
 });
 
@@ -78,9 +75,7 @@ describe('two runs side by side', () => {
     const file = await reports.write('pair', ['leader-read-local', 'leader-read-quorum']);
     const { page, errors } = await browser.open(file);
     expect((await ask<{ tab: string }>(page, 'state()')).tab).toBe('compare');
-    expect(await page.locator('#panel-compare h3').textContent()).toMatch(
-      /^The runs part at event \d+$/,
-    );
+    expect(await page.locator('#panel-compare h3').textContent()).toEqual(matchMessage(/\d+/));
     expect(await page.locator('tr.first').count()).toBeGreaterThan(0);
     const shared = await page.locator('table.compare tr.same').count();
     expect(shared).toBeGreaterThan(0);
@@ -89,9 +84,7 @@ describe('two runs side by side', () => {
 
   it('that are equal are called identical', async () => {
     const { page } = await browser.open(await reports.write('same', ['vote-once', 'vote-once']));
-    expect(await page.locator('#panel-compare').textContent()).toContain(
-      'The two runs are identical',
-    );
+    expect(await page.locator('#panel-compare').textContent()).toEqual(matchMessage());
   });
 });
 

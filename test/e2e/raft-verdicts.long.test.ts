@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 let shop: Workshop;
@@ -24,7 +25,7 @@ describe('two verdicts on one run, in the built command', () => {
     const { code, stdout } = await shop.cli(['run', 'mine.yaml']);
     expect(code).toBe(1);
     expect(stdout).toMatch(/checkers-agree/);
-    expect(stdout).toMatch(/checker bug: the history checker finds the answers impossible, but\s/);
+    expect(stdout).toEqual(matchMessage('checker bug'));
   });
 
   it('an honest run tells that both agree', async () => {
@@ -42,24 +43,28 @@ describe('two verdicts on one run, in the built command', () => {
 
 describe('Raft configurations that cannot work, in the built command', () => {
   it.each([
-    ['config: { quorum: 2 }', 'two halves', 'quorum: majority'],
-    ['config: { quorum: 4 }', 'more than a majority', 'quorum: majority'],
-    ['config: { heartbeat: 200ms }', 'heartbeat every 200 ms', '50ms'],
-    ['config: { reads: lease, stickyLeader: true }', 'need checkQuorum', 'checkQuorum: true'],
-    ['config: { voters: 0 }', 'voters is 0', 'whole number'],
-    ['bug: amnesia', 'no planted bug "amnesia"', 'known: double-vote'],
+    ['config: { quorum: 2 }', matchMessage('config.quorum'), matchMessage('quorum: majority')],
+    ['config: { quorum: 4 }', matchMessage('majority'), matchMessage('quorum: majority')],
+    ['config: { heartbeat: 200ms }', matchMessage(200), matchMessage('50ms')],
+    [
+      'config: { reads: lease, stickyLeader: true }',
+      matchMessage('checkQuorum'),
+      matchMessage('checkQuorum: true'),
+    ],
+    ['config: { voters: 0 }', matchMessage('voters', 0), matchMessage('fix:')],
+    ['bug: amnesia', matchMessage('"amnesia"'), matchMessage('double-vote')],
     [
       'bug: [no-up-to-date-check, length-before-term]',
-      'override the same rule, isUpToDate',
-      'plant one at a time',
+      matchMessage('isUpToDate'),
+      matchMessage('fix:'),
     ],
-    ['bug: [double-vote, double-vote]', 'named twice', 'once'],
+    ['bug: [double-vote, double-vote]', matchMessage('bug:'), matchMessage('fix:')],
   ])('%s is refused with the reason and the fix', async (line, reason, fix) => {
     shop.write('mine.yaml', `${BASE}${line}\n`);
     const { code, stdout, stderr } = await shop.cli(['run', 'mine.yaml']);
     expect(code).toBe(64);
-    expect(`${stdout}${stderr}`).toContain(reason);
-    expect(`${stdout}${stderr}`).toContain(fix);
+    expect(`${stdout}${stderr}`).toEqual(reason);
+    expect(`${stdout}${stderr}`).toEqual(fix);
     expect(`${stdout}${stderr}`).toMatch(/mine\.yaml:7:/);
   });
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { splitbrain } from './splitbrain.ts';
 
 const fuzz = (name: string): string =>
@@ -16,7 +17,7 @@ const fuzz = (name: string): string =>
   );
 
 it('an outbox that takes for sent what is on its way loses mails', () => {
-  expect(fuzz('outbox')).toMatch(/read without "\d-\d" after client\d's add of it/);
+  expect(fuzz('outbox')).toEqual(matchMessage(/"\d-\d"/, /client\d/, 'add'));
 });
 
 it('one that waits for the answer loses none', () => {

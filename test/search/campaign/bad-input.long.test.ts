@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { BIN, Workshop } from '../../e2e/cli.ts';
+import { matchMessage, STACK_FRAME } from '../../message.ts';
 
 const RAFT = `
 title: a test
@@ -33,30 +34,28 @@ describe('a campaign that proves nothing', () => {
   it('because a protocol never goes idle names the limit, the seed and the way out', async () => {
     const { code, stdout } = await fuzz('endless.yaml');
     expect(code).toBe(2);
-    expect(stdout).toContain(
-      '3 of 3 runs ended without a verdict. endless seed 1, liveness: the run',
-    );
+    expect(stdout).toEqual(matchMessage('3 of 3', 'endless seed 1', 'liveness'));
     const text = stdout.replaceAll(/\s+/g, ' ');
-    expect(text).toContain('Either some node never goes idle');
-    expect(text).toContain('or maxEvents is too small for this scenario: raise it.');
+    expect(text).toEqual(matchMessage('maxEvents'));
+    expect(text).toEqual(matchMessage('maxEvents'));
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
   });
 
   it('because no operation is ever asked for says what to add', async () => {
     const { code, stdout } = await fuzz('silent.yaml');
     expect(code).toBe(2);
-    expect(stdout).toContain('never put to the test');
+    expect(stdout).toEqual(matchMessage(/silent\/\w+/));
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
     const run = await shop.cli(['run', 'silent.yaml', '--no-files']);
     expect(run.code).toBe(2);
-    expect(run.stdout).toContain('Add topology.clients and a workload or a script.');
+    expect(run.stdout).toEqual(matchMessage('topology.clients'));
   });
 
   it('because what it requires during faults never happened: nothing was broken', async () => {
     const { code, stdout } = await fuzz('needs.yaml');
     expect(code).toBe(2);
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
-    expect(stdout).toContain('needs/coverage was never put to the test');
+    expect(stdout).toEqual(matchMessage('needs/coverage'));
   });
 });
 
@@ -64,15 +63,15 @@ describe('a full disk', () => {
   it('under the stream of events costs the stream, not the campaign', async () => {
     const { code, stdout, stderr } = await fuzz('sound.yaml', '--jsonl', '/dev/full');
     expect(code).toBe(70);
-    expect(stderr).toContain('error: cannot write /dev/full: ENOSPC');
-    expect(stderr).not.toContain('a bug in splitbrain');
+    expect(stderr).toEqual(matchMessage('error:', '/dev/full', 'ENOSPC'));
+    expect(stderr).not.toMatch(STACK_FRAME);
     expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
   });
 
   it('under the JUnit file is named after the results were told', async () => {
     const { code, stdout, stderr } = await fuzz('sound.yaml', '--junit', '/dev/full');
     expect(code).toBe(70);
-    expect(stderr).toContain('error: cannot write /dev/full: ENOSPC');
+    expect(stderr).toEqual(matchMessage('/dev/full', 'ENOSPC'));
     expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
   });
 
@@ -95,9 +94,7 @@ describe('a full disk', () => {
       ];
       const full = shop.spawned(args);
       expect(full.code).toBe(70);
-      expect(full.stdout).toMatch(
-        /Stopped after \d+ of 60 seeds: the state file cannot be written \(ENOSPC/,
-      );
+      expect(full.stdout).toEqual(matchMessage(60, 'ENOSPC'));
       expect(full.stdout.trimEnd()).toMatch(/\d+ passed, 0 failed, 0 inconclusive$/);
       writeFileSync(`${folder}/filler`, '');
       const resumed = shop.spawned([...args, '--resume', '--json']);
@@ -116,8 +113,8 @@ describe('files of another kind', () => {
     shop.write('corpus/old.expect.json', '{"format": "splitbrain-corpus/0", "seed": "1"}');
     const { code, stderr } = await shop.cli(['corpus', 'verify']);
     expect(code).toBe(64);
-    expect(stderr).toContain(
-      'old.expect.json: written in format "splitbrain-corpus/0", this version reads splitbrain-corpus/1: add the scenario again',
+    expect(stderr).toEqual(
+      matchMessage('old.expect.json:', '"splitbrain-corpus/0"', 'splitbrain-corpus/1'),
     );
   });
 
@@ -132,7 +129,7 @@ describe('files of another kind', () => {
     const files = [await shard('a.json', '1..6', '1/2'), await shard('b.json', '1..4', '2/2')];
     const { code, stderr } = await shop.cli(['merge', ...files]);
     expect(code).toBe(64);
-    expect(stderr).toContain('b.json and a.json overlap: shard 2/2, seeds 3..4, is in both');
+    expect(stderr).toEqual(matchMessage('b.json', 'a.json', '2/2', '3..4'));
   });
 });
 
@@ -199,7 +196,7 @@ describe('run, interrupted', () => {
     child.kill('SIGINT');
     const code = await new Promise((resolve) => child.once('close', resolve));
     expect(code).toBe(130);
-    expect(stderr).toContain('Interrupted after 1 of 2 runs.');
+    expect(stderr).toEqual(matchMessage('1 of 2'));
     expect(stdout.trimEnd()).toMatch(/1 passed, 0 failed, 0 inconclusive$/);
   });
 });

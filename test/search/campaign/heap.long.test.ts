@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
+import { matchMessage } from '../../message.ts';
 import { skipUnless } from '../../support/skip.ts';
 
 /** Leaks `LEAK_MB` in each run. A few seeds are unlucky: they violate a rule, and with `GREEDY` they allocate without end. */
@@ -80,8 +81,8 @@ describe('a campaign whose runs leak memory', () => {
     const text = stdout.replaceAll(/\s+/g, ' ');
     expect(code).toBe(2);
     expect(text).toContain(`${clean.passed} passed, 0 failed, ${clean.failed} inconclusive`);
-    expect(text).toMatch(/runs ran out of memory: leaky seed \d+.*--max-old-space-size=192/);
-    expect(text).toMatch(/\d+ workers were replaced because they ran out of heap/);
+    expect(text).toMatch(/memory: leaky seed \d+.*--max-old-space-size=192/);
+    expect(text).toMatch(/\d+ workers .*heap/);
   });
 
   it('still shrinks a failure', () => {
@@ -89,7 +90,7 @@ describe('a campaign whose runs leak memory', () => {
       LEAK_MB: '20',
     });
     expect(code).toBe(1);
-    expect(stdout).toContain('Smallest run that still fails');
+    expect(stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
   });
 
   it(

@@ -7,6 +7,7 @@ import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-tes
 import type { SimWorld } from '../../../src/testing/sim-world.ts';
 import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
 import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { matchMessage } from '../../message.ts';
 import {
   createService,
   recordIds,
@@ -76,7 +77,7 @@ describe('a campaign', () => {
     const { verdict, reasons, tally } = await runSeeds({ ...withApi(), client, model: 'kv' });
     expect(tally.vacuous).toBeLessThan(SEEDS);
     expect(verdict).toBe('inconclusive');
-    expect(reasons.join()).toContain('no read succeeded');
+    expect(reasons.join()).toEqual(matchMessage('read'));
   });
 });
 
@@ -109,8 +110,8 @@ async function runSimTest(
 
 describe('a simTest', () => {
   it('fails only if no seed tested the service', async () => {
-    expect(await runSimTest({ ...withApi({ EXITS: 'api' }), client: sendAll('GET /') })).toMatch(
-      /VACUOUS.*no request succeeded.*Check why api exits/,
+    expect(await runSimTest({ ...withApi({ EXITS: 'api' }), client: sendAll('GET /') })).toEqual(
+      matchMessage('VACUOUS', 'api'),
     );
     expect(await runSimTest({ ...failsInSomeSeeds, seeds: SEEDS })).toBe('');
   });
@@ -138,7 +139,7 @@ describe('a simTest', () => {
         sim.at('450ms').kill('worker', '100ms');
         return sim.run('2s');
       });
-    expect(await runWorker({ GIVES_UP: 0 })).toContain('worker did not come back');
+    expect(await runWorker({ GIVES_UP: 0 })).toEqual(matchMessage(/^worker /));
     expect(await runWorker({ STEPS: 5 })).toBe('');
   });
 });

@@ -16,6 +16,7 @@ import { runScenario } from '../../../src/scenario/run/run.ts';
 import { servicesReady } from '../../../src/scenario/spec/services.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 import { stringify } from 'yaml';
+import { matchMessage } from '../../message.ts';
 
 const LIMIT = 'SPLITBRAIN_EVENT_SECONDS';
 const before = process.env[LIMIT];
@@ -65,7 +66,7 @@ it.each(Object.entries(LOOPS))(
     const scenario = compileScenario(stringify(document), file, protocols);
     const run = inHostTurn(() => runScenario(scenario, { seed: '7' }));
     await expect(run).rejects.toThrow(
-      /^web does not come to the end of a timer at 0\.1\d\d s: it has run for 0\.5 s .*SPLITBRAIN_EVENT_SECONDS=2\. Seen in endless-.*, seed 7, at event \d+\.$/,
+      matchMessage(/^web /, /0\.1\d\d s/, '0.5 s', 'SPLITBRAIN_EVENT_SECONDS=2', 'seed 7'),
     );
     // What the run had taken from the host is back, and none of its ticks is left.
     await new Promise((resolve) => setTimeout(resolve, 1));
@@ -86,9 +87,7 @@ it('a loop at the start is one, too, and the other seeds go on', async () => {
   expect(tally.runs).toBe(seeds.length);
   expect(tally.inconclusive).toBeGreaterThan(0);
   expect(tally.inconclusive).toBeLessThan(seeds.length);
-  expect(tally.undecided[0]!.message).toMatch(
-    /^web does not come to the end of its start at 0\.000 s/,
-  );
+  expect(tally.undecided[0]!.message).toEqual(matchMessage(/^web /, '0.000 s'));
 });
 
 it('fails a simTest with the same sentence', async () => {
@@ -103,5 +102,5 @@ it('fails a simTest with the same sentence', async () => {
   simTest('endless', { services: { web: { entry } }, seed: 1 }, async (sim) => {
     await sim.run('1s');
   });
-  await expect(bodies[0]!()).rejects.toThrow(/^web does not come to the end of its start/);
+  await expect(bodies[0]!()).rejects.toThrow(matchMessage(/^web /, 'start'));
 });

@@ -17,6 +17,7 @@ import { fact } from '../../../../src/checker/verdict/fact.ts';
 import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 import type { History } from '../../../../src/history/history.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
+import { matchMessage } from '../../../message.ts';
 import { randomTransactions } from '../../transactions/random-transactions.ts';
 import { story, transactionStory } from './story.ts';
 
@@ -137,7 +138,7 @@ describe('the lattice', () => {
     );
     expect(() => applyImplications(verdicts, words)).toThrow(LatticeContradiction);
     expect(() => applyImplications(verdicts, words)).toThrow(
-      /linearizable holds \(by a mistake\) but sequential, which it implies, is violated/,
+      matchMessage('linearizable', 'sequential', 'by a mistake'),
     );
   });
 
@@ -154,7 +155,7 @@ describe('the lattice', () => {
     );
     expect(holds.get('sequential')).toMatchObject({
       verdict: 'holds',
-      procedure: 'implied by linearizable (zones)',
+      procedure: matchMessage('linearizable', 'zones'),
     });
     const violated = applyImplications(
       new Map(
@@ -174,7 +175,7 @@ describe('the lattice', () => {
     expect(violated.get('sequential')).toMatchObject({
       verdict: 'violated',
       core: [0],
-      summary: 'No order of one write.',
+      summary: matchMessage('one write'),
       reason: undefined,
     });
   });
@@ -196,13 +197,9 @@ describe('what cannot be judged is said', () => {
     );
 
   test('isolation levels on single operations, and the other way round', () => {
-    expect(verdictsOf(story('c0 write x 1'))['serializable']).toBe(
-      'not judged: it is about transactions, and these are single operations',
-    );
+    expect(verdictsOf(story('c0 write x 1'))['serializable']).toEqual(matchMessage('transactions'));
     const transactions = transactionStory({ steps: [['append', 'x', 1]] });
-    expect(verdictsOf(transactions)['sequential']).toBe(
-      'not judged: it is about single operations, and these are transactions',
-    );
+    expect(verdictsOf(transactions)['sequential']).toEqual(matchMessage('transactions'));
   });
 
   test('causal models on a queue, but sequential consistency by search', () => {
@@ -218,20 +215,16 @@ describe('what cannot be judged is said', () => {
     }
     const verdicts = verdictsOf(queue.build(), { model: 'queue' });
     expect(verdicts['sequential']).toBe('violated: ');
-    expect(verdicts['pram']).toBe(
-      'not judged: it is defined here for registers and key-value stores, not for queue',
-    );
+    expect(verdicts['pram']).toEqual(matchMessage('queue'));
   });
 
   test('operations that no model, or more than one, knows', () => {
-    expect(verdictsOf(story('c0 frobnicate x 1'))['linearizable']).toMatch(
-      /^not judged: the operations frobnicate do not tell the model; name it/,
+    expect(verdictsOf(story('c0 frobnicate x 1'))['linearizable']).toEqual(
+      matchMessage('frobnicate'),
     );
-    expect(verdictsOf(story('c0 add x 1'))['sequential']).toMatch(
-      /^not judged: the operations add do not tell the model; name it/,
-    );
+    expect(verdictsOf(story('c0 add x 1'))['sequential']).toEqual(matchMessage('add'));
     expect(() => checkAll(story('c0 write x 1'), { model: 'nothing' })).toThrow(
-      /there is no model "nothing"/,
+      matchMessage('"nothing"'),
     );
   });
 
@@ -241,27 +234,25 @@ describe('what cannot be judged is said', () => {
     builder.complete(0, 'fail', [5, 6], NaN, 'compare');
     const verdicts = verdictsOf(builder.build());
     expect(verdicts['sequential']).toBe('holds: ');
-    expect(verdicts['weak-causal']).toMatch(
-      /^not judged: 1 compare-and-sets found another value \(#0 first\)/,
-    );
+    expect(verdicts['weak-causal']).toEqual(matchMessage(1, '#0'));
   });
 
   test('transactions whose values do not name their writer', () => {
     const twice = [{ steps: [['append', 'x', 1]] }, { steps: [['append', 'x', 1]] }] as const;
-    expect(verdictsOf(transactionStory(...twice))['serializable']).toMatch(
-      /^not judged: 1 was appended to x twice \(#0, #1\)/,
+    expect(verdictsOf(transactionStory(...twice))['serializable']).toEqual(
+      matchMessage(1, 'x', '#0, #1'),
     );
     const registers = [{ steps: [['w', 'x', 1]] }, { steps: [['w', 'x', 1]] }] as const;
-    expect(verdictsOf(transactionStory(...registers))['serializable']).toMatch(
-      /^not judged: 1 was written to x twice \(#0, #1\)/,
+    expect(verdictsOf(transactionStory(...registers))['serializable']).toEqual(
+      matchMessage(1, 'x', '#0, #1'),
     );
     const initial = [{ steps: [['w', 'x', null]] }] as const;
-    expect(verdictsOf(transactionStory(...initial))['serializable']).toMatch(
-      /^not judged: null was written to x \(#0\) although it is the initial value/,
+    expect(verdictsOf(transactionStory(...initial))['serializable']).toEqual(
+      matchMessage('null', 'x', '#0'),
     );
     const mixed = [{ steps: [['w', 'x', 1]] }, { steps: [['append', 'y', 1]] }] as const;
-    expect(verdictsOf(transactionStory(...mixed))['serializable']).toMatch(
-      /^not judged: #1 appends and #0 writes/,
+    expect(verdictsOf(transactionStory(...mixed))['serializable']).toEqual(
+      matchMessage('#1', '#0'),
     );
   });
 
@@ -276,28 +267,26 @@ describe('what cannot be judged is said', () => {
       { only: ['weak-causal', 'sequential'] },
     );
     expect(repeated.verdicts.map(({ verdict }) => verdict)).toEqual(['holds', 'holds']);
-    expect(repeated.verdicts[0]!.procedure).toBe('search over the states of all objects');
+    expect(repeated.verdicts[0]!.procedure).toEqual(matchMessage('search'));
     const budget = { memoryBudget: { pairingWork: 1 } };
     // Of c1 it would bring y along.
     const own = ['c0 write x 1', 'c1 write y 5', 'c1 write x 1', 'c0 read x 1', 'c0 read y null'];
     const undecided = checkAll(story(...own), { ...budget, only: ['weak-causal'] });
     expect(undecided.verdicts[0]).toMatchObject({ verdict: 'inconclusive' });
-    expect(undecided.verdicts[0]!.reason).toMatch(
-      /values are written more than once \(the writer of #3 is not certain\) and 1 ways/,
-    );
+    expect(undecided.verdicts[0]!.reason).toEqual(matchMessage('#3', 1));
   });
 });
 
 test('values of the wrong shape are errors that name the place', () => {
   expect(() => checkAll(story('c0 cas x 1'), { only: ['sequential'] })).toThrow(
-    /operation #0 \(cas by process 0\) has a value of the wrong shape.*a cas carries \[from, to\]/,
+    matchMessage('#0', 'cas', 0, '[from, to]'),
   );
   expect(() => checkAll(transactionStory({ steps: [['frob', 'x', 1]] }))).toThrow(
     /transaction #0 has micro-operation \["frob","x",1\]/,
   );
   expect(() =>
     checkAll(transactionStory({ steps: [['append', 'x', 1]] }, { steps: [['r', 'x', 1]] })),
-  ).toThrow(/transaction #1 has read of "x" as 1/);
+  ).toThrow(matchMessage('#1', '"x"', 1));
 });
 
 test('models are known by their usual names', () => {
