@@ -5,6 +5,8 @@ export default defineConfig({
   test: {
     include: ['test/browser/**/*.browser.ts'],
     pool: 'forks',
+    // A missing or obsolete snapshot fails. `npm run test:update` regenerates them.
+    update: 'none',
     maxWorkers: 2,
     // Files share the modules that they import, and the command line that writes their reports.
     isolate: false,
