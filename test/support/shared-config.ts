@@ -9,6 +9,8 @@ export default defineConfig({
   plugins: [snapshotFields(join(import.meta.dirname, '../../src'))],
   test: {
     pool: 'forks',
+    // A missing or obsolete snapshot fails. `npm run test:update` regenerates them.
+    update: 'none',
     maxWorkers: 2,
     // Files share the modules that they import: loading them again took half of the time.
     isolate: false,
