@@ -23,7 +23,7 @@ export interface PassingTwin {
 }
 
 /** A change of one fault under which the run passes. */
-export interface Neighbour {
+interface Neighbour {
   readonly id: string;
   /** `f1 begins 3 ms later`. */
   readonly difference: string;
@@ -61,7 +61,7 @@ export function nearestTwin(
 }
 
 /** The passing runs that the search for necessity and slack came upon, the nearest first. */
-export function neighboursOf(
+function neighboursOf(
   necessity: readonly FaultNecessity[],
   currentUs: (id: string, of: Slack['of']) => number,
 ): Neighbour[] {
@@ -109,10 +109,10 @@ function traced(scenario: Scenario, trials: Trials): RunResult | null {
 }
 
 /** Where two runs part as far as nodes go. */
-export type FirstAct = Omit<Divergence, 'row'>;
+type FirstAct = Omit<Divergence, 'row'>;
 
 /** The first thing that a node does otherwise; that the changed fault itself differs is known already. */
-export function firstActing(left: Trace, right: Trace): FirstAct | null {
+function firstActing(left: Trace, right: Trace): FirstAct | null {
   const [a, b] = [new Acts(left), new Acts(right)];
   for (;;) {
     const [one, other] = [a.next(), b.next()];

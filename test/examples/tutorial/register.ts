@@ -17,7 +17,7 @@ export interface Stamped {
 
 export type Request =
   { readonly type: 'query' } | { readonly type: 'store'; readonly stamped: Stamped };
-export interface Answer {
+interface Answer {
   readonly type: 'state';
   readonly stamped: Stamped;
 }
