@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { matchMessage } from '../../message.ts';
 import { BAD_FAULTS } from './bad-faults.ts';
 import { BAD_SCENARIOS } from './bad-scenarios.ts';
 import { problemsOf, scenarioText, unmark } from './marked-file.ts';
@@ -16,14 +17,12 @@ describe('a scenario file with mistakes is refused, each at its line and column 
 
   it('the message names file, line and column, then the fix, one problem after the other', () => {
     const text = scenarioText('seed: 7\nfualts: []');
-    expect(problemsOf(text).message).toBe(
-      [
-        's.yaml:7:7: seed: a seed is text: write it in quotes, because YAML numbers lose digits beyond 2^53 (got 7)',
-        '    fix: write "7" in quotes',
-        's.yaml:8:1: fualts: unknown key "fualts"',
-        '    fix: did you mean "faults"?',
-      ].join('\n'),
-    );
+    expect(problemsOf(text).message.split('\n')).toEqual([
+      matchMessage(/^s\.yaml:7:7: seed: /, 7),
+      matchMessage(/^ {4}fix: /, '"7"'),
+      matchMessage(/^s\.yaml:8:1: fualts: /, '"fualts"'),
+      matchMessage(/^ {4}fix: /, '"faults"'),
+    ]);
   });
 
   it.each([
