@@ -87,11 +87,9 @@ export { simulation } from '../scenario/spec/own-simulation.ts';
 export type {
   OwnSimulation,
   PlantedNodes,
-  Rule,
-  Rules,
-  RunningSimulation,
   SimulationDefinition,
 } from '../scenario/spec/own-simulation.ts';
+export type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 export type { Service, ServiceClient, ServiceOptions } from '../scenario/spec/services.ts';
 export type { HttpAnswer, HttpClient } from '../services/runtime/service-client.ts';
 export { configOption } from '../protocols/kit/config/config-option.ts';

@@ -8,7 +8,7 @@ import { SERVICE_OPTION_KEYS } from '../scenario/compile/check-services.ts';
 import { KeptPackages } from '../scenario/run/kept-packages.ts';
 import type { Watched } from '../scenario/checks/services/service-watch.ts';
 import type { OlderSpec } from '../scenario/spec/older-spellings.ts';
-import type { Rules } from '../scenario/spec/own-simulation.ts';
+import type { Rules } from '../scenario/spec/rules.ts';
 import { parseSpec, type EntryPoint } from '../scenario/spec/program-spec.ts';
 import type { SimulationSpec } from '../scenario/spec/simulation-spec.ts';
 import { nodesOfServices, servicesReady, type ServiceOptions } from '../scenario/spec/services.ts';

@@ -1,12 +1,8 @@
 import { checkKeys } from '../protocols/kit/config/check-keys.ts';
 import { judgeNodes } from '../scenario/checks/judged.ts';
 import { programsNamed } from '../scenario/compile/node-source.ts';
-import {
-  rulesOfRun,
-  type Rule,
-  type Rules,
-  type RunningSimulation,
-} from '../scenario/spec/own-simulation.ts';
+import { rulesOfRun } from '../scenario/spec/own-simulation.ts';
+import type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 import { SIMULATION_DEFAULTS } from '../scenario/spec/program-spec.ts';
 import type { SimulatedRun } from '../scenario/run/simulate.ts';
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../scenario/spec/units.ts';

@@ -4,7 +4,8 @@ import type {
   ProtocolDefinition,
 } from '../protocols/kit/protocol.ts';
 import { nodeNamesOf } from '../scenario/compile/node-source.ts';
-import { nodesProtocol, RuleWatch, type Rule } from '../scenario/spec/own-simulation.ts';
+import { nodesProtocol, RuleWatch } from '../scenario/spec/own-simulation.ts';
+import type { Rule } from '../scenario/spec/rules.ts';
 import { SERVICE_INVARIANTS } from '../scenario/checks/services/service-watch.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';

@@ -2,7 +2,7 @@ import type { Fault, FaultAction, FaultEnd } from '../../sim/faults/fault.ts';
 import { definitionOf } from '../../sim/faults/fault-kinds.ts';
 import type { MomentCompiler } from './moment.ts';
 import { readValue } from '../spec/read-values.ts';
-import type { Names } from './target.ts';
+import { adviseAdding, type Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { FaultEntry } from '../spec/schema.ts';
 import type { Path } from '../spec/source-map.ts';
@@ -72,7 +72,7 @@ export class FaultCompiler {
       this.#problems.add(
         path,
         `a ${entry.kind} partition needs at least ${leastServers} servers, and there are ${linked.length}`,
-        'add servers or choose another kind',
+        `choose another kind, or ${adviseAdding('servers')}`,
         'kind',
       );
     if (oneOf !== undefined && !oneOf.some((key) => key in entry))

@@ -8,6 +8,7 @@ import type { Problems } from '../spec/problems.ts';
 import type { Scenario } from '../scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs } from '../spec/units.ts';
+import { adviseAdding } from './target.ts';
 
 /** The weights of a profile without kinds that are fatal by nature; all of them, when it has no others. */
 export function survived(
@@ -54,7 +55,7 @@ export function compileNemesis(
     problems.add(
       ['nemesis'],
       `it draws ${ofClients}, and there are no clients`,
-      'add clients, or choose kinds of fault among servers',
+      `choose kinds of fault among servers, or ${adviseAdding('clients')}`,
     );
   const fromUs = entry.from === undefined ? 0 : parseDurationUs(entry.from);
   if (durationUs > 0 && fromUs >= durationUs)

@@ -65,7 +65,7 @@ export function compileTarget(
         place,
         `"${entry}" of ${pool.length} ${word}`,
         pool.length === 0
-          ? `add ${word}`
+          ? adviseAdding(word)
           : `write random 1${suffix} to random ${pool.length}${suffix}`,
       );
     return { kind, count };
@@ -80,15 +80,16 @@ export function compileTarget(
         problems.add(
           place,
           `there is no minority of ${servers.length} servers`,
-          'name the servers, or run 3 or more',
+          `name the servers, or ${adviseAdding('servers')}`,
         );
       return { kind: 'minority' };
     case 'followers':
       if (servers.length < 2)
-        problems.add(place, 'a single server has no followers', 'add servers');
+        problems.add(place, 'a single server has no followers', adviseAdding('servers'));
       return { kind: 'followers' };
     case 'clients':
-      if (clients.length === 0) problems.add(place, 'there are no clients', 'add clients');
+      if (clients.length === 0)
+        problems.add(place, 'there are no clients', adviseAdding('clients'));
       return { kind: 'clients' };
     case 'servers':
     case 'majority':
@@ -103,4 +104,9 @@ export function compileTarget(
       suggest(entry, [...all, ...TARGET_WORDS, 'random 1']),
     );
   return { kind: 'nodes', names: [entry] };
+}
+
+/** Every entry point has its own way to add nodes, and only a protocol's scenario has a key. */
+export function adviseAdding(nodes: 'servers' | 'clients'): string {
+  return `add ${nodes} (topology.${nodes} in a protocol's scenario)`;
 }

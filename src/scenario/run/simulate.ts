@@ -6,13 +6,8 @@ import { checkKeys, type KeySet } from '../../protocols/kit/config/check-keys.ts
 import { ENDS, FAULTS_BITE } from '../checks/property-names.ts';
 import type { NodeSources } from '../compile/node-source.ts';
 import { addMapView, type OlderSpec } from '../spec/older-spellings.ts';
-import {
-  nodesProtocol,
-  rulesOfRun,
-  type Rule,
-  type Rules,
-  type RunningSimulation,
-} from '../spec/own-simulation.ts';
+import { nodesProtocol, rulesOfRun } from '../spec/own-simulation.ts';
+import type { Rule, Rules, RunningSimulation } from '../spec/rules.ts';
 import {
   compileProgram,
   createDocument,

@@ -11,7 +11,7 @@ import type { DiskOptions } from '../../sim/storage/disk-array.ts';
 import { suggest } from '../../util/nearest.ts';
 import { DEFAULT_DISK, DEFAULT_LINK } from '../compile/network.ts';
 import type { Scenario } from '../scenario.ts';
-import type { RunningSimulation } from './own-simulation.ts';
+import type { RunningSimulation } from './rules.ts';
 import { OWN_WORDS, type Problems } from './problems.ts';
 import { keysAt } from './schema-keys.ts';
 import type { ScenarioFile } from './schema.ts';

@@ -59,7 +59,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     said: [
       matchMessage('workload:'),
       matchMessage('faults[0].target:', '"random 3"', 2, 1),
-      matchMessage('faults[1].target:', 2, 3),
+      matchMessage('faults[1].target:', 2, 'topology.servers'),
       matchMessage('faults[2].kind:', 3, 2),
       matchMessage('faults[3].kind:', 4, 2),
       matchMessage('faults[4].target:'),

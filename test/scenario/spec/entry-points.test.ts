@@ -6,11 +6,8 @@ import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { simulationOfFile } from '../../../src/scenario/compile/service-file.ts';
 import { runScenarioInTurns } from '../../../src/scenario/run/run.ts';
 import { simulate, simulateAsync } from '../../../src/scenario/run/simulate.ts';
-import {
-  simulation,
-  type OwnSimulation,
-  type Rules,
-} from '../../../src/scenario/spec/own-simulation.ts';
+import { simulation, type OwnSimulation } from '../../../src/scenario/spec/own-simulation.ts';
+import type { Rules } from '../../../src/scenario/spec/rules.ts';
 import { ScenarioError } from '../../../src/scenario/spec/scenario-error.ts';
 import { nodesOfServices, servicesReady } from '../../../src/scenario/spec/services.ts';
 import type { SimulationSpec } from '../../../src/scenario/spec/simulation-spec.ts';
@@ -18,6 +15,7 @@ import { prepareChange } from '../../../src/scenario/spec/split-faults.ts';
 import type { NodeEnv, NodeProgram } from '../../../src/sim/engine/env.ts';
 import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-test.ts';
 import type { SimWorld } from '../../../src/testing/sim-world.ts';
+import { matchMessage, type Message } from '../../message.ts';
 
 // A services file can only name programs, so every entry point runs these.
 const entry = fileURLToPath(new URL('ping-service.mjs', import.meta.url));
@@ -238,8 +236,8 @@ describe('simTest()', () => {
     await expect(run({ mayMiss: true })).resolves.toBeUndefined();
   });
 
-  test.each<[SimulationSpec, RegExp]>([
-    [{ duration: '2s' }, /conflicts with the option duration/],
+  test.each<[SimulationSpec, RegExp | Message]>([
+    [{ duration: '2s' }, matchMessage('duration', 'sim.run')],
     [{ faults: [{ ...killFirst, at: '3s' }] }, /faults\[0\]\.at: never happens/],
     [{ maxEvents: 1 }, /INCONCLUSIVE/],
   ])("fails for %j and sim.run('1s')", async (spec, message) => {

@@ -10,6 +10,7 @@ import { servicesReady } from '../../../src/scenario/spec/services.ts';
 import { simulate, type SimulateOptions } from '../../../src/scenario/run/simulate.ts';
 import { http, kafka, redis } from '../../../src/api/services.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
+import { matchMessage } from '../../message.ts';
 
 // Servers load in the background, and must not outlive this file.
 afterAll(servicesReady);
@@ -69,7 +70,7 @@ describe('the network setting', () => {
   });
 
   test.each([
-    [{ network: { los: '1%' } }, /network\.los: unknown key "los"\s+fix: did you mean "loss"/],
+    [{ network: { los: '1%' } }, matchMessage('network.los', '"loss"')],
     [{ network: { latency: 5 } }, /network\.latency: expected a latency/],
     [{ network: { loss: 0.1 } }, /network\.loss: expected a percentage/],
     [{ network: { loss: '1%', lossPpm: 1 } }, /are the same setting/],
@@ -79,7 +80,7 @@ describe('the network setting', () => {
     [{ disk: { synk: '1ms' } }, /did you mean "sync"/],
     [{ capacity: { a: { service: '2ms' } } }, /capacity\.a: unknown key "a"\s+fix: .*nodes/],
     [{ capacity: { a: { service: { kind: 'fast' } } } }, /capacity\.a\.service.*: expected/],
-    [{ ties: 'random' }, /ties: expected one of fifo, shuffled/],
+    [{ ties: 'random' }, matchMessage('ties', 'fifo', 'shuffled')],
   ])('%j is rejected before the run', (settings, message) => {
     const { nodes } = createPair();
     expect(() => simulate({ seed: '1', nodes, durationUs: 1, ...(settings as object) })).toThrow(
@@ -164,14 +165,8 @@ describe('a services file', () => {
 
   test.each([
     [{ faults: [{ target: 'web', at: '1s' }] }, 'faults[0].kind: missing'],
-    [
-      { clients: { entry, count: 1e9 } },
-      'clients.count: expected a number of clients from 1 to 512',
-    ],
-    [
-      { services: { web: { entry, replicas: 1e9 } } },
-      'services.web.replicas: expected a number of replicas from 1 to 64',
-    ],
+    [{ clients: { entry, count: 1e9 } }, matchMessage('clients.count', 512)],
+    [{ services: { web: { entry, replicas: 1e9 } } }, matchMessage('services.web.replicas', 64)],
     [{ services: { db: { etcd: { members: 1e9 } } } }, 'services: expected 1 to 64 services'],
     [
       { services: { web: { entry, env: { NODE_OPTIONS: '--import=./a.js' } } } },
