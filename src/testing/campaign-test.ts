@@ -1,4 +1,4 @@
-import { checkKeys, type KeySet } from '../protocols/kit/config/check-keys.ts';
+import { checkKeys, type KeySet } from '../util/check-keys.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
 import type { WrittenScenario } from '../scenario/spec/schema.ts';
 import type { ServiceFile } from '../scenario/spec/service-schema.ts';

@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import type { ConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
 import type { ModelName } from '../checker/model-table.ts';
 import type { Model } from '../checker/models/model.ts';
-import type { KeySet } from '../protocols/kit/config/check-keys.ts';
+import type { KeySet } from '../util/check-keys.ts';
 import { SERVICE_OPTION_KEYS } from '../scenario/compile/check-services.ts';
 import { KeptPackages } from '../scenario/run/kept-packages.ts';
 import type { Watched } from '../scenario/checks/services/service-watch.ts';

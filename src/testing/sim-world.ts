@@ -1,4 +1,4 @@
-import { checkKeys } from '../protocols/kit/config/check-keys.ts';
+import { checkKeys } from '../util/check-keys.ts';
 import { judgeNodes } from '../scenario/checks/judged.ts';
 import { programsNamed } from '../scenario/compile/node-source.ts';
 import { rulesOfRun } from '../scenario/spec/own-simulation.ts';

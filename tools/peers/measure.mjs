@@ -11,7 +11,7 @@ import { format } from 'prettier';
 import { fillBlocks } from '../docs/blocks.mjs';
 import { elle, parse, porcupine } from './checker-tables.mjs';
 import { raft } from './raft-table.mjs';
-import { campaigns, explore, start } from './release-tables.mjs';
+import { campaigns, explore, start } from './speed-tables.mjs';
 
 const PAGE = 'docs/measured/peers.md';
 const root = join(import.meta.dirname, '..', '..');

@@ -1,4 +1,4 @@
-import { checkKeys, describeValue, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { checkKeys, describeValue, type KeySet } from '../../util/check-keys.ts';
 import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
 import type { ClientFile, Service, ServiceOptions } from '../spec/services.ts';
 

@@ -2,7 +2,7 @@ import type { EndedRun } from '../../protocols/kit/protocol.ts';
 import { factText } from '../../checker/verdict/fact.ts';
 import type { NodeProgram } from '../../sim/engine/env.ts';
 import type { TraceLevel } from '../../sim/engine/trace.ts';
-import { checkKeys, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { checkKeys, type KeySet } from '../../util/check-keys.ts';
 import { ENDS, FAULTS_BITE } from '../checks/property-names.ts';
 import type { NodeSources } from '../compile/node-source.ts';
 import { addMapView, type OlderSpec } from '../spec/older-spellings.ts';

@@ -10,7 +10,7 @@ import type {
   ServerContext,
 } from '../../protocols/kit/protocol.ts';
 import type { NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
-import { checkKeys, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { checkKeys, type KeySet } from '../../util/check-keys.ts';
 import { checkSize, SERVICE_OPTION_KEYS } from '../compile/check-services.ts';
 import {
   clientNamesOf,

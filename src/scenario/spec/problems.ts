@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-import { describeValue } from '../../protocols/kit/config/check-keys.ts';
+import { describeValue } from '../../util/check-keys.ts';
 import { meantDuration } from '../../protocols/kit/config/duration-hint.ts';
 import { suggest } from '../../util/nearest.ts';
 import { plainName } from './plain-name.ts';

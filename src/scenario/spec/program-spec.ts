@@ -2,7 +2,7 @@
 // schema and the compiler of scenario files, so that all entry points report the same errors.
 import { z } from 'zod';
 
-import { describeValue } from '../../protocols/kit/config/check-keys.ts';
+import { describeValue } from '../../util/check-keys.ts';
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { RunNote } from '../../sim/engine/limits.ts';
 import { compileSpec } from '../compile/compile.ts';

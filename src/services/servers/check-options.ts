@@ -1,4 +1,4 @@
-import { checkKeys, describeValue, type KeySet } from '../../protocols/kit/config/check-keys.ts';
+import { checkKeys, describeValue, type KeySet } from '../../util/check-keys.ts';
 import { SERVERS, type OptionType } from './catalogue.ts';
 import { ROUTE, type HttpAnswer, type HttpRoutes } from './http/routes.ts';
 

@@ -1,4 +1,4 @@
-import { suggest } from '../../../util/nearest.ts';
+import { suggest } from './nearest.ts';
 
 /** Lists every key of an options type, so that the compiler notices when the two diverge. */
 export type KeySet<Options> = Readonly<Record<keyof Options, true>>;
