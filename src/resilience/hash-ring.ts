@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../sim/engine/first-at-least.ts';
+import { firstAtLeast } from '../util/lists.ts';
 import { keyNumber, otherNumber } from './key-number.ts';
 
 /** As many as libketama gives a server. */

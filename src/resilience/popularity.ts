@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../sim/engine/first-at-least.ts';
+import { firstAtLeast } from '../util/lists.ts';
 import type { RandomStream } from '../sim/engine/random.ts';
 import { exponential, naturalLog } from '../sim/network/quantiles.ts';
 

@@ -9,3 +9,29 @@ export function removeItem<T>(list: T[], item: T): boolean {
   if (index >= 0) list.splice(index, 1);
   return index >= 0;
 }
+
+/** The first index of rising numbers that are at least `least`; their length when there is none. */
+export function firstAtLeast(rising: ArrayLike<number>, least: number): number {
+  let low = 0;
+  let high = rising.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (rising[middle]! < least) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Counts the items that match, by binary search. All of them must precede the items that do not. */
+export function countLeading<Item>(
+  items: readonly Item[],
+  matches: (item: Item) => boolean,
+): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (matches(items[middle]!)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

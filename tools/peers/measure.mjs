@@ -1,5 +1,5 @@
 // Times the built product beside others on the same work, and fills the tables of docs/measured/peers.md, which says what it needs:
-// `npm run build && node tools/peers/measure.mjs [table ...] [--release <checkout>] [--porcupine <program>] [--elle <program>]`.
+// `npm run build && node tools/peers/measure.mjs [table ...] [--porcupine <program>] [--elle <program>]`.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
@@ -32,7 +32,7 @@ const TABLES = { start, campaigns, explore, parse, porcupine, elle, raft, machin
 
 const path = { type: 'string' };
 const { values, positionals } = parseArgs({
-  options: { release: path, porcupine: path, elle: path },
+  options: { porcupine: path, elle: path },
   allowPositionals: true,
 });
 const unknown = positionals.find((name) => !Object.hasOwn(TABLES, name));

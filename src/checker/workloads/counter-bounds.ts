@@ -12,7 +12,7 @@ import {
 } from '../../history/numeric.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded, type Untested } from '../verdict/untested.ts';
-import { countLeading } from './count-leading.ts';
+import { countLeading } from '../../util/lists.ts';
 import { finding, indicesOf } from './finding.ts';
 import { groupByValue, identityOf } from './identity.ts';
 import { counted, idOf, listed, toParameter } from './words.ts';

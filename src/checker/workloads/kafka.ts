@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
-import { countLeading } from './count-leading.ts';
+import { countLeading } from '../../util/lists.ts';
 import { describeCycle, finding, indicesOf } from './finding.ts';
 import { addToGroup, groupByValue } from './identity.ts';
 import { KafkaLog } from './kafka-log.ts';

@@ -1,7 +1,7 @@
 import 'uplot/dist/uPlot.min.css';
 import './style/page.css';
 import { startPage } from './app/start-page.ts';
-import { loadReport } from './data/load.ts';
+import { loadReport } from './data/unpack-text.ts';
 import { mountLive } from './live/live-controls.ts';
 import { showFailure } from './view/failure.ts';
 

@@ -1,6 +1,6 @@
 import type { Recorder } from '../../protocols/kit/protocol.ts';
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
-import { isCalled } from '../../sim/engine/node-names.ts';
+import { isCalled } from '../../sim/engine/node-env.ts';
 
 /** Creates the program of a node. Client nodes use `record` to add operations to the history. */
 export type NodeBuilder = (env: NodeEnv, record: Recorder) => NodeProgram;

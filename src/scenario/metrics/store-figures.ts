@@ -1,5 +1,5 @@
 import type { Figure } from '../../protocols/kit/protocol.ts';
-import { firstAtLeast } from '../../sim/engine/first-at-least.ts';
+import { firstAtLeast } from '../../util/lists.ts';
 import { readsOf, sideOfRequest } from './by-operation.ts';
 import {
   clientRequests,

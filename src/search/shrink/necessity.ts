@@ -2,7 +2,7 @@ import type { FaultEntry } from '../../scenario/spec/schema.ts';
 import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { withFaults } from './passes.ts';
-import { searchNow, type Search } from './search.ts';
+import { searchNow, type Search } from './minimize-list.ts';
 import { TimeSpent, type Trials } from './trials.ts';
 
 /** Times between which a part of a fault may be moved, everything else as it is, and the failure stays. */

@@ -4,7 +4,7 @@ import type * as nodeZlib from 'node:zlib';
 
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
-import { isCalled } from '../../sim/engine/node-names.ts';
+import { isCalled } from '../../sim/engine/node-env.ts';
 import type { RandomStream } from '../../sim/engine/random.ts';
 import { findCaller } from './caller.ts';
 import { findHttpMisuse, type HttpMisuse } from './built-ins/http-arguments.ts';

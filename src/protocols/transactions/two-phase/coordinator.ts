@@ -1,8 +1,14 @@
 import type { Message, NodeId } from '../../../sim/engine/env.ts';
 import { addUnique } from '../../../util/lists.ts';
 import { Decisions } from './decisions.ts';
-import { isNameFrom, transactionName } from './transaction-name.ts';
-import type { Begin, ToCoordinator, Vote, WorkReply } from './messages.ts';
+import {
+  isNameFrom,
+  transactionName,
+  type Begin,
+  type ToCoordinator,
+  type Vote,
+  type WorkReply,
+} from './messages.ts';
 import { isDecided, outcomeOf, Transaction } from './transaction.ts';
 import { splitWork } from './work.ts';
 

@@ -14,13 +14,20 @@ import { CostMeter } from './cost-meter.ts';
 import { Ghost } from './ghost.ts';
 import { Ledger } from './ledger.ts';
 import { LockRules } from './lock-rules.ts';
-import type { Ack, CommitMessage, Decision, OnePhase, Prepare, Vote } from './messages.ts';
+import {
+  isNameFrom,
+  type Ack,
+  type CommitMessage,
+  type Decision,
+  type OnePhase,
+  type Prepare,
+  type Vote,
+} from './messages.ts';
 import type { CommitObserver } from './observer.ts';
 import { OutcomeRules } from './outcome-rules.ts';
 import { type CoordinatorRecord, type ParticipantRecord, subjectOf } from './records.ts';
 import type { ResourceManager } from './resource-manager.ts';
 import { TalkRules } from './talk-rules.ts';
-import { isNameFrom } from './transaction-name.ts';
 import type { BranchWork } from './work.ts';
 import { type Outcome, XA } from './xa.ts';
 

@@ -1,10 +1,15 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { Branches } from './branches.ts';
 import type { CommitConfig } from './config.ts';
-import type { Decision, Prepare, ToParticipant, Vote } from './messages.ts';
+import {
+  isNameFrom,
+  type Decision,
+  type Prepare,
+  type ToParticipant,
+  type Vote,
+} from './messages.ts';
 import type { CommitObserver } from './observer.ts';
 import type { Branch } from './resource-manager.ts';
-import { isNameFrom } from './transaction-name.ts';
 import { type Outcome, XA, type XaCode } from './xa.ts';
 
 /**

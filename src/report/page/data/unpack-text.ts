@@ -1,3 +1,5 @@
+import { unpackReport } from '../../html/container.ts';
+import type { ReportData } from '../../html/report-data.ts';
 /** Deflated bytes that stand in the page as base64. @throws Error with a sentence for people. */
 export async function unpackText(base64: string): Promise<Uint8Array> {
   return inflate(bytesOf(base64.trim()));
@@ -33,4 +35,11 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
   } catch {
     throw new Error('The data of this report is damaged or cut off: it cannot be unpacked.');
   }
+}
+
+/** Reads the report that stands in the page. @throws Error with a sentence for people. */
+export async function loadReport(base64: string): Promise<ReportData> {
+  // The page has said that this browser is too old for it: nothing may draw over that.
+  if (!('toReversed' in Array.prototype)) return new Promise(() => undefined);
+  return unpackReport(await unpackText(base64));
 }

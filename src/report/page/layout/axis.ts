@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../../../sim/engine/first-at-least.ts';
+import { firstAtLeast } from '../../../util/lists.ts';
 /** How rows are laid along the picture: by virtual time, by time without long idle stretches, or one step an event. */
 export type AxisMode = 'time' | 'folded' | 'rank';
 

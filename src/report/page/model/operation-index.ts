@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../../../sim/engine/first-at-least.ts';
+import { firstAtLeast } from '../../../util/lists.ts';
 import type { OperationData } from '../../html/report-data.ts';
 import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
 

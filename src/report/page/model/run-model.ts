@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../../../sim/engine/first-at-least.ts';
+import { firstAtLeast } from '../../../util/lists.ts';
 import type { Message } from '../../../sim/engine/env.ts';
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../../sim/engine/trace.ts';

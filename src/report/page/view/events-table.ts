@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../../../sim/engine/first-at-least.ts';
+import { firstAtLeast } from '../../../util/lists.ts';
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { Store } from '../app/store.ts';
 import { filterRows } from '../model/filter-rows.ts';

@@ -5,7 +5,7 @@ import type {
   InvariantViolation,
 } from '../../../protocols/kit/protocol.ts';
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { isCalled } from '../../../sim/engine/node-names.ts';
+import { isCalled } from '../../../sim/engine/node-env.ts';
 import type { Simulation } from '../../../sim/engine/simulation.ts';
 import type { MachineFiles } from '../../../sim/files/machine-files.ts';
 import { spokenIn } from '../../../sim/tcp/spoken.ts';

@@ -2,9 +2,8 @@ import { NOT_INTEGER, OK, error, integerOf, notModelled } from '../../../redis/i
 import { rejectUse } from '../unsupported.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
-import type { ServerCommand } from './server-command.ts';
+import { VERSION, type ServerCommand } from './server-command.ts';
 import type { Session } from './session.ts';
-import { VERSION } from './version.ts';
 
 const DATABASES = 16;
 const WRONG_PASSWORD = error('WRONGPASS invalid username-password pair or user is disabled.');

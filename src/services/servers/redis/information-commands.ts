@@ -1,8 +1,7 @@
 import { OK, error, globs, notModelled } from '../../../redis/index.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
-import type { ServerCommand } from './server-command.ts';
-import { VERSION } from './version.ts';
+import { VERSION, type ServerCommand } from './server-command.ts';
 
 /** What a server tells of itself, and what concerns all its databases. */
 export const informationCommands: Readonly<Record<string, ServerCommand>> = {

@@ -20,7 +20,7 @@ import { LuaState } from '../lua/state.ts';
 import { LuaTable } from '../lua/table.ts';
 import { LuaError, type LuaFunction, type LuaValue } from '../lua/value.ts';
 import { toLua, toReply } from './lua-replies.ts';
-import { VERSION } from './version.ts';
+import { VERSION } from './server-command.ts';
 
 /** A script's text is compiled once for all servers of all runs. */
 // eslint-disable-next-line determinism/no-module-state -- caches a pure function
