@@ -111,6 +111,8 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     printedFields.set(key, now);
     const lost = Object.entries(fields).filter(([path, types]) => {
       const kinds = now[path]?.split('|');
+      // A field that was null in every sample must still exist, but its other type is unknown.
+      if (types === 'null') return kinds === undefined;
       return !types.split('|').some((type) => kinds?.includes(type));
     });
     expect(lost).toEqual([]);

@@ -7,12 +7,12 @@ import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import type { ClientContext, ProtocolDefinition } from '../../../src/protocols/kit/protocol.ts';
 import { recordRun } from '../../../src/report/trace/recorded-run.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';
+import { shippedProtocols } from '../shipped.ts';
 
 interface Vote extends Message {
   readonly type: 'vote' | 'count';
@@ -270,6 +270,6 @@ describe('defineProtocol', () => {
   });
 
   it('returns a copy of every built-in protocol unchanged', () => {
-    for (const protocol of Object.values(PROTOCOLS)) expect(define(protocol)).toEqual(protocol);
+    for (const protocol of shippedProtocols()) expect(define(protocol)).toEqual(protocol);
   });
 });

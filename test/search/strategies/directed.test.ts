@@ -7,8 +7,8 @@ import {
   withDocument,
 } from '../../../src/search/documents/document.ts';
 import { directedDocument } from '../../../src/search/strategies/directed.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { yamlFiles } from '../../../src/cli/runs/service-files.ts';
+import { shippedProtocols } from '../../protocols/shipped.ts';
 
 const SEEDS = ['1', '2', '3', '4'];
 
@@ -17,7 +17,7 @@ const subjects = yamlFiles('scenarios')
   .filter(({ text }) => /^tags: .*\bcampaign\b/m.test(text))
   .map(({ file, text }) => readSubject(text, file));
 
-it.each(Object.values(PROTOCOLS).map((protocol) => [protocol.name, protocol] as const))(
+it.each(shippedProtocols().map((protocol) => [protocol.name, protocol] as const))(
   'every scenario drawn for a planted bug of %s can run',
   (name, { bugs }) => {
     const refused = subjects

@@ -1,7 +1,6 @@
 // A snapshot cannot see into closures. If it missed state there, `explore` could pass falsely.
 import { afterAll, expect, it } from 'vitest';
 
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import type { Subject } from '../../../../src/search/documents/document.ts';
 import { kindOf, type Action } from '../../../../src/search/explore/action.ts';
 import { parseBounds } from '../../../../src/search/explore/bounds.ts';
@@ -11,6 +10,7 @@ import { smallWorld } from '../../../../src/search/explore/small-world.ts';
 import { Region } from '../../../../src/search/explore/snapshot/region.ts';
 import { Trail } from '../../../../src/search/explore/trail.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
+import { shippedProtocols } from '../../../protocols/shipped.ts';
 import { readDefaultScenario } from './subjects.ts';
 import { findChanged, HeapInspector } from './unrestored-state.ts';
 
@@ -82,12 +82,13 @@ it('finds an object that only a closure refers to', () => {
   expect(findChanged(heap)).toEqual([expect.stringContaining('calls')]);
 });
 
-it.each(Object.keys(PROTOCOLS).filter((name) => name !== 'redlock'))(
-  'a snapshot restores all state of %s',
-  (protocol) => {
-    expectFullRestores(readDefaultScenario(protocol));
-  },
-);
+it.each(
+  shippedProtocols()
+    .map(({ name }) => name)
+    .filter((name) => name !== 'redlock'),
+)('a snapshot restores all state of %s', (protocol) => {
+  expectFullRestores(readDefaultScenario(protocol));
+});
 
 it('redlock, whose clients keep state in closures, has no snapshots', () => {
   const cluster = new ExploredCluster(createExploration(readDefaultScenario('redlock')), [], true);

@@ -7,6 +7,7 @@ import { parseBounds } from '../../../../src/search/explore/bounds.ts';
 import { explore, type Exploring } from '../../../../src/search/explore/explore.ts';
 import { withSetup } from '../../../../src/search/explore/ladder.ts';
 import { smallWorld } from '../../../../src/search/explore/small-world.ts';
+import { shippedProtocols } from '../../../protocols/shipped.ts';
 import { readDefaultScenario } from './subjects.ts';
 
 const BOUNDS = 'requests=2,timeouts=4,clientTimeouts=2,crashes=1,duplicates=1';
@@ -30,10 +31,13 @@ function compare(protocol: string, bug: BugDefinition | null): Exploring {
 }
 
 describe('snapshots and replay find the same states and violations', () => {
-  it.each(Object.entries(PROTOCOLS))('in %s, without and with a bug', (name, { bugs }) => {
-    expect(compare(name, null).violations).toEqual([]);
-    compare(name, bugs[0]!);
-  });
+  it.each(shippedProtocols().map((protocol) => [protocol.name, protocol] as const))(
+    'in %s, without and with a bug',
+    (name, { bugs }) => {
+      expect(compare(name, null).violations).toEqual([]);
+      compare(name, bugs[0]!);
+    },
+  );
 
   it.each([
     ['raft', 'vote-before-sync'],
