@@ -90,6 +90,8 @@ function createProgram(root, files) {
     declaration: true,
     emitDeclarationOnly: true,
     stripInternal: true,
+    // The bundler asks for files in any order, which would otherwise decide the order of unions.
+    stableTypeOrdering: true,
   });
 }
 
