@@ -172,7 +172,7 @@ describe('a services file', () => {
       { services: { web: { entry, env: { NODE_OPTIONS: '--import=./a.js' } } } },
       'services.web.env.NODE_OPTIONS: the Node.js flag --import',
     ],
-  ])('%j is rejected in the terms of the file', (keys, message) => {
+  ])('bad file %# is rejected in the terms of the file', (keys, message) => {
     expect(() => read(keys)).toThrow(message);
   });
 
