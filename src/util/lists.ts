@@ -10,7 +10,7 @@ export function removeItem<T>(list: T[], item: T): boolean {
   return index >= 0;
 }
 
-/** The first index of rising numbers that are at least `least`; their length when there is none. */
+/** Returns the first index whose number is at least `least`, or the length. Needs sorted input. */
 export function firstAtLeast(rising: ArrayLike<number>, least: number): number {
   let low = 0;
   let high = rising.length;

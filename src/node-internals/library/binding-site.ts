@@ -3,7 +3,7 @@ import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 
-/** What the bindings need from the machine that a process runs on. `Site` in src/services/runtime implements it. */
+/** A process's machine, as the bindings see it. `Site` in src/services/runtime implements it. */
 export interface BindingSite {
   readonly env: NodeEnv;
   readonly host: NodeHost;

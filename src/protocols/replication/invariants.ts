@@ -1,6 +1,6 @@
 import type { InvariantDefinition } from '../kit/protocol.ts';
 
-/** What the copies must keep, whatever clients see. Where a configuration gives one up, its reason is told. */
+/** Invariants of the replicas. If a configuration gives one up, the report shows the reason. */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'one-primary',

@@ -3,7 +3,7 @@ import type { Model } from '../../checker/models/model.ts';
 import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
 
 /**
- * Follows what clients ask and are told while the run goes on.
+ * Follows the clients' requests and responses during the run.
  * @internal
  */
 export class HistoryFollower {

@@ -13,7 +13,7 @@ export interface SlotQueueOptions {
   readonly discipline?: Discipline;
 }
 
-/** What a `SlotQueue` does with a new job: start it, queue it, or reject it. */
+/** The decision of a `SlotQueue` about a new job: start it, queue it, or reject it. */
 export type Admission = 'begins' | 'waits' | 'refused';
 
 /** How much is taken from the front of the line before it is moved up. */

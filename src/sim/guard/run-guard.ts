@@ -14,7 +14,7 @@ export interface Realm {
 }
 
 /**
- * Keeps the host's time, chance and I/O out of a simulation while it runs, and the simulation's
+ * Keeps the host's time, randomness and I/O out of a simulation while it runs, and the simulation's
  * realm in place.
  * @internal
  */

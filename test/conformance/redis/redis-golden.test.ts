@@ -5,7 +5,7 @@ import { unpack } from '../packed.ts';
 import { EDGE_SEQUENCES, edgeSequence } from './redis-edge-sequences.ts';
 import { SEQUENCES, sequence, simulated } from './redis-sequences.ts';
 
-/** What Redis 7.0.15 answered (Debian 12's package), recorded by redis-real.long.test.ts. */
+/** The responses of Redis 7.0.15 (Debian 12's package), recorded by redis-real.long.test.ts. */
 function recorded(file: string): readonly (readonly string[])[] {
   return unpack(readFileSync(new URL(`../../golden/${file}.json`, import.meta.url), 'utf8'));
 }

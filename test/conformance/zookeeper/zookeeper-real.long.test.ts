@@ -13,7 +13,7 @@ import { simulated } from './zookeeper-simulated.ts';
 import { transcript, type Observed } from './zookeeper-transcript.ts';
 import { WireClient, type WireReply } from './zookeeper-wire.ts';
 
-/** Where the jars are. */
+/** The location of the jar files. */
 const CLASSPATH = process.env['ZOOKEEPER_CLASSPATH'] ?? '/usr/share/java/*';
 const PORT = 19_021;
 const GOLDEN = new URL('../../golden/zookeeper-3.8.0.json', import.meta.url);

@@ -40,9 +40,9 @@ export interface PlantedBug<Classes = unknown> extends BugDefinition {
 /** A bug as `list --bugs` prints it. */
 export interface BugDefinition {
   readonly id: string;
-  /** What the code does wrong, in one sentence. */
+  /** The mistake in the code, in one sentence. */
   readonly mutation: string;
-  /** Where the bug is known from. */
+  /** The paper or bug report that describes the bug. */
   readonly source: string;
   /** The properties that may catch it. The first is the expected one. */
   readonly caughtBy: readonly string[];

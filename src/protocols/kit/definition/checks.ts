@@ -56,9 +56,9 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
 /** A property of the servers' internal state that the protocol checks during a run. */
 export interface InvariantDefinition {
   readonly name: string;
-  /** What must be true, in one sentence. */
+  /** The condition that must hold, in one sentence. */
   readonly statement: string;
-  /** Where the invariant comes from, such as `Raft §5.2`. */
+  /** The source of the invariant, such as `Raft §5.2`. */
   readonly source: string;
   /** It is checked at the end of the run, so shrinking does not shorten the run. */
   readonly atEnd?: true;
@@ -70,7 +70,7 @@ export interface InvariantDefinition {
 export interface InvariantViolation {
   /** A name from {@link ProtocolChecks.invariants}. */
   readonly invariant: string;
-  /** What happened, in one sentence. */
+  /** A description of the violation, in one sentence. */
   readonly sentence: string;
   /** The evidence, one fact per line. */
   readonly because: readonly string[];

@@ -21,7 +21,7 @@ export interface ProtocolMetrics<Monitor = unknown> {
 /** The unit and the meaning of a metric. */
 export interface MetricDefinition {
   readonly unit: Figure['unit'];
-  /** What it measures, as a lowercase phrase. */
+  /** The measured quantity, as a lowercase phrase. */
   readonly description: string;
   /**
    * Which values are better.
@@ -45,9 +45,9 @@ export interface Figure {
 
 /** A metric as `list` prints it. */
 export interface FigureDefinition extends Pick<Figure, 'name' | 'unit'> {
-  /** What it measures, as a lowercase phrase. */
+  /** The measured quantity, as a lowercase phrase. */
   readonly sentence: string;
-  /** What a run needs for the metric to have a value. Completes the phrase "it needs ...". */
+  /** The precondition for the metric to have a value. Completes the phrase "it needs ...". */
   readonly needs?: string;
   /**
    * Which values are better.

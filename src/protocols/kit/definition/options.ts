@@ -32,7 +32,7 @@ export interface ProtocolOptions<
   readonly workload: ProtocolWorkload<NoInfer<Config>>;
   /** The safety properties. By default a run checks only that no node throws. */
   readonly checks?: ProtocolChecks<NoInfer<Config>, NoInfer<Monitor>>;
-  /** What must happen after the faults end. By default every client must get its reads answered. */
+  /** The recovery required after the faults end. By default, every client's reads must succeed. */
   readonly liveness?: ProtocolLiveness<NoInfer<Config>, NoInfer<Monitor>>;
   /** The numbers that a run measures. */
   readonly metrics?: ProtocolMetrics<NoInfer<Monitor>>;

@@ -10,7 +10,7 @@ import type { NodeProgram } from '../../../sim/engine/env.ts';
  * }
  */
 export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
-  /** What a swarm campaign may vary beyond the scenario. */
+  /** The settings that a swarm campaign may vary beyond the scenario. */
   readonly campaign?: CampaignHints;
   /**
    * The kinds of nemesis fault that this configuration is not designed to survive. Named profiles
@@ -46,7 +46,7 @@ export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
   };
 }
 
-/** What a campaign may vary beyond the scenario. */
+/** The settings that a campaign may vary beyond the scenario. */
 export interface CampaignHints {
   /** Groups of `config:` fragments. A run takes one from each, so all combinations must compile. */
   readonly variants: readonly (readonly Readonly<Record<string, unknown>>[])[];
