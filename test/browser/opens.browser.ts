@@ -18,6 +18,9 @@ afterAll(async () => {
   reports.close();
 });
 
+/** A report omits the scenario's folder or not, depending on where the repository is. */
+const withoutFolder = (text: string): string => text.replace(/replay .*\/(?=\S+\.yaml)/, 'replay ');
+
 describe('a report opened by double click', () => {
   it('asks for nothing but itself and complains about nothing', async () => {
     const { errors, requests } = await browser.open(showcase);
@@ -59,10 +62,11 @@ describe('a report opened by double click', () => {
           0,
           said.findLastIndex((line) => / passed, /.test(line)),
         )
-        .join('\n')
-        .replace(/replay \/\S*\/(?=[^/\s]+\.yaml)/, 'replay ');
+        .join('\n');
       const { page } = await browser.open(await reports.write('said', words));
-      expect(await page.getByTestId('cli-text').textContent()).toBe(text);
+      const shown = (await page.getByTestId('cli-text').textContent())!;
+      expect(shown).not.toContain(import.meta.dirname);
+      expect(withoutFolder(shown)).toBe(withoutFolder(text));
     }
   });
 
