@@ -3,7 +3,7 @@ name: cost-lock-shootout
 title: Fifty clients, ten locks, healthy nodes
 claim: >
   The workload on which lock schemes are compared: `splitbrain bench locks` runs it for each of them and counts messages,
-  fsyncs, waiting times and overtakes; docs/measured/locks.md has the table. Here it must simply be right.
+  fsyncs, waiting times and overtakes; docs/protocols/lock-comparison.md has the table. Here it must simply be right.
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 50 }
 config: { aof: always, ttl: 10s, retryCount: -1, hold: [5ms, 20ms] }

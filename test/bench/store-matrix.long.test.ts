@@ -18,10 +18,10 @@ const SEEDS = Array.from({ length: 12 }, (_, at) => String(at + 1));
 const read = (path: string): string =>
   readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
-/** The marks of docs/copies.md by store and column. */
+/** The marks of docs/protocols/replication.md by store and column. */
 function pageMatrix(): ReadonlyMap<string, Readonly<Record<Column, string>>> {
   const [, table = ''] =
-    /<!-- table: matrix -->\n([\s\S]*?)<!-- end -->/.exec(read('docs/copies.md')) ?? [];
+    /<!-- table: matrix -->\n([\s\S]*?)<!-- end -->/.exec(read('docs/protocols/replication.md')) ?? [];
   const rows = table
     .split('\n')
     .filter((line) => /[✓✗]/.test(line))
@@ -46,10 +46,10 @@ describe('stores against levels', () => {
   const page = pageMatrix();
 
   it.each(STORE_ROWS.map((row) => [row.id, row] as const))(
-    '%s keeps what docs/copies.md says that it keeps',
+    '%s keeps what docs/protocols/replication.md says that it keeps',
     (id, row) => {
       const told = page.get(id);
-      expect(told, `docs/copies.md has no row "${id}": npm run docs:copies`).toBeDefined();
+      expect(told, `docs/protocols/replication.md has no row "${id}": npm run docs:copies`).toBeDefined();
       for (const [at, name] of SITUATIONS.entries()) {
         const base = parse(read(`scenarios/replication/${name}.yaml`)) as ScenarioDocument;
         const broken = judgeStore(base, row, SEEDS);

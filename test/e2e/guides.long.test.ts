@@ -36,7 +36,7 @@ afterEach(() => {
 
 /** The commands of a page, from top to bottom, as a reader types them. */
 function commandsOf(page: string): string[] {
-  const text = readFileSync(join(ROOT, 'docs', page), 'utf8');
+  const text = readFileSync(join(ROOT, 'docs/guides', page), 'utf8');
   return [...text.matchAll(/```sh\n([^]*?)```/g)]
     .flatMap(([, block]) => block!.trim().split('\n'))
     .map((line) => line.replace(/\s{2,}#.*/, ''))
@@ -61,7 +61,7 @@ function follow(page: string): { readonly command: string; readonly code: number
 }
 
 it('the first fault is found, mended, and stays mended; a CI suite goes on from there', () => {
-  const steps = follow('first-fault.md');
+  const steps = follow('getting-started.md');
   const searches = steps.filter(({ command }) => command === 'npx splitbrain fuzz');
   expect(searches.map(({ code }) => code)).toEqual([1, 0]);
   expect(searches[0]!.text).toContain('Lost element');
@@ -76,7 +76,7 @@ it('the first fault is found, mended, and stays mended; a CI suite goes on from 
 });
 
 it('a protocol of one’s own is searched, and its planted bug found', () => {
-  const steps = follow('own-protocol.md');
+  const steps = follow('custom-protocols.md');
   const codeOf = (words: string): number =>
     steps.find(({ command }) => command.includes(words))!.code;
   expect(codeOf('fuzz seats.sim.ts --seeds')).toBe(0);
@@ -86,7 +86,7 @@ it('a protocol of one’s own is searched, and its planted bug found', () => {
 });
 
 it('a history of a real program is judged: right, and with a fault', () => {
-  const steps = follow('recorded-history.md');
+  const steps = follow('check-history.md');
   const codeOf = (words: string): number =>
     steps.find(({ command }) => command.includes(words))!.code;
   expect(codeOf('check right.jsonl')).toBe(0);

@@ -29,9 +29,9 @@ afterAll(() => {
   shop.remove();
 });
 
-/** The commands of the recipe in docs/ci.md. */
+/** The commands of the recipe in docs/guides/ci.md. */
 function recipe(): readonly string[] {
-  const page = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'docs/guides/ci.md'), 'utf8');
   const [, block] = /```bash\n([^]*?)```/.exec(page)!;
   return block!
     .trim()

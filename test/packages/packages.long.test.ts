@@ -67,7 +67,7 @@ it('the docs promise what runs here, in these versions', () => {
   const { dependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
     dependencies: Record<string, string>;
   };
-  const docs = readFileSync(join(folder, '../../docs/services.md'), 'utf8');
+  const docs = readFileSync(join(folder, '../../docs/guides/services.md'), 'utf8');
   const promised = [...docs.matchAll(/`(@?[\w./-]+) (\d+\.\d+\.\d+)`/g)].map(
     ([, name, version]) => `${name} ${version}`,
   );

@@ -29,7 +29,7 @@ const onPostgres: Partial<Row> = {
   beside: { db: postgres() },
 };
 
-/** By package. `docs/services.md` promises them. */
+/** By package. `docs/guides/services.md` promises them. */
 export const rows: Readonly<Record<string, Row>> = {
   express: own('express.cjs', { id: '7' }, { path: '/7' }),
   koa: own('koa.cjs', { path: '/' }),

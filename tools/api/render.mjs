@@ -68,7 +68,7 @@ export function renderLibraryPage({ entries }) {
   return `# Library reference
 
 This page summarizes each export. Your editor shows the full documentation and the types.
-[The tutorial](tutorial.md) and [Test runners](test-runners.md) show how to use them.
+[The tutorial](../guides/replicated-register.md) and [Test runners](../guides/test-runners.md) show how to use them.
 
 ${renderTable(
   ['entry point', 'purpose'],

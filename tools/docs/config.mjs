@@ -1,10 +1,10 @@
-// Writes docs/config.md: the keys of every protocol's `config:` section, from the tables that the product reads
+// Writes docs/reference/config.md: the keys of every protocol's `config:` section, from the tables that the product reads
 // them by. `--check` changes nothing and fails when the page is not up to date.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { importSource } from '../build/bundle.mjs';
-import { writeWholePage } from './pages.mjs';
+import { writePage } from './pages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const { meaningOf, PROTOCOLS } = await importSource(
@@ -32,4 +32,4 @@ What the \`config:\` section of a scenario may say, by protocol. Every key may b
 
 ${Object.values(PROTOCOLS).map(chapter).join('\n')}`;
 
-await writeWholePage(root, 'docs/config.md', text, 'npm run build && npm run docs');
+writePage(root, 'docs/reference/config.md', text, 'npm run build && npm run docs');

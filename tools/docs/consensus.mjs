@@ -1,4 +1,4 @@
-// Fills the marked tables of docs/measured/consensus.md with what the built product measures. `--check` changes nothing and fails when
+// Fills the marked tables of docs/protocols/consensus-measured.md with what the built product measures. `--check` changes nothing and fails when
 // the page is not up to date.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,7 +14,7 @@ const { consensusTables } = await importSource(
 const tables = consensusTables();
 fillBlocks(
   root,
-  'docs/measured/consensus.md',
+  'docs/protocols/consensus-measured.md',
   'npm run docs:consensus',
   (_kind, name) => tables[name],
 );

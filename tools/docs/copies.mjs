@@ -1,4 +1,4 @@
-// Fills the marked tables of docs/copies.md with what is measured; it takes some minutes. `--check` changes nothing and fails when
+// Fills the marked tables of docs/protocols/replication.md with what is measured; it takes some minutes. `--check` changes nothing and fails when
 // the page is not up to date.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,4 +9,9 @@ import { fillBlocks } from './blocks.mjs';
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const { copyTables } = await importSource(root, join(root, 'tools', 'docs', 'copy-tables.ts'));
 const tables = copyTables(root);
-fillBlocks(root, 'docs/copies.md', 'npm run docs:copies', (_kind, name) => tables[name]);
+fillBlocks(
+  root,
+  'docs/protocols/replication.md',
+  'npm run docs:copies',
+  (_kind, name) => tables[name],
+);

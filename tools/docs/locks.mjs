@@ -1,4 +1,4 @@
-// Fills the tables of docs/measured/locks.md with what the built product measures, and docs/locks.md with pictures of scenarios.
+// Fills the tables of docs/protocols/lock-comparison.md with what the built product measures, and docs/protocols/locks.md with pictures of scenarios.
 // `--check` changes nothing and fails when a page is not up to date.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -23,5 +23,5 @@ function picture(name) {
 
 const tables = lockTables();
 const command = 'npm run docs:locks';
-fillBlocks(root, 'docs/measured/locks.md', command, (_kind, name) => tables[name]);
-fillBlocks(root, 'docs/locks.md', command, (_kind, name) => picture(name));
+fillBlocks(root, 'docs/protocols/lock-comparison.md', command, (_kind, name) => tables[name]);
+fillBlocks(root, 'docs/protocols/locks.md', command, (_kind, name) => picture(name));

@@ -21,10 +21,3 @@ export function writePage(root, page, text, command) {
     process.exitCode = 1;
   }
 }
-
-/** The same for a page that is written from nothing, in the project's format. */
-export async function writeWholePage(root, page, text, command) {
-  const { format } = await import('prettier');
-  const { prettier } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  writePage(root, page, await format(text, { ...prettier, parser: 'markdown' }), command);
-}

@@ -1,12 +1,12 @@
-// Writes the pages that list all there is: docs/scenario-file.md, docs/properties.md, docs/presets.md and
-// docs/commands.md, from what the product goes by itself. `--check` changes nothing and fails when a page is not up to date.
+// Writes the pages that list all there is: docs/reference/scenario-file.md, docs/reference/properties.md, docs/reference/presets.md and
+// docs/reference/cli.md, from what the product goes by itself. `--check` changes nothing and fails when a page is not up to date.
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
 
 import { importSource } from '../build/bundle.mjs';
-import { writeWholePage } from './pages.mjs';
+import { writePage } from './pages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const {
@@ -93,7 +93,7 @@ const ownOfServices = Object.entries(services.properties).filter(
 );
 const scenarioFile = `# The scenario file
 
-All keys of a scenario, with what they are by default and how scenarios that come with the package use them. [Scenarios](scenarios.md)
+All keys of a scenario, with what they are by default and how scenarios that come with the package use them. [Scenarios](../guides/scenarios.md)
 tells how one is written; editors complete the keys by \`scenarios/scenario.schema.json\`. What \`config:\` may say is on the page of
 [configuration keys](config.md).
 
@@ -115,7 +115,7 @@ ${table(
 
 ## Files with services
 
-A file that names \`services\` has these in place of \`protocol\`, \`topology\` and \`workload\`; [Your services](services.md) has examples.
+A file that names \`services\` has these in place of \`protocol\`, \`topology\` and \`workload\`; [Your services](../guides/services.md) has examples.
 
 ${table(
   head,
@@ -208,6 +208,6 @@ for (const [name, text] of Object.entries({
   'scenario-file.md': scenarioFile,
   'presets.md': presets,
   'properties.md': properties,
-  'commands.md': commands,
+  'cli.md': commands,
 }))
-  await writeWholePage(root, `docs/${name}`, text, 'npm run build && npm run docs');
+  writePage(root, `docs/reference/${name}`, text, 'npm run build && npm run docs');

@@ -1,4 +1,4 @@
-// Fills the table of shrunk runs in docs/measured/finding-bugs.md. `--check` changes nothing and fails when the page is not up to date.
+// Fills the table of shrunk runs in docs/internals/mutation-testing.md. `--check` changes nothing and fails when the page is not up to date.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,4 +14,4 @@ const { readSubject, shrinkTable } = await importSource(
 const table = shrinkTable((name) =>
   readSubject(readFileSync(join(root, 'scenarios', 'raft', `${name}.yaml`), 'utf8'), name),
 );
-fillBlocks(root, 'docs/measured/finding-bugs.md', 'npm run docs:shrinking', () => table);
+fillBlocks(root, 'docs/internals/mutation-testing.md', 'npm run docs:shrinking', () => table);

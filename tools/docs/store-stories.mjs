@@ -1,4 +1,4 @@
-// Writes scenarios/stores: the smallest story found of each level that a store of docs/copies.md breaks. An argument chooses stores.
+// Writes scenarios/stores: the smallest story found of each level that a store of docs/protocols/replication.md breaks. An argument chooses stores.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 

@@ -1,13 +1,8 @@
-/** A table as text, row by row; the first row is its head. */
+/** The cells of a table, row by row. The first row is the header. */
 export type Table = readonly (readonly string[])[];
 
-/** The table as prettier would write it. */
+/** Formats a Markdown table without padding. */
 export function markdown([head, ...rows]: Table): string {
-  const all = [head!, ...rows];
-  const widths = head!.map((_, column) => Math.max(3, ...all.map((row) => row[column]!.length)));
-  const line = (cells: readonly string[]): string =>
-    `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |`;
-  return [line(head!), line(widths.map((width) => '-'.repeat(width))), ...rows.map(line)].join(
-    '\n',
-  );
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`.replace(/ +/g, ' ');
+  return [head!, head!.map(() => '---'), ...rows].map(line).join('\n');
 }

@@ -1,4 +1,4 @@
-// Times the built product beside others on the same work, and fills the tables of docs/measured/peers.md, which says what it needs:
+// Times the built product beside others on the same work, and fills the tables of docs/internals/performance.md, which says what it needs:
 // `npm run build && node tools/peers/measure.mjs [table ...] [--porcupine <program>] [--elle <program>]`.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { elle, parse, porcupine } from './checker-tables.mjs';
 import { raft } from './raft-table.mjs';
 import { campaigns, explore, start } from './speed-tables.mjs';
 
-const PAGE = 'docs/measured/peers.md';
+const PAGE = 'docs/internals/performance.md';
 const root = join(import.meta.dirname, '..', '..');
 
 /** The versions that the figures belong to. */

@@ -7,7 +7,7 @@ import { LOCK_SCHEMES } from './scheme.ts';
 
 /**
  * `bench locks`: what each lock scheme costs and, unless `quick`, how it fares under each fault: 1 for a notion that was
- * broken. All figures are of virtual time: the same on every machine. `docs/measured/locks.md` has them as tables.
+ * broken. All figures are of virtual time: the same on every machine. `docs/protocols/lock-comparison.md` has them as tables.
  */
 export function benchLocks(quick: boolean): Metrics {
   const metrics: Metrics = {};

@@ -16,7 +16,7 @@ const STORE_WIDTH = 23;
 const COLUMN_WIDTH = 5;
 const SIDES_WIDTH = 9;
 
-/** What a level is called is in docs/copies.md; what the marks mean is said here. */
+/** What a level is called is in docs/protocols/replication.md; what the marks mean is said here. */
 export const STORE_MATRIX_LEGEND: readonly string[] = [
   '',
   '✓ held in every run, ✗ was broken, - is judged by nobody;',

@@ -70,7 +70,7 @@ function clientText(name: string, routes: readonly Route[]): string {
     return `    await ask(() => http.${method}('${name}', '${path}'${body}));`;
   });
   return `// What a client of the service does, in simulated time. Let it ask what yours ask, and record what it is told:
-// answers are judged then, too. node_modules/splitbrain/docs/first-fault.md shows how.
+// answers are judged then, too. node_modules/splitbrain/docs/guides/getting-started.md shows how.
 export async function client({ id, http, wait }) {
   for (let round = 1; round <= 5; round += 1) {
     await wait('200ms');

@@ -1,6 +1,6 @@
 import type { RunOutcome } from '../../scenario/run/run-result.ts';
 
-/** What each means: docs/output.md. */
+/** What each means: docs/reference/output.md. */
 export const EXIT = {
   ok: 0,
   violated: 1,

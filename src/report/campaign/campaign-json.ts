@@ -27,7 +27,7 @@ function recordedSubject({ document, file, protocols, recorded }: Subject): Reco
   };
 }
 
-/** A campaign as data, the shape of docs/output.md and more. Seeds and hashes are strings. */
+/** A campaign as data, the shape of docs/reference/output.md and more. Seeds and hashes are strings. */
 export function campaignJson(
   result: CampaignResult,
   requireCoverage: boolean,

@@ -82,7 +82,7 @@ function strategyLine(name: string, hunts: readonly HuntSummary[]): string {
   return `${name}: ${bugs} bugs, ${found} of ${searches} searches; the median searches together ${seeds} seeds, ${seconds.toFixed(1)} CPU s`;
 }
 
-/** The shape of docs/output.md and more. */
+/** The shape of docs/reference/output.md and more. */
 export function zooJson(result: ZooResult): Record<string, unknown> {
   return {
     bugs: result.bugs.map((bug) => {

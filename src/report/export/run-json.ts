@@ -3,7 +3,7 @@ import { summarizeServices } from '../../scenario/checks/services/service-summar
 import { evidence } from '../text/evidence-lines.ts';
 import { projectPath, reproduceCommand } from '../reproduce.ts';
 
-/** One run as data, the shape of docs/output.md and more. Seeds and hashes are strings. */
+/** One run as data, the shape of docs/reference/output.md and more. Seeds and hashes are strings. */
 export function runJson(
   result: RunResult,
   reproduce: string = reproduceCommand(result, [], projectPath),

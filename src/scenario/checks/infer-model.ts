@@ -51,7 +51,7 @@ function judgeUnchecked(history: History, problem: string, limits: SimulatorLimi
     verdict: 'vacuous',
     sentence: `the recorded operations were not checked: no \`model\` is set, and ${problem}.`,
     because: [
-      'Set `model`; docs/histories.md lists the models and their operations.',
+      'Set `model`; docs/reference/histories.md lists the models and their operations.',
       `If the clients or your own rules check the results, set ${OPT_OUT}.`,
     ],
     procedure: 'none',

@@ -525,7 +525,7 @@ describe('the table of models', () => {
   });
 
   it('is what the manual prints', () => {
-    const page = readFileSync(new URL('../../../docs/histories.md', import.meta.url), 'utf8');
+    const page = readFileSync(new URL('../../../docs/reference/histories.md', import.meta.url), 'utf8');
     const rows = page.split('\n').map((line) => line.replaceAll(/\s+/g, ' '));
     for (const { name, aliases, operations, rule } of MODEL_TABLE)
       expect(rows).toContain(

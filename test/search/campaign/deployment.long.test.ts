@@ -114,7 +114,7 @@ describe('the GitHub workflow', () => {
 
   it('keeps what shrinking found: hidden folders are left out unless they are asked for', () => {
     const text = readFileSync(
-      new URL('../../../docs/github-workflow.yml', import.meta.url),
+      new URL('../../../docs/guides/github-workflow.yml', import.meta.url),
       'utf8',
     );
     expect(text).toMatch(/include-hidden-files: true[^]*\.splitbrain\/shrunk\//);
