@@ -9,25 +9,26 @@ import type { ClientReply, ClientRequest } from './messages.ts';
 import type { ClientConfig } from './rows.ts';
 import type { Witness } from './witness.ts';
 
-/** What the client knows of its run: whom to tell what it asks and learns. */
+/** Client context whose monitor has a witness that records requests and outcomes. */
 type Context = ClientContext<ClientConfig, { readonly witness: Witness }>;
 
-/** Silence, and a time that is up, say what this reply says. */
+/** Substitute reply for an attempt or an operation that timed out. */
 const UNKNOWN: ClientReply = { type: 'ClientReply', status: 'unknown', value: null, leader: null };
 
 /**
- * A client: one operation at a time, at the leader as far as it knows it, again after silence or refusal. With
- * sessions a repeated command takes effect once, so it may be repeated until it is answered (dissertation §6.3).
+ * Sends one operation at a time to the last known leader and retries after a timeout or rejection.
+ * With sessions, a retried command takes effect only once, so the client may retry until it gets a
+ * response (Ongaro's dissertation, §6.3).
  */
 export class StoreClient implements ClientProgram {
   protected readonly context: Context;
   #session = 0;
   #sequence = 0;
   #leader: NodeId | null = null;
-  /** Position in the server list, for when no leader is known. */
+  /** Round-robin index into the server list, used while no leader is known. */
   #next: number;
   readonly #witness: Witness | null;
-  /** True when some attempt of the operation under way may have reached a log. */
+  /** True if any attempt of the current operation may have reached a log. */
   protected mayHaveHappened = false;
 
   constructor(context: Context) {
@@ -70,12 +71,12 @@ export class StoreClient implements ClientProgram {
     this.report(token, outcome);
   }
 
-  /** Tells the run, whose history the checker judges; the witness was told before. */
+  /** Records the outcome in the history. The witness has already been notified. */
   protected report(token: number, outcome: Outcome): void {
     this.context.complete(token, outcome);
   }
 
-  /** Opens a session; its number is the index of the log entry that opened it. */
+  /** Opens a session. The session id is the index of the log entry that opened it. */
   *#register(deadlineUs: number): Task {
     const request: ClientRequest = {
       type: 'ClientRequest',
@@ -91,7 +92,7 @@ export class StoreClient implements ClientProgram {
     this.mayHaveHappened = false;
   }
 
-  /** Tries server after server until one answers for good, or the time is up. */
+  /** Tries the servers in turn until one gives a final response or the deadline passes. */
   *#attempt(request: ClientRequest, deadlineUs: number): Task<ClientReply> {
     const { env, config } = this.context;
     for (;;) {
@@ -110,7 +111,9 @@ export class StoreClient implements ClientProgram {
     }
   }
 
-  /** Learns from what became of one attempt; true when it was the last. */
+  /**
+   * Updates the leader hint and session from a reply. Returns true if the client must not retry.
+   */
   #ends(request: ClientRequest, server: NodeId, { status, leader }: ClientReply): boolean {
     switch (status) {
       case 'ok':
@@ -131,7 +134,7 @@ export class StoreClient implements ClientProgram {
     }
   }
 
-  /** A read may be repeated, and so may a command that its session makes take effect once. */
+  /** Reads and registrations are safe to retry, as is a command that its session deduplicates. */
   protected mayRepeat(request: ClientRequest): boolean {
     return request.f === 'read' || request.f === 'register' || request.session > 0;
   }
@@ -143,7 +146,9 @@ export class StoreClient implements ClientProgram {
     return servers[this.#next]!;
   }
 
-  /** Silence is never failure: a command that may have reached a log is unknown. */
+  /**
+   * A timeout does not prove failure: a command that may have reached a log has an unknown outcome.
+   */
   protected outcome(answer: ClientReply, changes: boolean): Outcome {
     switch (answer.status) {
       case 'ok':
@@ -151,7 +156,7 @@ export class StoreClient implements ClientProgram {
       case 'compare':
         return { type: 'fail', error: 'compare' };
       case 'sessionExpired':
-        // The first attempt may have taken effect before its session was forgotten.
+        // The first attempt may have taken effect before the session expired.
         return this.mayHaveHappened && changes
           ? { type: 'info', error: 'session expired' }
           : { type: 'fail', error: 'session expired' };

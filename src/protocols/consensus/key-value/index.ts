@@ -1,4 +1,9 @@
-/** What replicated stores of keys and values share, whatever agrees on the order of their commands. */
+/**
+ * Overview: The replicated key-value store that Raft and Multi-Paxos share. It consists of a
+ * deterministic state machine with client sessions (state-machine.ts), a retrying client
+ * (client.ts) and a queue of linearizable reads (reads.ts). witness.ts checks linearizability by
+ * using the log as the order of operations.
+ */
 export { StoreClient } from './client.ts';
 export { answerInvariants } from './invariants.ts';
 export type { ClientReply, ClientRequest, ForwardReply, ForwardRequest } from './messages.ts';

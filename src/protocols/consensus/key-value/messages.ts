@@ -10,9 +10,12 @@ export interface ClientRequest {
 }
 
 /**
- * `ok`: done, `value` is the answer; `compare`: a cas that found another value. `notLeader` and `busy`: this attempt
- * was refused and had no effect. `unknown`: it may or may not take effect. `sessionExpired`: nobody remembers whether
- * it took effect.
+ * Status of a reply.
+ * - `ok`: the operation succeeded, and `value` is its result.
+ * - `compare`: a compare-and-set found a different value.
+ * - `notLeader`, `busy`: this attempt was rejected and had no effect.
+ * - `unknown`: the operation may or may not take effect.
+ * - `sessionExpired`: the session is gone, so the server cannot know if the operation took effect.
  */
 type ClientStatus = 'ok' | 'compare' | 'notLeader' | 'busy' | 'unknown' | 'sessionExpired';
 
@@ -23,7 +26,7 @@ export interface ClientReply {
   readonly leader: NodeId | null;
 }
 
-/** A client's request passed on by a follower (config `requests: forward`). */
+/** A client request that a follower forwards to the leader (config `requests: forward`). */
 export interface ForwardRequest {
   readonly type: 'ForwardRequest';
   readonly ticket: number;

@@ -1,53 +1,58 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { INNER_STATE, type WithInnerState } from '../../../sim/engine/inner-state.ts';
 
-/** Whom to answer: a client's call, or the follower that forwarded it. */
+/** Destination of a response: a client, or the follower that forwarded the request. */
 export interface Caller {
   readonly from: NodeId;
-  /** The client's call number, when it came directly. */
+  /** The client's call id, if the request was not forwarded. */
   readonly replyTo: number;
-  /** The forwarding server's number, else 0. */
+  /** The forwarding server's request id, or 0 if the request was not forwarded. */
   readonly ticket: number;
 }
 
 export interface PendingRead {
   readonly caller: Caller;
-  /** Null: a follower asks for the index and will read by itself. */
+  /** Key to read, or null if a follower only requests the read index and serves the read itself. */
   readonly key: string | null;
-  /** Highest index acknowledged to any client when the read arrived (for the invariants only). */
+  /** Highest index acknowledged to any client when the read arrived. Only the invariants use it. */
   readonly floor: number;
-  /** The round that must be confirmed, or 0 while this leader does not yet know what is committed. */
+  /** Heartbeat round that a quorum must confirm, or 0 until the leader knows the commit index. */
   round: number;
   readIndex: number;
 }
 
 const NONE: readonly PendingRead[] = [];
 
-/** The reads at a leader that wait for a quorum to confirm its leadership, and the lease that spares later ones the wait. */
+/**
+ * A leader's queue of reads that wait for a quorum to confirm its leadership. It also tracks the
+ * lease that lets later reads skip this wait.
+ */
 export class Reads implements WithInnerState {
-  /** When the last round began that a quorum has answered. */
+  /** Start time of the latest heartbeat round that a quorum has acknowledged. */
   leaseStartUs = Number.NEGATIVE_INFINITY;
-  /** The round begun for reads that is not yet confirmed, or 0. */
+  /** Unconfirmed heartbeat round that was started for reads, or 0 if there is none. */
   openRound = 0;
   #pending: PendingRead[] = [];
-  /** When each unconfirmed round began, oldest first; only kept for leases. */
+  /**
+   * Start times of the unconfirmed rounds, oldest first. They are recorded only for lease reads.
+   */
   #roundStarts: { readonly round: number; readonly atUs: number }[] = [];
 
   [INNER_STATE](): unknown {
     return [this.#pending, this.#roundStarts];
   }
 
-  /** Whether no answer to a round would change anything. */
+  /** True if no read or lease is waiting for a heartbeat acknowledgement. */
   get idle(): boolean {
     return this.#pending.length === 0 && this.#roundStarts.length === 0;
   }
 
-  /** Whether a read waits for a round that is not yet confirmed. */
+  /** True if a read is waiting for an unconfirmed round. */
   get waitsForRound(): boolean {
     return this.#pending.some(({ round }) => round > 0);
   }
 
-  /** A new leadership: rounds count from 1 again. */
+  /** Resets the queue for a new leadership, in which rounds count from 1 again. */
   begin(): void {
     this.openRound = 0;
     this.#roundStarts = [];
@@ -58,13 +63,13 @@ export class Reads implements WithInnerState {
     this.#pending.push(read);
   }
 
-  /** The reads that have no index yet. */
+  /** Returns the reads that have no read index yet. */
   withoutIndex(): readonly PendingRead[] {
-    // Asked at every entry that a leader applies.
+    // The leader calls this for every applied entry, so the empty case must not allocate.
     return this.#pending.length === 0 ? NONE : this.#pending.filter(({ round }) => round === 0);
   }
 
-  /** Takes the reads that the rounds up to `confirmed` release. */
+  /** Removes and returns the reads whose round is at most `confirmed`. */
   takeConfirmed(confirmed: number): readonly PendingRead[] {
     const pending = this.#pending;
     let released: PendingRead[] | null = null;
@@ -75,7 +80,7 @@ export class Reads implements WithInnerState {
       else pending[kept++] = read;
     }
     while (pending.length > kept) pending.pop();
-    // Most answers release none.
+    // Most acknowledgements release no read, so the empty result is shared.
     return released ?? NONE;
   }
 
@@ -89,7 +94,10 @@ export class Reads implements WithInnerState {
     this.#roundStarts.push({ round, atUs });
   }
 
-  /** When the latest of the rounds up to `confirmed` began; null when none of them is news. */
+  /**
+   * Removes the rounds up to `confirmed` and returns the start time of the latest one. Returns null
+   * if no round was removed.
+   */
   takeRoundStart(confirmed: number): number | null {
     let atUs: number | null = null;
     while (this.#roundStarts.length > 0 && this.#roundStarts[0]!.round <= confirmed)

@@ -2,43 +2,43 @@ import { choice, delay, duration, flag } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 
-/** How clients of a replicated store ask, and what its servers do with them. */
+/** Configuration keys for clients of a replicated store and for the handling of their requests. */
 export const clientRows = {
   sessions: flag(
     true,
-    'Whether clients open sessions, so that a command that is sent again takes effect once.',
+    'Whether clients open sessions, so that a retried command takes effect only once.',
   ),
   sessionExpiry: duration(
     '0s',
-    'Time, by the log, after which an unused session is dropped; 0s never.',
+    'Idle time, measured by log timestamps, after which a session expires; 0s disables expiry.',
   ),
   requests: choice(
     ['redirect', 'forward'],
-    'What a follower does with the request of a client: name the leader, or hand it on.',
+    'Whether a follower redirects a client to the leader or forwards the request.',
   ),
   operationTimeout: duration(
     '2s',
-    'Time after which a client gives an operation up; the effect of a write is then unknown.',
+    'Time after which a client abandons an operation; the outcome of a write is then unknown.',
   ),
   attemptTimeout: delay(
     '200ms',
-    'Time after which a client that has no answer tries another server.',
+    'Time that a client waits for a response before it tries another server.',
   ),
-  retryBackoff: duration('20ms', 'Pause of a client after a refusal.'),
+  retryBackoff: duration('20ms', 'Time that a client waits before it retries a rejected request.'),
 };
 
-/** What the client goes by. Durations in µs. */
+/** Client settings. Durations are in microseconds. */
 export interface ClientConfig extends Pick<
   ConfigOf<typeof clientRows>,
   'sessions' | 'operationTimeoutUs' | 'attemptTimeoutUs' | 'retryBackoffUs'
 > {
-  /** `log`: reads are commands like any other. */
+  /** Read mode. With `log`, reads go through the log like any other command. */
   readonly reads: string;
-  /** Whether any server answers reads, so that there is no reason to look for the leader. */
+  /** True if every server serves reads, so that the client need not stick to the leader. */
   readonly followerReads: boolean;
 }
 
-/** @throws ConfigError */
+/** @throws ConfigError if the client settings contradict each other. */
 export function refuseUselessClient({
   sessions,
   sessionExpiryUs,
@@ -46,11 +46,15 @@ export function refuseUselessClient({
   operationTimeoutUs,
 }: Omit<ConfigOf<typeof clientRows>, 'requests'>): void {
   if (sessionExpiryUs > 0 && !sessions)
-    throw new ConfigError('sessionExpiry', 'there are no sessions to expire', 'set sessions: true');
+    throw new ConfigError(
+      'sessionExpiry',
+      'sessions are disabled, so none can expire',
+      'set sessions: true',
+    );
   if (attemptTimeoutUs > operationTimeoutUs)
     throw new ConfigError(
       'attemptTimeout',
-      'one attempt may take longer than the whole operation',
-      'write at most operationTimeout',
+      'it is longer than operationTimeout',
+      'set it to at most operationTimeout',
     );
 }

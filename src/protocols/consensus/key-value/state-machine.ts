@@ -1,40 +1,42 @@
 import { requestText } from '../../../history/formats/operation-text.ts';
 import { changeOf } from '../../kit/key-value.ts';
 
-/** What a client asks of the keys and values. `session` is 0 when sessions are off, or for `register` itself. */
+/**
+ * A client's operation on the store. `session` is 0 if sessions are disabled, and for `register`.
+ */
 export interface Command {
   readonly session: number;
-  /** Counts the client's operations within the session, from 1. */
+  /** Number of the operation within its session, starting at 1. */
   readonly sequence: number;
   readonly f: string;
   readonly key: string;
   readonly value: unknown;
 }
 
-/** A place of the log that is decided: what a state machine may know of it. */
+/** The part of a committed log entry that is visible to the state machine. */
 export interface LoggedCommand {
   readonly index: number;
-  /** What it is asked to do: nobody else knows what it says. Null: nothing. */
+  /** Command that only the state machine interprets, or null for a no-op. */
   readonly command: unknown;
-  /** The wall clock of the leader that made it; the state machine's only notion of time (session expiry). */
+  /** Wall-clock time of the leader that created the entry. The state machine has no other clock. */
   readonly timeUs: number;
 }
 
-/** What applying a command answered; the same on every replica. */
+/** Result of applying a command, which is identical on every replica. */
 export interface ApplyResult {
   readonly status: 'ok' | 'compare' | 'sessionExpired';
   readonly value: unknown;
 }
 
-/** What a log is replicated for: a deterministic function of the entries applied (Raft §2). */
+/** A replicated state machine: a deterministic function of the applied entries (Raft §2). */
 export interface StateMachine {
-  /** Equal states have equal hashes, whatever the order they were built in. 32 bit. */
+  /** 32-bit hash of the state, independent of the order in which the state was built. */
   readonly stateHash: number;
   apply(entry: LoggedCommand): ApplyResult;
-  /** The whole state as plain records, and back. */
+  /** Serializes the whole state as plain records that `restore` accepts. */
   save(): unknown[];
   restore(records: readonly unknown[]): void;
-  /** A command in words: `write x 7`. */
+  /** Formats a command for display, for example `write x 7`. */
   describe(command: unknown): string;
 }
 
@@ -43,11 +45,11 @@ interface Session {
   lastSequence: number;
   lastResult: ApplyResult;
   lastActiveUs: number;
-  /** Rises with each activity of any session. */
+  /** Value of a global counter at the session's last use, which orders sessions by recency. */
   activity: number;
 }
 
-/** A key's value, and its part of the state's hash. */
+/** A key's value and its contribution to the state hash. */
 interface Cell {
   value: unknown;
   hash: number;
@@ -58,21 +60,21 @@ const MISMATCH: ApplyResult = { status: 'compare', value: null };
 const EXPIRED: ApplyResult = { status: 'sessionExpired', value: null };
 
 /**
- * The replicated state machine: keys to values, and the clients' sessions (dissertation §6.3). A deterministic
- * function of the entries applied: the only clock it knows is the time written in them.
+ * Key-value state machine with client sessions (Ongaro's dissertation, §6.3). It is deterministic
+ * because its only clock is the timestamp in the log entries.
  */
 export class KeyValueMachine implements StateMachine {
-  /** Sum of a hash per key and session: equal states have equal hashes, whatever the order. 32 bit. */
+  /** 32-bit sum of one hash per key and per session, so it does not depend on insertion order. */
   stateHash = 0;
   readonly #values = new Map<string, Cell>();
   readonly #sessions = new Map<number, Session>();
   readonly #sessionExpiryUs: number;
   #activities = 0;
-  /** No session was active last before this. */
+  /** Lower bound on `lastActiveUs` of all sessions, which lets most expiry scans be skipped. */
   #idleSinceUs = 0;
   #clockUs = 0;
 
-  /** `sessionExpiryUs` 0 keeps sessions for ever. */
+  /** A `sessionExpiryUs` of 0 disables session expiry. */
   constructor(sessionExpiryUs: number) {
     this.#sessionExpiryUs = sessionExpiryUs;
   }
@@ -95,7 +97,7 @@ export class KeyValueMachine implements StateMachine {
     return this.applyOnce(command);
   }
 
-  /** Exactly once: a command that was applied before is answered from memory (dissertation §6.3). */
+  /** Executes a command exactly once: a duplicate gets the cached result (dissertation §6.3). */
   protected applyOnce(command: Command): ApplyResult {
     const session = this.#sessions.get(command.session);
     if (session === undefined) return EXPIRED;
@@ -110,12 +112,12 @@ export class KeyValueMachine implements StateMachine {
     return command.sequence <= lastSequence;
   }
 
-  /** Only the latest answer is kept: from an earlier command its client has long moved on. */
+  /** Only the latest result is cached, because the client no longer waits for earlier commands. */
   #rememberedAnswer(command: Command, session: Session): ApplyResult {
     return command.sequence === session.lastSequence ? session.lastResult : EXPIRED;
   }
 
-  /** The operation itself. */
+  /** Executes the operation without deduplication. */
   protected execute(command: Command): ApplyResult {
     const { f, key, value } = command;
     if (f === 'read') return { status: 'ok', value: this.read(key) };
@@ -125,7 +127,9 @@ export class KeyValueMachine implements StateMachine {
     return DONE;
   }
 
-  /** The whole state as plain records, in an order that depends on the state's history alone. */
+  /**
+   * Serializes the state as plain records, in an order that depends only on the applied entries.
+   */
   save(): unknown[] {
     const records: unknown[] = [['clock', this.#clockUs]];
     for (const [key, { value }] of this.#values) records.push(['value', key, value]);
@@ -135,7 +139,7 @@ export class KeyValueMachine implements StateMachine {
     return records;
   }
 
-  /** Replaces the state by what `save` wrote. */
+  /** Replaces the state with records from `save`. */
   restore(records: readonly unknown[]): void {
     this.#values.clear();
     this.#sessions.clear();
@@ -188,7 +192,7 @@ export class KeyValueMachine implements StateMachine {
     return this.#activities;
   }
 
-  /** By the time in the log only, so that every replica drops the same session at the same index. */
+  /** Expiry uses only log timestamps, so every replica drops a session at the same index. */
   #expireSessions(): void {
     const idleUs = this.now() - this.#sessionExpiryUs;
     if (this.#idleSinceUs >= idleUs) return;
@@ -200,7 +204,7 @@ export class KeyValueMachine implements StateMachine {
       } else this.#idleSinceUs = Math.min(this.#idleSinceUs, session.lastActiveUs);
   }
 
-  /** The clock that expires sessions. */
+  /** Returns the time that is used for session expiry. */
   protected now(): number {
     return this.#clockUs;
   }
@@ -242,7 +246,7 @@ function valueHash(key: string, value: unknown): number {
   return textHash(typeof value === 'string' ? value : JSON.stringify(value), hash);
 }
 
-/** FNV-1a over code units. */
+/** Computes FNV-1a over UTF-16 code units. */
 function textHash(text: string, seed: number): number {
   let hash = seed;
   for (let at = 0; at < text.length; at += 1)

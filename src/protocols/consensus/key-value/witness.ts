@@ -7,7 +7,7 @@ import type { ApplyResult, Command } from './state-machine.ts';
 import { Writes } from './writes.ts';
 import type { SeenWrite } from './writes.ts';
 
-/** Who passes violations on. */
+/** Receives the violations that the witness finds. */
 interface Judge {
   violated(
     invariant: string,
@@ -17,64 +17,74 @@ interface Judge {
   ): void;
 }
 
-/** A client's command in the log. */
+/** A client command in the log. */
 interface Entry {
   readonly index: number;
-  /** Which leadership made it: with the index it tells the entry from all others. */
+  /** Term or ballot that created the entry. Together with the index it identifies the entry. */
   readonly term: number;
   readonly command: unknown;
 }
 
-/** An operation of a client, from its invocation to its answer. */
+/** A client operation, tracked from its invocation to its response. */
 export interface WitnessedOperation {
   readonly operation: OperationRequest;
-  /** The highest place in the log that any operation completed before this one began has. */
+  /** Highest log index of any operation that completed before this one was invoked. */
   readonly floor: number;
-  /** The last write of its key to begin among those completed before this operation began. */
+  /**
+   * The most recently invoked write to the key that completed before this operation was invoked.
+   */
   readonly latestWrite: SeenWrite | null;
   readonly write: SeenWrite | null;
-  /** Index at which it took effect, 0 while it has not. */
+  /** Log index at which the operation took effect, or 0 if it has not. */
   place: number;
   result: ApplyResult | null;
-  /** It took effect more than once: it belongs to no session, and its request was delivered again. */
+  /**
+   * True if the operation has no session and took effect again when its request was redelivered.
+   */
   repeated: boolean;
-  /** The client was told that it has no effect. */
+  /** True if the client was informed that the operation had no effect. */
   failed: boolean;
 }
 
-/** A key's values, each from the index on that brought it. */
+/** A value that a key has from log index `index` onward. */
 interface Change {
   readonly index: number;
   readonly value: unknown;
 }
 
-/** An entry that a leader made of a client's request, until it is applied. */
+/** A log entry that a leader created for a client request and that is not applied yet. */
 interface Proposal {
   readonly term: number;
   readonly witnessed: WitnessedOperation;
-  /** One of an earlier term at the same index. */
+  /** Proposal of an earlier term at the same index. */
   earlier: Proposal | undefined;
 }
 
 /**
- * The white-box witness of linearizability: the log is the order. Every command takes effect at its index, every read
- * right after the earliest index that explains it; what ended before an operation began stands before it. When all
- * answers fit, the history is linearizable, and the log is the proof.
+ * White-box linearizability check that uses the log as the order of operations. A command takes
+ * effect at its index, and a read right after the earliest index that explains its result. An
+ * operation that completed before another began must come first. If every response fits this order,
+ * the log proves that the history is linearizable.
  */
 export class Witness {
   readonly #judge: Judge;
-  /** False when the configuration promises no fresh reads: what does not fit is then no fault of the servers. */
+  /**
+   * False if the configuration allows stale reads, in which case a stale read is not a violation.
+   */
   readonly #promised: boolean;
   readonly #writes = new Writes();
   readonly #byRequest = new Map<ClientRequest, WitnessedOperation>();
-  /** By index: the latest term's first, so that equal states look equal. */
+  /**
+   * Proposals by log index. Each list is sorted by descending term, so that equal states hash
+   * equally.
+   */
   readonly #proposals: (Proposal | undefined)[] = [];
   readonly #changes = new Map<string, Change[]>();
   #floor = 0;
   #explained = 0;
-  /** The first answer that the log does not explain. */
+  /** The first response that the log order does not explain. */
   #misfit: Fact | null = null;
-  /** The first answer that no order of the operations explains. */
+  /** The first response that no order of the operations could explain. */
   #impossible: string | null = null;
 
   [INNER_STATE](): unknown {
@@ -87,7 +97,7 @@ export class Witness {
     this.#promised = promised;
   }
 
-  /** A client begins an operation. */
+  /** Starts tracking an operation that a client has invoked. */
   invoked(operation: OperationRequest): WitnessedOperation {
     return {
       operation,
@@ -101,12 +111,12 @@ export class Witness {
     };
   }
 
-  /** The client asks for the operation with this request, once or several times. */
+  /** Associates the operation with the request that the client sends, possibly several times. */
   requested(witnessed: WitnessedOperation, request: ClientRequest): void {
     this.#byRequest.set(request, witnessed);
   }
 
-  /** A leader made an entry of a client's request. */
+  /** Records that a leader created a log entry for a client request. */
   proposed({ index, term }: Omit<Entry, 'command'>, request: ClientRequest): void {
     const witnessed = this.#byRequest.get(request);
     if (witnessed === undefined) return;
@@ -122,7 +132,7 @@ export class Witness {
     else later.earlier = proposal;
   }
 
-  /** What the entry was made of; it is asked once. */
+  /** Removes the proposal of this entry and returns its operation. */
   #takeProposal(index: number, term: number): WitnessedOperation | undefined {
     let later: Proposal | undefined;
     let found = this.#proposals[index];
@@ -136,7 +146,7 @@ export class Witness {
     return found.witnessed;
   }
 
-  /** The reference state machine applied a command; `value` is what its key holds now. */
+  /** Records that the reference state machine applied a command. `value` is the key's new value. */
   applied(entry: Entry, result: ApplyResult, value: unknown): void {
     const { index, term } = entry;
     const command = entry.command as Command;
@@ -145,7 +155,8 @@ export class Witness {
     if (witnessed === undefined) return;
     if (witnessed.place > 0) {
       if (command.session === 0) this.#tookEffectAgain(witnessed);
-      // Within a session a repeated command is answered from memory: it took effect where it stands first.
+      // A session answers a duplicate from its cache, so the command took effect at its first
+      // index.
       return;
     }
     if (result.status === 'sessionExpired') return;
@@ -154,16 +165,19 @@ export class Witness {
     if (index <= witnessed.floor)
       this.#doesNotFit(
         'answers-follow-the-log',
-        fact`${describe(witnessed)} took effect at index ${index}, before index ${witnessed.floor} that a client had been answered from when it began.`,
+        fact`${describe(witnessed)} took effect at index ${index}, but index ${witnessed.floor} had already been acknowledged to a client when it began.`,
       );
     if (witnessed.failed && result.status === 'ok') this.#failedTookEffect(witnessed);
   }
 
-  /** What no session protects may stand in the log twice (Raft §8): any of the entries may have been answered. */
+  /**
+   * A command without a session may be in the log twice (Raft §8), and the response may come from
+   * either entry.
+   */
   #tookEffectAgain(witnessed: WitnessedOperation): void {
     if (witnessed.operation.f === 'read') return;
     witnessed.repeated = true;
-    this.#misfit ??= fact`${describe(witnessed)} belongs to no session and took effect more than once`;
+    this.#misfit ??= fact`${describe(witnessed)} has no session and took effect more than once`;
   }
 
   #remember(key: string, index: number, value: unknown): void {
@@ -172,7 +186,7 @@ export class Witness {
     if (!same(changes[changes.length - 1]!.value, value)) changes.push({ index, value });
   }
 
-  /** The client was told the outcome of its operation. */
+  /** Checks the outcome that the client received. */
   completed(witnessed: WitnessedOperation, request: ClientRequest | null, outcome: Outcome): void {
     if (request !== null) this.#byRequest.delete(request);
     if (outcome.type === 'info') return;
@@ -184,7 +198,7 @@ export class Witness {
   }
 
   #failed(witnessed: WitnessedOperation): void {
-    // A read that goes through the log may stand there all the same: it changes nothing.
+    // A failed read may still be in the log, which is harmless because it changes nothing.
     if (witnessed.operation.f === 'read') return;
     witnessed.failed = true;
     this.#writes.failed(witnessed.write);
@@ -194,11 +208,11 @@ export class Witness {
   #failedTookEffect(witnessed: WitnessedOperation): void {
     this.#doesNotFit(
       'failures-have-no-effect',
-      fact`A client was told that ${describe(witnessed)} failed, but it took effect at index ${witnessed.place}.`,
+      fact`${describe(witnessed)} was reported to the client as failed, but it took effect at index ${witnessed.place}.`,
     );
   }
 
-  /** A write, an append, a delete or a compare-and-set was answered. */
+  /** Checks the response to a write, append, delete or compare-and-set. */
   #changed(witnessed: WitnessedOperation, outcome: Outcome): void {
     this.#writes.completed(witnessed.write);
     const { place, result } = witnessed;
@@ -206,12 +220,12 @@ export class Witness {
     if (place === 0)
       this.#doesNotFit(
         'answers-follow-the-log',
-        fact`A client was answered "${status}" to ${describe(witnessed)}, of which no applied entry is known.`,
+        fact`A client received "${status}" for ${describe(witnessed)}, but no applied log entry contains that operation.`,
       );
     else if (result!.status !== status && !witnessed.repeated)
       this.#doesNotFit(
         'answers-follow-the-log',
-        fact`A client was answered "${status}" to ${describe(witnessed)}; at index ${place} the answer is "${result!.status}".`,
+        fact`A client received "${status}" for ${describe(witnessed)}, but its result at index ${place} is "${result!.status}".`,
       );
     else this.#explain(place);
   }
@@ -224,15 +238,15 @@ export class Witness {
       this.#explain(place);
       return;
     }
-    this.#misfit ??= fact`a read of ${key} does not fit into the order of the log`;
+    this.#misfit ??= fact`a read of ${key} does not match the log order`;
     if (!this.#promised) return;
     this.#doesNotFit(
       'answers-follow-the-log',
-      fact`A client read ${key} = ${JSON.stringify(value)}, which is not its value at index ${witnessed.floor}, where the log stood when the read began, nor later.`,
+      fact`A client read ${key} = ${JSON.stringify(value)}, but the key did not have that value at index ${witnessed.floor} (the last index acknowledged before the read began) or later.`,
     );
   }
 
-  /** What no order at all explains. */
+  /** Detects a read that no order of the operations could explain. */
   #refute(witnessed: WitnessedOperation, key: string, value: unknown): void {
     const reason = this.#writes.refutes(key, value, witnessed.latestWrite);
     if (reason === null) return;
@@ -244,7 +258,7 @@ export class Witness {
       );
   }
 
-  /** The first index from `floor` on at which the key has the value. */
+  /** Returns the first index at or after `floor` at which the key has this value, or null. */
   #placeOf(key: string, value: unknown, floor: number): number | null {
     const changes = this.#changes.get(key);
     if (changes === undefined) return value === null ? floor : null;
@@ -266,13 +280,13 @@ export class Witness {
     this.#judge.violated(invariant, [], sentence, []);
   }
 
-  /** What the log says of all the answers so far. */
+  /** Returns whether the log order proves or refutes linearizability so far, or leaves it open. */
   verdict(): WitnessVerdict {
     if (this.#impossible !== null) return { verdict: 'refuted', sentence: this.#impossible };
     if (this.#misfit !== null) return { verdict: 'open', sentence: factText(this.#misfit) };
     return {
       verdict: 'proved',
-      sentence: `the order of the log explains all ${this.#explained} answers`,
+      sentence: `the log order explains all ${this.#explained} responses`,
     };
   }
 }
@@ -283,7 +297,7 @@ function describe({ operation: { f, key, value } }: WitnessedOperation): string 
 
 function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  // Their texts would say no more.
+  // Two unequal strings or finite numbers also differ as JSON, so skip the serialization.
   if (typeof a === 'string' && typeof b === 'string') return false;
   if (Number.isFinite(a) && Number.isFinite(b)) return false;
   return JSON.stringify(a ?? null) === JSON.stringify(b ?? null);

@@ -1,26 +1,31 @@
 import { INNER_STATE } from '../../../sim/engine/inner-state.ts';
 import type { OperationRequest } from '../../kit/protocol.ts';
 
-/** A write as its client saw it; times are places in the order of all invocations and answers. */
+/**
+ * A write as its client observed it. Times are positions in the sequence of invocations and
+ * responses.
+ */
 export interface SeenWrite {
   readonly key: string;
   readonly value: unknown;
   readonly invokedAt: number;
-  /** Infinity while it is not completed. */
+  /** Infinity until the write completes. */
   completedAt: number;
   failed: boolean;
 }
 
 interface KeyWrites {
-  /** By value; null when the value was written more than once, so that it says nothing. */
+  /** Writes by value. A value that was written more than once is ambiguous and maps to null. */
   readonly byValue: Map<unknown, SeenWrite | null>;
-  /** Among completed writes, the one that began last. */
+  /** The most recently invoked write that has completed. */
   latest: SeenWrite | null;
-  /** Appends and deletions make values that no single operation has written. */
+  /** True after an append or delete, which produces values that no single operation wrote. */
   opaque: boolean;
 }
 
-/** What clients wrote, known from clients alone: some answers no order of these writes explains. */
+/**
+ * Black-box record of client writes, used to detect reads that no order of the writes can explain.
+ */
 export class Writes {
   readonly #keys = new Map<string, KeyWrites>();
   #clock = 0;
@@ -29,7 +34,7 @@ export class Writes {
     return [this.#keys, this.#clock];
   }
 
-  /** Null for operations that write nothing. */
+  /** Records an invocation. Returns null unless the operation is a plain write. */
   invoked({ f, key, value }: OperationRequest): SeenWrite | null {
     this.#clock += 1;
     if (f === 'read') return null;
@@ -47,7 +52,8 @@ export class Writes {
       failed: false,
     };
     writes.byValue.set(written, writes.byValue.has(written) ? null : seen);
-    // Whether a compare-and-set wrote is told only by its answer; it is not counted as the latest.
+    // Only the response shows whether a compare-and-set wrote, so it never counts as the latest
+    // write.
     return f === 'write' ? seen : null;
   }
 
@@ -63,36 +69,37 @@ export class Writes {
     if (writes.latest === null || write.invokedAt > writes.latest.invokedAt) writes.latest = write;
   }
 
-  /** The completed write of the key that began last. */
+  /** Returns the most recently invoked write to the key that has completed. */
   latest(key: string): SeenWrite | null {
     return this.#keys.get(key)?.latest ?? null;
   }
 
-  /** True for a value that nobody ever began to write to this key. */
+  /** Returns true if no client has tried to write this value to the key. */
   isUnknown(key: string, value: unknown): boolean {
     const writes = this.#keys.get(key);
-    // Objects are compared by content elsewhere; here only what a map can tell apart.
+    // The map compares by identity, so object values cannot be checked here.
     if (typeof value === 'object' || value === undefined || writes?.opaque === true) return false;
     return writes?.byValue.has(value) !== true;
   }
 
   /**
-   * Why no order explains a read of `value`, or null: nobody wrote it; or it was overwritten by a write (`before`) that
-   * began after it had ended, and that itself had ended when the read began.
+   * Returns the reason why no order can explain a read of `value`, or null. A read is impossible if
+   * the value was never written, if its write failed, or if `before` overwrote it: `before` began
+   * after the value's write completed, and completed before the read began.
    */
   refutes(key: string, value: unknown, before: SeenWrite | null): string | null {
-    if (this.isUnknown(key, value)) return 'nobody ever wrote this value';
+    if (this.isUnknown(key, value)) return 'no client wrote this value';
     const writes = this.#keys.get(key);
     if (writes === undefined || writes.opaque) return null;
-    if (writes.byValue.get(value)?.failed === true) return 'its write was told to have failed';
+    if (writes.byValue.get(value)?.failed === true) return 'its write was reported as failed';
     if (before === null) return null;
     if (writes.byValue.get(before.value) !== before) return null;
     const read = writes.byValue.get(value);
     if (value === null && read === undefined)
-      return `${JSON.stringify(before.value)} had been written before`;
+      return `${JSON.stringify(before.value)} was written before the read began`;
     if (read === undefined || read === null || read === before) return null;
     if (read.completedAt >= before.invokedAt) return null;
-    return `${JSON.stringify(before.value)} had overwritten it before the read began`;
+    return `it was overwritten with ${JSON.stringify(before.value)} before the read began`;
   }
 
   #of(key: string): KeyWrites {

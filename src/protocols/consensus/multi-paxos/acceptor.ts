@@ -1,23 +1,29 @@
 import type { Proposal, Value } from './value.ts';
 
-/** What a server has on its disk. */
+/** A record in a server's write-ahead log. */
 export type PaxosRecord =
   | { readonly kind: 'promised'; readonly ballot: number }
   | ({ readonly kind: 'accepted' } & Proposal)
-  /** Written along with the next promise or acceptance: whoever lacks it can ask others. */
+  /**
+   * Synced only with the next promise or acceptance, because a server can relearn it from its
+   * peers.
+   */
   | { readonly kind: 'learned'; readonly slot: number; readonly value: Value };
 
 /**
- * An acceptor of all slots, in memory and without time. What a method changes must be on disk before it is said
- * (Lamport 2001, §2.5).
+ * In-memory acceptor state for all slots. The caller must persist each change before it sends the
+ * response (Lamport 2001, §2.5).
  */
 export class Acceptor {
-  /** One promise for all slots: who leads does phase 1 for all of them at once. */
+  /** One promise covers all slots, because a leader runs phase 1 for all of them at once. */
   promised = 0;
-  /** By slot: the highest-numbered proposal accepted there. */
+  /** The highest-numbered accepted proposal of each slot. */
   readonly accepted: (Proposal | undefined)[] = [];
 
-  /** Another object as soon as a slot in the middle has changed: for whoever reads only the end. */
+  /**
+   * Replaced whenever an existing slot changes, so that readers of only the new tail know to
+   * reread.
+   */
   lineage: object = {};
 
   /** Phase 1b: "a number greater than that of any prepare request to which it has already responded". */
@@ -40,7 +46,7 @@ export class Acceptor {
     this.accepted[proposal.slot] = proposal;
   }
 
-  /** What phase 1b tells: only slots in which something was accepted. */
+  /** Returns the accepted proposals from `slot` onward, for the phase 1b response. */
   acceptedFrom(slot: number): readonly Proposal[] {
     return this.accepted.slice(slot).filter((proposal) => proposal !== undefined);
   }

@@ -1,6 +1,6 @@
 /**
- * Ballots: the numbers of proposals. "Different proposers choose their numbers from disjoint sets of numbers" (Lamport 2001,
- * §2.5): of n servers the one at place i has the numbers that leave i when they are divided by n.
+ * Generates ballots (proposal numbers). "Different proposers choose their numbers from disjoint
+ * sets of numbers" (Lamport 2001, §2.5): server i of n uses the ballots b with b mod n = i.
  */
 export class Ballots {
   readonly #place: number;
@@ -11,7 +11,7 @@ export class Ballots {
     this.#servers = servers;
   }
 
-  /** The lowest ballot of this server above another. */
+  /** Returns this server's lowest ballot that is greater than `ballot`. */
   above(ballot: number): number {
     const next = ballot + 1;
     const behind = (this.#place - (next % this.#servers) + this.#servers) % this.#servers;

@@ -7,7 +7,7 @@ import { KeyValueServer } from './key-value-server.ts';
 import { Learner } from './learner.ts';
 import type { Value } from './value.ts';
 
-/** The classes that a run is made of: the correct ones, or some of the zoo's. */
+/** The classes that a run instantiates. A planted bug replaces some of them with subclasses. */
 export interface PaxosClasses {
   readonly server: typeof KeyValueServer;
   readonly client: typeof StoreClient;
@@ -153,7 +153,10 @@ class ExecutesTwice extends KeyValueServer {
   }
 }
 
-/** Every 500 ms a follower does not hear the leader, and stands; of that the leader hears nothing, and goes on. */
+/**
+ * Every 500 ms, one follower misses the leader's heartbeats and starts an election. The leader
+ * receives no message about that election and keeps leading.
+ */
 const unawareLeader: NonNullable<BugSetup['faults']> = [300, 800, 1_300, 1_800].flatMap((atMs) => [
   {
     id: `impatient-${atMs}`,
@@ -179,7 +182,7 @@ const unawareLeader: NonNullable<BugSetup['faults']> = [300, 800, 1_300, 1_800].
   },
 ]);
 
-/** As soon as somebody stands beside a leader, others are gone for a moment. */
+/** Takes servers down for 5 ms shortly after a server becomes a candidate. */
 const gone = (
   kind: string,
   target: string,
@@ -195,7 +198,9 @@ const gone = (
     mayMiss: true,
   }));
 
-/** What a leader asks for is lost for a moment, the next arrives, and the leader dies. */
+/**
+ * Drops the leader's Accept messages briefly, lets later ones through, and then kills the leader.
+ */
 const overtaken: NonNullable<BugSetup['faults']> = [500, 1_100, 1_700].flatMap((atMs) => [
   {
     id: `lost-${atMs}`,
@@ -210,11 +215,11 @@ const overtaken: NonNullable<BugSetup['faults']> = [500, 1_100, 1_700].flatMap((
   { id: `dies-${atMs}`, at: `${atMs + 25}ms`, kind: 'kill', target: 'leader', for: '300ms' },
 ]);
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   {
     id: 'promise-forgotten',
-    mutation: 'An acceptor does not find its promise again after a restart.',
+    mutation: 'An acceptor forgets its promise when it restarts.',
     source: 'Lamport 2001, §2.2',
     caughtBy: ['promise-kept'],
     needs: ['a ballot', 'crash'],
@@ -224,7 +229,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   },
   {
     id: 'accepted-values-ignored',
-    mutation: 'A new leader gives its own values to slots in which others were accepted.',
+    mutation: 'A new leader proposes its own values for slots that already have accepted values.',
     source: 'Lamport 2001, §2.2, P2c',
     caughtBy: ['chosen-survives', 'agreement'],
     needs: ['a second leader'],
@@ -234,19 +239,19 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   {
     id: 'first-reported-value',
     mutation:
-      'A new leader takes the value that was reported first, not the one of the highest ballot.',
+      'A new leader adopts the first reported value instead of the one with the highest ballot.',
     source: 'Lamport 2001, §2.2, P2c',
     caughtBy: ['chosen-survives', 'agreement'],
-    needs: ['two leaders with values for one slot, and a third'],
+    needs: ['two leaders that propose for one slot, then a third leader'],
     rarity: 'easy',
     classes: { server: TakesFirstReported },
   },
   {
     id: 'accepts-below-promise',
-    mutation: 'An acceptor accepts whatever it is asked to.',
+    mutation: 'An acceptor accepts proposals below its promised ballot.',
     source: 'Lamport 2001, §2.2, P1a',
     caughtBy: ['promise-kept'],
-    needs: ['a leader that was replaced unnoticed'],
+    needs: ['a deposed leader that still acts as leader'],
     rarity: 'easy',
     classes: { server: AcceptsBelowPromise },
   },
@@ -262,26 +267,26 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   {
     id: 'shared-ballots',
     mutation:
-      'Two servers may use one ballot, and an acceptor promises it to both. (To either alone nothing happens: one promise a ballot is how Raft shares its terms.)',
+      'Two servers can use the same ballot, and an acceptor promises it to both. (Either change alone is safe: Raft shares terms but grants one vote per term.)',
     source: 'Lamport 2001, §2.5',
     caughtBy: ['promise-kept', 'one-value-a-ballot'],
-    needs: ['two candidates at once'],
+    needs: ['two concurrent candidates'],
     rarity: 'easy',
     classes: { server: SharesBallots },
   },
   {
     id: 'gaps-left-open',
-    mutation: 'A new leader proposes nothing for slots in which nothing was accepted.',
+    mutation: 'A new leader does not fill gaps in the log with no-ops.',
     source: 'Lamport 2001, §3',
     caughtBy: ['servers-catch-up', 'liveness'],
-    needs: ['a leader that stops while a command is on its way and the next has arrived'],
+    needs: ['a leader crash after one command was lost and the next was delivered'],
     rarity: 'medium',
     setup: { faults: overtaken },
     classes: { server: LeavesGaps },
   },
   {
     id: 'gaps-skipped',
-    mutation: 'A slot that is not decided is skipped, and what follows is executed.',
+    mutation: 'The learner skips an undecided slot and executes later ones.',
     source: 'Lamport 2001, §3',
     caughtBy: ['executed-in-order'],
     needs: [],
@@ -290,7 +295,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   },
   {
     id: 'answered-before-chosen',
-    mutation: 'A leader answers a write when it has proposed it.',
+    mutation: 'A leader acknowledges a write as soon as it has proposed it.',
     source: 'Lamport 2001, §2.1',
     caughtBy: ['answered-when-chosen'],
     needs: [],
@@ -299,7 +304,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   },
   {
     id: 'reads-at-deposed-leader',
-    mutation: 'A leader answers reads without asking whether it still leads.',
+    mutation: 'A leader serves reads without confirming that it is still the leader.',
     source: "Ongaro's dissertation, §6.4",
     caughtBy: ['reads-are-fresh', 'answers-follow-the-log', 'linearizable'],
     needs: ['partition, or a paused leader'],
@@ -308,7 +313,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   },
   {
     id: 'reads-before-recovered',
-    mutation: 'A new leader answers reads before the values that phase 1 told of are decided.',
+    mutation: 'A new leader serves reads before the values recovered in phase 1 are chosen.',
     source: "Ongaro's dissertation, §6.4",
     caughtBy: ['reads-are-fresh', 'answers-follow-the-log', 'linearizable'],
     needs: ['a second leader'],
@@ -317,7 +322,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   },
   {
     id: 'talks-before-disk',
-    mutation: 'Promises and acceptances are told before they are on the disk.',
+    mutation: 'An acceptor sends promises and acceptances before they are synced to disk.',
     source: 'Lamport 2001, §2.5',
     caughtBy: ['durable-before-talk'],
     needs: [],
@@ -327,16 +332,16 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   {
     id: 'own-value-trusted',
     mutation:
-      'A server that hears that a slot is decided takes what it accepted there, in whatever ballot.',
+      'A server that learns that a slot is chosen uses its own accepted value, whatever its ballot.',
     source: 'Lamport 2001, §2.3',
     caughtBy: ['learned-is-chosen'],
-    needs: ['a value that one server accepted and another ballot replaced'],
+    needs: ['a value that one server accepted and a later ballot replaced'],
     rarity: 'medium',
     classes: { server: TrustsItsOwnValue },
   },
   {
     id: 'wiped-acceptor-promises',
-    mutation: 'A server whose disk was lost goes on as if it had never promised anything.',
+    mutation: 'A server that lost its disk rejoins as if it had made no promises.',
     source: 'Lamport 2001, §2.2',
     caughtBy: ['promise-kept'],
     needs: ['disk loss'],
@@ -346,17 +351,17 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
   },
   {
     id: 'duelling-proposers',
-    mutation: 'Who is refused for a higher ballot tries an even higher one at once.',
+    mutation: 'A rejected proposer retries immediately with a higher ballot (dueling proposers).',
     source: 'Lamport 2001, §2.4; Fischer, Lynch, Paterson 1985',
     caughtBy: ['leader-within-bound', 'liveness'],
-    needs: ['two proposers in step'],
+    needs: ['two proposers in lockstep'],
     rarity: 'hard',
     setup: { byScript: true },
     classes: { server: StandsAtOnce },
   },
   {
     id: 'repeated-command-executed',
-    mutation: 'A command that stands in two slots is executed twice.',
+    mutation: 'A command that is chosen in two slots is executed twice.',
     source: "Ongaro's dissertation, §6.3",
     caughtBy: ['exactly-once'],
     needs: ['client timeouts'],

@@ -5,7 +5,7 @@ import { serverOf } from './view.ts';
 const PARTITIONS = ['isolate-leader', 'halves', 'bridge', 'one-way', 'drop', 'clog'];
 const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majority'];
 
-/** What swarm campaigns vary: every feature is on in some runs, and meets the faults that are hard for it in others. */
+/** Options that swarm testing varies, and the faults that are most likely to break each feature. */
 export const campaign: CampaignHints = {
   small: { sessions: false },
   nearMisses,
@@ -37,7 +37,9 @@ export const campaign: CampaignHints = {
   ],
 };
 
-/** Situations in which a correct cluster may be, and from which a wrong one is a step away. */
+/**
+ * Names the legal but risky states that the cluster is in, where a bug would become a violation.
+ */
 function nearMisses(programs: readonly NodeProgram[]): readonly string[] {
   const servers = programs.map(serverOf);
   const near: string[] = [];

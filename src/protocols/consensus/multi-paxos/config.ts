@@ -10,34 +10,33 @@ import { clientRows, refuseUselessClient } from '../key-value/index.ts';
 export const configTable = {
   electionTimeout: electionTimeout(
     ['150ms', '300ms'],
-    'Silence of the leader after which a server begins a ballot of its own, drawn from [min, max).',
+    'Time without a message from the leader before a server starts a ballot, random in [min, max).',
   ),
-  heartbeat: duration('50ms', 'Time between two heartbeats of the leader.'),
+  heartbeat: duration('50ms', 'Interval between leader heartbeats.'),
   reads: choice(
     ['quorum', 'log', 'leaderLocal'],
-    'How reads are answered: after a majority has answered a heartbeat, through the log, or from the state of the leader at once, which may be stale.',
+    'How reads are served: after a majority acknowledges a heartbeat, through the log, or from the local state of the leader (possibly stale).',
   ),
   window: count(
     1_024,
-    'Slots that a leader may be ahead of the first undecided one; beyond them it refuses commands.',
+    'Maximum number of slots in flight beyond the last executed one; the leader rejects further commands.',
     [1],
   ),
-  slotsPerMessage: count(
-    64,
-    'Decided slots in one answer to a server that catches up, at most.',
-    [1],
-  ),
+  slotsPerMessage: count(64, 'Maximum number of chosen slots in one catch-up message.', [1]),
   ...clientRows,
 };
 
-/** Durations in µs. */
+/** Resolved configuration. Durations are in microseconds. */
 export interface PaxosConfig
   extends Omit<ConfigOf<typeof configTable>, 'electionTimeoutUs'>, ElectionTimeouts {
-  /** Only the leader answers clients. */
+  /** Always false, because only the leader serves clients. */
   readonly followerReads: false;
 }
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if the timeouts or client settings are inconsistent.
+ */
 export function resolveConfig({
   electionTimeoutUs,
   ...section

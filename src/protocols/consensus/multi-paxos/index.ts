@@ -1,3 +1,8 @@
+// Overview: Multi-Paxos as described in "Paxos Made Simple" (Lamport 2001). server.ts implements
+// the proposer, acceptor and learner roles, and key-value-server.ts adds the client interface. The
+// monitor in ghost/ checks the invariants with ghost state, which no server can see. bugs.ts holds
+// the planted bugs.
+
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import { storeMisfit } from '../../kit/operation-values.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
@@ -11,7 +16,7 @@ import { quorumCommits } from './quorum-commits.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Multi-Paxos (Lamport, Paxos Made Simple, 2001) with a replicated key-value store on top. */
+/** Multi-Paxos with a replicated key-value store. */
 export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineProtocol({
   name: 'multi-paxos',
   config: { options: configTable, resolve: resolveConfig },
@@ -44,7 +49,8 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
     quorumCore: {
       suffices: (_config, servers, core) =>
         servers.filter((id) => core.includes(id)).length > servers.length >> 1,
-      // It hears no leader, and its next ballot stops each.
+      // A server outside the core hears no leader, and each new ballot that it starts deposes the
+      // leader.
       disturbed: () => true,
       commits: quorumCommits,
     },

@@ -1,81 +1,85 @@
 import { answerInvariants } from '../key-value/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
-/** What `ghost/monitor.ts` judges at every event, whether or not a fault makes it visible to a client. */
+/**
+ * Invariants that `ghost/monitor.ts` checks after every event, even if no client could observe a
+ * violation.
+ */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'agreement',
-    statement: 'No two values are ever chosen for one slot.',
+    statement: 'At most one value is chosen for each slot.',
     source: 'Lamport 2001, §2.1',
   },
   {
     name: 'validity',
-    statement: 'Only what a client asked for is chosen, or a no-op.',
+    statement: 'A chosen value is either a client request or a no-op.',
     source: 'Lamport 2001, §2.1',
   },
   {
     name: 'learned-is-chosen',
-    statement:
-      'A server takes a value for chosen only if a majority has accepted it in one ballot.',
+    statement: 'A server learns a value only if a majority has accepted it in one ballot.',
     source: 'Lamport 2001, §2.1',
   },
   {
     name: 'promise-kept',
     statement:
-      'Who has promised a ballot promises and accepts nothing below it any more, crashes or not.',
+      'An acceptor never promises or accepts a ballot below its promised ballot, even after a crash.',
     source: 'Lamport 2001, §2.2, P1a',
   },
   {
     name: 'chosen-survives',
-    statement: 'Where a value is chosen, every higher ballot proposes that value.',
+    statement: 'Once a value is chosen, every higher ballot proposes that value.',
     source: 'Lamport 2001, §2.2, P2b',
   },
   {
     name: 'one-value-a-ballot',
-    statement: 'A ballot has one proposer, and that proposes one value for a slot.',
+    statement: 'Each ballot has one proposer, which proposes one value per slot.',
     source: 'Lamport 2001, §2.5',
   },
   {
     name: 'durable-before-talk',
-    statement: 'What an acceptor promises and accepts is on its disk before it is told.',
+    statement: 'An acceptor syncs each promise and acceptance to disk before sending it.',
     source: 'Lamport 2001, §2.5',
   },
   {
     name: 'executed-in-order',
-    statement: 'Each slot is executed once, right after the one before it.',
+    statement: 'Slots are executed once each, in order and without gaps.',
     source: 'Lamport 2001, §3',
   },
   {
     name: 'state-machines-agree',
-    statement: 'The same commands bring every server to the same state and answers.',
+    statement: 'The same commands produce the same state and results on every server.',
     source: 'Lamport 2001, §3',
   },
   {
     name: 'exactly-once',
-    statement: 'A command that a client repeats within its session takes effect once.',
+    statement: 'A command that a client retries within its session takes effect only once.',
     source: "Ongaro's dissertation, §6.3",
   },
   {
     name: 'answered-when-chosen',
-    statement: 'A client is told of success only when its own command is chosen.',
+    statement: 'A command is acknowledged to its client only after it is chosen.',
     source: 'Lamport 2001, §2.1, §3',
   },
   {
     name: 'reads-are-fresh',
-    statement: 'A read reflects everything acknowledged before it arrived (where promised).',
+    statement:
+      'A read reflects every write acknowledged before it arrived, unless the configuration allows stale reads.',
     source: "Ongaro's dissertation, §6.4",
   },
   ...answerInvariants,
   {
     name: 'leader-within-bound',
     from: 'healed',
-    statement: 'Ten election timeouts after the heal some server leads.',
+    statement: 'A leader is elected within ten election timeouts after the faults are healed.',
     source: 'Lamport 2001, §2.4',
   },
   {
     name: 'servers-catch-up',
     from: 'healed',
-    statement: 'After the heal every slot that was begun is decided, and every server knows it.',
+    statement:
+      'After the faults are healed, every proposed slot is chosen and every server learns it.',
     source: 'Lamport 2001, §2.1, §2.3',
   },
 ];

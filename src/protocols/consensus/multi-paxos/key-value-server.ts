@@ -14,18 +14,18 @@ import type { PaxosMessage } from './messages.ts';
 import { PaxosServer } from './server.ts';
 import type { Value } from './value.ts';
 
-/** A command in a slot whose caller waits for it to be executed. */
+/** A proposed command whose caller is waiting for its execution. */
 interface WaitingCommand {
   readonly caller: Caller;
   readonly value: Value;
 }
 
-/** A server of Multi-Paxos that replicates keys and values, and what its clients see of it. */
+/** Multi-Paxos server that replicates a key-value store and handles client requests. */
 export class KeyValueServer extends PaxosServer {
   readonly #reads = new Reads();
-  /** On a leader: by slot. */
+  /** The leader's waiting commands, by slot. */
   readonly #waiting = new Map<number, WaitingCommand>();
-  /** On a follower: the clients behind the requests passed on, by ticket. */
+  /** Callers of the requests that this follower has forwarded, by ticket. */
   readonly #forwarded = new Map<number, Caller>();
   #lastTicket = 0;
 
@@ -71,7 +71,10 @@ export class KeyValueServer extends PaxosServer {
     this.propose(new Map([[slot, value]]));
   }
 
-  /** A client is answered when its command has been executed, and so is decided, as all before it are. */
+  /**
+   * The client gets its response once its command is executed, so that slot and all earlier ones
+   * are chosen.
+   */
   protected override tellExecuted(slot: number, value: Value, result: ApplyResult): void {
     const waiting = this.#waiting.get(slot);
     if (waiting === undefined) return;
@@ -81,7 +84,9 @@ export class KeyValueServer extends PaxosServer {
     else this.answer(waiting.caller, 'unknown', null);
   }
 
-  /** The slot alone does not tell: a leader that was replaced may hear of another's command there. */
+  /**
+   * The slot is not enough to match a response: a deposed leader may learn another command for it.
+   */
   protected isAnswer(proposed: Value, executed: Value): boolean {
     return proposed === executed;
   }
@@ -96,7 +101,7 @@ export class KeyValueServer extends PaxosServer {
     this.#reads.begin();
   }
 
-  /** What was proposed may or may not be decided by the next leader. */
+  /** The next leader may or may not choose the proposed commands, so their outcome is unknown. */
   protected override leadershipLost(): void {
     super.leadershipLost();
     for (const { caller } of this.#reads.takeAll()) this.answer(caller, 'notLeader', null);
@@ -110,7 +115,7 @@ export class KeyValueServer extends PaxosServer {
     else this.transmit(caller.from, { type: 'ForwardReply', ticket: caller.ticket, reply });
   }
 
-  // --- Requests that reach another server than the leader ---
+  // --- Requests that reach a non-leader ---
 
   #passOn(caller: Caller, request: ClientRequest): void {
     if (this.config.requests === 'redirect' || caller.ticket > 0 || this.leaderId === null) {
@@ -118,7 +123,7 @@ export class KeyValueServer extends PaxosServer {
       return;
     }
     this.#lastTicket += 1;
-    // Never used twice, not even after a restart: a late answer must not reach another client.
+    // Tickets are unique across restarts, so that a late response cannot reach the wrong client.
     const ticket = this.env.incarnation * 0x1_0000_0000 + this.#lastTicket;
     this.#forwarded.set(ticket, caller);
     this.transmit(this.leaderId, { type: 'ForwardRequest', ticket, request });
@@ -131,17 +136,19 @@ export class KeyValueServer extends PaxosServer {
     this.answer(caller, reply.status, reply.value);
   }
 
-  /** The leader that was asked may be gone: clients ask again by themselves. */
+  /** Drops the forwarded requests, because the old leader may be down. The clients will retry. */
   protected override campaign(): void {
     this.#forwarded.clear();
     super.campaign();
   }
 
-  // --- Reads that take no slot ---
+  // --- Reads that bypass the log ---
 
   /**
-   * A leader that was replaced does not know it. So a read waits until a majority has answered a heartbeat sent after it came:
-   * none of them had promised a higher ballot, hence nothing was decided without this leader (Ongaro's dissertation, §6.4).
+   * A leader may have been deposed without knowing it, so a read waits until a majority
+   * acknowledges a heartbeat that was sent after the read arrived. None of that majority had
+   * promised a higher ballot, so no other leader can have chosen a value (Ongaro's dissertation,
+   * §6.4).
    */
   protected read(caller: Caller, key: string): void {
     const floor = this.observer?.acknowledgedSlot() ?? 0;
@@ -153,17 +160,23 @@ export class KeyValueServer extends PaxosServer {
     }
   }
 
-  /** Config `reads: leaderLocal` answers from whatever this server has: stale when it was replaced unnoticed. */
+  /**
+   * With `reads: leaderLocal`, reads are served from local state, which is stale on a deposed
+   * leader.
+   */
   protected readsUnchecked(): boolean {
     return this.config.reads === 'leaderLocal';
   }
 
-  /** Until all that phase 1 told of is decided, and executed, this leader may lack what its predecessor answered. */
+  /**
+   * Until the values recovered in phase 1 are executed, the leader may lack writes that its
+   * predecessor acknowledged.
+   */
   protected knowsChosen(): boolean {
     return this.chosenUpTo >= this.recoveredUpTo;
   }
 
-  /** Reads wait for the next round; at most one begun for them is unanswered, later ones share the next. */
+  /** Assigns new reads to the next heartbeat round. At most one round for reads is in flight. */
   #registerReads(): void {
     if (!this.knowsChosen()) return;
     for (const read of this.#reads.withoutIndex()) {

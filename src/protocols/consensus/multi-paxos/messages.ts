@@ -6,27 +6,27 @@ import type {
 } from '../key-value/index.ts';
 import type { Proposal, Value } from './value.ts';
 
-/** Phase 1a, for every slot from `fromSlot` on at once (Lamport 2001, §3). */
+/** Phase 1a, for all slots from `fromSlot` onward (Lamport 2001, §3). */
 export interface Prepare {
   readonly type: 'Prepare';
   readonly ballot: number;
   readonly fromSlot: number;
 }
 
-/** Phase 1b: nothing below `ballot` will be accepted any more, and this is what was accepted before. */
+/** Phase 1b: a promise to accept no ballot below `ballot`, with the proposals accepted so far. */
 export interface PromiseReply {
   readonly type: 'Promise';
   readonly ballot: number;
   readonly accepted: readonly Proposal[];
 }
 
-/** Phase 2a: a value for each of these slots. */
+/** Phase 2a: proposes one value for each of the slots. */
 export interface Accept {
   readonly type: 'Accept';
   readonly ballot: number;
   readonly slots: readonly number[];
   readonly values: readonly Value[];
-  /** Every slot up to here is decided. */
+  /** All slots up to this one are chosen. */
   readonly chosenUpTo: number;
 }
 
@@ -37,14 +37,20 @@ export interface Accepted {
   readonly slots: readonly number[];
 }
 
-/** An acceptor has promised a higher ballot than the one it was asked for: its proposer should give up (§2.2). */
+/**
+ * Rejection from an acceptor that has promised a higher ballot. The proposer should abandon its
+ * ballot (§2.2).
+ */
 export interface Refused {
   readonly type: 'Refused';
   readonly ballot: number;
   readonly promised: number;
 }
 
-/** The leader is there; `round` counts these messages, so that an answer tells when it still led. */
+/**
+ * Leader heartbeat. `round` numbers the heartbeats, so that a reply shows when the sender was still
+ * leader.
+ */
 export interface Heartbeat {
   readonly type: 'Heartbeat';
   readonly ballot: number;
@@ -58,7 +64,7 @@ export interface HeartbeatReply {
   readonly round: number;
 }
 
-/** A server lacks decided slots, the first of them `fromSlot`. */
+/** Catch-up request for the chosen values from `fromSlot` onward. */
 export interface Learn {
   readonly type: 'Learn';
   readonly fromSlot: number;
@@ -70,7 +76,7 @@ export interface Learned {
   readonly values: readonly Value[];
 }
 
-/** What servers say to each other to agree. */
+/** Consensus messages between servers. */
 export type PeerMessage =
   | Prepare
   | PromiseReply

@@ -5,33 +5,33 @@ import type { PaxosRecord } from './acceptor.ts';
 import type { PaxosMessage } from './messages.ts';
 import type { Value } from './value.ts';
 
-/** What an observer may look at in a server. */
+/** Server state that an observer may read. */
 export interface PaxosView {
   readonly id: NodeId;
   readonly role: string;
-  /** The ballot of its own that it began last. */
+  /** The latest ballot that this server started. */
   readonly ballot: number;
-  /** The ballot that it leads or stands for, else the one that it has promised. */
+  /** The server's own ballot if it is leader or candidate, otherwise its promised ballot. */
   readonly currentBallot: number;
-  /** Every slot up to here is decided, known and executed. */
+  /** All slots up to this one are chosen, learned and executed. */
   readonly chosenUpTo: number;
-  /** Its disk was lost: it takes no part. */
+  /** True if the server lost its disk and no longer participates. */
   readonly inert: boolean;
-  /** On a leader: slots that were begun and cannot be executed yet. */
+  /** Number of slots that the leader has proposed but not executed. */
   readonly openSlots: number;
 }
 
-/** Told by the servers what happens, at the moment it happens; the invariants are judged from this. */
+/** Callbacks that servers invoke synchronously, so that the monitor can check the invariants. */
 export interface PaxosObserver {
   logOf(node: NodeId): LogObserver<PaxosRecord>;
-  /** The server has read its disk: it begins with an empty state machine. */
+  /** Called after the server has read its disk, while its state machine is still empty. */
   started(node: PaxosView): void;
   sending(node: PaxosView, to: NodeId, message: PaxosMessage): void;
-  /** A leader gives a slot a value, in its ballot. */
+  /** Called when a leader proposes a value for a slot in its ballot. */
   proposed(node: PaxosView, slot: number, value: Value): void;
-  /** The value was made of this client's request. */
+  /** Called when a leader creates a value from a client request. */
   requested(slot: number, value: Value, request: ClientRequest): void;
-  /** The server takes the value for decided. */
+  /** Called when the server learns that a value is chosen. */
   learned(node: PaxosView, slot: number, value: Value): void;
   executed(
     node: PaxosView,
@@ -40,10 +40,19 @@ export interface PaxosObserver {
     result: ApplyResult,
     stateHash: number,
   ): void;
-  /** The highest slot that any client was answered from so far: what a read received now must reflect. */
+  /**
+   * Returns the highest slot acknowledged to any client, which a read that arrives now must
+   * reflect.
+   */
   acknowledgedSlot(): number;
-  /** A client is being answered from the state at `slot`; `value` is its own command, null for a read. */
+  /**
+   * Called when a client gets a response from the state at `slot`. `value` is its command, or null
+   * for a read.
+   */
   acknowledged(node: PaxosView, slot: number, value: Value | null): void;
-  /** A read is being answered from the state at `slot`; it arrived when `floor` was acknowledged. */
+  /**
+   * Called when a read is served from the state at `slot`. `floor` was acknowledged when it
+   * arrived.
+   */
   readServed(node: PaxosView, key: string, slot: number, floor: number): void;
 }

@@ -4,20 +4,27 @@ import type { CommitRule } from '../../kit/protocol.ts';
 import type { PaxosConfig } from './config.ts';
 import { leaderOf, serverOf } from './view.ts';
 
-/** Round trips, each with a sync and a heartbeat to notice a loss, in which a new leader decides what is open. */
+/**
+ * Number of round trips that a new leader gets to decide its open slots. Each includes an fsync,
+ * and a heartbeat interval to detect message loss.
+ */
 const ROUNDS = 20;
 
-/** "If enough of the system is working properly" (Lamport 2001, §2.4), whatever becomes of the rest: values are chosen. */
+/**
+ * "If enough of the system is working properly" (Lamport 2001, §2.4), values must be chosen
+ * regardless of the remaining servers.
+ */
 export const quorumCommits: CommitRule<PaxosConfig> = {
   boundUs: (config, messageUs, syncUs) =>
     electionBoundUs(config) + ROUNDS * (2 * messageUs + syncUs + config.heartbeatUs),
 
   excuse: (config, messageUs, syncUs) => {
-    // A candidate syncs its promise, asks, and the acceptor syncs before it answers.
+    // The candidate syncs its own promise before it sends Prepare, and each acceptor syncs before
+    // it replies.
     const ballotUs = 2 * (messageUs + syncUs);
     return ballotUs < config.electionTimeoutMinUs
       ? null
-      : `phase 1 may take ${ballotUs / 1_000} ms on this network and these disks, and the election timeout may be over by then`;
+      : `phase 1 can take ${ballotUs / 1_000} ms with this network and disk latency, which reaches the election timeout`;
   },
 
   takesPart: (program) => !serverOf(program).inert,

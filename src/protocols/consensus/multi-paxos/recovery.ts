@@ -3,7 +3,10 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
 import type { PaxosConfig } from './config.ts';
 
-/** A leader, and whoever asks a server that is none, or none any more, asks the next. */
+/**
+ * Recovery takes one election, plus the time for a client to try each server until it finds the
+ * leader.
+ */
 export function recovery(config: PaxosConfig, { servers }: Surroundings): readonly Wait[] {
   return [
     wait('electionTimeout', electionBoundUs(config)),

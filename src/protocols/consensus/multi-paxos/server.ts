@@ -24,26 +24,29 @@ import type { PaxosObserver, PaxosView } from './observer.ts';
 import { SharedForce } from './shared-force.ts';
 import type { Proposal, Value } from './value.ts';
 
-/** A proposal of a leader that is not decided yet. */
+/** A leader's proposal that is not chosen yet. */
 interface OpenSlot {
   readonly value: Value;
   readonly accepts: Set<NodeId>;
-  /** The round of heartbeats in which it was sent first. */
+  /** Heartbeat round in which the proposal was first sent. */
   readonly round: number;
 }
 
 /**
- * A server of Multi-Paxos: proposer, acceptor and learner of every slot (Lamport, Paxos Made Simple, 2001, §3; the sections
- * named below are of that paper). Each rule is one method, and a planted bug overrides it. Whom it serves is in
- * `KeyValueServer`.
+ * Multi-Paxos server that acts as proposer, acceptor and learner for every slot. Section numbers
+ * below refer to "Paxos Made Simple" (Lamport 2001). Each rule is a separate method so that a
+ * planted bug can override it. `KeyValueServer` adds the client interface.
  */
 export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements PaxosView {
   role: 'follower' | 'candidate' | 'leader' = 'follower';
-  /** The ballot of its own that it began last. */
+  /** The latest ballot that this server started. */
   ballot = 0;
-  /** Who leads, once heard. */
+  /** The current leader, or null if none is known. */
   leaderId: NodeId | null = null;
-  /** A disk that was lost leaves a server that must not take part: it cannot know what it promised. */
+  /**
+   * True if the disk was lost. The server must not participate, because it has forgotten its
+   * promises.
+   */
   inert = false;
   acceptor: Acceptor;
   learner: Learner;
@@ -52,19 +55,25 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
   protected readonly servers: readonly NodeId[];
   protected readonly peers: readonly NodeId[];
   protected readonly ballots: Ballots;
-  /** On a candidate: what each acceptor that promised had accepted before. */
+  /** On a candidate, the previously accepted proposals of each acceptor that has promised. */
   protected promises = new Map<NodeId, readonly Proposal[]>();
-  /** On a leader: the proposals that are not decided, by slot. */
+  /** On a leader, the proposals that are not chosen yet, by slot. */
   protected open = new Map<number, OpenSlot>();
   protected nextSlot = 1;
-  /** On a leader: the last slot that phase 1 told of. Up to there others may have been answered from. */
+  /**
+   * On a leader, the last slot recovered in phase 1. Earlier leaders may have acknowledged slots up
+   * to it.
+   */
   protected recoveredUpTo = 0;
-  /** On a leader: the number of its latest round of heartbeats, and the latest that each server has answered. */
+  /**
+   * On a leader, the latest heartbeat round. The next field holds each server's last acknowledged
+   * round.
+   */
   protected round = 0;
   protected answered: number[] = [];
-  /** On a leader: when a majority last answered a round that it had not answered before. */
+  /** On a leader, the time when a majority last acknowledged a new heartbeat round. */
   #heardUs = 0;
-  /** The highest ballot that anybody told of. */
+  /** Highest ballot that any rejection has reported. */
   #highestSeen = 0;
   #force: SharedForce;
   readonly #electionRandom: RandomStream;
@@ -91,7 +100,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     return this.env.id;
   }
 
-  /** The ballot that this server leads or stands for, else the one that it has promised. */
+  /** The server's own ballot if it is leader or candidate, otherwise its promised ballot. */
   get currentBallot(): number {
     return this.role === 'follower' ? this.acceptor.promised : this.ballot;
   }
@@ -118,12 +127,12 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     return new Ballots(place, this.servers.length);
   }
 
-  /** Any two majorities share a server: so what is decided is never missed (§2.2). */
+  /** Any two majorities intersect, so a new leader always finds a chosen value (§2.2). */
   protected quorum(): number {
     return (this.servers.length >> 1) + 1;
   }
 
-  // --- The disk ---
+  // --- Persistence ---
 
   /** "An acceptor must remember this information even if it fails and then restarts" (§2.2). */
   protected override replay(records: readonly PaxosRecord[]): void {
@@ -144,12 +153,15 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     else this.learner.learn(record.slot, record.value);
   }
 
-  /** By this a server knows later that its disk was not lost. */
+  /** Writes a marker record, so that an empty log on a later boot means that the disk was lost. */
   protected override firstRecords(): readonly PaxosRecord[] {
     return this.trustsEmptyDisk() ? [{ kind: 'promised', ballot: 0 }] : [];
   }
 
-  /** An empty disk is right at the first boot, and until its first sync has ended: later it was lost, and with it promises. */
+  /**
+   * An empty disk is expected on the first boot and until the first fsync completes. After that, it
+   * means that the disk and its promises were lost.
+   */
   protected trustsEmptyDisk(): boolean {
     return this.env.incarnation === 1 || this.env.disk.isNew === true;
   }
@@ -163,9 +175,9 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.#force.whenDurable(then);
   }
 
-  // --- What comes in ---
+  // --- Message handling ---
 
-  /** What another server says. */
+  /** Dispatches a message from a peer. */
   protected hear(from: NodeId, message: PeerMessage): void {
     switch (message.type) {
       case 'Prepare':
@@ -208,18 +220,21 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.env.send(to, message);
   }
 
-  // --- Who proposes (§2.4) ---
+  // --- Leader election (§2.4) ---
 
   /**
-   * "A reliable algorithm for electing a proposer must use either randomness or real time": silence of the leader for a
-   * time that is drawn anew each time, so that two who stand at once do not go on doing so.
+   * "A reliable algorithm for electing a proposer must use either randomness or real time". The
+   * timeout is randomized on every reset, so that two candidates do not keep colliding.
    */
   protected resetElectionTimer(): void {
     const { electionTimeoutMinUs: leastUs, electionTimeoutMaxUs: mostUs } = this.config;
     this.env.setTimer('election', leastUs + this.#electionRandom.below(mostUs - leastUs));
   }
 
-  /** Phase 1a: "selects a proposal number n and sends a prepare request", one for all slots that it does not know (§3). */
+  /**
+   * Phase 1a: "selects a proposal number n and sends a prepare request". One request covers all
+   * unlearned slots (§3).
+   */
   protected campaign(): void {
     this.role = 'candidate';
     this.leaderId = null;
@@ -232,14 +247,15 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
       ballot: this.ballot,
       fromSlot: this.chosenUpTo + 1,
     };
-    // "Remembers (in stable storage) the highest-numbered proposal it has tried to issue" (§2.5): as its own promise.
+    // The proposer "remembers (in stable storage) the highest-numbered proposal it has tried to
+    // issue" (§2.5) by promising the ballot to itself.
     this.promise(this.id, prepare, () => {
       if (this.role === 'candidate' && this.ballot === prepare.ballot)
         for (const peer of this.peers) this.transmit(peer, prepare);
     });
   }
 
-  /** Another proposer has begun with a higher number: "abandon its proposal" (§2.2). */
+  /** A proposer that sees a higher ballot must "abandon its proposal" (§2.2). */
   protected stepDown(): void {
     if (this.role === 'follower') return;
     const led = this.role === 'leader';
@@ -260,7 +276,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     if (ballot === this.ballot) this.stepDown();
   }
 
-  /** Somebody else proposes in this ballot, and nobody here has promised a higher one. */
+  /**
+   * Accepts the sender as leader. The caller has checked that this server promised no higher
+   * ballot.
+   */
   protected follow(leader: NodeId, ballot: number): void {
     if (leader === this.id) return;
     if (this.ballot < ballot) this.stepDown();
@@ -314,7 +333,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
 
   // --- Phase 2, at the leader ---
 
-  /** Phase 1 is done for all slots: those that are open are decided at once, so that commands behind them can be executed (§3). */
+  /**
+   * Completes phase 1. Undecided slots are proposed immediately, so that later commands can execute
+   * (§3).
+   */
   protected lead(): void {
     this.role = 'leader';
     this.leaderId = this.id;
@@ -335,7 +357,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.env.cancelTimer('election');
   }
 
-  /** What phase 2 begins with: a value for each slot from the first unknown one to the last that anything was accepted in. */
+  /**
+   * Returns a value for each slot from the first unlearned one to the last with an accepted
+   * proposal.
+   */
   protected valuesToPropose(): ReadonlyMap<number, Value> {
     const accepted = new Map<number, Proposal>();
     for (const proposals of this.promises.values())
@@ -367,7 +392,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     return { command, timeUs: this.env.wallUs(), madeIn: this.ballot };
   }
 
-  /** Phase 2a: "sends an accept request for a proposal numbered n" (§2.2), without phase 1: that was done for all slots. */
+  /**
+   * Phase 2a: "sends an accept request for a proposal numbered n" (§2.2). Phase 1 already covered
+   * all slots.
+   */
   protected propose(values: ReadonlyMap<number, Value>): void {
     if (values.size === 0) return;
     for (const [slot, value] of values) {
@@ -395,7 +423,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     }
   }
 
-  /** A value is chosen when a majority has accepted it at one ballot (§2.2). */
+  /** A value is chosen when a majority has accepted it in one ballot (§2.2). */
   protected onAccepted(from: NodeId, { ballot, slots }: Accepted): void {
     if (this.role !== 'leader' || !this.isCurrent(ballot)) return;
     for (const slot of slots) {
@@ -433,7 +461,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
 
   // --- Learning (§2.3) ---
 
-  /** The distinguished learner "informs the other learners when a value has been chosen": the leader, with what it sends anyway. */
+  /**
+   * The distinguished learner "informs the other learners when a value has been chosen". Here the
+   * leader piggybacks that on its Accept and Heartbeat messages.
+   */
   protected learnUpTo(ballot: number, chosenUpTo: number): void {
     for (let slot = this.chosenUpTo + 1; slot <= chosenUpTo; slot += 1) {
       const accepted = this.acceptor.accepted[slot];
@@ -443,7 +474,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.execute();
   }
 
-  /** What was accepted in another ballot than the leader's may have lost against another value. */
+  /** A value that was accepted in a ballot other than the leader's may not be the chosen one. */
   protected isWhatWasChosen(accepted: Proposal, leadersBallot: number): boolean {
     return accepted.ballot === leadersBallot;
   }
@@ -464,7 +495,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
 
   protected abstract tellExecuted(slot: number, value: Value, result: ApplyResult): void;
 
-  /** A server that was away asks another learner: "it is easy for one learner to find out from another" (§2.3). */
+  /**
+   * A lagging server requests the missing values: "it is easy for one learner to find out from
+   * another" (§2.3).
+   */
   protected catchUp(leader: NodeId, chosenUpTo: number): void {
     if (this.chosenUpTo < chosenUpTo)
       this.transmit(leader, { type: 'Learn', fromSlot: this.chosenUpTo + 1 });
@@ -484,9 +518,9 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.execute();
   }
 
-  // --- A leader that stays (§2.4) ---
+  // --- Heartbeats (§2.4) ---
 
-  /** Keeps others from standing, and tells them what is decided. */
+  /** Heartbeats suppress elections and announce the chosen slots. */
   protected heartbeat(): void {
     this.env.setTimer('heartbeat', this.config.heartbeatUs);
     if (this.isCutOff()) {
@@ -497,7 +531,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.retransmit();
   }
 
-  /** "If the distinguished proposer can communicate successfully with a majority" (§2.4): one that cannot gives up. */
+  /**
+   * Progress requires that "the distinguished proposer can communicate successfully with a
+   * majority" (§2.4), so a leader that cannot steps down.
+   */
   protected isCutOff(): boolean {
     return this.env.monotonicUs() - this.#heardUs > this.config.electionTimeoutMaxUs;
   }
@@ -530,7 +567,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.roundConfirmed();
   }
 
-  /** The latest round that a majority has answered: none of them had promised a higher ballot. */
+  /**
+   * Returns the latest round that a majority acknowledged. None of them had promised a higher
+   * ballot then.
+   */
   protected confirmedRound(): number {
     return reachedBy(
       this.quorum(),

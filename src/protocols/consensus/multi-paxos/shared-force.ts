@@ -1,6 +1,6 @@
 import type { StableLog } from '../../kit/stable-log.ts';
 
-/** One force of a log at a time: what is written meanwhile shares the next one. */
+/** Group commit: runs one fsync at a time, and the writes made during it share the next one. */
 export class SharedForce {
   readonly #log: Pick<StableLog<never>, 'force'>;
   #waiting: (() => void)[] = [];

@@ -1,16 +1,18 @@
 import { describeCommand, type Command } from '../key-value/index.ts';
 
-/** What a slot of the log may be decided to be. Made once by a leader, then shared by reference, never changed. */
+/** A value that can be chosen for a slot. It is immutable and shared by reference. */
 export interface Value {
-  /** Null: a no-op, which leaves the state as it is. */
+  /** Client command, or null for a no-op. */
   readonly command: Command | null;
-  /** The wall clock of the leader that made it; the state machine's only notion of time. */
+  /** Wall-clock time of the leader that created the value. The state machine has no other clock. */
   readonly timeUs: number;
-  /** The ballot in which it was first proposed: with the slot it tells this value from all others. */
+  /**
+   * Ballot in which the value was first proposed. Together with the slot it identifies the value.
+   */
   readonly madeIn: number;
 }
 
-/** A value in a slot, at the ballot of its proposal. */
+/** A value proposed for a slot in a ballot. */
 export interface Proposal {
   readonly slot: number;
   readonly ballot: number;
@@ -21,7 +23,7 @@ export function valueText({ command }: Value): string {
   return command === null ? 'no-op' : describeCommand(command);
 }
 
-/** A copied value is as good as the shared one. */
+/** Compares by content, because a value may have been copied. */
 export function sameValue(a: Value, b: Value): boolean {
   return a === b || (a.madeIn === b.madeIn && JSON.stringify(a) === JSON.stringify(b));
 }

@@ -13,10 +13,10 @@ const TONES: Readonly<Record<KeyValueServer['role'], LaneTone>> = {
 
 export function serverOf(program: NodeProgram): KeyValueServer {
   if (program instanceof KeyValueServer) return program;
-  throw new TypeError('not a server of Multi-Paxos');
+  throw new TypeError('the program is not a Multi-Paxos server');
 }
 
-/** Of those that believe to lead, the one of the highest ballot. */
+/** Returns the self-declared leader with the highest ballot, or null if there is none. */
 export function leaderOf<Server extends PaxosView>(servers: readonly Server[]): Server | null {
   let leader: Server | null = null;
   for (const server of servers)
@@ -24,7 +24,7 @@ export function leaderOf<Server extends PaxosView>(servers: readonly Server[]): 
   return leader;
 }
 
-/** A server's role, ballot and slots. */
+/** Displays a server's role, ballot and slots in timelines and reports. */
 export const { view, lane } = tellPrograms([
   told(KeyValueServer, {
     role: roleOf,

@@ -25,7 +25,7 @@ const planted: readonly PlantedBug<RaftClasses>[] = [
   ...recoveryBugs,
 ];
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<RaftClasses>[] = planted.map((bug) => {
   const setup = setups[bug.id];
   return setup === undefined ? bug : { ...bug, setup };
