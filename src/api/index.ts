@@ -56,7 +56,9 @@ export type {
   ConfigContext,
   EndedRun,
   Figure,
+  Figure as Metric,
   FigureSeries,
+  FigureSeries as MetricSeries,
   InvariantDefinition,
   InvariantViolation,
   MetricDefinition,
@@ -86,18 +88,23 @@ export { ConfigError } from '../protocols/kit/protocol.ts';
 export { simulation } from '../scenario/spec/own-simulation.ts';
 export type {
   OwnSimulation,
+  OwnSimulation as SimulationModule,
   PlantedNodes,
   SimulationDefinition,
 } from '../scenario/spec/own-simulation.ts';
 export type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 export type { Service, ServiceClient, ServiceOptions } from '../scenario/spec/services.ts';
-export type { HttpAnswer, HttpClient } from '../services/runtime/service-client.ts';
+export type {
+  HttpAnswer,
+  HttpAnswer as HttpResponse,
+  HttpClient,
+} from '../services/runtime/service-client.ts';
 export { configOption } from '../protocols/kit/config/config-option.ts';
 export { defineProtocol } from '../protocols/kit/define-protocol.ts';
 
 // Verdicts.
-export { judge } from '../scenario/checks/judged.ts';
-export type { Judged } from '../scenario/checks/judged.ts';
+export { judge as evaluate, judge } from '../scenario/checks/judged.ts';
+export type { Judged as Evaluation, Judged } from '../scenario/checks/judged.ts';
 export { factText } from '../checker/verdict/fact.ts';
 export type { Anomaly, Fact } from '../checker/verdict/fact.ts';
 
@@ -127,6 +134,7 @@ export type {
   FaultPlan,
   Happening,
   NodeSource,
+  RunnerFace as TestRunnerAdapter,
   RunnerFace,
   SimTest,
   SimTestOptions,

@@ -37,6 +37,7 @@ export type {
   FaultPlan,
   Happening,
   NodeSource,
+  RunnerFace as TestRunnerAdapter,
   RunnerFace,
   SimTest,
   SimTestOptions,

@@ -51,6 +51,7 @@ export type {
   FaultPlan,
   Happening,
   NodeSource,
+  RunnerFace as TestRunnerAdapter,
   RunnerFace,
   SimTest,
   SimTestOptions,

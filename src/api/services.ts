@@ -19,11 +19,13 @@ import { redis as redisServer } from '../services/servers/redis/index.ts';
 import type { RedisServerOptions } from '../services/servers/redis/index.ts';
 import type { Server } from '../services/servers/server.ts';
 import type { ZookeeperServerOptions } from '../services/servers/zookeeper/index.ts';
+import { SERVER_ALIASES, toStoredOptions } from '../util/aliases.ts';
 
 export type { EtcdServerOptions } from '../services/servers/etcd/index.ts';
 export type { GatewayOptions } from '../services/servers/gateway/index.ts';
 export type {
   HttpAnswer,
+  HttpAnswer as HttpResponse,
   HttpOptions,
   HttpRecord,
   HttpRequest,
@@ -100,7 +102,7 @@ export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
  */
 export function gateway(options: GatewayOptions): NodeBuilder {
   checkServerOptions('gateway', options);
-  return serverNamed('gateway', options);
+  return serverNamed('gateway', toStoredOptions('gateway()', options, SERVER_ALIASES));
 }
 
 /** Creates a Kafka broker. Services connect to `<name>:9092`. */
@@ -135,6 +137,6 @@ export function zookeeper(options: ZookeeperServerOptions = {}): NodeBuilder {
 export function http(routes: HttpRoutes, options: HttpOptions = {}): HttpService {
   checkRoutes(routes);
   checkServerOptions('http', options);
-  const server = httpServer(routes, options);
+  const server = httpServer(routes, toStoredOptions('http()', options, SERVER_ALIASES));
   return Object.assign(beside(server), { requests: server.requests, done: server.done });
 }

@@ -12,7 +12,7 @@ export interface CheckOptions {
   /** Whether an ok read of null saw null or tells nothing; default: what the history's format says. */
   readonly nilRead?: 'value' | 'unknown';
   /** What a failed cas means; default: what the history's format says. */
-  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-said';
+  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
   /** Whether values are `[key, value]` pairs of independent objects; default: what the values themselves tell. */
   readonly independent?: boolean;
   /** Of a bank: whether accounts may be below zero. */

@@ -1,4 +1,5 @@
 import type { History } from '../history/history.ts';
+import { toStoredCasFail } from '../util/aliases.ts';
 import { CheckError } from './check-error.ts';
 import { checkLinearizable } from './linearizability/check-linearizable.ts';
 import type { CheckOptions } from './check-options.ts';
@@ -161,6 +162,6 @@ function inDialect(history: History, options: CheckOptions): History {
   return history.withDialect({
     ...('initial' in options ? { initial: options.initial } : {}),
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
-    ...(options.casFail === undefined ? {} : { casFail: options.casFail }),
+    ...(options.casFail === undefined ? {} : { casFail: toStoredCasFail(options.casFail) }),
   });
 }

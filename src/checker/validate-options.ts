@@ -1,6 +1,7 @@
 import { canonicalJson } from '../history/canonical-json.ts';
 import type { History } from '../history/history.ts';
 import { isNumeric } from '../history/numeric.ts';
+import { toStoredCasFail } from '../util/aliases.ts';
 import { CheckError } from './check-error.ts';
 import type { CheckOptions } from './check-options.ts';
 import { modelEntry } from './model-table.ts';
@@ -14,7 +15,7 @@ import type { InitialState } from './workloads/workload.ts';
 
 const CHOICES: Readonly<Record<string, readonly unknown[]>> = {
   nilRead: ['value', 'unknown'],
-  casFail: ['no-effect', 'compare-failed', 'compare-if-said'],
+  casFail: ['no-effect', 'compare-failed', 'compare-if-reported', 'compare-if-said'],
   independent: [true, false],
   allowNegative: [true, false],
   witness: [true, false],
@@ -121,7 +122,8 @@ export function warnOfUnusedOptions<T extends { readonly notes?: readonly string
   const hasCas = custom?.handlesRefusals ?? (functions.includes('cas') || name === 'register');
   const isUnused = {
     '--nil-read': nilRead === 'unknown' && !functions.some((f) => READS.includes(f)),
-    '--cas-fail': casFail !== undefined && casFail !== 'compare-if-said' && !hasCas,
+    '--cas-fail':
+      casFail !== undefined && toStoredCasFail(casFail) !== 'compare-if-said' && !hasCas,
     '--allow-negative': allowNegative === true && name !== 'bank',
     '--witness': witness === true && dataType === undefined,
   };

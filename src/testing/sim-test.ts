@@ -17,6 +17,7 @@ import { firstDivergence } from '../sim/engine/divergence.ts';
 import { inHostTurn } from '../sim/engine/promise-jobs.ts';
 import { visible } from '../util/text/visible.ts';
 import { divergenceText } from '../search/campaign/divergence.ts';
+import { toStoredDefinition } from '../scenario/spec/own-simulation.ts';
 import { isCollected, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import type { SimWorld } from './sim-world.ts';
@@ -74,6 +75,8 @@ export interface SimTestOptions
    */
   readonly model?: ModelName | Model | null;
   /** The consistency levels that the model checks. @defaultValue `['linearizable']` */
+  readonly consistency?: readonly ConsistencyLevel[];
+  /** Alias of `consistency`. */
   readonly promises?: readonly ConsistencyLevel[];
   /** @deprecated It is derived from `services`. */
   readonly watched?: Watched;
@@ -88,6 +91,7 @@ const OPTION_KEYS: KeySet<Omit<SimTestOptions, keyof SimulationSpec>> = {
   always: true,
   eventually: true,
   model: true,
+  consistency: true,
   promises: true,
   watched: true,
   seeds: true,
@@ -111,8 +115,9 @@ function declareTest(
   options: SimTestOptions,
   body: DeclaredTest['body'],
 ): DeclaredTest {
-  const { spec, numeric } = parseSpec(SIM_TEST, options);
-  const test = { name, options: { ...options, ...nodesOfServices(options) }, spec, numeric, body };
+  const { spec, numeric, problems } = parseSpec(SIM_TEST, options);
+  const stored = toStoredDefinition(options, problems);
+  const test = { name, options: { ...stored, ...nodesOfServices(options) }, spec, numeric, body };
   checkTest(test);
   return test;
 }

@@ -32,7 +32,7 @@ export interface CheckCommandOptions {
   readonly format: string;
   readonly initial?: string;
   readonly nilRead?: 'value' | 'unknown';
-  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-said';
+  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
   readonly independent?: boolean;
   readonly allowNegative?: boolean;
   readonly order: 'line' | 'time';

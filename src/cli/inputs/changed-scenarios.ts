@@ -79,7 +79,14 @@ export function writeChanged(file: string, written: readonly string[]): string {
 }
 
 /** Keys of a file with services that make another program of it; the others only say how that is run. */
-const PROGRAM_KEYS: readonly string[] = ['name', 'services', 'clients', 'model', 'promises'];
+const PROGRAM_KEYS: readonly string[] = [
+  'name',
+  'services',
+  'clients',
+  'model',
+  'consistency',
+  'promises',
+];
 
 /** Where the services are as they were, a scenario for them: what is found with it can be kept without this copy. */
 function withServices(

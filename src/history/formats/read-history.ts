@@ -13,6 +13,7 @@ import type { EventOptions } from './event-record.ts';
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import type { Dialect, History } from '../history.ts';
+import { toStoredCasFail } from '../../util/aliases.ts';
 import { JepsenTextReader } from './jepsen-text-reader.ts';
 import { JsonReader } from './json/json-reader.ts';
 import { JsonlReader } from './json/jsonl-reader.ts';
@@ -29,7 +30,7 @@ function saidDialect(head: string): Partial<Dialect> {
   const options = COMMAND.exec(head)?.[1] ?? '';
   const said = (name: string): string | undefined =>
     new RegExp(`--${name} ([\\w-]+)`).exec(options)?.[1];
-  const [nilRead, casFail] = [said('nil-read'), said('cas-fail')];
+  const [nilRead, casFail] = [said('nil-read'), toStoredCasFail(said('cas-fail'))];
   return {
     ...(nilRead === 'value' || nilRead === 'unknown' ? { nilRead } : {}),
     ...(casFail === 'no-effect' || casFail === 'compare-failed' || casFail === 'compare-if-said'

@@ -26,6 +26,8 @@ import { scenarioSchema, type ScenarioFile, type WrittenScenario } from '../spec
 import { keysAt } from '../spec/schema-keys.ts';
 import { isMapping, YamlSource, type Path } from '../spec/source-map.ts';
 import { parseDurationUs } from '../spec/units.ts';
+import { toStoredNames } from '../spec/stored-names.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
 /** `queue.sim.js`, or `queue.sim.js:two-workers`. */
@@ -74,6 +76,7 @@ function compileText(
   const protocol = findProtocol(parsed.data!.protocol, protocols, problems);
   // The parsed copy has its keys in the order of the schema; the document keeps the user's order.
   const document = toStoredForm(source.value as WrittenScenario, protocol, problems);
+  problems.throwIfAny();
   const checked = toStoredForm(parsed.data!, protocol, problems);
   checkNodeNames(checked, problems);
   return { document, scenario: { ...compileSpec(checked, protocol, problems), file } };
@@ -84,7 +87,7 @@ function toStoredForm(
   protocol: ProtocolDefinition,
   problems: Problems,
 ): ScenarioFile {
-  const stored = splitFaults(written, problems);
+  const stored = splitFaults(toStoredNames(written, problems, protocol), problems);
   // Stored files that say `nemesis: default` keep the profile that they were run with.
   if (written.nemesis !== undefined || protocol.asksItself !== true) return stored;
   return resolveDefaultProfile(stored, protocol.asksForCauses === true);
@@ -310,7 +313,10 @@ class Compilation {
     for (const [written, verdict] of Object.entries(this.#file.properties ?? {})) {
       const name = invariants.includes(written) ? written : propertyNamed(written);
       const problem = !known.includes(name)
-        ? { message: `no property is called "${written}"`, fix: suggest(written, known) }
+        ? {
+            message: `no property is called "${written}"`,
+            fix: suggest(written, known.map(displayName)),
+          }
         : Object.hasOwn(declared, name)
           ? { message: `"${written}" is declared twice`, fix: `keep one line for ${name}` }
           : null;

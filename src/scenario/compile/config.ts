@@ -3,6 +3,8 @@ import { ConfigError, type ProtocolDefinition } from '../../protocols/kit/protoc
 import type { Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
+import { isShipped } from '../registry.ts';
+import { displayConfigKeys } from '../../util/aliases.ts';
 
 /** The `config:` section, as its protocol reads it; null when it complains. */
 export function compileConfig(
@@ -37,10 +39,11 @@ export function compileConfig(
     return protocol.parseConfig(section, names.servers.length);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
+    const display = isShipped(protocol) ? displayConfigKeys : String;
     problems.add(
       ['config'],
-      error.message,
-      error.fix,
+      display(error.message),
+      display(error.fix),
       error.key in section ? error.key : undefined,
     );
     return null;

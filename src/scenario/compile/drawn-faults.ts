@@ -5,6 +5,7 @@ import { NEMESIS_KINDS, type NemesisKind } from '../../sim/faults/nemesis-profil
 import { drawSchedule } from '../../sim/faults/nemesis.ts';
 import { findMissingTopology } from '../../sim/faults/required-topology.ts';
 import type { Scenario } from '../scenario.ts';
+import { displayName } from '../../util/aliases.ts';
 
 /** The scenario's own faults, and those that its nemesis draws from the seed. */
 export function withDrawnFaults(scenario: Scenario, simulation: Simulation): readonly Fault[] {
@@ -36,7 +37,9 @@ function omitImpossibleKinds(
   const impossible = kinds.filter((kind) => findMissingTopology(kind, size) !== null);
   const hasNoOther = impossible.length === kinds.length;
   if (impossible.length > 0 && (hasNoOther || hasOwnWeights === true)) {
-    const needs = impossible.map((kind) => `${kind} needs ${findMissingTopology(kind, size)!}`);
+    const needs = impossible.map(
+      (kind) => `${displayName(kind)} needs ${findMissingTopology(kind, size)!}`,
+    );
     limits.note({
       kind: 'fault-cannot-act',
       message: `${hasNoOther ? 'No fault of the nemesis can act on this topology' : 'Faults that cannot act on the topology were not drawn'}: ${needs.join(', ')}.`,

@@ -7,6 +7,7 @@ import type { Problems } from '../spec/problems.ts';
 import type { FaultEntry } from '../spec/schema.ts';
 import type { Path } from '../spec/source-map.ts';
 import { parseDurationUs } from '../spec/units.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const COMMON_KEYS = new Set(['id', 'at', 'when', 'after', 'for', 'until', 'kind', 'mayMiss']);
 
@@ -59,26 +60,31 @@ export class FaultCompiler {
       if (!COMMON_KEYS.has(key) && !allowed.includes(key))
         this.#problems.add(
           path,
-          `a ${entry.kind} fault has no key "${key}"`,
+          `a ${displayName(entry.kind)} fault has no key "${key}"`,
           allowed.length === 0 ? 'remove it' : `it takes: ${allowed.join(', ')}`,
           key,
         );
     for (const [name, { fallback }] of Object.entries(keys))
       if (fallback === undefined && !(name in entry))
-        this.#problems.add(path, `a ${entry.kind} fault needs "${name}"`, 'add this key', 'kind');
+        this.#problems.add(
+          path,
+          `a ${displayName(entry.kind)} fault needs "${name}"`,
+          'add this key',
+          'kind',
+        );
     const { linked } = this.#names;
     // One that may miss can be there for nothing: a nemesis draws such ones, and what it drew can be written out.
     if (linked.length < leastServers && entry.mayMiss !== true)
       this.#problems.add(
         path,
-        `a ${entry.kind} partition needs at least ${leastServers} servers, and there are ${linked.length}`,
+        `a ${displayName(entry.kind)} partition needs at least ${leastServers} servers, and there are ${linked.length}`,
         `choose another kind, or ${adviseAdding('servers')}`,
         'kind',
       );
     if (oneOf !== undefined && !oneOf.some((key) => key in entry))
       this.#problems.add(
         path,
-        `a ${entry.kind} fault that does nothing`,
+        `a ${displayName(entry.kind)} fault that does nothing`,
         `add one of ${oneOf.join(', ')}`,
         'kind',
       );

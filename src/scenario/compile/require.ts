@@ -11,6 +11,7 @@ import type {
 import type { RequireEntry, RequiredEventEntry, RequiredFigureEntry } from '../spec/schema.ts';
 import type { Path } from '../spec/source-map.ts';
 import { parseDurationUs } from '../spec/units.ts';
+import { displayName } from '../../util/aliases.ts';
 
 /** Turns `require:` into data, reporting what names nothing of this file or can never be. */
 export function compileRequire(
@@ -27,7 +28,12 @@ export function compileRequire(
     key?: string,
   ): void => {
     if (!isWordOf(words, word))
-      problems.add(path, `no ${noun} is called "${word}"`, suggest(word, words), key);
+      problems.add(
+        path,
+        `no ${noun} is called "${word}"`,
+        suggest(word, words.map(displayName)),
+        key,
+      );
   };
   const outcomes: Record<string, RequiredOutcome> = {};
   for (const [id, outcome] of Object.entries(entry.outcomes ?? {})) {

@@ -12,6 +12,7 @@ import { findUnsupportedVariables } from '../checks/services/service-environment
 import { serverNamed, takenByClient, type Service } from '../spec/services.ts';
 import { serviceSchema, type ServiceEntry, type ServiceFile } from '../spec/service-schema.ts';
 import { isMapping, YamlSource, type Path } from '../spec/source-map.ts';
+import { CHECK_ALIASES, SERVER_ALIASES, omitOldNames, toStoredKeys } from '../../util/aliases.ts';
 import type { NodeBuilder } from './node-source.ts';
 
 const CLIENT_DECIDES = 'what is asked, and how often, is for the file under `clients` to say';
@@ -40,7 +41,9 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
   problems.addSchemaIssues(issues, (path) => keysAt(path, serviceSchema), INSTEAD);
   problems.throwIfAny();
   const { name, title, services, clients, model, promises, expectedStatuses, ...spec } =
-    parsed.data!;
+    toStoredKeys(parsed.data!, CHECK_ALIASES, (message, fix, key) => {
+      problems.add([], message, fix, key);
+    });
   const reader = new ServiceReader(dirname(resolve(file)), problems);
   const written = {
     services: reader.services(services),
@@ -170,10 +173,13 @@ class ServiceReader {
         this.#problems.add(
           [...path, name],
           `"${key}" is no option, and no route`,
-          `${suggest(key, known)}; a route is written as 'GET /users/:id'`,
+          `${suggest(key, omitOldNames(known))}; a route is written as 'GET /users/:id'`,
           key,
         );
-    return serverNamed(name, this.#withFiles(name, options, path));
+    const stored = toStoredKeys(options, SERVER_ALIASES, (message, fix, key) => {
+      this.#problems.add([...path, name], message, fix, key);
+    });
+    return serverNamed(name, this.#withFiles(name, stored, path));
   }
 
   /** What stands in a file beside the scenario is found there. */

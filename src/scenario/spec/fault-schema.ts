@@ -6,6 +6,7 @@ import {
   type FaultKind,
 } from '../../sim/faults/fault-kinds.ts';
 import type { KeyValues } from '../../sim/faults/fault-keys.ts';
+import { displayName } from '../../util/aliases.ts';
 import * as values from './schema-values.ts';
 
 /** How a scenario file writes what a key of a fault may hold. Keys of one name are written alike, whatever their kind. */
@@ -56,6 +57,8 @@ function describeKey(name: string, written: z.ZodType): string {
     const says = keys[name]?.says;
     if (says !== undefined) kindsOf.set(says, [...(kindsOf.get(says) ?? []), kind]);
   }
-  const meanings = [...kindsOf].map(([says, kinds]) => `${kinds.join(', ')}: ${says}`);
+  const meanings = [...kindsOf].map(
+    ([says, kinds]) => `${kinds.map(displayName).join(', ')}: ${says}`,
+  );
   return [...meanings, written.description ?? ''].join('\n').trim();
 }

@@ -6,6 +6,8 @@ import {
   type ConfigTable,
 } from '../../protocols/kit/config/config-table.ts';
 import { PROTOCOLS } from '../registry.ts';
+import { CONFIG_ALIASES, displayConfigKeys, toCurrentName } from '../../util/aliases.ts';
+import { isMapping } from './source-map.ts';
 import { scenarioSchema } from './schema.ts';
 import { serviceSchema } from './service-schema.ts';
 
@@ -33,10 +35,27 @@ function configsOfProtocols(): object[] {
       : [
           {
             if: { properties: { protocol: { const: name } }, required: ['protocol'] },
-            then: { type: 'object', properties: { config: configSchema(configTable) } },
+            then: {
+              type: 'object',
+              properties: { config: addConfigAliases(configSchema(configTable)) },
+            },
           },
         ],
   );
+}
+
+/** Adds the current spelling of each aliased key, at any depth, and deprecates the old one. */
+function addConfigAliases(schema: unknown): unknown {
+  if (typeof schema === 'string') return displayConfigKeys(schema);
+  if (!isMapping(schema)) return schema;
+  const entries = Object.entries(schema).flatMap(([key, value]) => {
+    const inner = addConfigAliases(value);
+    const current = toCurrentName(key, CONFIG_ALIASES);
+    if (current === key) return [[key, inner] as const];
+    const old = { ...(inner as object), description: `Alias of ${current}.`, deprecated: true };
+    return [[current, inner] as const, [key, old] as const];
+  });
+  return Object.fromEntries(entries);
 }
 
 function configSchema(table: ConfigTable): object {

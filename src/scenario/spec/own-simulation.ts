@@ -36,6 +36,8 @@ import {
   ServiceWatch,
   type Watched,
 } from '../checks/services/service-watch.ts';
+import { CHECK_ALIASES, toStoredKeys } from '../../util/aliases.ts';
+import { toStoredNames } from './stored-names.ts';
 import {
   nodesOfServices,
   kernelOf,
@@ -77,6 +79,8 @@ export interface SimulationDefinition extends SimulationSpec, ServiceOptions {
    */
   readonly model?: ModelName | Model | null;
   /** The consistency that clients are promised, by which the model judges them: `['sequential']`. Default: `linearizable`. */
+  readonly consistency?: readonly ConsistencyLevel[];
+  /** Alias of `consistency`. */
   readonly promises?: readonly ConsistencyLevel[];
   /** Deliberately broken nodes, by bug id, to verify that the rules catch them. */
   readonly bugs?: Readonly<Record<string, PlantedNodes>>;
@@ -89,6 +93,7 @@ const DEFINITION_KEYS: KeySet<Omit<SimulationDefinition, keyof SimulationSpec>> 
   always: true,
   eventually: true,
   model: true,
+  consistency: true,
   promises: true,
   bugs: true,
 };
@@ -130,7 +135,19 @@ export interface OwnSimulation {
  */
 export function simulation(definition: SimulationDefinition): OwnSimulation {
   const { spec, problems } = parseSpec(SIMULATION, definition);
-  return createSimulation(definition, spec, problems);
+  return createSimulation(toStoredDefinition(definition, problems), spec, problems);
+}
+
+/** Renames `consistency` to `promises`. @throws ScenarioError if the options have both. */
+export function toStoredDefinition<Options extends object>(
+  options: Options,
+  problems: Problems,
+): Options {
+  const stored = toStoredKeys(options, CHECK_ALIASES, (message, fix, key) => {
+    problems.add([], message, fix, key);
+  });
+  problems.throwIfAny();
+  return stored;
 }
 
 /** The part of {@link simulation} that a services file shares. `spec` has passed the schema. */
@@ -146,8 +163,10 @@ export function createSimulation(
     checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);
   }
   const complete = { ...SIMULATION_DEFAULTS, ...spec } as CompleteSpec;
-  const scenario = createDocument(definition, complete, problems);
+  const document = createDocument(definition, complete, problems);
   const protocol = { ...nodesProtocol(definition), withoutModel: () => chooseFallback(written) };
+  // A services file may also have `require` and `properties`, whose names depend on the protocol.
+  const scenario = toStoredNames(document, problems, protocol);
   checkNodeNames(scenario, problems);
   compileSpec(scenario, protocol, problems);
   return { protocol, scenario };

@@ -3,6 +3,8 @@ import type { z } from 'zod';
 import { describeValue } from '../../util/check-keys.ts';
 import { meantDuration } from '../../protocols/kit/config/duration-hint.ts';
 import { suggest } from '../../util/nearest.ts';
+import { omitOldNames } from '../../util/aliases.ts';
+import { matchSpelling } from './stored-names.ts';
 import { plainName } from './plain-name.ts';
 import { ScenarioError, type ScenarioProblem } from './scenario-error.ts';
 import { DURATION, FAULTS, PERCENT, PLAIN_NAME, SIGNED_DURATION } from './schema-values.ts';
@@ -36,10 +38,14 @@ export class Problems {
   }
 
   #problem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {
-    const written = findWrittenPath(this.#source.value, path);
-    const place = (this.#hasLines ? this.#source.locate?.(written, key) : null) ?? WHOLE_FILE;
-    const told = key === undefined ? written : [...written, key];
-    return { ...place, path: pathText(told), message, fix };
+    const { value } = this.#source;
+    const stored = findWrittenPath(value, path);
+    const fullPath = matchSpelling(value, key === undefined ? stored : [...stored, key]);
+    const written = fullPath.slice(0, stored.length);
+    const writtenKey = key === undefined ? undefined : String(fullPath.at(-1));
+    const place =
+      (this.#hasLines ? this.#source.locate?.(written, writtenKey) : null) ?? WHOLE_FILE;
+    return { ...place, path: pathText(fullPath), message, fix };
   }
 
   /** Takes over the complaints of the schema; `keysAt` lists the keys known at a path, `instead` what to do without a key that others have. */
@@ -98,7 +104,7 @@ export class Problems {
         'remove one or the other',
         key,
       );
-    else this.add(path, `unknown key "${key}"`, suggest(key, known), key);
+    else this.add(path, `unknown key "${key}"`, suggest(key, omitOldNames(known)), key);
   }
 
   #addValueIssue(issue: z.core.$ZodIssue, path: Path): void {
@@ -169,7 +175,7 @@ export const OWN_WORDS: z.core.ParseContext<z.core.$ZodIssue> = {
 
 function expectation(issue: z.core.$ZodIssue): string {
   return issue.code === 'invalid_value'
-    ? `expected one of ${issue.values.join(', ')}`
+    ? `expected one of ${omitOldNames(issue.values.map(String)).join(', ')}`
     : issue.message;
 }
 
@@ -187,7 +193,7 @@ function fixFor(
 ): string {
   if (value === null) return 'nothing is written here: write a value, or remove the key';
   if (issue.code === 'invalid_value' && typeof value === 'string')
-    return suggest(value, issue.values.map(String));
+    return suggest(value, omitOldNames(issue.values.map(String)));
   const words = wordsIn(issue);
   if (typeof value === 'string' && words.length > 0) return suggest(value, words);
   if (typeof value !== 'object' && wantsDuration(issue))

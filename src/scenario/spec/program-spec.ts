@@ -8,6 +8,7 @@ import type { RunNote } from '../../sim/engine/limits.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { clientNamesOf, nodeNamesOf } from '../compile/node-source.ts';
 import type { Scenario } from '../scenario.ts';
+import { toStoredNames } from './stored-names.ts';
 import { applyNumericSpec, splitOlderSpellings, type NumericSpec } from './older-spellings.ts';
 import { OWN_WORDS, Problems } from './problems.ts';
 import { keysAt } from './schema-keys.ts';
@@ -109,7 +110,10 @@ export function createDocument(
     );
   const topology = { servers, ...(clients.length > 0 && { clients }) };
   const hasFiles = Object.values(services).some((source) => typeof source !== 'function');
-  const stored = resolveDefaultProfile(splitFaults(spec, problems), hasFiles);
+  const stored = resolveDefaultProfile(
+    splitFaults(toStoredNames(spec, problems), problems),
+    hasFiles,
+  );
   return { name, title, protocol: name, topology, ...stored };
 }
 

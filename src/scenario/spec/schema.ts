@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { DECLARABLE_PROPERTIES } from '../checks/property-names.ts';
+import { displayName } from '../../util/aliases.ts';
 import {
   count,
   duration,
@@ -104,6 +105,7 @@ const bound = z.union([z.int(BOUND).nonnegative(BOUND), duration], BOUND);
 const requiredFigure = z
   .strictObject({ atLeast: bound.optional(), atMost: bound.optional() })
   .describe('bounds of a figure, both included; none: it is only printed');
+const metricBounds = z.record(z.string(), requiredFigure);
 const OUTCOME = 'expected ok, fail, info, unanswered, or {ok: the answer}';
 const required = z
   .strictObject({
@@ -126,10 +128,10 @@ const required = z
       .record(nodeName, z.string())
       .describe('how the state of a server begins when the fault phase ends: `leader t3`')
       .optional(),
-    figures: z
-      .record(z.string(), requiredFigure)
-      .describe('what the run measured, by name: printed with the verdict, within these bounds')
+    metrics: metricBounds
+      .describe('bounds for metrics, by name; these metrics are printed with the result')
       .optional(),
+    figures: metricBounds.meta({ description: 'alias of `metrics`', deprecated: true }).optional(),
   })
   .describe('what must have happened, or the run does not show what it claims');
 
@@ -198,7 +200,10 @@ export const scenarioSchema = z
           'what this run shows: of the consistency levels, of every run and of the protocol (splitbrain list --properties); default: holds',
         // Editors offer these; each protocol has more.
         properties: Object.fromEntries(
-          DECLARABLE_PROPERTIES.map((known) => [known, { type: 'string', enum: DECLARATIONS }]),
+          [...DECLARABLE_PROPERTIES.map(displayName), ...DECLARABLE_PROPERTIES].map((known) => [
+            known,
+            { type: 'string', enum: DECLARATIONS },
+          ]),
         ),
       })
       .optional(),

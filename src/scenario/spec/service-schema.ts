@@ -76,6 +76,8 @@ const service = z
 
 const LEVELS = `expected a list of consistency levels, such as [sequential], of: ${CONSISTENCY_LEVELS.join(', ')}`;
 
+const levels = z.array(z.enum(CONSISTENCY_LEVELS), LEVELS);
+
 const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
 const { name, title, claim, source, tags, require, properties } = scenarioSchema.shape;
 
@@ -103,10 +105,10 @@ export const serviceSchema = z
       .array(z.int(STATUSES).min(400, STATUSES).max(599, STATUSES), STATUSES)
       .describe('HTTP statuses of 400 and above that count as success')
       .optional(),
-    promises: z
-      .array(z.enum(CONSISTENCY_LEVELS), LEVELS)
-      .describe('the consistency that clients are promised; default: [linearizable]')
+    consistency: levels
+      .describe('consistency levels that the history must satisfy; default: [linearizable]')
       .optional(),
+    promises: levels.meta({ description: 'alias of `consistency`', deprecated: true }).optional(),
     ...specSchema.omit({ capacity: true }).shape,
     require,
     properties,

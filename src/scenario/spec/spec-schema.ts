@@ -1,8 +1,9 @@
 import { z } from 'zod';
 
-import { FAULT_DEFINITIONS } from '../../sim/faults/fault-kinds.ts';
+import { FAULT_DEFINITIONS, type FaultKind } from '../../sim/faults/fault-kinds.ts';
 import { NEMESIS_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
 import { LEFT_STATES } from '../scenario.ts';
+import { FAULT_ALIASES, displayName } from '../../util/aliases.ts';
 import { capacitySchema } from './capacity-schema.ts';
 import { faultKeyShape } from './fault-schema.ts';
 import {
@@ -94,6 +95,8 @@ const until = z.union(
   'expected a time (2s) or a moment ({when: ..., after: ...})',
 );
 
+const FAULT_ALIAS_NAMES = Object.keys(FAULT_ALIASES) as (keyof typeof FAULT_ALIASES)[];
+
 const fault = z.strictObject({
   id: id.describe('unique among the faults and steps; default: f1, f2, ... by position').optional(),
   ...moment,
@@ -102,8 +105,10 @@ const fault = z.strictObject({
     .optional(),
   until: until.describe('a time, or a moment').optional(),
   kind: z
-    .enum(FAULT_DEFINITIONS.map(([kind]) => kind))
-    .describe(FAULT_DEFINITIONS.map(([kind, { says }]) => `${kind}: ${says}`).join('\n')),
+    .enum([...FAULT_DEFINITIONS.map(([kind]) => kind), ...FAULT_ALIAS_NAMES])
+    .describe(
+      FAULT_DEFINITIONS.map(([kind, { says }]) => `${displayName(kind)}: ${says}`).join('\n'),
+    ),
   ...faultKeyShape(),
   mayMiss: z
     .boolean()
@@ -118,7 +123,7 @@ const profileName = z.enum(profileNames);
 const profile = z.strictObject({
   profile: profileName.describe('see splitbrain list --nemesis').optional(),
   weights: z
-    .partialRecord(z.enum(NEMESIS_KINDS), weight)
+    .partialRecord(z.enum([...NEMESIS_KINDS, ...FAULT_ALIAS_NAMES]), weight)
     .describe('how often each kind of fault is drawn')
     .optional(),
   gap: durationRange.describe('between two faults').optional(),
@@ -241,7 +246,7 @@ export const specSchema = z.object(specShape);
 export type WrittenSpec = z.infer<typeof specSchema>;
 /** A fault that starts at a time or on an event. Its `id` defaults to f1, f2, ... by position. */
 export type ScheduledFault = z.infer<typeof fault>;
-export type FaultEntry = Omit<ScheduledFault, 'id'> & { id: string };
+export type FaultEntry = Omit<ScheduledFault, 'id' | 'kind'> & { id: string; kind: FaultKind };
 export type LinkEntry = z.infer<z.ZodObject<typeof link>>;
 export type MomentEntry = z.infer<z.ZodObject<typeof moment>>;
 export type TriggerEntry = z.infer<typeof trigger>;

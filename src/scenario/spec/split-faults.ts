@@ -4,6 +4,7 @@ import type { Problems } from './problems.ts';
 import type { ScenarioFile } from './schema.ts';
 import { isMapping, type Path } from './source-map.ts';
 import type { FaultEntry, ScheduledFault, WrittenSpec } from './spec-schema.ts';
+import { matchSpelling } from './stored-names.ts';
 
 type WrittenFaults = Pick<WrittenSpec, 'faults' | 'nemesis'>;
 type StoredFaults = Pick<ScenarioFile, 'faults' | 'nemesis'>;
@@ -44,7 +45,7 @@ function assignIds(faults: readonly ScheduledFault[]): FaultEntry[] {
   return faults.map(({ id, ...fault }, index) => ({
     id: id ?? takeFaultId(taken, index),
     ...fault,
-  }));
+  })) as FaultEntry[];
 }
 
 /** Returns the first free id from `f<index + 1>` on, and adds it to `taken`. */
@@ -80,7 +81,7 @@ export function prepareChange(
   value: unknown,
 ): readonly string[] {
   const [key, inner] = path;
-  if (key !== 'faults' && key !== 'nemesis') return path;
+  if (key !== 'faults' && key !== 'nemesis') return matchSpelling(document, path);
   const { list, profile } = separate(document['faults'] as WrittenSpec['faults']);
   if (key === 'faults' && inner === undefined) {
     if (separate(value as WrittenSpec['faults']).profile !== undefined) delete document['nemesis'];
@@ -93,5 +94,5 @@ export function prepareChange(
   const target = isOfProfile && hasOwnKey ? 'nemesis' : key;
   const name = document[target];
   if (inner !== undefined && typeof name === 'string') document[target] = { profile: name };
-  return [target, ...path.slice(1)];
+  return matchSpelling(document, [target, ...path.slice(1)]);
 }

@@ -33,6 +33,7 @@ const ORDER: readonly string[] = [
   'idle',
   'maxEvents',
   'model',
+  'consistency',
   'promises',
   'workload',
   'script',

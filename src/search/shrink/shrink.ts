@@ -17,6 +17,7 @@ import {
 } from '../documents/explicit.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { failuresFirst, type Failure } from '../campaign/signature.ts';
+import { displayName } from '../../util/aliases.ts';
 import { necessityOf, type FaultNecessity } from './necessity.ts';
 import {
   calmNetwork,
@@ -124,7 +125,9 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const failure =
     wanted === null
       ? violations[0]
-      : violations.find(({ signature, property }) => signature === wanted || property === wanted);
+      : violations.find(({ signature, property }) =>
+          [signature, property].some((name) => displayName(name) === displayName(wanted)),
+        );
   if (failure === undefined)
     throw new CampaignError(
       violations.length === 0

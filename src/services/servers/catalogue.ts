@@ -67,7 +67,13 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   http: {
     says: 'a service of others, with its answers by method and path',
     lacks: 'TLS',
-    options: { latencyMs: 'times', errorRate: 'share', lostAnswerRate: 'share', port: 'count' },
+    options: {
+      latencyMs: 'times',
+      errorRate: 'share',
+      lostResponseRate: 'share',
+      lostAnswerRate: 'share',
+      port: 'count',
+    },
     hasRoutes: true,
     load: async () => (await import('./http/index.ts')).httpFrom,
   },
@@ -81,6 +87,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
       ejection: ['none', ...Object.keys(EJECTION_PRESETS)],
       breaker: ['none', ...Object.keys(BREAKER_PRESETS)],
       perSecond: 'count',
+      maxConcurrency: 'count',
       atATime: 'count',
       attempts: 'count',
       timeoutMs: 'count',

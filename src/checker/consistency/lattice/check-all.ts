@@ -32,6 +32,7 @@ import { dataTypeOf } from '../../workloads/catalogue.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
 import { applyImplications } from './implications.ts';
 import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
+import { toStoredCasFail } from '../../../util/aliases.ts';
 import { MemoryVerdicts } from './memory-verdicts.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { judgeSequential } from './sequential-verdict.ts';
@@ -47,7 +48,7 @@ export interface CheckAllOptions {
   /** The state before the first operation, whether an ok read of null saw null, what a failed cas means: see CheckOptions. */
   readonly initial?: unknown;
   readonly nilRead?: 'value' | 'unknown';
-  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-said';
+  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
   /** Whether values are `[key, value]` pairs of independent objects; default: what the values themselves tell. */
   readonly independent?: boolean;
   /** Position in the order of events from which on all replicas have heard everything; see `quiescentConvergence`. */
@@ -117,7 +118,7 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
   const read = (reading?.history ?? history).withDialect({
     ...('initial' in options ? { initial: options.initial } : {}),
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
-    ...(options.casFail === undefined ? {} : { casFail: options.casFail }),
+    ...(options.casFail === undefined ? {} : { casFail: toStoredCasFail(options.casFail) }),
   });
   const asked = CONSISTENCIES.filter((name) => options.only?.includes(name) ?? true);
   const transactional =

@@ -15,6 +15,8 @@ export interface GatewayOptions {
   /** How many requests it lets through in any second; others get 429. Default: any number. */
   readonly perSecond?: number;
   /** How many may be under way behind it; others get 503. Default: any number. */
+  readonly maxConcurrency?: number;
+  /** Alias of `maxConcurrency`. */
   readonly atATime?: number;
   /** How often a request that changes nothing is tried in all, 100 ms apart at first. Default: 1. */
   readonly attempts?: number;
@@ -25,6 +27,6 @@ export interface GatewayOptions {
 }
 
 /** As the gateway's process is told. */
-export type GatewaySettings = Required<Omit<GatewayOptions, 'to'>> & {
+export type GatewaySettings = Required<Omit<GatewayOptions, 'to' | 'maxConcurrency'>> & {
   readonly to: readonly string[];
 };

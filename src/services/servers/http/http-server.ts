@@ -32,6 +32,8 @@ export interface HttpOptions {
   /** Share of requests that are refused with 503 before anything is done, 0 to 1. Default: 0. */
   readonly errorRate?: number;
   /** Share of requests whose work is done and whose answer is lost: the connection breaks. 0 to 1. Default: 0. */
+  readonly lostResponseRate?: number;
+  /** Alias of `lostResponseRate`. */
   readonly lostAnswerRate?: number;
   /** Default: 80. */
   readonly port?: number;
