@@ -9,7 +9,7 @@ const rules = Object.fromEntries(
   Object.keys(determinism.rules).map((name) => [`determinism/${name}`, 'error']),
 );
 
-/** Names that simulated code must not touch: it sees the world only through its `env`. */
+/** Globals that simulated code must not use. It reaches time, randomness and I/O through `env`. */
 const ambientGlobals = [
   'setTimeout',
   'setInterval',
@@ -60,33 +60,34 @@ export default defineConfig(
     },
   },
   {
-    // Typed arrays and checked indices: `!` states an invariant that the line above establishes.
+    // The code uses `!` for indices that the surrounding lines have already checked.
     rules: { '@typescript-eslint/no-non-null-assertion': 'off' },
   },
   {
-    // The report's page runs in a browser: its own compiler options, with the DOM.
+    // The HTML report runs in a browser, so it has its own compiler options with DOM types.
     files: ['src/report/page/**/*.ts'],
     languageOptions: {
       parserOptions: { projectService: false, project: 'src/report/page/tsconfig.json' },
     },
   },
   {
-    // What is evaluated in the page sees its DOM.
+    // Functions passed to `page.evaluate` use the browser's globals.
     files: ['test/browser/**/*.{ts,mjs}'],
     languageOptions: { globals: globals.browser },
     rules: {
-      // A string is evaluated at every look; the page's policy allows the first alone, so a slow machine would fail.
+      // The page's content security policy lets a string be evaluated only once, so polling fails.
       'no-restricted-syntax': [
         'error',
         {
           selector:
             "CallExpression[callee.property.name='waitForFunction'][arguments.0.type!='ArrowFunctionExpression']",
-          message: 'Give waitForFunction a function: a string fails under the policy of the page.',
+          message:
+            'Pass a function to waitForFunction. The content security policy blocks strings.',
         },
         {
           selector: "CallExpression[callee.property.name='waitForTimeout']",
           message:
-            'Wait for what must be seen, or move page.clock: a sleep is too short somewhere.',
+            'Wait for a condition or advance page.clock. A fixed delay is too short on slow machines.',
         },
       ],
     },
@@ -99,12 +100,16 @@ export default defineConfig(
       'no-restricted-globals': ['error', ...ambientGlobals],
       'no-restricted-properties': [
         'error',
-        { object: 'Math', property: 'random', message: 'Take a stream: env.random(purpose).' },
+        {
+          object: 'Math',
+          property: 'random',
+          message: 'Use a seeded stream: env.random(purpose).',
+        },
       ],
     },
   },
   {
-    // The state of a world that `explore` snapshots. Such a world has no faults.
+    // `explore` snapshots the state of this code. It injects no faults, so those are excluded.
     files: [
       'src/{protocols,redis,resilience,sim,history}/**/*.ts',
       'src/scenario/{run,checks}/**/*.ts',
@@ -122,12 +127,16 @@ export default defineConfig(
     rules: {
       'no-restricted-imports': [
         'error',
-        { patterns: [{ group: ['node:*'], message: 'Simulated code is pure.' }] },
+        {
+          patterns: [
+            { group: ['node:*'], message: 'Simulated code must not import Node.js modules.' },
+          ],
+        },
       ],
     },
   },
   {
-    // The places whose job is the host: the guard patches its globals, promise jobs run between events.
+    // These files need the host: the guard patches its globals, and microtasks run between events.
     files: [
       'src/sim/guard/*.ts',
       'src/sim/engine/{async-tasks,invariant,promise-jobs,simulation}.ts',

@@ -6,7 +6,7 @@ const account: Model<number> = {
   functions: ['deposit', 'withdraw', 'balance'],
   init: () => 0,
   step(balance, { f, input, output }) {
-    // `output` is undefined when the client never heard: then any answer will do.
+    // `output` is undefined if the client got no response. Any result is then allowed.
     const allows = (answer: unknown): boolean => output === undefined || output === answer;
     if (f === 'balance') return allows(balance) ? balance : undefined;
     const amount = Number(input);

@@ -2,7 +2,7 @@ import { defineProtocol, type Message, type NodeEnv } from 'splitbrain';
 
 type Count = Message & { readonly votes: number };
 
-/** Counts votes in memory. Every field that is public is seen in reports. */
+/** Counts votes in memory. Reports show the public fields of a node. */
 class Box {
   votes = 0;
   readonly env: NodeEnv;
@@ -46,11 +46,11 @@ const votes = {
 };
 
 export const scenarios = [
-  { ...votes, name: 'calm', title: 'Nothing happens to the box' },
+  { ...votes, name: 'calm', title: 'No faults' },
   {
     ...votes,
     name: 'forgetful',
-    title: 'The box dies, and its memory with it',
+    title: 'The ballot box crashes and loses its votes',
     faults: [{ id: 'crash', at: '500ms', kind: 'kill', target: 'box', for: '50ms' }],
   },
 ];

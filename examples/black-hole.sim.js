@@ -2,8 +2,9 @@ import { simulation } from 'splitbrain';
 import { gateway } from 'splitbrain/services';
 
 /**
- * One of three replicas fails at once. It never has much under way, so a gateway that sends each request to the idlest one sends most
- * of them there, unless it leaves out who fails.
+ * One of three replicas fails every request immediately, so it always has the fewest requests in
+ * flight. A least-requests load balancer sends it most of the traffic, unless outlier ejection is
+ * on.
  */
 function shopWith(name, ejection) {
   let failed = 0;
@@ -28,7 +29,7 @@ function shopWith(name, ejection) {
     always: () => {
       failed = 0;
       return {
-        'hardly any visit fails': () => failed <= 20 || `${failed} of 200 visits have failed`,
+        'at most 10% of requests fail': () => failed <= 20 || `${failed} of 200 requests failed`,
       };
     },
   });

@@ -3,14 +3,16 @@ import { simulation, type Message, type NodeEnv, type Task } from 'splitbrain';
 const REPLICAS = 3;
 
 type Visit = Message & { readonly type: 'visit' };
-/** How many visits each replica has counted, as far as the sender knows. */
+/** The visit count of each replica, as known to the sender. */
 type Gossip = Message & { readonly type: 'gossip'; readonly counts: readonly number[] };
 
-/** A grow-only counter: everybody counts for itself, and the count is the sum. */
+/**
+ * A grow-only counter (G-Counter). Each replica counts its own visits, and the total is the sum.
+ */
 class Replica {
   counts: readonly number[] = Array.from({ length: REPLICAS }, () => 0);
   protected readonly env: NodeEnv;
-  /** Its own visits that are written, though maybe not durable yet. */
+  /** This replica's visits, including those that are not synced yet. */
   #written: number;
   readonly #visitors = new Map<number, () => void>();
 
@@ -49,14 +51,14 @@ class Replica {
     this.env.disk.sync(this.#written);
   }
 
-  /** Others hear of a visit when it is durable: a replica that counts it again after a crash would hide another one. */
+  /** Publishes a visit only once it is durable. Otherwise a crash could reuse its number. */
   onSynced(count: number): void {
     this.learn(this.env.id, count);
     this.#visitors.get(count)?.();
     this.#visitors.delete(count);
   }
 
-  /** The same gossip may come twice, late, and by several ways. */
+  /** Taking the maximum makes duplicated and reordered gossip harmless. */
   protected merge(mine: number, theirs: number): number {
     return Math.max(mine, theirs);
   }
@@ -73,7 +75,7 @@ class AddingReplica extends Replica {
 }
 
 class Visitor {
-  asked = 0;
+  sent = 0;
   counted = 0;
   done = false;
   readonly #env: NodeEnv;
@@ -87,9 +89,9 @@ class Visitor {
   }
 
   *#visit(): Task {
-    while (this.asked < 20) {
+    while (this.sent < 20) {
       yield* this.#env.sleep(this.#env.random('think').between(1_000, 200_000));
-      this.asked += 1;
+      this.sent += 1;
       const replica = this.#env.random('replica').below(REPLICAS);
       const answer = yield* this.#env.call(replica, { type: 'visit' }, 50_000);
       if (answer.ok) this.counted += 1;
@@ -98,21 +100,21 @@ class Visitor {
   }
 }
 
-const sum = (visitors: readonly Visitor[], field: 'asked' | 'counted'): number =>
+const sum = (visitors: readonly Visitor[], field: 'sent' | 'counted'): number =>
   visitors.reduce((all, visitor) => all + visitor[field], 0);
 
 export default simulation({
   name: 'visits',
-  title: 'Three replicas count visits, and gossip',
+  title: 'Three replicas count visits and gossip their counts',
   nodes: { r: [Replica, REPLICAS], v: [Visitor, 2] },
   clients: ['v'],
   duration: '3s',
   faults: 'default',
   always: {
     'no visit is counted twice': (sim) => {
-      const asked = sum(sim.nodes<Visitor>('v'), 'asked');
+      const sent = sum(sim.nodes<Visitor>('v'), 'sent');
       const most = Math.max(...sim.nodes<Replica>('r').map(({ total }) => total));
-      return most <= asked || `a replica counts ${most} visits, and there were ${asked}`;
+      return most <= sent || `a replica counted ${most} visits, but only ${sent} were made`;
     },
   },
   eventually: {
@@ -121,13 +123,15 @@ export default simulation({
       const totals = sim.nodes<Replica>('r').map(({ total }) => total);
       const counted = sum(visitors, 'counted');
       const agree = new Set(totals).size === 1 && totals[0]! >= counted;
-      if (!visitors.every(({ done }) => done)) return 'visitors still come';
-      return agree || `replicas count ${totals.join(', ')}, and ${counted} visits were confirmed`;
+      if (!visitors.every(({ done }) => done)) return 'visitors are still sending requests';
+      return (
+        agree || `the replicas counted ${totals.join(', ')} visits, but ${counted} were confirmed`
+      );
     },
   },
   bugs: {
     'adds-when-merging': {
-      mutation: 'a replica adds what it hears to what it knows, instead of taking the greater',
+      mutation: 'a replica merges counts by adding them instead of taking the maximum',
       nodes: { r: AddingReplica },
     },
   },

@@ -1,8 +1,8 @@
 import { simulation } from 'splitbrain';
 
 /**
- * A shop that keeps its connections open, as agents do, to a server that closes those which nobody uses: a request may be on its way
- * when the connection ends. https://github.com/nodejs/node/issues/47130
+ * The shop reuses keep-alive connections to a server that closes idle ones. A request can be in
+ * flight when the connection closes: https://github.com/nodejs/node/issues/47130
  */
 function shopWith(name, server) {
   let lost = 0;
@@ -24,12 +24,15 @@ function shopWith(name, server) {
     always: () => {
       lost = 0;
       return {
-        'no visitor meets a closed connection': () =>
-          lost === 0 || 'a request was lost with the connection that it was sent on',
+        'no request fails with ECONNRESET': () =>
+          lost === 0 || 'a request was sent on a connection that the server was closing',
       };
     },
   });
 }
 
 export const idle = shopWith('idle', './idle/server.js');
-export const mended = shopWith('idle-mended', './idle/mended.js');
+export const fixed = shopWith('idle-fixed', './idle/fixed.js');
+
+// The former names of the fixed variant.
+export { fixed as mended, fixed as 'idle-mended' };

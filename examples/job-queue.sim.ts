@@ -4,11 +4,13 @@ const [QUEUE, STORE] = [0, 1];
 const JOBS = 15;
 const LEASE_MS = 300;
 
-/** Jobs of one account are numbered from 1, and done in this order. */
+/** The jobs of an account are numbered from 1 and run in that order. */
 interface Job extends Message {
   readonly account: string;
   readonly job: number;
-  /** Of its delivery to a worker, greater than all before: the queue's receipt, and the store's fencing number. */
+  /**
+   * Increases with each delivery. The queue uses it as a receipt, and the store as a fencing token.
+   */
   readonly delivery: number;
 }
 
@@ -20,7 +22,7 @@ class Program {
   }
 }
 
-/** Answers when all that was written so far is durable. */
+/** Replies only after all earlier writes are durable. */
 class Durable extends Program {
   readonly #answers: [to: number, replyTo: number, message: Message][] = [];
 
@@ -34,13 +36,13 @@ class Durable extends Program {
   }
 }
 
-/** Lends one job of each account at a time, and lends it again when it is not acknowledged in time. */
+/** Leases one job per account at a time, and redelivers a job that is not acknowledged in time. */
 class Queue extends Durable {
-  /** By account: the last job that came, and the last that is over. */
+  /** The last enqueued and the last acknowledged job of each account. */
   readonly enqueued = new Map(this.env.disk.read('enqueued') as [string, number][]);
   readonly acknowledged = new Map(this.env.disk.read('acknowledged') as [string, number][]);
   readonly leases = new Map<string, Job & { readonly untilUs: number }>();
-  /** Leases are not on the disk: those from before a crash must have run out. */
+  /** Leases are not persisted, so a restarted queue waits until the old ones have expired. */
   readonly #opensUs = this.clockUs() + LEASE_MS * 1_000;
   #deliveries = (this.env.disk.read('deliveries')[0] as number | undefined) ?? 0;
 
@@ -66,7 +68,7 @@ class Queue extends Durable {
     return null;
   }
 
-  /** A worker that was too slow may acknowledge its job when the next one is in work. */
+  /** Ignores a stale receipt: a slow worker can acknowledge after the next job was leased. */
   protected acknowledge({ account, delivery }: Job): void {
     const lease = this.leases.get(account);
     if (lease?.delivery !== delivery) return;
@@ -74,7 +76,7 @@ class Queue extends Durable {
     this.#note('acknowledged', lease);
   }
 
-  /** A job may be enqueued again, and late. */
+  /** Keeps the maximum, because an enqueue request can be duplicated or delayed. */
   #note(what: 'enqueued' | 'acknowledged', { account, job }: Job): void {
     const last = Math.max(job, this[what].get(account) ?? 0);
     this[what].set(account, last);
@@ -103,7 +105,7 @@ class WallClockQueue extends Queue {
   }
 }
 
-/** Keeps the last job of each account, and refuses a worker when another one had a job of this account since. */
+/** Stores the last job of each account, and rejects a write with an old fencing token. */
 class Store extends Durable {
   onMessage(from: number, job: Job, replyTo: number): void {
     const refused = job.delivery < (this.lastOf(job.account)?.delivery ?? 0);
@@ -152,7 +154,7 @@ class Producer extends Program {
 
 export default simulation({
   name: 'job-queue',
-  title: 'Workers take jobs from a queue, each for a time',
+  title: 'Workers lease jobs from a queue',
   nodes: { queue: Queue, store: Store, w: [Worker, 3], p: [Producer, 3] },
   clients: ['p'],
   duration: '3s',
@@ -167,22 +169,25 @@ export default simulation({
         store = sim.nodes<Store>('store')[0] ?? store;
         const over = sim.nodes<Queue>('queue').flatMap(({ acknowledged }) => [...acknowledged]);
         const lost = over.find(([account, job]) => job > (store!.lastOf(account)?.job ?? 0));
-        return lost === undefined || `job ${lost[1]} of ${lost[0]} is acknowledged, and not done`;
+        return (
+          lost === undefined ||
+          `job ${lost[1]} of ${lost[0]} was acknowledged but is not in the store`
+        );
       },
-      'no delivery number is given twice': (sim) => {
+      'delivery numbers are unique': (sim) => {
         const jobs = sim.nodes<Worker>('w').flatMap(({ job }) => job ?? []);
         const again = jobs.find((job) => (delivered.get(job.delivery) ?? job) !== job);
         for (const job of jobs) delivered.set(job.delivery, job);
-        return again === undefined || `number ${again.delivery} was given before`;
+        return again === undefined || `delivery number ${again.delivery} was used twice`;
       },
-      'no job is lent again before its lease has run out': (sim) => {
+      'no job is redelivered before its lease expires': (sim) => {
         for (const [account, { job, delivery }] of sim.nodes<Queue>('queue')[0]?.leases ?? []) {
           const before = lent.get(`${account} ${job}`);
           if (before?.delivery === delivery) continue;
           lent.set(`${account} ${job}`, { delivery, atUs: sim.nowUs });
           const ms = (sim.nowUs - (before?.atUs ?? -Infinity)) / 1_000;
-          // The clock of the queue may run a tenth too fast.
-          if (ms < 0.9 * LEASE_MS) return `job ${job} of ${account} is lent again after ${ms} ms`;
+          // The queue's clock can run up to 10% fast.
+          if (ms < 0.9 * LEASE_MS) return `job ${job} of ${account} was redelivered after ${ms} ms`;
         }
         return true;
       },

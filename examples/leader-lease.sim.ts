@@ -7,12 +7,15 @@ import {
 } from 'splitbrain';
 
 const LEASE_US = 200_000;
-/** Shorter, for the clocks of both sides may drift by a tenth: 0.8 / 0.9 is less than 1 / 1.1. */
+/** Shorter than the lease, because each clock can drift by 10%: 0.8 / 0.9 < 1 / 1.1. */
 const TRUSTED_US = 160_000;
 
 type Answer = Message & { readonly type: 'granted' | 'refused' };
 
-/** Grants the lease to one node at a time. It keeps nothing on disk: after a start it waits until any old lease has run out. */
+/**
+ * Grants the lease to one node at a time. It persists nothing, so after a restart it waits until
+ * any old lease has expired.
+ */
 class Registry {
   holder: number | null = null;
   #untilUs: number;
@@ -34,7 +37,7 @@ class Registry {
   }
 }
 
-/** Asks for the lease, leads for as long as it surely lasts, and asks again. */
+/** Requests the lease, leads while it is certainly valid, and requests it again. */
 class Candidate {
   protected leadsUntilUs = 0;
   protected readonly env: NodeEnv;
@@ -43,7 +46,7 @@ class Candidate {
     this.env = env;
   }
 
-  /** Faults that aim at the leader find it by this word. */
+  /** Faults with `target: leader` select the node by this property. */
   get role(): 'leader' | 'follower' {
     return this.env.monotonicUs() < this.leadsUntilUs ? 'leader' : 'follower';
   }
@@ -63,7 +66,7 @@ class Candidate {
     }
   }
 
-  /** The registry counts from some moment between the question and its answer: only the first is safe. */
+  /** The lease starts between the request and the response, so only the request time is safe. */
   protected leaseBeganUs(askedUs: number): number {
     return askedUs;
   }
@@ -82,22 +85,22 @@ const leaders = (sim: RunningSimulation): string[] =>
 
 export default simulation({
   name: 'leader-lease',
-  title: 'Three nodes lead in turn, by a lease',
+  title: 'Three nodes elect a leader with a lease',
   nodes: { registry: Registry, n: [Candidate, 3] },
   duration: '5s',
   faults: 'default',
   always: {
     'there are never two leaders': (sim) => {
       const now = leaders(sim);
-      return now.length <= 1 || `${now.join(' and ')} lead at the same time`;
+      return now.length <= 1 || `${now.join(' and ')} are leaders at the same time`;
     },
   },
   eventually: {
-    'somebody leads': (sim) => leaders(sim).length === 1,
+    'a leader is elected': (sim) => leaders(sim).length === 1,
   },
   bugs: {
     'counts-from-the-answer': {
-      mutation: 'a leader counts its lease from when the answer came, not from when it asked',
+      mutation: 'the leader counts its lease from the response instead of the request',
       nodes: { n: LateCandidate },
     },
   },

@@ -4,14 +4,17 @@ const MEMBERS = 4;
 const SUSPICION_US = 300_000;
 const WEIGHT = { alive: 0, suspect: 1, dead: 2 } as const;
 
-/** What is said of a member. Only the member itself raises its incarnation, to contradict those who miss it. */
+/**
+ * The gossiped state of a member. Only the member itself raises its incarnation, to refute a
+ * suspicion.
+ */
 interface Rumour {
   readonly incarnation: number;
   readonly state: keyof typeof WEIGHT;
 }
 type Gossip = Message & { readonly rumours: readonly Rumour[] };
 
-/** Knows who is alive by pings that carry rumours, as SWIM does (without its indirect pings). */
+/** Detects failures with pings that carry gossip, as SWIM does (without indirect pings). */
 class Member {
   rumours: readonly Rumour[] = Array.from({ length: MEMBERS }, () => ({
     incarnation: 0,
@@ -31,7 +34,7 @@ class Member {
     const others = this.rumours.map((_, id) => id).filter((id) => id !== this.env.id);
     for (;;) {
       yield* this.env.sleep(this.env.random('ping').between(20_000, 40_000));
-      // The dead are asked as well: they may have come back.
+      // Dead members are pinged too, because they may have restarted.
       const peer = this.env.random('peer').pick(others);
       const ping: Gossip = { type: 'ping', rumours: this.rumours };
       const answer = yield* this.env.call<Gossip>(peer, ping, 50_000);
@@ -67,7 +70,7 @@ class Member {
     this.rumours = this.rumours.with(member, rumour);
   }
 
-  /** A later incarnation counts; within one the worse news. */
+  /** A higher incarnation wins. Within one incarnation, the worse state wins. */
   protected isNews(rumour: Rumour, known: Rumour): boolean {
     if (rumour.incarnation !== known.incarnation) return rumour.incarnation > known.incarnation;
     return WEIGHT[rumour.state] > WEIGHT[known.state];
@@ -90,11 +93,11 @@ class GullibleMember extends Member {
   }
 }
 
-/** Compares what each running member believes with what the same process believed before. */
+/** Checks that the incarnations known to each running member never decrease. */
 function neverForgets(): Readonly<Record<string, Rule>> {
   const before = new WeakMap<Member, readonly Rumour[]>();
   return {
-    'nobody believes an older rumour again': (sim) =>
+    'known incarnations never decrease': (sim) =>
       sim.nodes<Member>('m').every((member) => {
         const { rumours } = member;
         const known = before.get(member) ?? rumours;
@@ -112,18 +115,18 @@ export default simulation({
   faults: 'default',
   always: neverForgets,
   eventually: {
-    'everybody is known to be alive': (sim) =>
+    'every member is known to be alive': (sim) =>
       sim
         .nodes<Member>('m')
         .every(({ rumours }) => rumours.every(({ state }) => state === 'alive')),
   },
   bugs: {
     'refutes-without-incarnation': {
-      mutation: 'a member that is called dead says no, and does not raise its incarnation',
+      mutation: 'a member refutes its death without raising its incarnation',
       nodes: { m: MeekMember },
     },
     'believes-the-last-word': {
-      mutation: 'the rumour that came last counts, so that an old one revives the dead',
+      mutation: 'the last rumour received wins, so an old one can revive a dead member',
       nodes: { m: GullibleMember },
     },
   },

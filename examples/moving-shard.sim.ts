@@ -2,7 +2,7 @@ import { simulation, type Message, type NodeEnv, type Recorder, type Task } from
 
 const OWNERS = 3;
 
-/** The counter, and who has it since which hand-over. */
+/** The counter, its owner, and the number of handovers so far. */
 interface Shard {
   readonly epoch: number;
   readonly owner: number;
@@ -12,7 +12,7 @@ type Request = Message & { readonly type: 'add' | 'read' };
 type Take = Message & { readonly type: 'take'; readonly shard: Shard };
 type Answer = Message & { readonly type: 'served' | 'moved'; readonly shard: Shard };
 
-/** Serves the shard while it has it, and hands it on from time to time. */
+/** Serves the shard while it owns it, and periodically hands it to the next owner. */
 class Owner {
   shard: Shard;
   protected readonly env: NodeEnv;
@@ -26,7 +26,7 @@ class Owner {
 
   onStart(): void {
     this.env.setTimer('rebalance', this.env.random('rebalance').between(100_000, 400_000));
-    // The next owner may not have heard of it before the crash.
+    // Repeats the handover, which the crash may have interrupted.
     if (this.shard.owner !== this.env.id) this.env.spawn(this.#handOver(this.shard));
   }
 
@@ -65,7 +65,7 @@ class Owner {
     return this.shard.owner === this.env.id;
   }
 
-  /** What is said to others is durable first. */
+  /** Persists the shard before any message reveals it. */
   #keep(shard: Shard, then: () => void): void {
     this.shard = shard;
     this.env.disk.put('shard', shard);
@@ -85,7 +85,7 @@ class ClingingOwner extends Owner {
   }
 }
 
-/** Asks whom it believes to be the owner, and follows the shard. */
+/** Sends requests to the last known owner, and follows redirects. */
 class Client {
   #owner = 0;
   readonly #env: NodeEnv;
@@ -122,7 +122,7 @@ class Client {
 
 export default simulation({
   name: 'moving-shard',
-  title: 'A counter moves between its owners while clients use it',
+  title: 'A counter moves between owners while clients use it',
   nodes: { owner: [Owner, OWNERS], c: [Client, 3] },
   clients: ['c'],
   duration: '3s',
@@ -134,7 +134,7 @@ export default simulation({
   },
   bugs: {
     'old-owner-serves': {
-      mutation: 'an owner goes on serving the shard after it has handed it over',
+      mutation: 'an owner keeps serving the shard after handing it over',
       nodes: { owner: ClingingOwner },
     },
   },

@@ -1,7 +1,7 @@
 import { simulation } from 'splitbrain';
 import { client } from './orders/client.js';
 
-/** Orders from two clients, under faults that befall any machine. `server`: a file of Node's, as it is. */
+/** Two clients place orders under random faults. `server` is an unmodified Node.js program. */
 const shopWith = (name, server) =>
   simulation({
     name,
@@ -14,4 +14,7 @@ const shopWith = (name, server) =>
   });
 
 export const orders = shopWith('orders', './orders/server.js');
-export const mended = shopWith('orders-mended', './orders/mended.js');
+export const fixed = shopWith('orders-fixed', './orders/fixed.js');
+
+// The former names of the fixed variant.
+export { fixed as mended, fixed as 'orders-mended' };

@@ -2,8 +2,9 @@ import { simulation } from 'splitbrain';
 import { http } from 'splitbrain/services';
 
 /**
- * Whoever has ordered gets a mail, whatever happens to the shop. The fault is an old one of outboxes, as in
- * https://github.com/JiRaska/open-bank-oss/pull/3646: what is on its way is taken for sent.
+ * Every accepted order must produce an email, even if the shop crashes. The bug is a common one:
+ * the relay removes a message from the outbox before delivery is confirmed.
+ * See https://github.com/JiRaska/open-bank-oss/pull/3646
  */
 function shopWith(name, server) {
   const mail = http({ 'POST /v1/mails': { status: 202 } });
@@ -34,4 +35,7 @@ function shopWith(name, server) {
 }
 
 export const outbox = shopWith('outbox', './outbox/server.js');
-export const mended = shopWith('outbox-mended', './outbox/mended.js');
+export const fixed = shopWith('outbox-fixed', './outbox/fixed.js');
+
+// The former names of the fixed variant.
+export { fixed as mended, fixed as 'outbox-mended' };

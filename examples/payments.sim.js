@@ -2,8 +2,9 @@ import { simulation } from 'splitbrain';
 import { http } from 'splitbrain/services';
 
 /**
- * A shop in front of somebody else's payments, which charge once for each key, and whose answers sometimes get lost. Customers have paid
- * two and three times for this: https://github.com/akash-network/console/pull/3449
+ * The shop calls a mocked payment API that charges once per idempotency key and loses 10% of its
+ * responses. This bug has charged real customers twice:
+ * https://github.com/akash-network/console/pull/3449
  */
 function shopWith(name, server) {
   let keys = new Set();
@@ -37,7 +38,7 @@ function shopWith(name, server) {
       keys = new Set();
       charged.length = 0;
       return {
-        'nobody pays twice': () => {
+        'no order is charged twice': () => {
           const twice = charged.find((order, index) => charged.indexOf(order) !== index);
           return twice === undefined || `order ${twice} was charged twice`;
         },
@@ -47,4 +48,7 @@ function shopWith(name, server) {
 }
 
 export const payments = shopWith('payments', './payments/server.js');
-export const mended = shopWith('payments-mended', './payments/mended.js');
+export const fixed = shopWith('payments-fixed', './payments/fixed.js');
+
+// The former names of the fixed variant.
+export { fixed as mended, fixed as 'payments-mended' };

@@ -1,5 +1,6 @@
-// A real store on this machine, and four clients that write down what they ask and what they are told.
-// `node record-history.mjs history.jsonl`; with `stale` behind it, reads come from a copy that is late.
+// Runs a real key-value server on this machine and records the operations of four clients.
+// Usage: node record-history.mjs history.jsonl [stale]
+// With `stale`, reads come from a lagging replica.
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
@@ -21,7 +22,7 @@ const server = createServer(async (request, response) => {
 let written = 0;
 async function ask(client, url, key) {
   const write = Math.random() < 0.5;
-  // Every written value is another one: then a read tells which write it saw.
+  // Written values are unique, so a read identifies the write that it saw.
   const asked = { client, op: write ? 'write' : 'read', key };
   if (write) asked.value = written += 1;
   const start = performance.now();
@@ -32,7 +33,7 @@ async function ask(client, url, key) {
     if (!write) asked.value = JSON.parse(text);
     return { ...asked, start, end: performance.now() };
   } catch (error) {
-    // No answer: it may have happened. An operation without an end says just that.
+    // Without a response the outcome is unknown, which an operation without `end` expresses.
     return { ...asked, start, error: String(error) };
   }
 }

@@ -11,7 +11,7 @@ interface Stock extends Message {
   readonly left: number;
 }
 
-/** Sells seats; what it sold is on disk before it says so, unless it is `hasty`. */
+/** Sells seats. It syncs each sale to disk before it replies, unless it is `hasty`. */
 export class Shop {
   readonly env: NodeEnv;
   readonly hasty: boolean;
@@ -86,7 +86,9 @@ export const definition: SimulationDefinition = {
       return open === undefined || open.left + sold <= 20 || `${open.left} left after ${sold} sold`;
     },
   },
-  eventually: { 'everybody has seats': (sim) => sim.nodes<Buyer>('b').every((b) => b.bought > 4) },
+  eventually: {
+    'every buyer has five seats': (sim) => sim.nodes<Buyer>('b').every((b) => b.bought > 4),
+  },
   bugs: { hasty: { nodes: { shop: (env) => new Shop(env, true) } } },
 };
 

@@ -7,8 +7,9 @@ const schema = `
 `;
 
 /**
- * Three buyers want the same seats, from two replicas of a shop. To run it, copy it with its folder into a project of your own and
- * `npm install --save-dev splitbrain express pg @electric-sql/pglite`.
+ * Three buyers race for the same seats on two replicas of a shop. To run it, copy this file and
+ * `tickets/` into your project, and run `npm install --save-dev splitbrain express pg
+ * @electric-sql/pglite`.
  */
 const saleBy = (name, server) =>
   simulation({
@@ -42,4 +43,7 @@ const saleBy = (name, server) =>
   });
 
 export const tickets = saleBy('tickets', './tickets/server.js');
-export const mended = saleBy('tickets-mended', './tickets/mended.js');
+export const fixed = saleBy('tickets-fixed', './tickets/fixed.js');
+
+// The former names of the fixed variant.
+export { fixed as mended, fixed as 'tickets-mended' };

@@ -14,7 +14,7 @@ class Program {
   }
 }
 
-/** Does something when all that was written so far is durable. */
+/** Runs a callback after all earlier writes are durable. */
 class Durable extends Program {
   readonly #waiting: (() => void)[] = [];
 
@@ -28,7 +28,10 @@ class Durable extends Program {
   }
 }
 
-/** Books flights, rooms or cars. Both orders may come again, and a cancelled trip stays cancelled: its booking may come late. */
+/**
+ * Books flights, hotels or cars. Both requests are idempotent. A cancelled trip stays cancelled,
+ * because its booking request can arrive late.
+ */
 class Service extends Durable {
   readonly trips = new Map<string, Order['type']>();
 
@@ -53,7 +56,10 @@ class Service extends Durable {
 
 type Entry = readonly [trip: string, state: 'begun' | 'booked' | 'cancelled'];
 
-/** Books a trip with every service, or cancels it with all of them. Its log says which trips have no end yet. */
+/**
+ * The saga orchestrator. It books a trip with all services or compensates all of them, and logs
+ * unfinished trips.
+ */
 class Planner extends Durable {
   onStart(): void {
     const states = new Map(this.env.disk.read('log') as Entry[]);
@@ -71,7 +77,7 @@ class Planner extends Durable {
     for (const service of SERVICES) {
       const order: Order = { type: 'book', trip };
       const answer = yield* this.env.call<Answer>(service, order, 100_000);
-      // No answer: it may be booked all the same.
+      // Without a response the booking may have succeeded, so it must be compensated too.
       if (!answer.ok || answer.message.type === 'refused') {
         yield* this.#cancel(trip);
         this.env.reply<Answer>(traveller, replyTo, { type: 'refused' });
@@ -98,7 +104,7 @@ class Planner extends Durable {
 
 class ForgetfulPlanner extends Planner {
   override onStart(): void {
-    // What was under way before the crash is nobody's business any more.
+    // The bug: unfinished trips in the log are never compensated.
   }
 }
 
@@ -124,25 +130,25 @@ const bookings = (services: readonly Service[], trip: string): number =>
 
 export default simulation({
   name: 'trip-saga',
-  title: 'A trip is booked with three services, or cancelled with all',
+  title: 'A saga books a trip with three services, or cancels all three',
   nodes: { planner: Planner, service: [Service, SERVICES.length], t: [Traveller, 2] },
   clients: ['t'],
   faults: 'default',
   eventually: {
-    'every trip is booked whole, or not at all': (sim) => {
+    'every trip is fully booked or fully cancelled': (sim) => {
       const services = sim.nodes<Service>('service');
       const trips = new Set(services.flatMap((service) => [...service.trips.keys()]));
       const half = [...trips].find((trip) => ![0, 3].includes(bookings(services, trip)));
       return half === undefined || `${half} has ${bookings(services, half)} of 3 bookings`;
     },
-    'what a traveller was promised is booked': (sim) => {
+    'every confirmed trip is booked': (sim) => {
       const promised = sim.nodes<Traveller>('t').flatMap(({ confirmed }) => confirmed);
       return promised.every((trip) => bookings(sim.nodes<Service>('service'), trip) === 3);
     },
   },
   bugs: {
     'forgets-after-a-crash': {
-      mutation: 'the planner cancels only trips that it remembers, not those that its log says',
+      mutation: 'after a crash, the planner does not cancel the unfinished trips in its log',
       nodes: { planner: ForgetfulPlanner },
     },
   },

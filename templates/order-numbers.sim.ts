@@ -4,7 +4,7 @@ interface Numbered extends Message {
   number: string;
 }
 
-/** Your own node: it gives every order a number. */
+/** The node under test. It assigns a number to each order. */
 export class Desk {
   orders = 0;
   env: NodeEnv;
@@ -15,14 +15,14 @@ export class Desk {
 
   onMessage(from: number, _message: Message, replyTo: number) {
     this.orders += 1;
-    // The bug: a desk that crashed counts from 1 again. To mend it, number its starts too:
+    // The bug: after a crash, the counter starts at 1 again. To fix it, include the restart count:
     // const number = `${this.env.incarnation}-${this.orders}`;
     const number = `${this.orders}`;
     this.env.reply(from, replyTo, { type: 'number', number });
   }
 }
 
-/** Orders again and again, and keeps the numbers. */
+/** Places orders in a loop and remembers their numbers. */
 export class Customer {
   numbers: string[] = [];
   env: NodeEnv;
@@ -33,7 +33,7 @@ export class Customer {
 
   async onStart() {
     while (true) {
-      // Node 0 is the desk; times are in microseconds.
+      // Node 0 is the desk. Times are in microseconds.
       const answer = await this.env.callAsync<Numbered>(0, { type: 'order' }, 100_000);
       if (answer.ok) this.numbers.push(answer.message.number);
       await this.env.sleepAsync(50_000);
@@ -41,14 +41,14 @@ export class Customer {
   }
 }
 
-/** Who takes part, and what breaks: crashes, partitions, slow disks and more, drawn from each seed. */
+/** The nodes and the faults. Each seed picks different crashes, partitions, slow disks and more. */
 export const shop = {
   nodes: { desk: Desk, customer: [Customer, 2] },
   clients: ['customer'],
   faults: 'default',
 } as const;
 
-/** What must always be so; a text says what is wrong. */
+/** The invariant. Returns true if it holds, or a message that describes the violation. */
 export function numbersDiffer(customers: Customer[]) {
   const given = new Set<string>();
   for (const { numbers } of customers)
@@ -59,7 +59,9 @@ export function numbersDiffer(customers: Customer[]) {
   return true;
 }
 
-/** The same for the command line: `npx splitbrain fuzz`, `run` and `report` take this file. */
+/**
+ * The same simulation for the command line: pass this file to `splitbrain fuzz`, `run` or `report`.
+ */
 export const orderNumbers = simulation({
   name: 'order-numbers',
   ...shop,

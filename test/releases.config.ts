@@ -2,7 +2,10 @@ import { mergeConfig } from 'vitest/config';
 
 import shared from './support/shared-config.ts';
 
-/** `npm run test:services`: the tests that depend on the Node.js release. `.ci/run` repeats them on each supported one. */
+/**
+ * `npm run test:services`: the tests that depend on the Node.js release. `.ci/run` repeats them on
+ * each supported one.
+ */
 export default mergeConfig(shared, {
   test: {
     include: [

@@ -9,18 +9,18 @@ import { fileURLToPath } from 'node:url';
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const dist = join(root, 'dist');
 
-/** `npm pack` builds in a clone in which nothing was installed yet. */
+/** Installs the build tools, because `npm pack` can run in a fresh clone. */
 function installTools() {
   if (existsSync(join(root, 'node_modules', 'typescript'))) return;
   const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
   const args = ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
-  // What npm prints belongs to no archive's name, which the caller may read from stdout.
+  // Sends npm's output to stderr, because callers of `npm pack` read the file name from stdout.
   const { status } = spawnSync(npm, args, { cwd: root, stdio: ['ignore', 2, 2] });
   if (status !== 0)
     throw new Error('the compilers could not be installed: run `npm ci`, then try again');
 }
 
-/** What `list` says of the scenarios, by the hash of their files; `src/cli/search/scenario-index.ts` reads it. */
+/** Caches the output of `list` by file hash, for `src/cli/search/scenario-index.ts`. */
 function indexScenarios() {
   const { stdout, status } = spawnSync(
     process.execPath,

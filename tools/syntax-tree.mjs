@@ -1,6 +1,6 @@
-// Ways through an ESTree.
+// Helpers that traverse and edit an ESTree syntax tree.
 
-/** The nodes right below this one. */
+/** Returns the direct children of a node. */
 function childrenOf(node) {
   const children = [];
   for (const name in node) {
@@ -12,14 +12,14 @@ function childrenOf(node) {
   return children;
 }
 
-/** The node and all below it; not what is below those that `enters` refuses. */
+/** Returns the node and its descendants, skipping the children of nodes that `enters` rejects. */
 export function nodesIn(node, enters = () => true, found = []) {
   found.push(node);
   if (enters(node)) for (const child of childrenOf(node)) nodesIn(child, enters, found);
   return found;
 }
 
-/** `code` from `start` to `end`, with the text of each edit in place of its range. Edits do not overlap. */
+/** Returns `code` from `start` to `end` with the edits applied. Edits must not overlap. */
 export function edited(code, edits, { start, end } = { start: 0, end: code.length }) {
   let text = '';
   let at = start;

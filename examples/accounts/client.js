@@ -1,4 +1,4 @@
-// A customer who comes ten times a second on average, and looks at the accounts four times out of five.
+// Sends about ten requests a second: 80% read the balances, and 20% transfer money.
 export async function client({ http, record, wait }) {
   for (let request = 1; request <= 40; request += 1) {
     await wait(Math.random() * 200);

@@ -1,4 +1,4 @@
-// A bank that keeps each account in a file of its own: a transfer changes two of them, one after the other.
+// A bank with one file per account. The bug: a transfer writes the two files one after the other.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 

@@ -1,4 +1,4 @@
-// Asks to be greeted, again and again, over one connection.
+// Sends REQUESTS requests over one keep-alive connection.
 import { once } from 'node:events';
 import { Agent, request } from 'node:http';
 

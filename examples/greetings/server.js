@@ -1,4 +1,4 @@
-// Greets whoever asks: a server that does nothing else, for `splitbrain bench services`.
+// A minimal HTTP server for `splitbrain bench services`.
 import { createServer } from 'node:http';
 
 createServer(async (request, response) => {

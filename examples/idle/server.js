@@ -1,4 +1,4 @@
-// Asks the stock, over connections that it keeps open.
+// Calls the stock service over keep-alive connections.
 import { Agent, createServer, get } from 'node:http';
 
 const agent = new Agent({ keepAlive: true });

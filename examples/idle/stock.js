@@ -1,4 +1,5 @@
-// Tells what is in stock. It closes connections that nobody uses, and like most servers that are not Node's it does not say when.
+// The stock service. Like most non-Node.js servers, it closes idle connections without announcing
+// its timeout.
 import { createServer } from 'node:http';
 
 const server = createServer((_, response) => {

@@ -1,4 +1,4 @@
-// Asks the shop for orders, and looks in the end whether it still has them.
+// Places five orders, then reads the list to see whether the shop still has them.
 export async function client({ id, http, record, wait }) {
   for (let number = 1; number <= 5; number += 1) {
     await wait('200ms');
@@ -9,7 +9,7 @@ export async function client({ id, http, record, wait }) {
       if (status === 201) ordering.ok();
       else ordering.info(`status ${status}`);
     } catch {
-      ordering.info('no answer'); // it may have been taken all the same
+      ordering.info('no answer'); // The shop may have accepted the order anyway.
     }
   }
   await wait('3s');

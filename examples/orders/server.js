@@ -1,4 +1,4 @@
-// An ordinary service: it takes orders, and keeps them in a file.
+// An ordinary service that stores orders in a file.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 

@@ -1,4 +1,4 @@
-// A shop with an outbox: an order and the mail that it owes are saved together, and a relay sends what is owed.
+// A transactional outbox: an order and its email are saved together, and a relay sends the email.
 import { createServer } from 'node:http';
 
 import { load, save } from './store.js';

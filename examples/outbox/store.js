@@ -1,4 +1,4 @@
-// Keeps what a service must not forget in one file: the old one stays whole until the new one is on the disk.
+// Saves state atomically: it writes a new file, calls fsync, and renames it over the old one.
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync } from 'node:fs';
 import { renameSync, writeSync } from 'node:fs';
 

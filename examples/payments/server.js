@@ -1,4 +1,4 @@
-// Takes an order and charges for it. A payment that does not answer in time is asked again, under a new key.
+// Charges for each order. The bug: every retry uses a new idempotency key.
 import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 
@@ -13,7 +13,7 @@ async function charge(order) {
       });
       if (ok) return true;
     } catch {
-      // No answer: once more.
+      // The request failed or timed out, so retry.
     }
   return false;
 }

@@ -1,4 +1,4 @@
-// Says what is in stock, after 20 ms; one that was started without its database fails at once.
+// Returns the stock level after 20 ms. Without a database, it fails immediately.
 import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 

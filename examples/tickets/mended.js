@@ -1,16 +1,2 @@
-// The same, where one statement looks and takes.
-import express from 'express';
-import pg from 'pg';
-
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
-const app = express();
-
-app.post('/seats/:id', express.json(), async (request, response) => {
-  const { rowCount } = await pool.query(
-    'update seat set holder = $1 where id = $2 and holder is null',
-    [request.body.who, request.params.id],
-  );
-  return response.status(rowCount === 1 ? 201 : 409).end();
-});
-
-app.listen(3000);
+// The former name of fixed.js, for scenarios that refer to it.
+import './fixed.js';

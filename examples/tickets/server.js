@@ -1,4 +1,4 @@
-// An ordinary service: it sells seats, and keeps in PostgreSQL who has them.
+// Sells seats and stores their holders in PostgreSQL. The bug: a race between select and update.
 import express from 'express';
 import pg from 'pg';
 

@@ -1,6 +1,9 @@
 import { defineConfig } from 'vitest/config';
 
-/** The report in a browser: `npm run test:browser`, apart from the default tests because it needs Chromium. */
+/**
+ * The report in a browser: `npm run test:browser`, apart from the default tests because it needs
+ * Chromium.
+ */
 export default defineConfig({
   test: {
     include: ['test/browser/**/*.browser.ts'],

@@ -9,7 +9,9 @@ const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 export const BIN = join(ROOT, 'bin', 'splitbrain.js');
 const BUILT = join(ROOT, 'dist', 'cli', 'main.js');
 
-/** These tests run what was built, not the sources: a missing or an old build must not pass for the present one. */
+/**
+ * Throws if the build is missing or outdated, because these tests run the build, not the source.
+ */
 export function requireBuild(): void {
   if (!existsSync(BUILT))
     throw new Error('dist/ is missing: run `npm run build` first (npm test does it by itself)');
@@ -31,7 +33,7 @@ export interface CliOptions {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** What the terminal of the person who runs the tests wants is not what is tested. */
+/** Removes the color settings of the developer's terminal from the environment. */
 function environment({ env = {} }: CliOptions): NodeJS.ProcessEnv {
   const inherited = { ...process.env };
   delete inherited['NO_COLOR'];
@@ -39,7 +41,7 @@ function environment({ env = {} }: CliOptions): NodeJS.ProcessEnv {
   return { ...inherited, ...env };
 }
 
-/** Key by key: threads and the time zone do not go by another object in the place of `process.env`. */
+/** Updates keys in place: worker threads and the time zone ignore a replaced `process.env`. */
 function setEnvironment(env: NodeJS.ProcessEnv): void {
   for (const name of Object.keys(process.env))
     if (!(name in env)) Reflect.deleteProperty(process.env, name);
@@ -49,13 +51,16 @@ function setEnvironment(env: NodeJS.ProcessEnv): void {
 /** `runInProcess` of `src/cli/main.ts`. */
 type CommandLine = (args: readonly string[]) => Promise<CliResult>;
 
-/** By Node itself: the test runner would compile it once more, to slower code. */
+/** Loads the build with Node.js itself, because vitest would transform it into slower code. */
 const built: CommandLine = (args) =>
   (createRequire(import.meta.url)(BUILT) as { runInProcess: CommandLine }).runInProcess(args);
 
 let isRunning = false;
 
-/** Runs a command in this process, as if it was typed in `folder`. `run`: the command line, if not the built one. */
+/**
+ * Runs a command in this process, with `folder` as the working directory. `run` replaces the built
+ * CLI.
+ */
 export async function cliIn(
   folder: string,
   args: readonly string[],
@@ -75,7 +80,7 @@ export async function cliIn(
   }
 }
 
-/** A directory of its own to run the built command line in. */
+/** A temporary directory in which tests run the built CLI. */
 export class Workshop {
   readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-e2e-'));
 
@@ -83,20 +88,20 @@ export class Workshop {
     requireBuild();
   }
 
-  /** In this process, where the code is loaded and compiled already. */
+  /** Runs a command in this process, where the code is already loaded and compiled. */
   cli(args: readonly string[], options: CliOptions = {}): Promise<CliResult> {
     return cliIn(this.folder, args, options);
   }
 
   /**
-   * In a process of its own: where that is what is tested (its start, its end, that another one gets the same run), and for modules
-   * and services of people's own, which a process loads once and for all.
+   * Runs a command in a new process. Use it to test start-up, exit and cross-process determinism,
+   * and for user modules and services, which a process loads only once.
    */
   spawned(args: readonly string[], options: CliOptions = {}): CliResult {
     return this.#result(spawnSync(process.execPath, [BIN, ...args], this.#options(options)));
   }
 
-  /** A line for the shell in which `$SPLITBRAIN` is the command line. */
+  /** Runs a shell line in which `$SPLITBRAIN` stands for the CLI. */
   shell(line: string, options: CliOptions = {}): CliResult {
     const { env, ...rest } = this.#options(options);
     const splitbrain = `'${process.execPath}' '${BIN}'`;

@@ -23,13 +23,13 @@ afterAll(() => {
 });
 
 describe('splitbrain check', () => {
-  it('ends with 0 for a history that holds, and prints the fixed shape', async () => {
+  it('exits with 0 for a valid history, and prints the documented JSON', async () => {
     const { code, stdout } = await shop.cli(['check', join(HISTORIES, 'strings-ok.txt'), '--json']);
     expect(code).toBe(0);
     expect(CHECK_JSON.parse(JSON.parse(stdout))).toMatchObject({ verdict: 'holds', core: [] });
   });
 
-  it('ends with 1 for one that does not, with the operations at fault', async () => {
+  it('exits with 1 for a violation, and lists the operations involved', async () => {
     const { code, stdout } = await shop.cli([
       'check',
       join(HISTORIES, 'strings-stale.txt'),
@@ -41,7 +41,7 @@ describe('splitbrain check', () => {
     expect(verdict.core.length).toBeGreaterThan(0);
   });
 
-  it('ends with 2 when the budget runs out', async () => {
+  it('exits with 2 when the budget runs out', async () => {
     const events = (type: (process: number) => string): string =>
       Array.from({ length: 8 }, (_, process) =>
         JSON.stringify({
@@ -63,7 +63,7 @@ describe('splitbrain check', () => {
     expect((await shop.cli(hard)).code).toBe(0);
   });
 
-  it('ends with 2 when nobody got anything done: there whatever is asked holds', async () => {
+  it('exits with 2 when no operation succeeded', async () => {
     const events = ['invoke', 'fail', 'invoke', 'info'].map((type) =>
       JSON.stringify({ process: 0, type, f: 'write', value: 1 }),
     );
@@ -73,7 +73,7 @@ describe('splitbrain check', () => {
     expect(stdout).toContain('vacuous\n  no operation succeeded');
   });
 
-  it('several histories are one list of results, and a count for people', async () => {
+  it('checks several histories, and prints a list in JSON or a count in text', async () => {
     const files = ['strings-ok.txt', 'strings-stale.txt'].map((name) => join(HISTORIES, name));
     const { code, stdout } = await shop.cli(['check', ...files, '--json']);
     expect(code).toBe(1);
@@ -85,7 +85,7 @@ describe('splitbrain check', () => {
 });
 
 describe('other commands', () => {
-  it('list says of a scenario that came with the package and was changed what it now is', async () => {
+  it('list shows the current title of a modified bundled scenario', async () => {
     const bundled = fileURLToPath(new URL('../../scenarios/raft/showcase.yaml', import.meta.url));
     const [first = ''] = (await shop.cli(['list', 'showcase'])).stdout.split('\n');
     expect(first).toMatch(/^raft\/showcase {2}.*\[violates linearizable\]$/);
@@ -100,11 +100,11 @@ describe('other commands', () => {
   it('list names the scenarios of a module', () => {
     const orders = fileURLToPath(new URL('../../examples/orders.sim.js', import.meta.url));
     expect(shop.spawned(['list', orders]).stdout).toBe(
-      'orders-mended  orders-mended\norders         orders\n',
+      'orders-fixed  orders-fixed\norders        orders\n',
     );
   });
 
-  it('list names every scenario, and --json is data', async () => {
+  it('list names every scenario, also with --json', async () => {
     mkdirSync(shop.path('scenarios', 'mine'), { recursive: true });
     shop.write('scenarios/mine/passes.yaml', SCENARIOS.passes);
     expect((await shop.cli(['list', 'mine/*'])).stdout).toBe('mine/passes  for a test\n');
@@ -115,7 +115,7 @@ describe('other commands', () => {
   });
 
   it.each(['--protocols', '--bugs', '--properties', '--nemesis', '--presets'])(
-    'list %s is data with --json',
+    'list %s prints data with --json',
     async (option) => {
       const { code, stdout } = await shop.cli(['list', option, '--json']);
       expect(code).toBe(0);
@@ -129,13 +129,13 @@ describe('other commands', () => {
     [['--properties', 'liveness'], /^every run {2}liveness: .*\n$/],
     [['--properties', 'election-safety'], /^(?:\w+ {2}election-safety: .*\n)+$/],
     [['--nemesis', 'kill-client'], /^words, .*\n {2}kill-client .*\n$/],
-  ])('list %o shows what the pattern means, and nothing else', async (args, shown) => {
+  ])('list %o shows only the matches', async (args, shown) => {
     const { code, stdout } = await shop.cli(['list', ...args]);
     expect(code).toBe(0);
     expect(stdout).toMatch(shown);
   });
 
-  it('list --bugs takes a protocol, and stars', async () => {
+  it('list --bugs accepts a protocol name and wildcards', async () => {
     const bugs = async (pattern: string): Promise<{ id: string; protocol: string }[]> =>
       (
         JSON.parse((await shop.cli(['list', '--bugs', pattern, '--json'])).stdout) as {
@@ -154,23 +154,20 @@ describe('other commands', () => {
     [['--bugs', 'duble-vote'], matchMessage('"duble-vote"', '"double-vote"')],
     [['--properties', 'livenes'], matchMessage('"livenes"', '"liveness"')],
     [['--nemesis', 'kil-client'], matchMessage('"kil-client"', '"kill-client"')],
-  ])(
-    'list %o, which means nothing, ends with 4 and what may have been meant',
-    async (args, message) => {
-      const { code, stdout, stderr } = await shop.cli(['list', ...args]);
-      expect(code).toBe(4);
-      expect(stdout).toBe('');
-      expect(stderr).toEqual(message);
-    },
-  );
+  ])('list %o matches nothing, exits with 4 and suggests a name', async (args, message) => {
+    const { code, stdout, stderr } = await shop.cli(['list', ...args]);
+    expect(code).toBe(4);
+    expect(stdout).toBe('');
+    expect(stderr).toEqual(message);
+  });
 
-  it('list --nemesis says what every word of a profile does', async () => {
+  it('list --nemesis describes every fault kind of a profile', async () => {
     const { stdout } = await shop.cli(['list', '--nemesis']);
     expect(stdout).toMatch(/^ {2}clients +isolate-client 3, /m);
     expect(stdout).toMatch(/^ {2}kill-client +the process of one client$/m);
   });
 
-  it('scenario validate judges every file and ends with 64 when one is wrong', async () => {
+  it('scenario validate checks every file, and exits with 64 if one is invalid', async () => {
     shop.write(
       'bad.yaml',
       'name: bad\ntitle: t\nprotocol: raft\ntopology: { servers: 3 }\nduration: 5\n',
@@ -186,7 +183,7 @@ describe('other commands', () => {
     expect(stderr).toEqual(matchMessage('bad.yaml:5:11: duration'));
   });
 
-  it('doctor proves determinism and that leaks are found', () => {
+  it('doctor verifies determinism and leak detection', () => {
     const { code, stdout } = shop.spawned(['doctor', '--json']);
     expect(code).toBe(0);
     expect(DOCTOR_JSON.parse(JSON.parse(stdout)).findings.every(({ ok }) => ok)).toBe(true);
@@ -212,7 +209,7 @@ describe('other commands', () => {
     ],
     ['a bench that does not exist', ['bench', 'engin'], 64, matchMessage('"engin"', 'engine')],
     ['an event that is no number', ['show', 'passes.yaml', '--to', 'x'], 64, matchMessage()],
-  ])('%s is told to stderr', async (_, args, expected, said) => {
+  ])('reports %s on stderr', async (_, args, expected, said) => {
     const { code, stdout, stderr } = await shop.cli(args);
     expect(code).toBe(expected);
     expect(stdout).toBe('');
@@ -237,7 +234,7 @@ describe('other commands', () => {
   });
 });
 
-describe('bad histories end with 64, the place and what to do', () => {
+describe('an invalid history exits with 64 and reports the position and the fix', () => {
   const line = (event: object): string => `${JSON.stringify(event)}\n`;
   const invoke = line({ process: 0, type: 'invoke', f: 'write', value: 1 });
   const ok = line({ process: 0, type: 'ok', f: 'write', value: 1 });
@@ -290,11 +287,11 @@ describe('outputs', () => {
     },
   );
 
-  it('a full disk under stderr does not change the exit code', () => {
+  it('a full disk on stderr does not change the exit code', () => {
     expect(shop.shell('$SPLITBRAIN run nothing-like-this 2> /dev/full').code).toBe(4);
   });
 
-  it('a run folder that cannot be written is told in words, after the verdict', async () => {
+  it('an unwritable run folder is reported after the verdict', async () => {
     const other = new Workshop();
     other.write('passes.yaml', SCENARIOS.passes);
     other.write('.splitbrain', 'a file in the way');
@@ -306,14 +303,14 @@ describe('outputs', () => {
     other.remove();
   });
 
-  it('SIGINT in a long run ends it as the shell expects (130); what was finished is whole on disk', async () => {
+  it('SIGINT exits with 130 and leaves the finished runs complete on disk', async () => {
     const long = SCENARIOS.passes.replace('name: passes', 'name: long').replace('600ms', '100000s');
     shop.write('long.yaml', `${long}maxEvents: 1000000000\n`);
     const files = ['passes.yaml', 'faulty.yaml', 'long.yaml'];
     const child = spawn(process.execPath, [BIN, 'run', ...files], { cwd: shop.folder });
     const exit = once(child, 'exit');
     let seen = '';
-    // The second verdict is only printed when the first run's files are written.
+    // The second verdict is printed only after the files of the first run are written.
     await new Promise<void>((resolve) => {
       child.stdout.on('data', (chunk: Buffer) => {
         seen += String(chunk);
@@ -334,7 +331,7 @@ describe('outputs', () => {
 });
 
 describe('start-up', () => {
-  it('without its build the command says so and ends with 70, never with a verdict', () => {
+  it('without a build, the CLI exits with 70 and explains how to build', () => {
     mkdirSync(shop.path('bare', 'bin'), { recursive: true });
     shop.write('bare/package.json', '{ "type": "module" }');
     shop.write('bare/bin/splitbrain.js', readFileSync(BIN));
@@ -343,7 +340,7 @@ describe('start-up', () => {
     expect(stderr).toEqual(matchMessage('npm run build'));
   });
 
-  /** The bytes of code that a command loaded, by V8's own account of the files. */
+  /** Returns the size of the code that a command loads, according to V8 coverage. */
   function loadedBytes(...args: readonly string[]): number {
     const folder = shop.path(`coverage-${args.join('')}`);
     shop.spawned(args, { env: { NODE_V8_COVERAGE: folder } });
@@ -357,7 +354,7 @@ describe('start-up', () => {
     return files.reduce((bytes, file) => bytes + statSync(file).size, 0);
   }
 
-  it('--version loads next to nothing, and --help no simulator and no checker', () => {
+  it('--version loads almost nothing, and --help loads neither simulator nor checker', () => {
     const run = loadedBytes('run', 'showcase', '--no-files');
     expect(loadedBytes('--version')).toBeLessThan(run / 100);
     expect(loadedBytes('--help')).toBeLessThan(run / 10);

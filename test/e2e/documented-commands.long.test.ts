@@ -8,14 +8,14 @@ import { Workshop } from './cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const PAGES = pagesOf(ROOT);
-/** What answers by itself; others need files of the reader's, or take minutes. */
+/** Commands that run quickly and need no user files. */
 const SHORT =
   /^(?:run|show|diff|report|list|replay|fuzz|export|sweep|shrink|likelihood|explore|doctor|scenario schema)\b/;
 const OF_THE_READER = /[|<>\\;]|\.(?:jsonl|edn)|my-scenario|--open|--step|--resume|--known/;
-/** An old page may say what is there no more: it ends with 64. A run that has another hash than the page says ends with 3. */
+/** The accepted exit codes. An outdated command exits with 64, and an outdated hash with 3. */
 const answers = (command: string): number[] => (command.startsWith('diff') ? [0, 3] : [0, 1, 2]);
 
-/** Commands as a reader would copy them, without what stands beside them. */
+/** The commands in the code blocks of the docs, without their comments. */
 const commands = new Set(
   PAGES.flatMap((page) =>
     [
@@ -37,19 +37,19 @@ afterAll(() => {
   workshop.remove();
 });
 
-it('the pages show commands', () => {
+it('the docs contain commands', () => {
   expect(commands.size).toBeGreaterThan(20);
 });
 
-it.each([...commands])('a reader may type: splitbrain %s', async (command) => {
+it.each([...commands])('the documented command works: splitbrain %s', async (command) => {
   const few = command
     .replace(/^(fuzz .*)--time \S+/, '$1--seeds 2')
     .replace(/--seeds \S+/, '--seeds 2')
     .replace(/^explore .*/, '$& --states 500')
     .replace(/^likelihood (\S+).*/, 'likelihood $1 --cuts 3 --runs 2');
-  // What `last-failed` and `last` mean.
+  // Records a run for `last-failed` and `last` to refer to.
   if (/\blast\b/.test(command)) expect((await workshop.cli(['run', 'late.yaml'])).code).toBe(1);
-  // The shell says which words these are.
+  // Lets the shell split the arguments.
   const split = workshop.shell(`printf '%s\\0' ${few}`);
   expect([split.code, split.stderr]).toEqual([0, '']);
   const { code, stderr } = await workshop.cli(split.stdout.split('\0').slice(0, -1));

@@ -38,7 +38,7 @@ function begin(...args: readonly string[]): ChildProcessWithoutNullStreams {
   return spawn(process.execPath, [BIN, ...args], { cwd: shop.folder });
 }
 
-/** Sends the signal as soon as the output has this in it, and waits for the end. */
+/** Sends the signal as soon as `sign` returns true, and waits for the process to exit. */
 async function interrupted(
   child: ChildProcessWithoutNullStreams,
   sign: () => boolean,
@@ -56,7 +56,7 @@ async function interrupted(
 }
 
 describe('a signal', () => {
-  it('ends fuzz while it explains: the summary was there before', async () => {
+  it('interrupts fuzz during shrinking, after the summary was printed', async () => {
     const child = begin('fuzz', 'buggy.yaml', '--seeds', '8', '--shrink-time', '1h');
     let seen = '';
     child.stdout.on('data', (data: Buffer) => (seen += data.toString()));
@@ -71,8 +71,8 @@ describe('a signal', () => {
   });
 });
 
-describe('a search that has nothing to look for', () => {
-  it('ends at once: shrink of a run that violates nothing', async () => {
+describe('shrink without a violation', () => {
+  it('exits immediately', async () => {
     shop.write('calm.yaml', BUGGY.replace('bug: no-up-to-date-check\n', ''));
     const child = begin('shrink', 'calm.yaml');
     let told = '';
@@ -83,9 +83,9 @@ describe('a search that has nothing to look for', () => {
   });
 });
 
-describe('Ctrl-C while something holds the thread', () => {
-  it('ends check at once, with the verdicts of the files before', async () => {
-    // Equal values, and many that nobody answered: no search comes to an end here for a long time.
+describe('Ctrl-C during a blocking computation', () => {
+  it('stops check immediately, and keeps the verdicts of earlier files', async () => {
+    // Repeated values and many unknown outcomes make this search very slow.
     const event = (process: number, type: string, f: string, value?: number): string =>
       `${JSON.stringify({ process, type, f, value })}\n`;
     let drawn = 7;
@@ -108,7 +108,7 @@ describe('Ctrl-C while something holds the thread', () => {
     expect(stderr).toEqual(matchMessage('1 of 2'));
   });
 
-  it('breaks off that work alone', async () => {
+  it('aborts only that computation', async () => {
     const root = fileURLToPath(new URL('../..', import.meta.url));
     const signals = await buildSource(root, `${root}src/cli/io/signals.ts`);
     const script = `
@@ -128,8 +128,8 @@ describe('Ctrl-C while something holds the thread', () => {
   });
 });
 
-describe('a folder that takes no files', () => {
-  it('costs no run its verdict', async () => {
+describe('an unwritable output folder', () => {
+  it('does not prevent any verdict', async () => {
     const closed = new Workshop();
     closed.write('.splitbrain', 'a file where the folder should be');
     const { code, stdout, stderr } = await closed.cli(['run', 'showcase', 'leader-killed']);
@@ -140,7 +140,7 @@ describe('a folder that takes no files', () => {
   });
 });
 
-describe('a reader that goes away', () => {
+describe('a closed pipe', () => {
   it.each([
     ['run buggy.yaml -v', 1],
     ['run buggy.yaml --json', 1],
@@ -156,7 +156,7 @@ describe('a reader that goes away', () => {
 });
 
 describe('two campaigns with one state file', () => {
-  it('are not: the second is told of the first, and what is dead does not count', async () => {
+  it('are rejected, unless the first process has died', async () => {
     const args = ['fuzz', 'buggy.yaml', '--seeds', '100000', '--no-shrink', '--state', 'one.jsonl'];
     const child = begin(...args);
     const lock = shop.path('one.jsonl.lock');
@@ -174,7 +174,7 @@ describe('two campaigns with one state file', () => {
     expect(existsSync(lock)).toBe(false);
   });
 
-  it('that wrote it all the same are counted once when it is resumed', async () => {
+  it('count duplicated seeds once on resume', async () => {
     const args = ['fuzz', 'buggy.yaml', '--seeds', '3', '--no-shrink', '--state', 'two.jsonl'];
     const whole = (await shop.cli(args)).stdout;
     const file = shop.path('two.jsonl');

@@ -17,7 +17,7 @@ import { requireBuild } from './cli.ts';
 const ROOT = join(import.meta.dirname, '../..');
 
 let folder = '';
-/** An empty project after `npm install --save-dev splitbrain`. */
+/** Creates an empty project as it is after `npm install --save-dev splitbrain`. */
 beforeEach(() => {
   requireBuild();
   folder = mkdtempSync(join(tmpdir(), 'splitbrain-guide-'));
@@ -34,7 +34,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The commands of a page, from top to bottom, as a reader types them. */
+/** Returns the shell commands of a guide, in order. */
 function commandsOf(page: string): string[] {
   const text = readFileSync(join(ROOT, 'docs/guides', page), 'utf8');
   return [...text.matchAll(/```sh\n([^]*?)```/g)]
@@ -43,10 +43,10 @@ function commandsOf(page: string): string[] {
     .filter((line) => !/^npm install|--open/.test(line));
 }
 
-/** What each command prints, with its exit code; a command that is wrong ends the walk. */
+/** Runs the commands of a guide, and returns their output. An exit code above 1 fails the test. */
 function follow(page: string): { readonly command: string; readonly code: number; text: string }[] {
   const env: NodeJS.ProcessEnv = { ...process.env, NO_COLOR: '1', npm_config_offline: 'true' };
-  // Node's test runner would take a test inside a test for its own.
+  // Otherwise node:test would treat the nested test run as its own child.
   delete env['NODE_TEST_CONTEXT'];
   return commandsOf(page).map((command) => {
     const { status, stdout, stderr } = spawnSync('bash', ['-c', command], {
@@ -60,7 +60,7 @@ function follow(page: string): { readonly command: string; readonly code: number
   });
 }
 
-it('the first fault is found, mended, and stays mended; a CI suite goes on from there', () => {
+it('the getting started guide finds and fixes a bug, and the CI guide continues from there', () => {
   const steps = follow('getting-started.md');
   const searches = steps.filter(({ command }) => command === 'npx splitbrain fuzz');
   expect(searches.map(({ code }) => code)).toEqual([1, 0]);
@@ -75,7 +75,7 @@ it('the first fault is found, mended, and stays mended; a CI suite goes on from 
   );
 });
 
-it('a protocol of one’s own is searched, and its planted bug found', () => {
+it('the custom protocol guide finds the planted bugs', () => {
   const steps = follow('custom-protocols.md');
   const codeOf = (words: string): number =>
     steps.find(({ command }) => command.includes(words))!.code;
@@ -85,7 +85,7 @@ it('a protocol of one’s own is searched, and its planted bug found', () => {
   expect(codeOf('fuzz ballot.ts:forgetful')).toBe(1);
 });
 
-it('a history of a real program is judged: right, and with a fault', () => {
+it('the history guide checks a correct and a faulty recording', () => {
   const steps = follow('check-history.md');
   const codeOf = (words: string): number =>
     steps.find(({ command }) => command.includes(words))!.code;

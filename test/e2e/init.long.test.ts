@@ -13,7 +13,7 @@ afterEach(() => {
   shop.remove();
 });
 
-it('writes a first simulation, its test and a package.json, and says what to install and to run', async () => {
+it('writes a simulation, its test and package.json, and prints the next commands', async () => {
   const { code, stdout } = await shop.cli(['init']);
   expect(code).toBe(0);
   expect(stdout).toContain('npm install --save-dev splitbrain vitest');
@@ -23,7 +23,7 @@ it('writes a first simulation, its test and a package.json, and says what to ins
   });
 });
 
-it('leaves every file as it is, and writes the others', async () => {
+it('keeps existing files and writes the missing ones', async () => {
   shop.write('package.json', '{ "devDependencies": { "jest": "30", "splitbrain": "1" } }');
   mkdirSync(shop.path('simulation'));
   shop.write('simulation/order-numbers.test.js', '// mine');
@@ -35,14 +35,14 @@ it('leaves every file as it is, and writes the others', async () => {
   expect(readFileSync(shop.path('simulation/order-numbers.test.js'), 'utf8')).toBe('// mine');
 });
 
-it('says what is wrong with a package.json, and writes nothing', async () => {
+it('reports an invalid package.json and writes nothing', async () => {
   shop.write('package.json', '{ "scripts": 7 }');
   const { code, stdout, stderr } = await shop.cli(['init']);
   expect([code, stdout]).toEqual([64, '']);
   expect(stderr).toEqual(matchMessage('package.json', 'package.scripts'));
 });
 
-it('writes a scenario for a service, without starting it, and `fuzz` finds it', async () => {
+it('writes a scenario for a service without starting it, and `fuzz` finds the scenario', async () => {
   shop.write('package.json', '{ "type": "module" }');
   shop.write(
     'shop.js',
@@ -61,7 +61,7 @@ app.get('/orders/:id', 'here');
   expect(fuzzed.stdout).toContain('2 passed, 0 failed');
 });
 
-it('a scenario names its schema where the package is installed, also above the folder', () => {
+it('points to the schema of the installed package, also in a parent folder', () => {
   mkdirSync(shop.path('node_modules/splitbrain'), { recursive: true });
   mkdirSync(shop.path('packages/api'), { recursive: true });
   shop.write('packages/api/server.js', '');

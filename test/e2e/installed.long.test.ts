@@ -25,7 +25,7 @@ function listInstalledFiles(): Record<string, number> {
   return Object.fromEntries(names.map((name) => [name, statSync(join(installed, name)).mtimeMs]));
 }
 
-/** What `npm install splitbrain` leaves: the package below node_modules, its dependencies beside it. */
+/** Recreates the layout of `npm install splitbrain`: the package next to its dependencies. */
 beforeAll(() => {
   project = mkdtempSync(join(tmpdir(), 'splitbrain-installed-'));
   const installed = join(project, 'node_modules', 'splitbrain');
@@ -56,7 +56,7 @@ it('an installed package finds its scenarios from another project', () => {
   expect(run('showcase')).toContain('linearizable violated, as declared');
 });
 
-it('the examples that come with the package run where they were installed', () => {
+it('the bundled examples run from node_modules', () => {
   expect(run('node_modules/splitbrain/examples/seats.sim.ts')).toContain('✓ shop');
 });
 
@@ -67,7 +67,7 @@ it('writes nothing into its own folder when it runs or is imported', () => {
   expect(listInstalledFiles()).toEqual(filesAfterInstall);
 });
 
-it('has no script that npm warns about whoever installs it', () => {
+it('has no install script', () => {
   const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
     readonly scripts: Readonly<Record<string, string>>;
   };

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 const hash = z.string().regex(/^[0-9a-f]{16}$/);
 
-/** The JSON shapes of docs/reference/output.md; more fields are welcome. */
+/** The JSON shapes of docs/reference/output.md. Additional fields are allowed. */
 export const RUN_JSON = z.object({
   runs: z.array(
     z.looseObject({

@@ -39,9 +39,9 @@ function recipe(): readonly string[] {
     .map((line) => line.replace(/\s{2,}#.*/, '').replace('npx splitbrain', '$SPLITBRAIN'));
 }
 
-it('a bug that is known fails no campaign; another one does, and so does its end', () => {
+it('a known bug does not fail a campaign, but a new bug does, and so does its fix', () => {
   const [add, verify, fuzz] = recipe();
-  // Seed 12 finds a file that was torn by a kill, seed 7 also an order that a power loss took.
+  // Seed 12 finds a file truncated by a kill. Seed 7 also finds an order lost in a power loss.
   const search = (seeds: string, more = ''): CliResult =>
     shop.shell(`${fuzz!} --seeds ${seeds} --no-state --no-shrink --no-files${more}`);
 
@@ -67,7 +67,7 @@ it('a bug that is known fails no campaign; another one does, and so does its end
   expect(merged.stdout).toEqual(matchMessage(/known/i));
 
   const recorded = readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim();
-  cpSync(join(ROOT, 'examples/orders/mended.js'), shop.path('shop.mjs'));
+  cpSync(join(ROOT, 'examples/orders/fixed.js'), shop.path('shop.mjs'));
   const gone = shop.shell(verify!);
   expect(gone.code).toBe(1);
   expect(gone.stdout).toEqual(matchMessage('"expected"', '"holds"'));

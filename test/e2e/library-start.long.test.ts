@@ -15,7 +15,7 @@ function printed(program: string, flags = '') {
   return stdout.trim();
 }
 
-it.each(['index', 'services', 'node-test'])('has what it exports in splitbrain/%s', (name) => {
+it.each(['index', 'services', 'node-test'])('defines every export of splitbrain/%s', (name) => {
   const entry = JSON.stringify(new URL(`../../dist/${name}.js`, import.meta.url).href);
   const program = `
     import * as all from ${entry};

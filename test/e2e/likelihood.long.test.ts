@@ -13,7 +13,7 @@ afterAll(() => {
 describe('splitbrain likelihood', () => {
   const words = ['likelihood', 'showcase', '--cuts', '6', '--runs', '4'];
 
-  it('says from where on a run was bound to fail, and the same when asked again', async () => {
+  it('reports the point from which a run always fails, reproducibly', async () => {
     const { code, stdout, stderr } = await shop.cli(words);
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('linearizable');
@@ -21,7 +21,7 @@ describe('splitbrain likelihood', () => {
     expect(shop.spawned(words).stdout).toBe(stdout);
   });
 
-  it('prints one object with --json, whose last place always fails', async () => {
+  it('prints one object with --json, whose last point always fails', async () => {
     const { code, stdout } = await shop.cli([...words, '--json']);
     expect(code).toBe(0);
     const { scenario, property, points } = JSON.parse(stdout) as {
@@ -36,13 +36,13 @@ describe('splitbrain likelihood', () => {
     );
   });
 
-  it('of a run in which nothing is violated has nothing to say, and ends with 4', async () => {
+  it('exits with 4 for a run without a violation', async () => {
     const { code, stderr } = await shop.cli(['likelihood', 'vote-once']);
     expect(stderr).toEqual(matchMessage());
     expect(code).toBe(4);
   });
 
-  it('refuses no cuts and no runs', async () => {
+  it('rejects zero cuts or runs', async () => {
     const { code, stderr } = await shop.cli(['likelihood', 'showcase', '--cuts', '0']);
     expect(stderr).toEqual(matchMessage('--cuts', '--runs', 1));
     expect(code).toBe(64);
@@ -50,7 +50,7 @@ describe('splitbrain likelihood', () => {
 });
 
 describe('splitbrain completion', () => {
-  it('prints a script for bash that offers the commands there are', () => {
+  it('prints a bash script that completes commands', () => {
     const { code, stdout } = shop.shell(
       'eval "$($SPLITBRAIN completion bash)"; COMP_WORDS=(splitbrain likel); COMP_CWORD=1; _splitbrain; echo "${COMPREPLY[@]}"',
     );
@@ -66,7 +66,7 @@ describe('splitbrain completion', () => {
     }
   });
 
-  it('refuses a shell that it does not know, and names those it does', async () => {
+  it('rejects an unknown shell and lists the supported ones', async () => {
     const { code, stderr } = await shop.cli(['completion', 'tcsh']);
     expect(stderr).toContain('bash, zsh, fish');
     expect(code).toBe(64);

@@ -40,18 +40,18 @@ it.each([
   expect(LARGE_CHUNKS.filter((name) => stdout.includes(`/dist/chunks/${name}-`))).toEqual(expected);
 });
 
-// Only the guard needs HTTP/2, and one import of the library's own part would bring the guard's modules back unnoticed.
-describe("Node's modules that the guard puts behind a question", () => {
+// Only the guard loads HTTP/2, so it shows whether the guarded modules were loaded.
+describe('the Node.js modules that the guard wraps', () => {
   it.each([
     ['run', 'showcase'],
     ['fuzz', '2pc-nemesis', '--seeds', '1', '--workers', '0', '--no-state'],
-  ])('are not loaded for a protocol that ships: %s %s', (...args) => {
+  ])('are not loaded for a built-in protocol: %s %s', (...args) => {
     const loaded = loadedBy(...args);
     expect(loaded).toContain('NativeModule fs');
     expect(loaded).not.toContain('NativeModule http2');
   });
 
-  it("are loaded for people's own nodes", () => {
+  it('are loaded for user-defined nodes', () => {
     const example = join(import.meta.dirname, '..', '..', 'examples', 'job-queue.sim.ts');
     expect(loadedBy('run', example)).toContain('NativeModule http2');
   });

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
 it.each(['locks', 'consensus', 'shrinking'])(
-  'the pages show what the built product measures: %s',
+  'the measured tables in the docs are current: %s',
   (page) => {
     const script = fileURLToPath(new URL(`../../tools/docs/${page}.mjs`, import.meta.url));
     expect(() =>

@@ -26,8 +26,8 @@ afterAll(() => {
   shop.remove();
 });
 
-describe('a data type of one’s own on the command line', () => {
-  it('judges a history from a TypeScript file, without a build', () => {
+describe('a user-defined model on the command line', () => {
+  it('checks a history with a TypeScript model, without a build', () => {
     const { code, stdout, stderr } = shop.spawned([
       'check',
       'history.jsonl',
@@ -39,7 +39,7 @@ describe('a data type of one’s own on the command line', () => {
     expect(stdout).toEqual(matchMessage('c2', 'withdraw 50 -> true', 'a balance of 30'));
   });
 
-  it('may be CommonJS, and one of several in its file', () => {
+  it('can be one of several exports of a CommonJS file', () => {
     shop.write(
       'types.cjs',
       `const step = (state) => state;
@@ -62,13 +62,13 @@ describe('a data type of one’s own on the command line', () => {
       "export default { name: 'a', functions: [], init: () => 0 };",
       matchMessage('step'),
     ],
-  ])('refuses %s with words', (file, text, words) => {
+  ])('rejects %s with an explanation', (file, text, words) => {
     shop.write(file, text);
     const { code, stderr } = shop.spawned(['check', 'history.jsonl', '--model', file]);
     expect([code, stderr]).toEqual([64, words]);
   });
 
-  it('judges simulated nodes, in the run, in what shows it, and in its report', () => {
+  it('checks simulated nodes in run, show and report', () => {
     shop.write(
       'bank.ts',
       `import { simulation, type Message, type NodeEnv, type Recorder, type Task } from 'splitbrain';

@@ -17,7 +17,7 @@ beforeAll(() => {
     'limit.ts',
     'class Limit {\n  constructor(readonly us: number) {}\n}\nexport const LIMIT = new Limit(1_000).us;\n',
   );
-  // As people write who have a bundler: without the file's ending.
+  // Imports without a file extension, as projects with a bundler do.
   shop.write('ballot.ts', `import { LIMIT } from './limit';\n${example.replace('1_000', 'LIMIT')}`);
   shop.write('lonely.ts', 'export const nothing = null;\n');
 });
@@ -25,8 +25,8 @@ afterAll(() => {
   shop.remove();
 });
 
-describe('a TypeScript file with a protocol of one’s own', () => {
-  it('runs with its scenarios, and what it leaves is run again by its folder', () => {
+describe('a TypeScript file with a user-defined protocol', () => {
+  it('runs its scenarios, and the run folder replays', () => {
     const { code, stdout, stderr } = shop.spawned(['run', 'ballot.ts']);
     expect([code, stderr]).toEqual([1, '']);
     expect(stdout).toContain('✓ calm');
@@ -37,7 +37,7 @@ describe('a TypeScript file with a protocol of one’s own', () => {
     expect(replayed.stdout).toEqual(matchMessage('verified:'));
   });
 
-  it('is searched by several threads, and adds its protocol to scenario files', () => {
+  it('is fuzzed on several threads, and provides its protocol to scenario files', () => {
     const fuzzed = shop.spawned(['fuzz', 'ballot.ts:forgetful', '--seeds', '4', '--no-shrink']);
     expect(fuzzed.stdout).toContain('0 passed, 4 failed, 0 inconclusive');
     shop.write(
@@ -48,7 +48,7 @@ describe('a TypeScript file with a protocol of one’s own', () => {
     expect([code, stdout]).toEqual([0, expect.stringContaining('1 of 1 operation succeeded')]);
   });
 
-  it('is named in the shrunk file, and a file without that name needs --protocol', () => {
+  it('is named in the shrunk file, which otherwise needs --protocol', () => {
     shop.spawned(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--time', '5s']);
     const text = readFileSync(join(shop.folder, 'small.yaml'), 'utf8');
     expect(text).toContain('protocolFile: ballot.ts\n');
@@ -59,7 +59,7 @@ describe('a TypeScript file with a protocol of one’s own', () => {
     expect(shop.spawned(['corpus', 'add', 'small.yaml', '--protocol', 'ballot.ts']).code).toBe(0);
   });
 
-  it('without a protocol says what was expected', () => {
+  it('reports what was expected if it exports no protocol', () => {
     const { code, stderr } = shop.spawned(['run', 'lonely.ts']);
     expect(code).toBe(64);
     expect(stderr).toEqual(matchMessage('lonely.ts', 'simTest', 'export default'));

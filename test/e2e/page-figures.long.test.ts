@@ -19,7 +19,7 @@ interface Run {
 const seconds = (us: number | undefined, digits: number): string => (us! / 1e6).toFixed(digits);
 const ms = (us: number | undefined): string => String(Math.round(us! / 1_000));
 
-/** What a page says of a scenario in running text, by what `run` measures there. */
+/** The sentences of the docs that quote a metric, built from the metrics of a real run. */
 const SAID: readonly (readonly [
   page: string,
   scenario: string,
@@ -96,7 +96,7 @@ function inDoubt(words: string, digits: number) {
 const textOf = (page: string): string =>
   readFileSync(join(DOCS, `${page}.md`), 'utf8').replaceAll(/\s+/g, ' ');
 
-it('figures in running text are those of the scenarios', async () => {
+it('numbers in the docs match the metrics of their scenarios', async () => {
   const names = SAID.map(([, scenario]) => scenario);
   const { stdout } = await workshop.cli(['run', '--json', '--no-files', ...names]);
   const { runs } = JSON.parse(stdout) as { readonly runs: readonly Run[] };
@@ -108,7 +108,7 @@ it('figures in running text are those of the scenarios', async () => {
   expect(missing).toEqual([]);
 });
 
-it('a leader that waits for everybody is found where only a quorum is healed', async () => {
+it('healing only a quorum finds a leader that waits for all servers', async () => {
   const failedOf = async (heal: string): Promise<number> => {
     const sets = ['bug=commit-needs-everyone', `liveness.heal=${heal}`].flatMap((set) => [
       '--set',
@@ -128,7 +128,7 @@ it('a leader that waits for everybody is found where only a quorum is healed', a
   expect(textOf('campaigns')).toContain(`fails in ${await failedOf('quorum-core')} of 60 seeds`);
 });
 
-it('explore visits as many states as its page says', async () => {
+it('explore visits as many states as the docs say', async () => {
   const statesOf = async (bounds: string): Promise<string> => {
     const args = ['explore', 'default-faults', '--servers', '3', '--bounds', bounds, '--json'];
     const { states } = JSON.parse((await workshop.cli(args)).stdout) as { readonly states: number };

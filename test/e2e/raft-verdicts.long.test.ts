@@ -19,8 +19,8 @@ afterAll(() => {
   shop.remove();
 });
 
-describe('two verdicts on one run, in the built command', () => {
-  it('a history that is not what clients were told fails the run as a checker bug', async () => {
+describe('white-box and black-box verdicts of one run', () => {
+  it('a history that contradicts the invariants fails the run as a checker bug', async () => {
     shop.write('mine.yaml', `${BASE}bug: history-tells-otherwise\n`);
     const { code, stdout } = await shop.cli(['run', 'mine.yaml']);
     expect(code).toBe(1);
@@ -28,7 +28,7 @@ describe('two verdicts on one run, in the built command', () => {
     expect(stdout).toEqual(matchMessage('checker bug'));
   });
 
-  it('an honest run tells that both agree', async () => {
+  it('a correct run reports that both agree', async () => {
     shop.write('mine.yaml', BASE);
     const { code, stdout } = await shop.cli(['run', 'mine.yaml', '--json']);
     expect(code).toBe(0);
@@ -41,7 +41,7 @@ describe('two verdicts on one run, in the built command', () => {
   });
 });
 
-describe('Raft configurations that cannot work, in the built command', () => {
+describe('invalid Raft configurations', () => {
   it.each([
     ['config: { quorum: 2 }', matchMessage('config.quorum'), matchMessage('quorum: majority')],
     ['config: { quorum: 4 }', matchMessage('majority'), matchMessage('quorum: majority')],
@@ -59,7 +59,7 @@ describe('Raft configurations that cannot work, in the built command', () => {
       matchMessage('fix:'),
     ],
     ['bug: [double-vote, double-vote]', matchMessage('bug:'), matchMessage('fix:')],
-  ])('%s is refused with the reason and the fix', async (line, reason, fix) => {
+  ])('%s is rejected with the reason and the fix', async (line, reason, fix) => {
     shop.write('mine.yaml', `${BASE}${line}\n`);
     const { code, stdout, stderr } = await shop.cli(['run', 'mine.yaml']);
     expect(code).toBe(64);

@@ -18,7 +18,7 @@ function lastFolder(): string {
 }
 
 describe('splitbrain report', () => {
-  it('writes one file next to the run it is about, with nothing in it that a browser would fetch', async () => {
+  it('writes one self-contained file next to the run', async () => {
     await workshop.cli(['run', 'vote-once']);
     const { code, stdout } = await workshop.cli(['report', 'last']);
     expect(code).toBe(0);
@@ -28,11 +28,11 @@ describe('splitbrain report', () => {
     expect(html).not.toMatch(/<(script|img|link|iframe)[^>]+(src|href)=/);
   });
 
-  // A long run is repeated in a thread, which finds the lines.
+  // A long run is repeated in a worker thread, which must find the source lines too.
   it.each([
     ['', []],
     [' of a long run', ['--set', 'duration=100s']],
-  ])('names the lines of the source that made what it shows%s', async (_, change) => {
+  ])('includes the source lines of the events%s', async (_, change) => {
     await workshop.cli(['report', 'vote-once', ...change, '-o', 'lines.html']);
     const html = readFileSync(workshop.path('lines.html'), 'utf8');
     const [, data] = />\s*([\w+/=]{1000,})\s*</.exec(html)!;
@@ -43,25 +43,25 @@ describe('splitbrain report', () => {
       expect(place).toMatch(/^protocols\/consensus\/raft\/[\w/-]+\.ts:\d+$/);
   });
 
-  it('of a scenario that does not exist selects nothing', async () => {
+  it('exits with 4 for an unknown scenario', async () => {
     const { code, stderr } = await workshop.cli(['report', 'no-such-scenario']);
     expect([code, stderr]).toEqual([4, matchMessage()]);
   });
 
-  it('of a folder that is no run says what was expected', async () => {
+  it('explains what was expected for a folder that is not a run', async () => {
     mkdirSync(workshop.path('foreign'));
     const { code, stderr } = await workshop.cli(['report', 'foreign']);
     expect(code).toBe(64);
     expect(stderr).toEqual(matchMessage('foreign', 'run.json', 'splitbrain run'));
   });
 
-  it('of a run that is gone says so', async () => {
+  it('reports a missing run folder', async () => {
     const { code, stderr } = await workshop.cli(['report', '.splitbrain/runs/gone/00000000-1']);
     expect(code).toBe(64);
     expect(stderr).toEqual(matchMessage('.splitbrain/runs/gone/00000000-1'));
   });
 
-  it('of a record that is cut off names the file', async () => {
+  it('names a truncated run.json', async () => {
     await workshop.cli(['run', 'vote-once']);
     const record = workshop.path(lastFolder(), 'run.json');
     const text = readFileSync(record, 'utf8');
@@ -72,7 +72,7 @@ describe('splitbrain report', () => {
     expect(stderr).toEqual(matchMessage('splitbrain run'));
   });
 
-  it('of a run by another version that runs differently now says both, with exit 3', async () => {
+  it('exits with 3 and names both versions if a run of another version diverges', async () => {
     await workshop.cli(['run', 'vote-once']);
     const record = workshop.path(lastFolder(), 'run.json');
     const json = JSON.parse(readFileSync(record, 'utf8')) as Record<string, unknown>;
@@ -86,7 +86,7 @@ describe('splitbrain report', () => {
     expect(stderr).toEqual(matchMessage('0.0.7'));
   });
 
-  it('of a campaign that is cut off, or of another version, is refused in words', async () => {
+  it('rejects a truncated campaign file and an unknown format version', async () => {
     workshop.write('cut.json', '{ "format": "splitbrain-fuzz/1", "seeds": 4, "buck');
     expect(await workshop.cli(['report', 'cut.json'])).toMatchObject({
       code: 64,
@@ -99,7 +99,7 @@ describe('splitbrain report', () => {
     });
   });
 
-  it('of a place that cannot be written is an error that says what to do', async () => {
+  it('suggests a fix for an unwritable output path', async () => {
     workshop.write('taken', '');
     const { code, stderr } = await workshop.cli(['report', 'vote-once', '-o', 'taken/report.html']);
     expect(code).toBe(70);

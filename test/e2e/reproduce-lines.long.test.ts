@@ -4,7 +4,7 @@ import { parse, stringify } from 'yaml';
 
 import { Workshop } from './cli.ts';
 
-/** Scenarios with a planted bug, by what catches it: invariants, history checkers, liveness, a quorum core. */
+/** Scenarios with a planted bug, caught by invariants, history checkers and liveness checks. */
 const FIXTURES = [
   'raft/apply-before-commit',
   'raft/split-brain-half-is-enough',
@@ -18,7 +18,7 @@ const FIXTURES = [
   'zookeeper/zk-event-means-acquired',
 ];
 
-/** Runs that prove nothing have the line too. */
+/** Inconclusive runs also print a reproduce command. */
 const OTHERS: Readonly<Record<string, string>> = {
   vacuous: `
 name: vacuous
@@ -60,7 +60,7 @@ afterAll(() => {
   shop.remove();
 });
 
-/** The scenario as if nobody knew of its weakness: its violations are failures. */
+/** Returns the scenario without its expected violations, so that they become failures. */
 function undeclared(name: string): string {
   const file = new URL(`../../scenarios/${name}.yaml`, import.meta.url);
   const { properties, ...rest } = parse(readFileSync(file, 'utf8')) as Record<string, unknown>;
@@ -68,7 +68,7 @@ function undeclared(name: string): string {
   return stringify(rest);
 }
 
-describe('the line that repeats a failure, run in a copy of the project', () => {
+describe('the reproduce command, run in a copy of the project', () => {
   it.each([
     ...FIXTURES.map((name) => [name.replace('/', '-'), undeclared(name)] as const),
     ...Object.entries(OTHERS),

@@ -16,7 +16,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** What a CommonJS program is told whose node does `action` when it starts. */
+/** Runs a CommonJS program whose node executes `action` on start, and returns the error stack. */
 function told(action: string): string {
   const program = join(folder, 'program.cjs');
   writeFileSync(
@@ -32,13 +32,13 @@ simulateAsync({ seed: '1', durationUs: 9, nodes: { n: () => ({ onStart }) } }).t
   return execFileSync(process.execPath, [program], { encoding: 'utf8' });
 }
 
-it('refuses what a CommonJS program took out of a module after it had loaded the library', () => {
+it('rejects a host function that was destructured after the library loaded', () => {
   const words = told('readFileSync(__filename);');
   expect(words).toEqual(matchMessage('fs.readFileSync'));
   expect(words).toContain('program.cjs:3');
 });
 
-it('refuses import() of a module that is not loaded yet, and says where it belongs', () => {
+it('rejects import() of a module that is not loaded yet', () => {
   expect(told("await import('./late.mjs');")).toEqual(matchMessage('import()'));
   expect(told("await import('node:util');")).toBe('nothing\n');
 });

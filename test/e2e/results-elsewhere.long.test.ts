@@ -15,9 +15,9 @@ duration: 5s
 model: set
 `;
 
-/** A project with a service, and what its CI run left: two shards, the verdicts of a run, and the run's folder. */
+/** A project with a service and its CI artifacts: two shards, a run's JSON and its folder. */
 let project: Workshop;
-/** A machine that has these files, and nothing of the project. */
+/** A directory with the artifacts but without the project. */
 let elsewhere: Workshop;
 let folder = '';
 
@@ -54,8 +54,8 @@ function refused({ code, stderr }: CliResult): string {
   return stderr;
 }
 
-describe('what CI left, where the project is not', () => {
-  it('is added up, with lines that hold in every checkout', () => {
+describe('CI artifacts without the project', () => {
+  it('merge with reproduce commands that work in any checkout', () => {
     const here = project.spawned(['merge', 'shard-1.json', 'shard-2.json']);
     const there = elsewhere.spawned(['merge', 'shard-1.json', 'shard-2.json', '--junit', 'j.xml']);
     expect(there).toEqual(here);
@@ -73,7 +73,7 @@ describe('what CI left, where the project is not', () => {
   it.each([
     ['report', 'shard-1.json'],
     ['replay', 'the folder'],
-  ])('%s %s says that the code is missing, and takes it from --protocol', (command, what) => {
+  ])('%s %s reports the missing code, and accepts --protocol', (command, what) => {
     const args = [command, what === 'the folder' ? folder : what];
     expect(refused(elsewhere.spawned(args))).toEqual(
       matchMessage('scenarios/shop.yaml', '--protocol'),
@@ -87,15 +87,15 @@ describe('what CI left, where the project is not', () => {
   });
 });
 
-describe('JSON that splitbrain wrote', () => {
-  it('names the run in words that hold in every checkout', () => {
+describe('JSON output as input', () => {
+  it('has a reproduce command that works in any checkout', () => {
     const { runs } = JSON.parse(readFileSync(project.path('run7.json'), 'utf8')) as {
       readonly runs: readonly { readonly reproduce: string }[];
     };
     expect(runs[0]!.reproduce).toContain(LINE);
   });
 
-  it.each([['.'], ['src/deep']])('run.json means its folder, also from %s', (from) => {
+  it.each([['.'], ['src/deep']])('run.json stands for its folder, also from %s', (from) => {
     const line = `cd ${from} && $SPLITBRAIN replay '${project.path(folder, 'run.json')}'`;
     const { code, stdout } = project.shell(line);
     expect(code).toBe(1);
@@ -104,7 +104,7 @@ describe('JSON that splitbrain wrote', () => {
     expect(report.code).toBe(0);
   });
 
-  it('is no run where it has none: the lines to type are said', () => {
+  it('is rejected with the right command when it is not a run', () => {
     const failure =
       /fuzz --json.*seeds 6\.\.7.*\n {2}npx splitbrain replay scenarios\/shop\.yaml --seed 7/;
     for (const command of ['replay', 'run', 'shrink'])
@@ -115,7 +115,7 @@ describe('JSON that splitbrain wrote', () => {
     );
   });
 
-  it('is a campaign for `report`, in the project', () => {
+  it('is accepted by `report` as a campaign', () => {
     expect(project.spawned(['report', 'shard-1.json']).code).toBe(0);
   });
 });

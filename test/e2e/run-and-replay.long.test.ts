@@ -20,7 +20,7 @@ afterAll(() => {
 const runOf = (stdout: string) => RUN_JSON.parse(JSON.parse(stdout)).runs[0]!;
 
 describe('splitbrain run', () => {
-  it('ends with 0, one line, its evidence and the count when all is as declared', async () => {
+  it('exits with 0 and prints the verdict, the evidence and the totals for a passing run', async () => {
     const { code, stdout, stderr } = await shop.cli(['run', 'passes.yaml']);
     expect(code).toBe(0);
     expect(stdout).toMatch(
@@ -29,7 +29,7 @@ describe('splitbrain run', () => {
     expect(stderr).toBe('');
   });
 
-  it('warns of what stands in files of the reader, not in those that came with the package', async () => {
+  it('prints warnings for user files, but not for bundled ones', async () => {
     const bundled = new URL('../../scenarios/etcd/etcd-all-pass.yaml', import.meta.url);
     shop.write('all-pass.yaml', readFileSync(bundled));
     expect((await shop.cli(['run', 'all-pass.yaml', '--no-files'])).stderr).toMatch(
@@ -38,7 +38,7 @@ describe('splitbrain run', () => {
     expect((await shop.cli(['run', 'etcd-all-pass', '--no-files'])).stderr).toBe('');
   });
 
-  it('ends with 1 when a property is violated', async () => {
+  it('exits with 1 when a property is violated', async () => {
     const { code, stdout } = await shop.cli(['run', 'fails.yaml', '--no-files']);
     expect(code).toBe(1);
     expect(stdout).toMatch(/^✗ fails › logs-converge {3}seed 1 /);
@@ -46,24 +46,24 @@ describe('splitbrain run', () => {
     expect(stdout.trimEnd().split('\n').at(-1)).toBe('0 passed, 1 failed, 0 inconclusive');
   });
 
-  it('ends with 2 when the run proves nothing', async () => {
+  it('exits with 2 when the run is inconclusive', async () => {
     const { code, stdout } = await shop.cli(['run', 'vacuous.yaml', '--no-files']);
     expect(code).toBe(2);
     expect(stdout).toMatch(/^\? vacuous › faults-bite vacuous /);
     expect(stdout).toEqual(matchMessage('f1 (kill)'));
   });
 
-  it('the worst of several runs decides: 1 before 2 before 0', async () => {
+  it('the worst run decides the exit code: 1, then 2, then 0', async () => {
     const args = ['run', 'passes.yaml', 'vacuous.yaml', 'fails.yaml', '--no-files', '-q'];
     expect((await shop.cli(args)).code).toBe(1);
     expect((await shop.cli(args.filter((arg) => arg !== 'fails.yaml'))).code).toBe(2);
   });
 
-  it('--quiet says nothing of runs that end as declared', async () => {
+  it('--quiet prints nothing for passing runs', async () => {
     expect((await shop.cli(['run', 'passes.yaml', '-q', '--no-files'])).stdout).toBe('');
   });
 
-  it('--json prints one object of the fixed shape, and nothing else anywhere', async () => {
+  it('--json prints one object of the documented shape and nothing else', async () => {
     const { code, stdout, stderr } = await shop.cli([
       'run',
       'faulty.yaml',
@@ -76,7 +76,7 @@ describe('splitbrain run', () => {
     expect(runOf(stdout)).toMatchObject({ scenario: 'faulty', seed: '0017' });
   });
 
-  it('-v tells the story: faults, elections, what clients asked and learned', async () => {
+  it('-v prints a timeline of faults, elections and client operations', async () => {
     const { stdout } = await shop.cli(['run', 'faulty.yaml', '-v', '--no-files']);
     expect(stdout).toMatch(/^faulty: for a test\n/);
     expect(stdout).toEqual(matchMessage('planned', 'f1', '300ms', 'kill', 'leader', '100ms'));
@@ -86,7 +86,7 @@ describe('splitbrain run', () => {
     expect(stdout).toMatch(/✓ linearizable +holds/);
   });
 
-  it('leaves a whole folder: run.json, schedule.json, history.jsonl, and the names last and last-failed', async () => {
+  it('writes run.json, schedule.json and history.jsonl, and updates last and last-failed', async () => {
     const run = runOf((await shop.cli(['run', 'fails.yaml', '--json'])).stdout);
     const folder = join('.splitbrain', 'runs', 'fails', `${run.hash.slice(0, 8)}-1`);
     expect(readdirSync(shop.path(folder)).sort((a, b) => (a < b ? -1 : 1))).toEqual([
@@ -109,7 +109,7 @@ describe('splitbrain run', () => {
     expect(history.length).toBeGreaterThan(0);
   });
 
-  it('reads every file before anything runs, says what is wrong in one, and runs the others', async () => {
+  it('reports an invalid file before running, and runs the others', async () => {
     shop.write('wrong.yaml', 'name: wrong\n');
     const { code, stdout, stderr } = await shop.cli(['run', 'stale.yaml', 'wrong.yaml']);
     expect(code).toBe(64);
@@ -136,7 +136,7 @@ describe('splitbrain replay', () => {
     expect(replayed).toMatchObject({ hash, seed: 'any text' });
   });
 
-  it('ends with 3 when the recorded hash is another', async () => {
+  it('exits with 3 when the recorded hash differs', async () => {
     await shop.cli(['run', 'faulty.yaml']);
     const file = shop.path(
       readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim(),
@@ -152,14 +152,14 @@ describe('splitbrain replay', () => {
     writeFileSync(file, text);
   });
 
-  it('ends with 3 when the run does not have the --expect-ed hash', async () => {
+  it('exits with 3 when the hash differs from --expect', async () => {
     const other = await shop.cli(['replay', 'faulty.yaml', '--expect', '00000000']);
     expect(other.code).toBe(3);
     expect(other.stderr).toEqual(matchMessage(/^! .* twice/m));
     expect((await shop.cli(['replay', 'faulty.yaml', '--expect', 'xyz'])).code).toBe(64);
   });
 
-  it('--without leaves faults out, and its Reproduce line does too', async () => {
+  it('--without omits faults, also in the reproduce command', async () => {
     const { runs } = RUN_JSON.parse(
       JSON.parse((await shop.cli(['replay', 'faulty.yaml', '--without', 'f1', '--json'])).stdout),
     );
@@ -173,7 +173,7 @@ describe('splitbrain replay', () => {
     expect(unknown.stderr).toEqual(matchMessage('--without', 'f9', 'f1, f2'));
   });
 
-  it('runs a schedule that was edited, says so, and does not take it for a leak', async () => {
+  it('runs an edited schedule with a note, and does not report nondeterminism', async () => {
     const { hash } = runOf((await shop.cli(['run', 'faulty.yaml', '--json'])).stdout);
     const folder = readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim();
     const file = shop.path(folder, 'schedule.json');

@@ -49,7 +49,7 @@ simTestWith(face)(
 tests[0]().then(() => console.log('passed'), (error) => console.log(String(error)));
 `;
 
-/** What a client of that program says that waits for `greeting`. */
+/** Runs the program with a client that expects `greeting`, and returns the output. */
 function told(greeting: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-globals-'));
   try {

@@ -15,14 +15,14 @@ afterAll(() => {
 });
 
 describe('splitbrain diff', () => {
-  it('identical runs say so and end with 0', async () => {
+  it('exits with 0 for identical runs', async () => {
     await shop.cli(['run', 'passes.yaml']);
     const { code, stdout } = await shop.cli(['diff', 'last', 'passes.yaml']);
     expect(stdout).toEqual(matchMessage('identical', /[0-9a-f]{16}/));
     expect(code).toBe(0);
   });
 
-  it('runs that differ end with 3, as text and as JSON', async () => {
+  it('exits with 3 for different runs, in text and JSON', async () => {
     const text = await shop.cli(['diff', 'faulty.yaml', '--without', 'f1']);
     expect(text.code).toBe(3);
     expect(text.stdout).toMatch(/ {2}- only A {2}f1 {2}at 300ms {2}kill of leader/);
@@ -42,14 +42,14 @@ describe('splitbrain diff', () => {
     [['faulty.yaml', '--without', 'f9'], matchMessage('--without f9', 'f1, f2')],
     [['faulty.yaml', 'passes.yaml', '--set', 'a=1'], matchMessage('--set')],
     [['last', '--set', 'topology.servers=5'], matchMessage('--set', 'folder')],
-  ])('%j is refused', async (args, said) => {
+  ])('%j is rejected', async (args, said) => {
     const { code, stderr } = await shop.cli(['diff', ...args]);
     expect([code, stderr]).toEqual([64, said]);
   });
 });
 
 describe('--set', () => {
-  it('diff compares a scenario with what it is with another key', async () => {
+  it('diff compares a scenario with its modified copy', async () => {
     const { code, stdout } = await shop.cli([
       'diff',
       'failover-async',
@@ -74,7 +74,7 @@ describe('--set', () => {
 });
 
 describe('splitbrain replay --step', () => {
-  it('takes a script from a pipe and prints a session', () => {
+  it('reads commands from a pipe', () => {
     const script = 'goto cut\\nstate\\ninspect\\n# a comment\\nwhat-if cut\\nquit\\nstep\\n';
     const { code, stdout, stderr } = shop.shell(
       `printf '${script}' | $SPLITBRAIN replay showcase --step`,
@@ -87,7 +87,7 @@ describe('splitbrain replay --step', () => {
     expect(stdout).toMatch(/\(step\) quit\n$/);
   });
 
-  it('a command that cannot be done is told, the rest goes on, and the end is 64', () => {
+  it('reports an invalid command, continues, and exits with 64', () => {
     const { code, stdout, stderr } = shop.shell(
       "printf 'jump\\nstep\\n' | $SPLITBRAIN replay passes.yaml --step --until 5",
     );
@@ -107,7 +107,7 @@ describe('splitbrain export', () => {
     expect(readFileSync(shop.path('faulty.edn'), 'utf8')).toBe(stdout);
   });
 
-  it('what it wrote is judged as the run was', async () => {
+  it('an exported history gets the same verdict as the run', async () => {
     await shop.cli(['export', 'passes.yaml', '-f', 'porcupine', '-o', 'passes.json']);
     const { code, stdout } = await shop.cli(['check', 'passes.json', '--model', 'kv', '--json']);
     expect([code, (JSON.parse(stdout) as { verdict: string }).verdict]).toEqual([0, 'holds']);
@@ -121,13 +121,13 @@ describe('splitbrain export', () => {
       64,
       'cannot write no/such/folder/x.csv: ',
     ],
-  ])('%j ends with %i', async (args, exit, said) => {
+  ])('%j exits with %i', async (args, exit, said) => {
     const { code, stderr } = await shop.cli(['export', ...args]);
     expect([code, stderr.includes(said)]).toEqual([exit, true]);
   });
 });
 
-describe('a run folder that is not, or no longer, what `run` left', () => {
+describe('a damaged run folder', () => {
   let folder = '';
   beforeAll(async () => {
     await shop.cli(['run', 'faulty.yaml', '--seed', '7']);
@@ -140,7 +140,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     ['replay', 'last'],
   ] as const;
 
-  /** Runs all four while a file of the folder says something else. */
+  /** Runs all four commands with one file of the folder replaced or removed. */
   async function damaged(file: string, text: string | null) {
     const path = shop.path(folder, file);
     const whole = readFileSync(path, 'utf8');
@@ -152,14 +152,14 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     return results;
   }
 
-  it('without run.json: not a run', async () => {
+  it('is rejected without run.json', async () => {
     for (const { code, stdout, stderr } of await damaged('run.json', null)) {
       expect([code, stdout]).toEqual([64, '']);
       expect(stderr).toEqual(matchMessage('run.json', 'splitbrain run'));
     }
   });
 
-  it('with a run.json that was cut short', async () => {
+  it('is rejected with a truncated run.json', async () => {
     const text = readFileSync(shop.path(folder, 'run.json'), 'utf8');
     for (const { code, stderr } of await damaged('run.json', text.slice(0, 500))) {
       expect(code).toBe(64);
@@ -167,7 +167,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     }
   });
 
-  it('of another run: the first checkpoint that differs is named, and nothing is exported', async () => {
+  it('with a different hash, names the mismatch and exports nothing', async () => {
     const record = JSON.parse(readFileSync(shop.path(folder, 'run.json'), 'utf8')) as object;
     const text = JSON.stringify({ ...record, hash: '0123456789abcdef', splitbrain: '0.0.1' });
     const [shown, exported] = await damaged('run.json', text);
@@ -183,7 +183,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
   it.each([
     ['printed', []],
     ['in a file', ['-o', 'rows.jsonl']],
-  ])('of another run: rows that are written as they come are not left %s', async (_, where) => {
+  ])('with a different hash, leaves no partial rows %s', async (_, where) => {
     const path = shop.path(folder, 'run.json');
     const whole = readFileSync(path, 'utf8');
     writeFileSync(
@@ -197,7 +197,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     expect(readdirSync(shop.path('.')).filter((name) => name.startsWith('rows'))).toEqual([]);
   });
 
-  it('with a history that was cut short: made again, and said so', async () => {
+  it('regenerates a truncated history with a note', async () => {
     const text = readFileSync(shop.path(folder, 'history.jsonl'), 'utf8');
     const [shown, exported] = await damaged('history.jsonl', text.slice(0, text.length / 2));
     for (const { code, stderr } of [shown!, exported!]) {
@@ -206,7 +206,7 @@ describe('a run folder that is not, or no longer, what `run` left', () => {
     }
   });
 
-  it('a scenario file that was changed since does not change the run', async () => {
+  it('ignores later changes to the scenario file', async () => {
     shop.write('faulty.yaml', SCENARIOS.faulty.replace('600ms', '700ms'));
     const { code, stderr } = await shop.cli(['show', 'last', '--to', '3']);
     expect(code).toBe(0);

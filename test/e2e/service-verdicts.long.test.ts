@@ -45,7 +45,7 @@ model: none
   });
 });
 
-it('shrinks the faults of a worker that does not come back', () => {
+it('shrinks the faults of a worker that does not recover', () => {
   shop.write(
     'worker.yaml',
     `name: worker

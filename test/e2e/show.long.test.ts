@@ -16,7 +16,7 @@ afterAll(() => {
 const show = (...args: readonly string[]) => shop.cli(['show', ...args]);
 
 describe('splitbrain show', () => {
-  it('prints one line a row with a lane for every node, and what was shown of what', async () => {
+  it('prints one line per event, a lane per node, and a footer with counts', async () => {
     const { code, stdout } = await show('passes.yaml', '--to', '20', '--ascii');
     expect(code).toBe(0);
     const [title, legend, head, ...rest] = stdout.trimEnd().split('\n');
@@ -30,7 +30,7 @@ describe('splitbrain show', () => {
     expect(stdout).toMatch(/^[\x00-\x7f]*$/);
   });
 
-  it('without a filter shows every row there is', async () => {
+  it('shows every row without a filter', async () => {
     const { stdout } = await show('passes.yaml');
     const [, shown, all] = /shown: ([\d,]+) of ([\d,]+) rows/m.exec(stdout)!;
     expect(shown).toBe(all);
@@ -38,7 +38,7 @@ describe('splitbrain show', () => {
     expect(rows.filter((line) => !line.includes('⇒'))).toHaveLength(Number(all!.replace(',', '')));
   });
 
-  it('counts the states that it shows, which are no rows', async () => {
+  it('counts states separately from rows', async () => {
     const { stdout } = await show('showcase', '--kind', 'state', '--node', 'n1');
     const lines = stdout.split('\n').filter((line) => line.includes('⇒ n1: '));
     expect(lines.length).toBeGreaterThan(5);
@@ -49,13 +49,13 @@ describe('splitbrain show', () => {
     );
   });
 
-  it('shows a lost message with its reason and the fault that took it, inside the band of the fault', async () => {
+  it('shows a dropped message with the responsible fault', async () => {
     const { stdout } = await show('showcase', '--event', 'cut', '--around', '3');
     expect(stdout).toMatch(/╥ .* fault begins: cut /);
     expect(stdout).toMatch(/║.*× .* lost \(partition, cut\): AppendEntries .* from n1 to n2/);
   });
 
-  it("--story tells faults, roles and clients' operations, and counts the rest", async () => {
+  it('--timeline shows faults, roles and client operations, and counts the rest', async () => {
     const { stdout } = await show('showcase', '--story');
     for (const said of [
       'n2 is leader term=2',
@@ -85,7 +85,7 @@ describe('splitbrain show', () => {
     expect(elected).toEqual(matchMessage(/chain/i, 'fault'));
   });
 
-  it('--op shows what works for one operation', async () => {
+  it('--op shows the events of one operation', async () => {
     const { stdout } = await show('showcase', '--op', '3');
     expect(stdout).toContain('c2 asks: read x');
     expect(stdout).toContain('c2 learns: read x ok -> 1');
@@ -100,13 +100,13 @@ describe('splitbrain show', () => {
     [['--event', 'f9'], matchMessage('"f9"', 'violation', '#3')],
     [['--why', 'violation'], matchMessage(/violat/)],
     [['--around', '3'], matchMessage('--around', '--event')],
-  ])('%j is refused with what there is', async (args, said) => {
+  ])('%j is rejected with the valid values', async (args, said) => {
     const { code, stdout, stderr } = await show('passes.yaml', ...args);
     expect([code, stdout]).toEqual([64, '']);
     expect(stderr).toEqual(said);
   });
 
-  it('cuts lines only when told to, and says so', async () => {
+  it('truncates lines only with --width, and notes it', async () => {
     const { stdout } = await show('showcase', '--width', '100', '--to', '300');
     const [foot, ...lines] = stdout.trimEnd().split('\n').reverse();
     expect(foot).toEqual(matchMessage(100, '--width', 0));
@@ -115,7 +115,7 @@ describe('splitbrain show', () => {
     expect((await show('showcase', '--to', '300')).stdout).not.toContain('--width');
   });
 
-  it('colours are for those who ask: NO_COLOR wins over FORCE_COLOR', async () => {
+  it('uses color only on request, and NO_COLOR overrides FORCE_COLOR', async () => {
     const args = ['show', 'showcase', '--to', '20'];
     const colored = (await shop.cli(args, { env: { FORCE_COLOR: '1' } })).stdout;
     expect(colored).toContain('\u001b[');
@@ -124,7 +124,7 @@ describe('splitbrain show', () => {
     expect(colored.replaceAll(/\u001b\[\d+m/g, '')).toBe(plain);
   });
 
-  it('a reader that goes away ends it quietly', () => {
+  it('exits quietly when the pipe closes', () => {
     const { code, stdout, stderr } = shop.shell('$SPLITBRAIN show default-faults | head -3');
     expect([code, stdout.trimEnd().split('\n').length, stderr]).toEqual([0, 3, '']);
   });

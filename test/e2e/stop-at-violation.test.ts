@@ -17,7 +17,7 @@ function showcase(...flags: string[]): Output['runs'][number] {
   return runs[0]!;
 }
 
-it('run --stop-at-violation ends at the first answer that no order explains', () => {
+it('run --stop-at-violation stops at the first non-linearizable response', () => {
   const whole = showcase();
   const stopped = showcase('--stop-at-violation');
   expect(stopped.virtualUs).toBeLessThan(whole.virtualUs);

@@ -87,18 +87,18 @@ describe('splitbrain explore', () => {
     expect(stdout).toContain(`${explored.states} different states`);
   });
 
-  it('is inconclusive when states end first', async () => {
+  it('is inconclusive when the state limit is reached', async () => {
     const { code, stdout } = await explore('--states', '30', '--json');
     expect(code).toBe(2);
     expect(EXPLORED.parse(JSON.parse(stdout))).toMatchObject({ end: 'states', covered: false });
   });
 
-  it('tells what was covered when it is interrupted', () => {
+  it('reports its coverage when interrupted', () => {
     const after = (seconds: number) =>
       shop.shell(
         `timeout -s INT ${seconds} $SPLITBRAIN explore default-faults --servers 3 --bounds timeouts=6,requests=3 --json; echo "code $?" >&2`,
       );
-    // A slow machine has reached nothing yet, or not even begun: then it gets twice the time.
+    // A slow machine may not have started yet, so the time is doubled until it has.
     let { code, stdout } = after(3);
     for (let seconds = 6; seconds < 60 && !/"states": [1-9]/.test(stdout); seconds *= 2)
       ({ code, stdout } = after(seconds));
@@ -111,7 +111,7 @@ describe('splitbrain explore', () => {
   it.each([
     [['--bounds', 'timeout=1'], matchMessage('"timeout"')],
     [['--bug', 'lazy'], matchMessage('raft', '"lazy"')],
-  ])('refuses %o', async (args, message) => {
+  ])('rejects %o', async (args, message) => {
     const { code, stderr } = await explore(...args);
     expect(code).toBe(64);
     expect(stderr).toEqual(message);
@@ -154,15 +154,15 @@ describe('splitbrain fuzz --strategy guided', () => {
     expect(again.stdout).toContain(`› ${property}`);
   });
 
-  it('sends who asks for an exhaustive campaign to the right command', async () => {
+  it('suggests explore for the exhaustive strategy', async () => {
     const { code, stderr } = await shop.cli(['fuzz', 'buggy.yaml', '--strategy', 'exhaustive']);
     expect(code).toBe(64);
     expect(stderr).toContain('splitbrain explore');
   });
 });
 
-describe('splitbrain zoo --compare', () => {
-  it('compares four strategies, keeps what is done, and writes the table into a document', async () => {
+describe('splitbrain mutants --compare', () => {
+  it('compares four strategies, resumes, and writes the table into a document', async () => {
     shop.write(
       'doc.md',
       'Before.\n\n<!-- strategies: begin -->\nold\n<!-- strategies: end -->\n\nAfter.\n',

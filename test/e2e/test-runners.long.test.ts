@@ -11,7 +11,7 @@ beforeAll(requireBuild);
 
 function nodeTest(env: Record<string, string>): { status: number | null; stdout: string } {
   const inherited = { ...process.env, CI: 'true', ...env };
-  // Set by the runner of these tests, it would make another runner report elsewhere.
+  // Otherwise the nested node:test run would report to the outer one.
   delete (inherited as Record<string, string | undefined>)['NODE_TEST_CONTEXT'];
   const { status, stdout } = spawnSync(process.execPath, ['--test', EXAMPLE], {
     encoding: 'utf8',
@@ -27,7 +27,7 @@ describe('plain node:test', () => {
     expect(status).toBe(0);
   });
 
-  it('shows the story of a failure and how to repeat it', () => {
+  it('shows the failure and its reproduce command', () => {
     const { status, stdout } = nodeTest({ BROKEN: '1' });
     expect(status).toBe(1);
     expect(stdout).toMatch(/leader-killed › promise-after-durable {3}seed \d/);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 
 import { numbersDiffer, shop } from '../../templates/order-numbers.sim.ts';
 
-it('tells of a first failure what happened, by its causes, and how to go on', async () => {
+it('a first failure shows the violation, its cause and how to reproduce it', async () => {
   let failure = '';
   await new Promise<void>((done) => {
     const simTest = simTestWith({

@@ -15,11 +15,11 @@ const fuzz = (name: string): string =>
     '0',
   );
 
-it('a request gets lost with a connection that the server closes', () => {
+it('a request fails when the server closes an idle connection', () => {
   // Not product wording: the example's own error.
-  expect(fuzz('idle')).toContain('a request was lost with the connection that it was sent on');
+  expect(fuzz('idle')).toContain('a request was sent on a connection that the server was closing');
 });
 
-it('asked once more over a new connection, nobody notices', () => {
-  expect(fuzz('idle-mended')).toContain('20 passed, 0 failed, 0 inconclusive');
+it('the fixed service retries on a new connection and passes', () => {
+  expect(fuzz('idle-fixed')).toContain('20 passed, 0 failed, 0 inconclusive');
 });

@@ -2,12 +2,12 @@
 import { test } from 'node:test';
 import { campaignWith, simTestWith } from 'splitbrain';
 
-const face = {
+const adapter = {
   register: (name, body, timeout) => test(name, { timeout }, body),
   rerun: (name) => `node --test --test-name-pattern ${JSON.stringify(name)} ${process.argv[1]}`,
 };
-const simTest = simTestWith(face);
-const campaign = campaignWith(face);
+const simTest = simTestWith(adapter);
+const campaign = campaignWith(adapter);
 
 const echo = (env) => ({
   onMessage: (from, message) => env.send(from, { ...message, type: 'echo' }),
@@ -21,7 +21,7 @@ const caller = (env) => ({
   },
 });
 
-simTest('an answer comes', { nodes: { echo, caller }, seeds: 5 }, async (sim) => {
+simTest('the caller gets a reply', { nodes: { echo, caller }, seeds: 5 }, async (sim) => {
   sim.sometimes('answered', () => sim.nodes('caller').some(({ answered }) => answered > 0));
   await sim.run('1s');
 });
@@ -29,4 +29,4 @@ simTest('an answer comes', { nodes: { echo, caller }, seeds: 5 }, async (sim) =>
 const scenario = new URL('../../scenarios/raft/leader-killed.yaml', import.meta.url);
 // BROKEN=1 shows what a failure looks like.
 const change = process.env.BROKEN === '1' ? { bug: 'ack-before-sync' } : {};
-campaign('raft survives the death of its leader', scenario, { seeds: 3, change });
+campaign('Raft survives a leader crash', scenario, { seeds: 3, change });

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 
 import { splitbrain } from './splitbrain.ts';
 
-it('the default faults find that the service does not come back after a kill between two writes', async () => {
+it('the default faults find that the service cannot restart after a kill during a write', async () => {
   const text = splitbrain('run', 'examples/orders.sim.js:orders', '--seed', '7', '--no-files');
   await expect(text).toMatchFileSnapshot('orders-failure.txt');
 });
 
-it('mended, it keeps every order that it has taken', () => {
+it('the fixed service keeps every accepted order', () => {
   const text = splitbrain(
     'fuzz',
-    'examples/orders.sim.js:orders-mended',
+    'examples/orders.sim.js:orders-fixed',
     '--seeds',
     '20',
     '--no-state',

@@ -16,10 +16,10 @@ const fuzz = (name: string): string =>
     '0',
   );
 
-it('an outbox that takes for sent what is on its way loses mails', () => {
+it('an outbox that removes messages before delivery loses emails', () => {
   expect(fuzz('outbox')).toEqual(matchMessage(/"\d-\d"/, /client\d/, 'add'));
 });
 
-it('one that waits for the answer loses none', () => {
-  expect(fuzz('outbox-mended')).toContain('20 passed, 0 failed, 0 inconclusive');
+it('an outbox that waits for the response loses no email', () => {
+  expect(fuzz('outbox-fixed')).toContain('20 passed, 0 failed, 0 inconclusive');
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 
 type Request = { readonly type: 'read' | 'write' | 'copy' | 'done'; readonly value: number };
 
-/** Node 0 takes writes, answers at once, and copies to node 1, the backup, later. */
+/** Node 0, the primary, acknowledges a write immediately and replicates it to node 1 later. */
 const replica = (env: NodeEnv): NodeProgram => {
   let value = 0;
   return {

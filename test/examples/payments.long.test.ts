@@ -15,10 +15,10 @@ const fuzz = (name: string): string =>
     '0',
   );
 
-it('an answer that gets lost makes the service charge twice', () => {
+it('a lost response makes the service charge twice', () => {
   expect(fuzz('payments')).toMatch(/order \d-\d was charged twice/);
 });
 
-it('with one key for each order nobody pays twice', () => {
-  expect(fuzz('payments-mended')).toContain('20 passed, 0 failed, 0 inconclusive');
+it('one idempotency key per order prevents double charges', () => {
+  expect(fuzz('payments-fixed')).toContain('20 passed, 0 failed, 0 inconclusive');
 });

@@ -11,7 +11,7 @@ const PROCESSES = 20;
 const AT_ONCE = 4;
 const run = promisify(execFile);
 
-/** Hashes of a shop that keeps files and talks to another service, and of its twin, from a process of their own. */
+/** Runs the buggy and the fixed outbox example in a new process, and returns their trace hashes. */
 async function hashes(): Promise<string> {
   const args = ['bin/splitbrain.js', 'run', 'examples/outbox.sim.js', '--json', '--no-files'];
   const { stdout } = await run(process.execPath, args, { cwd: ROOT });
@@ -20,14 +20,14 @@ async function hashes(): Promise<string> {
   return runs.map(({ hash }) => hash).join();
 }
 
-it('services make the same run in twenty fresh processes', async () => {
+it('services have the same trace hash in twenty processes', async () => {
   const seen = new Set<string>();
   for (let started = 0; started < PROCESSES; started += AT_ONCE)
     for (const one of await Promise.all(Array.from({ length: AT_ONCE }, hashes))) seen.add(one);
   expect(seen.size).toBe(1);
 });
 
-it('services make the same run in both pools of vitest', async () => {
+it('services have the same trace hash in both vitest pools', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-pools-'));
   const library = JSON.stringify(join(ROOT, 'dist/vitest.js'));
   const entry = JSON.stringify(join(ROOT, 'examples/orders/server.js'));

@@ -24,16 +24,16 @@ const verdictsOf = ({ properties }: Run): Record<string, string> =>
 
 const SEEDS = Array.from({ length: 40 }, (_, index) => String(index));
 
-describe('a simulation of one’s own nodes', () => {
-  it('holds what must always be so, and waits for what must be so in the end', () => {
+describe('a simulation of user-defined nodes', () => {
+  it('passes its always and eventually rules', () => {
     for (const seed of SEEDS)
       expect(verdictsOf(run(shop, seed))).toMatchObject({
         'seats are not sold twice': 'holds',
-        'everybody has seats': 'holds',
+        'every buyer has five seats': 'holds',
       });
   });
 
-  it('finds a planted bug, and says what its rule says', () => {
+  it('finds a planted bug and reports the message of the rule', () => {
     const broken = SEEDS.flatMap((seed) =>
       run(shop, seed, 'hasty').properties.filter(({ verdict }) => verdict === 'violated'),
     );
@@ -42,13 +42,13 @@ describe('a simulation of one’s own nodes', () => {
     expect(broken[0]!.sentence).toMatch(/^\d+ left after \d+ sold$/);
   });
 
-  it('says what never came to be, when the time for it is over', () => {
+  it('reports an eventually rule that is still false at the deadline', () => {
     const never = { ...shop, liveness: '1s', eventually: { 'it rains': () => 'it is dry' } };
     const [rain] = run(never, '1').properties.filter(({ name }) => name === 'it rains');
     expect([rain!.verdict, rain!.sentence]).toEqual(['violated', 'it is dry']);
   });
 
-  it('has rules that remember what they saw in a run, and nothing of another one', () => {
+  it('gives stateful rules fresh state in each run', () => {
     const timeGoesOn = (): Readonly<Record<string, Rule>> => {
       let lastUs = 0;
       const goesOn: Rule = ({ nowUs }) => {
@@ -64,7 +64,7 @@ describe('a simulation of one’s own nodes', () => {
     expect(verdicts(timeGoesOn())).toEqual(['holds', 'violated']);
   });
 
-  it('asks what must be so in the end when every node runs again', () => {
+  it('checks eventually rules after all nodes have restarted', () => {
     const eventually: Rules = {
       'the shop is open': (sim) => sim.nodes<Shop>('shop')[0]!.left >= 0,
     };
@@ -77,7 +77,7 @@ describe('a simulation of one’s own nodes', () => {
     });
   });
 
-  it('judges what its clients recorded, by their names', () => {
+  it('checks the history that clients recorded', () => {
     const { history, properties } = run({ ...shop, model: 'counter' }, '1');
     expect(history.length).toBeGreaterThan(9);
     expect(properties.find(({ name }) => name === 'linearizable')).toMatchObject({
@@ -85,13 +85,13 @@ describe('a simulation of one’s own nodes', () => {
     });
   });
 
-  it('refuses clients before servers, for their numbers would change', () => {
+  it('rejects clients listed before servers, because node ids would change', () => {
     expect(() =>
       simulation({ ...shop, nodes: { b: [Buyer, 2], shop: (env) => new Shop(env) } }),
     ).toThrow(matchMessage('shop, b1, b2'));
   });
 
-  it('takes what any node records, client or not', () => {
+  it('records operations of nodes that are not clients', () => {
     const { history } = run({ ...shop, clients: [] }, '1');
     expect(history.length).toBeGreaterThan(9);
   });

@@ -1,9 +1,9 @@
 import type { NodeEnv, NodeProgram } from 'splitbrain';
 import { campaign, simTest } from 'splitbrain/vitest';
 
-type Word = { readonly type: 'acquire' | 'granted' | 'release' };
+type LockMessage = { readonly type: 'acquire' | 'granted' | 'release' };
 
-/** Lends one lock, and takes it back by itself after ten seconds. */
+/** Grants one lock with a ten-second lease. */
 class Lock implements NodeProgram {
   expired = false;
   #holder: number | null = null;
@@ -16,7 +16,7 @@ class Lock implements NodeProgram {
     if (message.type !== 'acquire' || this.#holder !== null) return;
     this.#holder = from;
     this.#env.setTimer('lease', 10_000_000);
-    this.#env.send(from, { type: 'granted' } satisfies Word);
+    this.#env.send(from, { type: 'granted' } satisfies LockMessage);
   }
   onTimer(): void {
     this.expired = true;
@@ -28,7 +28,7 @@ class Lock implements NodeProgram {
   }
 }
 
-/** Asks for the lock, holds it for six of its ten seconds by its own clock, and gives it back. */
+/** Acquires the lock, holds it for six seconds by its own clock, and releases it. */
 class Client implements NodeProgram {
   inCritical = false;
   readonly #env: NodeEnv;
@@ -45,8 +45,8 @@ class Client implements NodeProgram {
   onTimer(name: string): void {
     if (name === 'done') {
       this.inCritical = false;
-      this.#env.send(0, { type: 'release' } satisfies Word);
-    } else if (!this.inCritical) this.#env.send(0, { type: 'acquire' } satisfies Word);
+      this.#env.send(0, { type: 'release' } satisfies LockMessage);
+    } else if (!this.inCritical) this.#env.send(0, { type: 'acquire' } satisfies LockMessage);
     this.#env.setTimer('ask', 100_000);
   }
 }
@@ -58,11 +58,11 @@ simTest('two clients never hold the lock at once', { nodes, seeds: 10 }, async (
     'mutual exclusion',
     () => sim.nodes<Client>('c').filter(({ inCritical }) => inCritical).length <= 1,
   );
-  // Shorter than the rest of the lease: `sim.at('2s').pause('c1', '15s')` breaks the rule.
+  // The pause ends within the lease. `sim.at('2s').pause('c1', '15s')` violates the rule.
   sim.at('2s').pause('c1', '3s');
   sim.sometimes('both clients had their turn', () => sim.nodes('c').length === 2);
   await sim.run('60s');
 });
 
 const scenario = new URL('../../scenarios/raft/leader-isolated.yaml', import.meta.url);
-campaign('a cut-off leader harms nobody', scenario, { seeds: '1..10' });
+campaign('Raft survives an isolated leader', scenario, { seeds: '1..10' });

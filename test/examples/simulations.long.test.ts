@@ -2,6 +2,6 @@ import { expect, it } from 'vitest';
 
 import { shippedSimulations, violations } from './simulations.ts';
 
-it.each(await shippedSimulations())('%s gives no false alarm', (_file, simulation) => {
+it.each(await shippedSimulations())('%s raises no false alarm', (_file, simulation) => {
   for (let seed = 1; seed <= 1_000; seed += 1) expect(violations(simulation, seed)).toEqual([]);
 });

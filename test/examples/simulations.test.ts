@@ -10,7 +10,10 @@ describe.each(shipped)('%s', (_file, simulation) => {
     expect(seeds(20).flatMap((seed) => violations(simulation, seed))).toEqual([]);
   });
 
-  it.each(simulation.protocol.bugs.map(({ id }) => id))('shows its bug %s soon', (bug) => {
-    expect(seeds(100).some((seed) => violations(simulation, seed, bug).length > 0)).toBe(true);
-  });
+  it.each(simulation.protocol.bugs.map(({ id }) => id))(
+    'fails within 100 seeds with the bug %s',
+    (bug) => {
+      expect(seeds(100).some((seed) => violations(simulation, seed, bug).length > 0)).toBe(true);
+    },
+  );
 });

@@ -4,7 +4,7 @@ import { compileScenario, runScenario, type OwnSimulation } from 'splitbrain';
 
 const FOLDER = new URL('../../examples/', import.meta.url);
 
-/** The simulations that come with the package, by their files. */
+/** Loads the bundled example simulations, as pairs of file name and simulation. */
 export async function shippedSimulations(): Promise<readonly (readonly [string, OwnSimulation])[]> {
   const files = readdirSync(FOLDER).filter((file) => file.endsWith('.sim.ts'));
   return Promise.all(
@@ -17,7 +17,7 @@ export async function shippedSimulations(): Promise<readonly (readonly [string, 
   );
 }
 
-/** What a run with this seed violates, with the bug or without any. */
+/** Runs one seed, optionally with a planted bug, and returns the violations. */
 export function violations(
   { protocol, scenario }: OwnSimulation,
   seed: number,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** What the built command line prints in the checkout, without the path of it. */
+/** Runs the built CLI in the repository and returns its output with relative paths. */
 export function splitbrain(...args: readonly string[]): string {
   const { stdout } = spawnSync(process.execPath, [join(ROOT, 'bin/splitbrain.js'), ...args], {
     cwd: ROOT,

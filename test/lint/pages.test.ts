@@ -7,7 +7,7 @@ import { pagesOf } from '../../tools/docs/pages.mjs';
 const ROOT = join(import.meta.dirname, '../..');
 const textOf = (page: string): string => readFileSync(join(ROOT, page), 'utf8');
 
-it('every page is reached from README.md', () => {
+it('every page is reachable from README.md', () => {
   const reached = new Set(['README.md']);
   for (const page of reached)
     for (const [, target] of textOf(page).matchAll(/\]\((?!\w+:)([^)#\s]+\.md)/g))
@@ -15,7 +15,7 @@ it('every page is reached from README.md', () => {
   expect(pagesOf(ROOT).filter((page) => !reached.has(page))).toEqual([]);
 });
 
-it('a link to a heading finds it', () => {
+it('every link to a heading resolves', () => {
   const anchorsOf = (page: string): string[] =>
     [...textOf(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
       heading!
@@ -34,7 +34,7 @@ it('a link to a heading finds it', () => {
   expect(lost).toEqual([]);
 });
 
-it('a link finds its file, also where the package was installed', () => {
+it('every link resolves, also in the installed package', () => {
   const { files } = JSON.parse(textOf('package.json')) as { readonly files: readonly string[] };
   const isPacked = (path: string): boolean =>
     [...files, 'README.md', 'README.zh.md', 'LICENSE'].some(

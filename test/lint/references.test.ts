@@ -40,7 +40,7 @@ it.each([
   expect(complaints(file, `first line\n${text}\n`)).toContain(`${file}:2: "${words}`);
 });
 
-it('leaves papers, specifications, public issues, pages that are there, and the like', () => {
+it('accepts papers, specifications, public issues and existing pages', () => {
   const text = `Raft §5.4.2, Figure 8; RFC 1123 §4.2.3.1; etcd-io/etcd#11456; CURATOR-604; UTF-8; S3; AC1.
 [Here](docs/here.md#top), https://example.org/docs, docs/here.md; \`../shared/histories\` may be missing.
 `;

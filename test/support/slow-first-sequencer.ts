@@ -1,6 +1,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** Parts of paths, in starting order. Files that mostly wait for a server stand between busy ones. */
+/**
+ * Path fragments in starting order. Files that mostly wait for a server alternate with busy ones.
+ */
 const SLOW_FILES = [
   'runners/first-test',
   'e2e/guides',

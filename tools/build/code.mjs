@@ -6,8 +6,9 @@ import { bundle, importSource } from './bundle.mjs';
 import { API_ENTRIES, COMMONJS_ENTRIES } from './entries.mjs';
 
 /**
- * Without these groups, a short command would open about 100 small chunks. A group takes the modules
- * that match, and all that they import, unless an earlier group has them. Order affects only speed.
+ * Without these groups, a short command would open about 100 small chunks. A group takes the
+ * modules that match, and all that they import, unless an earlier group has them. Order affects
+ * only speed.
  */
 const CHUNKS = [
   ['util', /src[\\/]util[\\/]/],

@@ -1,5 +1,5 @@
-// Builds the report's pages from src/report/page: one HTML file each, everything in it, with places for the data and the title.
-// The live page's script, which has the simulator in it, is packed; a small one unpacks it.
+// Builds the HTML report from src/report/page: self-contained files with placeholders for the data
+// and the title. The live report's script contains the simulator, so it is compressed.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
@@ -7,7 +7,7 @@ import { deflateRawSync } from 'node:zlib';
 import { collectNotices } from './licences.mjs';
 
 const PAGE = 'report.html';
-/** The pages that are written, the script that each begins with, and the one that unpacks it. */
+/** Each entry is the output file, its entry script, and the loader that decompresses it. */
 const ENTRIES = [
   ['report.html', './main.ts', null],
   ['live.html', './live-main.ts', './live-boot.ts'],
@@ -16,7 +16,7 @@ const SCRIPT = /<script type="module"[^>]*>([\s\S]*?)<\/script>/;
 
 /** Writes dist/page/report.html and dist/page/live.html. Returns the ids of the bundled modules. */
 export async function buildPages(root) {
-  // Only a checkout has them: an installed package ships the pages.
+  // An installed package lacks these build tools, but ships the built pages.
   const { build } = await import('vite');
   const { viteSingleFile } = await import('vite-plugin-singlefile');
   const target = join(root, 'dist', 'page');
@@ -76,13 +76,13 @@ function formatNoticeComment(moduleIds) {
   return `<!--\nThis page includes the following libraries.\n\n${notices}\n-->`;
 }
 
-/** The same page with another script. */
+/** Returns a Vite plugin that replaces the page's entry script. */
 function startingWith(entry) {
   const handler = (html) => html.replace('./main.ts', entry);
   return { name: 'starting-with', transformIndexHtml: { order: 'pre', handler } };
 }
 
-/** A built page and its script, apart. */
+/** Splits a built page into its HTML and its script. */
 function withoutScript(html) {
   const script = SCRIPT.exec(html);
   if (script === null) throw new Error('the built page has no script: did its entry change?');
@@ -90,8 +90,8 @@ function withoutScript(html) {
 }
 
 /**
- * As a classic script after the data it reads: a module script from `file:` works in today's browsers, but need not.
- * Wrapped, so that its names stay its own.
+ * Wraps the code as a classic script with its own scope. Browsers are not required to load module
+ * scripts from `file:` URLs.
  */
 function wrapped(code) {
   return `(async () => {${code}})();`;

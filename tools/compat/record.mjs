@@ -1,4 +1,4 @@
-// Records what programs and files may expect of a released version:
+// Records the API and the file formats of a released version:
 //
 //   node tools/compat/record.mjs <release> <built checkout of that release>
 //
@@ -34,7 +34,7 @@ const run = (...args) => {
 rmSync(target, { recursive: true, force: true });
 mkdirSync(target, { recursive: true });
 
-// What users stored.
+// Records the files that users store.
 const FAILING = `name: votes-twice
 title: A server votes twice in a term
 protocol: raft
@@ -84,7 +84,7 @@ for (const part of [1, 2])
 run('shrink', 'last-failed', '-o', 'smallest.yaml');
 run('corpus', 'add', 'smallest.yaml', '--name', 'votes-twice');
 
-// What programs read: the JSON of each command. The files above are what they work on.
+// Records the JSON output of each command, run on the files above.
 const JSON_COMMANDS = [
   ['run', 'showcase', '--json'],
   ['replay', 'showcase', '--json'],
@@ -114,7 +114,7 @@ const JSON_COMMANDS = [
   ['likelihood', 'last-failed', '--cuts', '2', '--runs', '2', '--json'],
   ['zoo', 'raft', '--bug', 'double-vote', '--budget', '3', '--no-black-box', '-j', '1', '--json'],
 ];
-// Before the commands below leave runs of their own.
+// Copies the stored files before the commands below add more runs.
 for (const name of readdirSync(workshop).filter((name) => !SOURCE_FOLDERS.includes(name)))
   cpSync(
     join(workshop, name),
@@ -146,14 +146,14 @@ pack('programs', {
   ),
 });
 
-// What scenario files may say, and every scenario that was shipped.
+// Records the scenario schema and every bundled scenario.
 const schema = JSON.parse(run('scenario', 'schema'));
 const { protocols } = JSON.parse(run('list', '--protocols', '--json'));
 const { bugs } = JSON.parse(run('list', '--bugs', '--json'));
 const { builtIn, invariants } = JSON.parse(run('list', '--properties', '--json'));
 const files = textsOf(join(checkout, 'scenarios'), '.yaml');
 pack('scenarios', { schema, protocols, bugs, builtIn, invariants, files });
-// What programs import.
+// Records the exports and type declarations.
 const dist = join(checkout, 'dist');
 const { import: values, require: required } = listExports(checkout);
 pack('library', { values, required, files: textsOf(dist, '.d.ts', reachable(dist)) });
@@ -176,7 +176,7 @@ function textsOf(folder, ending, only = null) {
   return texts;
 }
 
-/** The declarations that the entry points lead to. */
+/** Returns the declaration files that are reachable from the entry points. */
 function reachable(folder) {
   const found = new Set();
   const todo = Object.keys(values).map((entry) => `${entry}.d.ts`);

@@ -1,8 +1,11 @@
-// Extracts what programs depend on: exports, commands and their flags, and the fields of JSON output.
+// Extracts what programs depend on: exports, commands and their flags, and the fields of JSON
+// output.
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-/** Returns the run-time exports of a built package: `{ import: { index: [...] }, require: ... }`. */
+/**
+ * Returns the run-time exports of a built package: `{ import: { index: [...] }, require: ... }`.
+ */
 export function listExports(root) {
   const script = fileURLToPath(new URL('print-exports.mjs', import.meta.url));
   const args = ['--no-experimental-require-module', script, root];
@@ -35,7 +38,7 @@ export function flagsOf(completion) {
   return flags;
 }
 
-/** `{ 'runs[].seed': 'string' }`: every field that occurs, with the types of its values. */
+/** Maps each field of a JSON value to its types, as in `{ 'runs[].seed': 'string' }`. */
 export function fieldsOf(value) {
   const types = new Map();
   const note = (path, part) => {

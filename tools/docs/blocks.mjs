@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { writePage } from './pages.mjs';
 
 /**
- * Fills the blocks `<!-- KIND: NAME -->` to `<!-- end -->` of a page with what `contentOf(kind, name)` gives. With `--check`
- * nothing is changed, and the process fails when the page is not up to date; `command` would make it so.
+ * Replaces each block from `<!-- KIND: NAME -->` to `<!-- end -->` with `contentOf(kind, name)`.
+ * With `--check`, it only fails if the page is outdated, and suggests `command`.
  */
 export function fillBlocks(root, page, command, contentOf) {
   const text = readFileSync(join(root, page), 'utf8');

@@ -1,5 +1,5 @@
-// Writes a site of live reports, each with the question that it answers: `npm run docs:gallery [folder] [runs]` (default: gallery,
-// and all runs). It needs no server: open its index.html.
+// Writes a static site of live reports, each under the question that it answers.
+// Usage: npm run docs:gallery [folder] [scenarios]. The defaults are `gallery` and all scenarios.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -9,38 +9,37 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const [, , folderName = 'gallery', ...chosen] = process.argv;
 const folder = resolve(folderName);
 
-/** What people ask, and the run that answers it. */
+/** Maps each scenario to the question that it answers, by topic. */
 const QUESTIONS = {
   Consensus: {
-    'leader-read-local': 'Can a leader that was replaced answer with an old value?',
-    'figure8-bug': 'Why must a leader not count the copies of an old entry?',
-    'four-node-split-vote': 'What happens when four servers vote two to two?',
-    'duelling-proposers': 'Can two proposers of Paxos keep each other from ending?',
+    'leader-read-local': 'Can a deposed leader serve a stale read?',
+    'figure8-bug': 'Why must a leader not commit an entry of an earlier term by counting replicas?',
+    'four-node-split-vote': 'What happens when four servers split their votes two to two?',
+    'duelling-proposers': 'Can two Paxos proposers livelock?',
   },
   Locks: {
-    'kleppmann-gc-pause': 'Is a lock of RedLock safe when its holder is paused?',
-    'zk-herd': 'Why should those who wait for a lock not all watch the same thing?',
+    'kleppmann-gc-pause': 'Is RedLock safe when the lock holder pauses?',
+    'zk-herd': 'Why should the clients that wait for a lock not all watch the same znode?',
   },
   Transactions: {
-    '2pc-coordinator-crash-in-window':
-      'Who decides when the coordinator of a two-phase commit dies?',
-    'tcc-suspension': 'What if a Try comes after its Cancel?',
-    'claim-tcc-not-isolated': 'Do others see half of a transfer by Try-Confirm-Cancel?',
-    'outbox-relay-crash': 'Is a message of an outbox sent twice?',
+    '2pc-coordinator-crash-in-window': 'What happens when a two-phase commit coordinator crashes?',
+    'tcc-suspension': 'What if a Try arrives after its Cancel?',
+    'claim-tcc-not-isolated': 'Can a reader see half of a TCC transfer?',
+    'outbox-relay-crash': 'Can an outbox send a message twice?',
   },
-  'Copies of data': {
-    'failover-loses-writes': 'Does a failover lose writes that were acknowledged?',
+  Replication: {
+    'failover-loses-writes': 'Can a failover lose acknowledged writes?',
     'two-cinemas-oversell': 'Can two cinemas sell the last ticket twice?',
-    'multi-region-last-writer': 'What becomes of two writes of one key in two regions?',
-    'causal-answer-first': 'Can an answer be seen before its question?',
+    'multi-region-last-writer': 'What happens when two regions write the same key?',
+    'causal-answer-first': 'Can a reply be visible before its question?',
   },
   Load: {
     'cascade-without-breaker': 'How does one slow service take others down?',
-    'retry-storm': 'Why does a system stay down when the peak is over?',
-    'avalanche-equal-expiry': 'What happens when all entries of a cache expire together?',
+    'retry-storm': 'Why does a system stay overloaded after a traffic spike?',
+    'avalanche-equal-expiry': 'What happens when all cache entries expire at once?',
     'cache-delete-before': 'Why does a cache keep an old value after a write?',
-    'fan-out': 'Why is a page slow when hardly any of its parts is?',
-    'poison-message': 'What does one message that cannot be processed do to the others?',
+    'fan-out': 'Why is a page slow when almost all of its calls are fast?',
+    'poison-message': 'How does a poison message affect the other messages?',
   },
 };
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What people read, as paths from `root`. */
+/** Lists the documentation pages, relative to `root`. */
 export const pagesOf = (root) => [
   'README.md',
   'README.zh.md',
@@ -12,7 +12,7 @@ export const pagesOf = (root) => [
     .map((name) => `docs/${name.replaceAll('\\', '/')}`),
 ];
 
-/** Writes a page. With `--check` nothing is changed, and the process fails when the page is another; `command` would write it. */
+/** Writes a page. With `--check`, it only fails if the page is outdated, and suggests `command`. */
 export function writePage(root, page, text, command) {
   const file = join(root, page);
   if (!process.argv.includes('--check')) writeFileSync(file, text);

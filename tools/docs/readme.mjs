@@ -1,6 +1,5 @@
-// Fills the marked blocks of README.md and of the pages under docs/ with what the built command line prints and with the
-// files they name (`path#Name`: the declaration of that name with its comment). `--check` changes nothing and fails
-// when a page is not up to date.
+// Fills the marked blocks of the READMEs and docs/ with real CLI output and file contents. With
+// `--check`, it only fails if a page is outdated.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -24,7 +23,7 @@ const outputOf = (args) =>
       env: { ...process.env, NO_COLOR: '1' },
     },
   );
-/** The content of `path`, or of the exported declaration `name` in it. */
+/** Reads `path`, or for `path#Name` only that exported declaration and its comment. */
 const contentOf = (what) => {
   const [path, name] = what.split('#');
   const content = readFileSync(join(root, path), 'utf8');

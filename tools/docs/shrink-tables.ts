@@ -4,7 +4,10 @@ import { markdown } from './table.ts';
 
 export { readSubject } from '../../src/search/documents/document.ts';
 
-/** What `splitbrain bench shrink` measures, without what depends on the machine. `subjectOf`: a scenario of Raft's by its name. */
+/**
+ * Formats the machine-independent results of `splitbrain bench shrink`. `subjectOf` loads a Raft
+ * scenario by name.
+ */
 export function shrinkTable(subjectOf: (name: string) => Subject): string {
   const cases = Object.entries(SHRINK_CASES).map(([bug, name]) => ({
     bug,
@@ -12,9 +15,9 @@ export function shrinkTable(subjectOf: (name: string) => Subject): string {
   }));
   const { rows, metrics } = benchShrink(subjectOf('default-faults'), cases, 2);
   const { seeds, bugs, atMostTwice, medianRatio, minimal, replayed } = metrics;
-  const sum = `${seeds} seeds of ${bugs} bugs: ${atMostTwice} end at most at twice the hand-made size (median ${medianRatio!.toFixed(2)}), ${minimal} are minimal (no single item can go), ${replayed} replay alike.`;
+  const sum = `For ${seeds} failing seeds of ${bugs} bugs, ${atMostTwice} shrink to at most twice the size of the hand-written scenario (median ratio ${medianRatio!.toFixed(2)}), ${minimal} are minimal (no single item can be removed), and ${replayed} replay with the same hash.`;
   const table = markdown([
-    ['bug', 'seed', 'property', 'before', 'after', 'by hand', 'ratio', 'best known', 'runs'],
+    ['bug', 'seed', 'property', 'before', 'after', 'hand-written', 'ratio', 'best known', 'runs'],
     ...rows.map((row) => [
       row.bug,
       row.seed,

@@ -1,4 +1,5 @@
-// Fills the table of shrunk runs in docs/internals/mutation-testing.md. `--check` changes nothing and fails when the page is not up to date.
+// Fills the shrinking table of docs/internals/mutation-testing.md. With `--check`, it only fails if
+// the page is outdated.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,4 @@
-// Determinism rules for code that runs inside the simulation, and for the checkers (same input, same words).
+// Determinism rules for simulated code and for the checkers, whose output must be reproducible.
 const rule = (docs, visitor) => ({
   meta: { type: 'problem', docs: { description: docs }, schema: [] },
   create: visitor,
@@ -28,11 +28,11 @@ export default {
           isMember(n.callee, 'performance', ['now', 'mark', 'measure']) ||
           isMember(n.callee, 'process', ['hrtime', 'uptime'])
         )
-          c.report({ node: n, message: 'Ambient clock: take the time from env.clock.' });
+          c.report({ node: n, message: "This reads the host's clock. Take the time from env." });
       },
       NewExpression(n) {
         if (isId(n.callee, 'Date'))
-          c.report({ node: n, message: 'Ambient clock: take the time from env.clock.' });
+          c.report({ node: n, message: "This reads the host's clock. Take the time from env." });
       },
     })),
     'no-locale': rule('locale and ICU dependent results', (c) => ({
@@ -71,7 +71,7 @@ export default {
       AwaitExpression(n) {
         c.report({
           node: n,
-          message: 'No await in simulated code: microtask order is not the scheduler’s.',
+          message: 'No await in simulated code: the scheduler does not control microtask order.',
         });
       },
       ':function[async=true]'(n) {
@@ -132,12 +132,12 @@ export default {
             'hypot',
           ])
         )
-          c.report({ node: n, message: 'Implementation-approximated: use sim/math.' });
+          c.report({ node: n, message: 'This function can differ between engines. Use sim/math.' });
       },
       'BinaryExpression[operator="**"]'(n) {
         // A constant power of two is exact in every engine.
         if (Number(n.left.value) === 2 && Number.isInteger(Number(n.right.value))) return;
-        c.report({ node: n, message: '** is implementation-approximated for non-integers.' });
+        c.report({ node: n, message: '** can differ between engines for non-integers.' });
       },
     })),
   },

@@ -32,7 +32,7 @@ const INDEPENDENT = {
   // The checker also runs on histories of real systems, without a simulator.
   history: ['node-internals/host', 'sim'],
   checker: ['node-internals/host', 'sim'],
-  // A simulated process reaches servers through simulated TCP only, and so do they reach it.
+  // Simulated processes and servers communicate only through simulated TCP.
   'services/runtime': ['history', 'checker', 'redis', 'protocols'],
   'services/servers': ['services/runtime'],
 };

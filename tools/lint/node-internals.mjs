@@ -1,5 +1,6 @@
-// Fails on a use of private parts of Node.js outside src/node-internals, so that a new release can only break that folder.
-// Run by `npm run layers`; `node tools/lint/node-internals.mjs <folder>` checks another source folder.
+// Fails on a use of private parts of Node.js outside src/node-internals, so that a new release can
+// only break that folder. Run by `npm run layers`; `node tools/lint/node-internals.mjs <folder>`
+// checks another source folder.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
@@ -7,7 +8,10 @@ import { parseAst } from 'rolldown/parseAst';
 
 import { nodesIn } from '../syntax-tree.mjs';
 
-/** Properties with a leading underscore are private by convention. These are not private parts of Node.js. */
+/**
+ * Properties with a leading underscore are private by convention. These are not private parts of
+ * Node.js.
+ */
 const NOT_PRIVATE = new Set([
   // Documented for implementers of streams.
   '_construct',
@@ -22,7 +26,10 @@ const NOT_PRIVATE = new Set([
   '_zod',
   '_id',
 ]);
-/** splitbrain's own CommonJS loader has the same private members as Node's, because packages use them. */
+/**
+ * splitbrain's own CommonJS loader has the same private members as Node's, because packages use
+ * them.
+ */
 const OWN_LOADER =
   /^_(?:cache|compile|extensions|load|nodeModulePaths|resolveFilename|resolveLookupPaths)$/;
 const INTERNAL_MODULE = /^(?:node:)?(?:internal\/|_(?:http|stream|tls)_)/;

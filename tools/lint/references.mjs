@@ -1,27 +1,26 @@
-// Fails on a reference to what readers do not have: numbers of private lists, notes and pages outside the repository.
-// The fact itself belongs there; papers, specifications and public issues are sources. Run by `npm run lint`;
-// `node tools/lint/references.mjs <folder>` looks at another folder.
+// Fails on references that readers cannot follow: missing files, private notes and private ids.
+// Papers, specifications and public issues are allowed.
+// `npm run lint` runs it. `node tools/lint/references.mjs <folder>` checks another folder.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
-/** What such references look like. */
+/** Patterns of references to private material. */
 const REFERENCES = [
-  // RL-B12, TX-I6: a row of a list of bugs, properties or bounds.
+  // An id from a private list of bugs, properties or bounds, such as RL-B12.
   /\b[A-Z]{2,4}-[BILM]\d{1,3}\b/g,
-  // B047, S01, I12: the same with one letter.
+  // An id with one letter, such as B047.
   /\b[BIS]\d{2,3}\b/g,
   /\bDESIGN(?:\.md)?(?: ?§|\b)/g,
   /\bseed document\b/gi,
-  /\breference (?:page|list)s?\b/gi,
-  /\breference\/[\w-]+\.(?:md|tsv)\b/g,
-  // notes.md b.6: a section of somebody's notes.
+  /(?<![/(])\breference\/[\w-]+\.(?:md|tsv)\b/g,
+  // A section of private notes, such as notes.md b.6.
   /\b[\w-]+\.md \(?[a-z]\)?(?:\.\d+)?(?=[\s,;:.)]|$)/gm,
   /\bshared\/(?!histories\b)[\w.-]+/g,
 ];
 const FILES = /(?<![\w./-])(?:docs|examples|src|test|tools)\/[\w./-]+\.(?:md|mjs|ts)\b/g;
 /** The end of a source file's path, such as `engine/clock.ts`. */
 const PATH_ENDS = /`((?:[\w-]+\/)+[\w-]+\.ts)`/g;
-/** Made elsewhere, or kept as it was written. */
+/** Generated, installed and recorded files are not checked. */
 const SKIPPED = new Set([
   '.git',
   '.splitbrain',
@@ -31,7 +30,7 @@ const SKIPPED = new Set([
   'package-lock.json',
   // Files and declarations of released versions.
   join('test', 'compat'),
-  // They have to name what they look for.
+  // These files contain the patterns themselves.
   join('test', 'lint'),
   join('tools', 'lint', 'references.mjs'),
 ]);
@@ -51,11 +50,11 @@ function* textFiles(folder) {
 const paths = [...textFiles(root)];
 const isEndOfPath = (end) => paths.some((path) => `${sep}${path}`.endsWith(join(sep, end)));
 
-/** Where in a text something refers to nothing, as `[index, words]`. */
+/** Yields each broken reference as `[index, text]`. */
 function* lostReferences(path, text) {
   for (const pattern of REFERENCES)
     for (const { 0: words, index } of text.matchAll(pattern)) yield [index, words];
-  // Files of the repository, wherever they are named, and what a page links to.
+  // Repository paths and link targets must exist.
   for (const { 0: file, index } of text.matchAll(FILES))
     if (!existsSync(join(root, file))) yield [index, file];
   for (const { 1: end, index } of text.matchAll(PATH_ENDS))
@@ -70,7 +69,9 @@ for (const path of paths) {
   const text = readFileSync(path, 'utf8');
   for (const [index, words] of lostReferences(path, text)) {
     const line = text.slice(0, index).split('\n').length;
-    console.error(`${path}:${line}: "${words}" is not in the repository: say the fact itself`);
+    console.error(
+      `${path}:${line}: "${words}" is not in the repository: fix the path or state the fact itself`,
+    );
     found += 1;
   }
 }

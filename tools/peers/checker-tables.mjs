@@ -1,4 +1,4 @@
-// `splitbrain check` beside `JSON.parse`, Porcupine and Elle, on the same histories.
+// Compares `splitbrain check` with `JSON.parse`, Porcupine and Elle on the same histories.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -6,10 +6,10 @@ import { importSource } from '../build/bundle.mjs';
 import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
 
 const ROUNDS = 3;
-/** For one history. */
+/** Time limit for one history. */
 const LIMIT_S = 60;
 
-/** What the reading of a history needs at least, without one. */
+/** The baseline: a program that only parses each line. */
 const PARSE = `
 import { createReadStream } from 'node:fs';
 let rest = '';
@@ -33,14 +33,14 @@ const LINEARIZED = {
   'a million on 1,000 registers': PARSED['1,000 registers'],
   '10,000 with compare-and-set': { kind: 'cas', operations: 10_000, model: 'cas-register' },
   '30,000 with compare-and-set': { kind: 'cas', operations: 30_000, model: 'cas-register' },
-  // What is hardest for a search: many at a time, answers that never came, and values that repeat.
-  '10,000 of 50 clients, one stale read': {
+  // The hardest cases for a search: high concurrency, unknown outcomes and repeated values.
+  '10,000 from 50 clients, one stale read': {
     operations: 10_000,
     clients: 50,
     staleRead: true,
     model: 'register',
   },
-  '10,000, 5 % of the writes unanswered': {
+  '10,000, 5% of writes with unknown outcome': {
     operations: 10_000,
     crashedPerMille: 50,
     model: 'register',
@@ -71,7 +71,7 @@ function written(folder, name, text) {
   return join(folder, name);
 }
 
-/** Gives the function that writes a history of registers to a file. */
+/** Returns a function that writes a register history to a file. */
 async function registers({ root, folder }) {
   const { writeJsonl } = await source(root, 'history/formats/write-jsonl.ts');
   const { generateHistory } = await source(root, 'bench/checker/generate-history.ts');
@@ -84,7 +84,7 @@ async function registers({ root, folder }) {
     );
 }
 
-/** The same of transactions, in Jepsen's EDN. */
+/** Returns a function that writes a transaction history in Jepsen's EDN format. */
 async function transactions({ root, folder }) {
   const { writeJsonl } = await source(root, 'history/formats/write-jsonl.ts');
   const { generateTransactions } = await source(root, 'bench/checker/generate-transactions.ts');
@@ -105,7 +105,7 @@ function edn(value) {
   return typeof value === 'string' ? `:${value}` : String(value ?? 'nil');
 }
 
-/** Ours and theirs in turn. Both have to end with `code`: a peer that judges otherwise ends the measurement. */
+/** Runs both tools alternately. Both must exit with `code`, so a different verdict aborts. */
 async function pairs(ours, theirs, cwd, code = 0) {
   const options = { cwd, codes: [code], limitS: LIMIT_S };
   let isTooSlow = false;
@@ -115,11 +115,11 @@ async function pairs(ours, theirs, cwd, code = 0) {
     return pair;
   });
   const peak = (which) => memory(median(all.map((pair) => pair[which].mebibytes)));
-  if (isTooSlow) return [`the other had not ended after ${LIMIT_S} s`, peak(0), ''];
+  if (isTooSlow) return [`the other tool timed out after ${LIMIT_S} s`, peak(0), ''];
   return [ratio(median(all.map(([one, other]) => one.seconds / other.seconds))), peak(0), peak(1)];
 }
 
-/** A row for each history: its name, and what `measure` says of its file. */
+/** Returns one row per history: its name and the results of `measure`. */
 async function rowsOf(histories, fileOf, measure) {
   const rows = [];
   for (const [name, options] of Object.entries(histories))
@@ -128,7 +128,7 @@ async function rowsOf(histories, fileOf, measure) {
 }
 
 export const parse = {
-  heads: ['history of a million operations', 'time, of that of JSON.parse', 'memory'],
+  heads: ['history of a million operations', 'time relative to JSON.parse', 'memory'],
   async rows(places) {
     const { root, folder } = places;
     const program = written(folder, 'parse.mjs', PARSE);
@@ -142,7 +142,7 @@ export const parse = {
 
 export const porcupine = {
   needs: 'porcupine',
-  heads: ['history', "time, of Porcupine's", 'memory', "Porcupine's"],
+  heads: ['history', 'time relative to Porcupine', 'memory', 'Porcupine memory'],
   async rows(places) {
     return rowsOf(LINEARIZED, await registers(places), (file, { model, staleRead }) => {
       const ours = commandOf(places.root, 'check', file, '--model', model);
@@ -153,7 +153,7 @@ export const porcupine = {
 
 export const elle = {
   needs: 'elle',
-  heads: ['transactions', "time, of Elle's", 'memory', "Elle's"],
+  heads: ['transactions', 'time relative to Elle', 'memory', 'Elle memory'],
   async rows(places) {
     return rowsOf(SERIALIZED, await transactions(places), (file, { kind, store }) => {
       const ours = commandOf(places.root, 'check', file, '--consistency', 'serializable');

@@ -1,12 +1,12 @@
-// What a program costs, start-up included, as GNU time tells it (Debian's package `time`).
+// Measures a program's CPU time and memory, including start-up, with GNU time.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 
-/** Of `timeout`. */
+/** The exit code of `timeout` when the limit is reached. */
 const TIMED_OUT = 124;
 
-// With the first Node reads certificates at every start, which takes twice as long as the start itself and would flatter us.
+// NODE_EXTRA_CA_CERTS triples the start-up time of Node.js, which would distort the ratios.
 const { NODE_EXTRA_CA_CERTS: _, NODE_OPTIONS: __, CI: ___, ...environment } = process.env;
 
 export const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
@@ -14,8 +14,8 @@ export const ratio = (number) => number.toFixed(number < 10 ? 2 : 0);
 export const memory = (mebibytes) => `${Math.round(mebibytes).toLocaleString('en')} MiB`;
 
 /**
- * Processor seconds, peak memory and output of a command that is run `times` times; null when it has not ended within `limitS`.
- * `codes`: what it may end with.
+ * Runs a command `times` times and returns its CPU seconds, peak memory and output, or null after
+ * `limitS`. `codes` lists the accepted exit codes.
  */
 export async function cost(command, { cwd, codes = [0], limitS = 600, times = 1 }) {
   const repeated = [
@@ -33,19 +33,20 @@ export async function cost(command, { cwd, codes = [0], limitS = 600, times = 1 
     once(child, 'close'),
   ]);
   if (code === TIMED_OUT) return null;
-  if (!codes.includes(code)) throw new Error(`${command.join(' ')} ended with ${code}: ${stderr}`);
+  if (!codes.includes(code))
+    throw new Error(`${command.join(' ')} exited with code ${code}: ${stderr}`);
   const [user, system, kibibytes] = stderr.trim().split('\n').at(-1).split(' ').map(Number);
   return { seconds: (user + system) / times, mebibytes: kibibytes / 1024, stdout };
 }
 
-/** What `measure` gives, so many times one after the other. */
+/** Calls `measure` `count` times in sequence, and returns the results. */
 export async function rounds(count, measure) {
   const all = [];
   for (let round = 0; round < count; round += 1) all.push(await measure());
   return all;
 }
 
-/** The command line of a built checkout. */
+/** Builds the command that runs the CLI of a built checkout. */
 export const commandOf = (checkout, ...args) => [
   process.execPath,
   `${checkout}/bin/splitbrain.js`,

@@ -1,12 +1,11 @@
-// Times the built product beside others on the same work, and fills the tables of docs/internals/performance.md, which says what it needs:
-// `npm run build && node tools/peers/measure.mjs [table ...] [--porcupine <program>] [--elle <program>]`.
+// Compares the built package with other tools, and fills the tables of
+// docs/internals/performance.md.
+// Usage: node tools/peers/measure.mjs [table ...] [--porcupine <program>] [--elle <program>]
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-
-import { format } from 'prettier';
 
 import { fillBlocks } from '../docs/blocks.mjs';
 import { elle, parse, porcupine } from './checker-tables.mjs';
@@ -16,7 +15,7 @@ import { campaigns, explore, start } from './speed-tables.mjs';
 const PAGE = 'docs/internals/performance.md';
 const root = join(import.meta.dirname, '..', '..');
 
-/** The versions that the figures belong to. */
+/** The versions that were measured. */
 const machine = {
   heads: ['Node.js', 'Go', "etcd's library", 'processors'],
   rows() {
@@ -27,7 +26,7 @@ const machine = {
   },
 };
 
-/** `needs`: the option without which a table stays as it is. */
+/** A table with `needs` is left unchanged unless that option is given. */
 const TABLES = { start, campaigns, explore, parse, porcupine, elle, raft, machine };
 
 const path = { type: 'string' };
@@ -49,18 +48,17 @@ try {
     const { needs, heads, rows } = TABLES[name];
     if (needs !== undefined && places[needs] === undefined)
       console.log(`${name}: not measured without --${needs}\n`);
-    else fill(name, await markdown([heads, heads.map(() => '---'), ...(await rows(places))]));
+    else fill(name, markdown([heads, heads.map(() => '---'), ...(await rows(places))]));
   }
 } finally {
   rmSync(folder, { recursive: true });
 }
 
-async function markdown(rows) {
-  const lines = rows.map((cells) => `| ${cells.join(' | ')} |`);
-  return (await format(lines.join('\n'), { parser: 'markdown' })).trimEnd();
+function markdown(rows) {
+  return rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-/** At once: what is measured stays when a later table is broken off. */
+/** Writes one table immediately, so that an interrupted run keeps its earlier results. */
 function fill(name, table) {
   console.log(`${table}\n`);
   const before = readFileSync(join(root, PAGE), 'utf8');

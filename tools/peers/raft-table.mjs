@@ -1,4 +1,4 @@
-// Our Raft beside etcd's library, which Debian has as `golang-etcd-server-dev`.
+// Compares splitbrain's Raft with etcd's library (Debian package `golang-etcd-server-dev`).
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 
@@ -6,7 +6,7 @@ import { commandOf, cost, median, ratio, rounds } from './cost.mjs';
 
 const DEBIANS_GO_PACKAGES = '/usr/share/gocode';
 
-/** What `splitbrain bench raft` measures, in our words. */
+/** The metrics of `splitbrain bench raft`, with their row labels. */
 const CLUSTERS = [
   {
     metric: 'messagesPerSecondBare',
@@ -18,12 +18,12 @@ const CLUSTERS = [
   },
   {
     metric: 'messagesPerSecond',
-    words: 'whole runs: five clients, every fault, all invariants, the history judged',
+    words: 'full runs: five clients, all faults, all invariants, history checked',
   },
 ];
 
 export const raft = {
-  heads: ['splitbrain', "messages a second, of those of etcd's library"],
+  heads: ['splitbrain', "messages per second, relative to etcd's library"],
   async rows({ root, folder }) {
     const program = join(folder, 'raft');
     const env = { ...process.env, GO111MODULE: 'off', GOPATH: DEBIANS_GO_PACKAGES };
@@ -31,7 +31,8 @@ export const raft = {
     execFileSync('go', ['build', '-o', program, code], { env, stdio: 'inherit' });
     const printed = async (command) => JSON.parse((await cost(command, { cwd: folder })).stdout);
     const all = await rounds(3, async () => {
-      // With one processor Go takes the least time of it: its garbage collector takes more on several.
+      // Go uses the least CPU time on one processor, because parallel garbage collection costs
+      // more.
       const { messagesPerSecond } = await printed(['env', 'GOMAXPROCS=1', program]);
       const { metrics } = await printed(commandOf(root, 'bench', 'raft', '--json'));
       return CLUSTERS.map(({ metric }) => metrics[metric] / messagesPerSecond);

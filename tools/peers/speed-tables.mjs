@@ -29,7 +29,7 @@ const EXPLORATIONS = [
   ['notify-nemesis', '--bounds', 'timeouts=4,requests=2,crashes=1'],
   ...['redlock-faults', 'zk-faults', 'etcd-faults'].map((name) => [name, '--servers', '4', ...FEW]),
 ];
-/** One that is followed to its end. */
+/** This exploration runs to completion. */
 const WHOLE = ['2pc-nemesis', '--servers', '2', '--bounds', 'timeouts=1,requests=1,crashes=1'];
 
 export const start = {
@@ -41,7 +41,7 @@ export const start = {
       '`splitbrain --help`': commandOf(root, '--help'),
       '`splitbrain run showcase`': commandOf(root, 'run', 'showcase', '--no-files'),
     };
-    // GNU time counts hundredths of seconds.
+    // GNU time has a resolution of 10 ms, so each command runs five times.
     const seconds = async (command) => (await cost(command, { cwd: folder, times: 5 })).seconds;
     const rows = [];
     for (const [name, command] of Object.entries(programs)) {

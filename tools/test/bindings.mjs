@@ -1,6 +1,6 @@
-// Lists the bindings, binding members and internal modules that a Node.js release's library uses and splitbrain lacks.
-// Usage: npm run test:bindings [-- path/to/node ...]. The default is the running release.
-// Exits with 1 if a gap is not listed in test/node-internals/known-gaps.ts.
+// Lists the bindings, binding members and internal modules that a Node.js release's library uses
+// and splitbrain lacks. Usage: npm run test:bindings [-- path/to/node ...]. The default is the
+// running release. Exits with 1 if a gap is not listed in test/node-internals/known-gaps.ts.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 

@@ -1,7 +1,6 @@
-// Runs the built command line on every supported Node major and compares the trace hashes. The other Nodes come from conda-forge, by
-// micromamba, into a temporary folder: nothing is added to the project.
-// Paths of binaries, as arguments or in SPLITBRAIN_TEST_NODES, replace those.
-// Run by `npm run test:nodes` after a build; ends with `N passed, N failed`; exit 1 on a mismatch, 69 without binaries.
+// `npm run test:nodes`: compares trace hashes across the supported Node.js major versions. It
+// installs them from conda-forge into a temporary folder, unless binaries are given as arguments or
+// in SPLITBRAIN_TEST_NODES. Exits with code 1 on a mismatch, and 69 if a binary is missing.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +31,7 @@ process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 
 class NoBinaryError extends Error {}
 
-/** The newest Node of a major, or of a minor, as a binary in a folder of its own. */
+/** Installs the newest release of a major or minor version, and returns the path of its binary. */
 function fetchNode(version) {
   const prefix = join(folder, version);
   const channel = ['--channel', 'conda-forge', '--override-channels'];
@@ -49,7 +48,7 @@ function fetchNode(version) {
 
 const versionOf = (binary) => execFileSync(binary, ['--version'], { encoding: 'utf8' }).trim();
 
-/** The run's hash and number of events, or why there is none. */
+/** Returns the trace hash and event count of a run, or an error message. */
 function runOn(binary, scenario, seed) {
   const run = spawnSync(binary, [cli, 'run', scenario, '--json', '--no-files', '--seed', seed], {
     cwd: root,

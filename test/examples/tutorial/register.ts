@@ -8,7 +8,7 @@ import {
   type Task,
 } from 'splitbrain';
 
-/** A value and how new it is: the higher `time` wins, between equal times the higher `writer`. */
+/** A value and its timestamp. The higher `time` wins, and `writer` breaks ties. */
 export interface Stamped {
   readonly time: number;
   readonly writer: number;
@@ -28,7 +28,7 @@ const REPLICAS = [3, 4, 5];
 const newer = (a: Stamped, b: Stamped): boolean =>
   a.time > b.time || (a.time === b.time && a.writer > b.writer);
 
-/** Chapter 1: keeps the newest value it was told, in memory. */
+/** Keeps the value with the newest timestamp, in memory. */
 export class Replica implements NodeProgram {
   protected stamped: Stamped = NOTHING;
   protected readonly env: NodeEnv;
@@ -52,7 +52,7 @@ export class Replica implements NodeProgram {
   }
 }
 
-/** Chapter 1: reads and writes one register, an operation at a time. Each rule of the protocol is a method. */
+/** Reads and writes one register, one operation at a time. Each protocol rule is a method. */
 export class Client implements NodeProgram {
   protected readonly env: NodeEnv;
   readonly #record: Recorder;
@@ -82,7 +82,7 @@ export class Client implements NodeProgram {
     }
   }
 
-  /** Learns the newest time from a majority, then stores with a later one at a majority. */
+  /** Reads the newest timestamp from a majority, then writes a later one to a majority. */
   *write(value: number): Task<boolean> {
     const known = yield* this.ask({ type: 'query' }, 2);
     if (known === null) return false;
@@ -94,12 +94,12 @@ export class Client implements NodeProgram {
     return time + 1;
   }
 
-  /** One replica will know. */
+  /** Reads from a single replica. */
   *read(): Task<Stamped | null> {
     return yield* this.ask({ type: 'query' }, 1);
   }
 
-  /** Asks replicas in a drawn order until `count` have answered; the newest of their values, or null. */
+  /** Tries replicas in random order until `count` respond. Returns the newest value, or null. */
   protected *ask(request: Request, count: number): Task<Stamped | null> {
     let newest = NOTHING;
     let answers = 0;
@@ -114,15 +114,15 @@ export class Client implements NodeProgram {
   }
 }
 
-/** Chapter 2: a majority always includes a replica that the last write reached. */
+/** Reads from a majority, which includes a replica that has the last completed write. */
 export class MajorityReader extends Client {
   override *read(): Task<Stamped | null> {
     return yield* this.ask({ type: 'query' }, 2);
   }
 }
 
-/** Chapter 3: what was seen is made to be seen by everybody after (Attiya, Bar-Noy, Dolev 1995). */
-export class CarefulReader extends MajorityReader {
+/** Writes the value back to a majority before returning it (Attiya, Bar-Noy, Dolev 1995). */
+export class WriteBackReader extends MajorityReader {
   override *read(): Task<Stamped | null> {
     const found = yield* super.read();
     if (found === null || found.time === 0) return found;
@@ -131,8 +131,8 @@ export class CarefulReader extends MajorityReader {
   }
 }
 
-/** Chapter 5: a write that found no majority may still have been stored somewhere; its time is not used again. */
-export class CarefulClient extends CarefulReader {
+/** Never reuses a timestamp, because a write that timed out may have reached a replica. */
+export class UniqueStampClient extends WriteBackReader {
   #last = 0;
 
   protected override timeAfter(time: number): number {
@@ -141,7 +141,7 @@ export class CarefulClient extends CarefulReader {
   }
 }
 
-/** Chapter 7: nothing is said before it is on disk. */
+/** Replies only after the value is synced to disk. */
 export class DurableReplica extends Replica {
   #syncs = 0;
   readonly #waiting: { to: number; replyTo: number }[] = [];
@@ -172,7 +172,7 @@ export interface Setup {
   readonly faults?: SimulationSpec['faults'];
 }
 
-/** Three replicas and three clients, five virtual seconds, 2 % of all messages lost. */
+/** Runs three replicas and three clients for five virtual seconds, with 2% message loss. */
 export function run(setup: Setup, seed: number): SimulatedRun {
   const replica = (env: NodeEnv): NodeProgram => new setup.replica(env);
   const client = (env: NodeEnv, record: Recorder): NodeProgram => new setup.client(env, record);

@@ -2,8 +2,8 @@ import { check } from 'splitbrain';
 import { describe, expect, it } from 'vitest';
 
 import {
-  CarefulClient,
-  CarefulReader,
+  UniqueStampClient,
+  WriteBackReader,
   Client,
   DurableReplica,
   MajorityReader,
@@ -14,7 +14,7 @@ import {
 
 const SEEDS = 300;
 
-/** Client c0 is cut off and comes back, again and again. */
+/** Client c0 is repeatedly disconnected and reconnected. */
 const flapping: Setup['faults'] = [
   {
     id: 'flapping',
@@ -27,14 +27,14 @@ const flapping: Setup['faults'] = [
   },
 ];
 
-/** One after the other, every replica loses its power for a while. */
+/** Each replica loses power in turn. */
 const outages: Setup['faults'] = [
   { at: '100ms', for: '100ms', kind: 'power-loss', target: 'r1' },
   { at: '300ms', for: '100ms', kind: 'power-loss', target: 'r2' },
   { at: '500ms', for: '100ms', kind: 'power-loss', target: 'r3' },
 ];
 
-/** What the checker says of the first seed that breaks the register, or null. */
+/** Returns the checker's explanation for the first failing seed, or null if all seeds pass. */
 function firstViolation(setup: Setup): string | null {
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const verdict = check(run(setup, seed).history, { model: 'register', initial: null });
@@ -43,43 +43,43 @@ function firstViolation(setup: Setup): string | null {
   return null;
 }
 
-describe('the register of the tutorial', () => {
-  it('1: reading one replica is stale', async () => {
+describe('the replicated register tutorial', () => {
+  it('1: a read from one replica can be stale', async () => {
     const story = firstViolation({ replica: Replica, client: Client });
     expect(story).not.toBeNull();
     await expect(story).toMatchFileSnapshot('1-read-one.txt');
   });
 
-  it('2: reading a majority goes back in time while a write is under way', async () => {
+  it('2: majority reads can go back in time during a write', async () => {
     const story = firstViolation({ replica: Replica, client: MajorityReader });
     expect(story).not.toBeNull();
     await expect(story).toMatchFileSnapshot('2-read-majority.txt');
   });
 
-  it('3: writing back what was read is linearizable, as long as nothing breaks', () => {
-    expect(firstViolation({ replica: Replica, client: CarefulReader })).toBeNull();
+  it('3: reads with write-back are linearizable without faults', () => {
+    expect(firstViolation({ replica: Replica, client: WriteBackReader })).toBeNull();
   });
 
-  it('4: a writer that was cut off uses a stamp twice', async () => {
-    const story = firstViolation({ replica: Replica, client: CarefulReader, faults: flapping });
+  it('4: a disconnected writer reuses a timestamp', async () => {
+    const story = firstViolation({ replica: Replica, client: WriteBackReader, faults: flapping });
     expect(story).not.toBeNull();
     await expect(story).toMatchFileSnapshot('4-cut-off.txt');
   });
 
-  it('5: with stamps used once, no partition harms', () => {
-    const setup = { replica: Replica, client: CarefulClient, faults: flapping };
+  it('5: unique timestamps survive partitions', () => {
+    const setup = { replica: Replica, client: UniqueStampClient, faults: flapping };
     expect(firstViolation(setup)).toBeNull();
     for (const { effect } of run(setup, 1).faults) expect(effect).toBeGreaterThan(0);
   });
 
-  it('6: a replica that loses its power forgets what it confirmed', async () => {
-    const story = firstViolation({ replica: Replica, client: CarefulClient, faults: outages });
+  it('6: a power loss erases an acknowledged write', async () => {
+    const story = firstViolation({ replica: Replica, client: UniqueStampClient, faults: outages });
     expect(story).not.toBeNull();
     await expect(story).toMatchFileSnapshot('6-power-loss.txt');
   });
 
-  it('7: on disk before it is said, the register survives every outage', () => {
-    const setup = { replica: DurableReplica, client: CarefulClient, faults: outages };
+  it('7: syncing before the reply survives power losses', () => {
+    const setup = { replica: DurableReplica, client: UniqueStampClient, faults: outages };
     expect(firstViolation(setup)).toBeNull();
     for (const { effect } of run(setup, 1).faults) expect(effect).toBeGreaterThan(0);
   });

@@ -8,7 +8,7 @@ const run = (name: string): string =>
   splitbrain('run', `examples/black-hole.sim.js:${name}`, '--no-files');
 
 it('a gateway sends most requests to the replica that fails at once', () => {
-  expect(run('black-hole')).toContain('of 200 visits have failed');
+  expect(run('black-hole')).toContain('of 200 requests failed');
 });
 
 it('it leaves out who fails, as nginx does', () => {
