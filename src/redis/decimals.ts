@@ -1,17 +1,17 @@
 import { strtod } from './floats.ts';
 
-/** Digits behind the point that Redis writes of a sum. */
+/** Number of decimal places with which Redis formats a sum. */
 const DIGITS = 17;
 const SCALE = powerOfTen(DIGITS);
-/** Bits of an x86 long double's significand. */
+/** Number of significand bits in an x86 long double. */
 const BITS = 64;
 
-/** `numerator / denominator`, not below 0. */
+/** A non-negative rational number. */
 type Fraction = readonly [numerator: bigint, denominator: bigint];
 
 /**
- * The sum of two texts as INCRBYFLOAT writes it: Redis counts in long doubles, so that 0.1 and 0.2 are 0.3. Null: one is no number;
- * undefined: the sum is none.
+ * Adds two decimal strings as INCRBYFLOAT does. Redis uses long doubles, so 0.1 + 0.2 gives 0.3.
+ * Returns null if an operand is not a number, and undefined if the sum is not finite.
  */
 export function decimalSum(a: string, b: string): string | null | undefined {
   const [x, y] = [strtod(a), strtod(b)];
@@ -25,10 +25,10 @@ export function decimalSum(a: string, b: string): string | null | undefined {
   return sum < 0n && text !== '0' ? `-${text}` : text;
 }
 
-/** The size of a number, as near as a long double comes to its text. */
+/** Returns the absolute value of `text`, rounded to long double precision. */
 function longDouble(text: string, value: number): Fraction {
   const parts = /^[+-]?(\d*)\.?(\d*)(?:e([+-]?\d+))?$/i.exec(text);
-  // Hexadecimal: a double holds it as it is written.
+  // The text is hexadecimal, which a double represents exactly.
   if (parts === null) return [BigInt(Math.round(Math.abs(value) * 1_048_576)), 1_048_576n];
   const [, whole = '', fraction = '', power = '0'] = parts;
   const shift = Number(power) - fraction.length;
@@ -36,7 +36,7 @@ function longDouble(text: string, value: number): Fraction {
   return rounded(shift >= 0 ? [digits * powerOfTen(shift), 1n] : [digits, powerOfTen(-shift)]);
 }
 
-/** To so many bits, the last being the nearest. */
+/** Rounds to the nearest value with a significand of `BITS` bits. */
 function rounded([n, d]: Fraction): Fraction {
   if (n === 0n) return [0n, 1n];
   let shift = BITS - (n.toString(2).length - d.toString(2).length);
@@ -47,7 +47,7 @@ function rounded([n, d]: Fraction): Fraction {
   return shift >= 0 ? [significand, 1n << BigInt(shift)] : [significand << BigInt(-shift), 1n];
 }
 
-/** The nearest whole number; of two the even one. */
+/** Divides and rounds to the nearest integer, ties to even. */
 function divided(n: bigint, d: bigint): bigint {
   const whole = n / d;
   const twice = 2n * (n % d);

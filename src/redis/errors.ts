@@ -1,7 +1,7 @@
 import type { ErrorReply } from './reply.ts';
 import { error } from './reply.ts';
 
-/** Error replies, word for word as Redis 7.0.15 gives them. */
+/** Error replies, copied verbatim from Redis 7.0.15. */
 export const SYNTAX = error('ERR syntax error');
 export const NOT_INTEGER = error('ERR value is not an integer or out of range');
 export const NOT_POSITIVE = error('ERR value is out of range, must be positive');
@@ -20,12 +20,14 @@ export function wrongArity(verb: string): ErrorReply {
   return error(`ERR wrong number of arguments for '${verb}' command`);
 }
 
-/** A time to live that is not above 0, or ends beyond 64 bits of milliseconds. */
+/** Error for a TTL that is not positive or whose deadline overflows 64 bits of milliseconds. */
 export function invalidExpireTime(verb: string): ErrorReply {
   return error(`ERR invalid expire time in '${verb}' command`);
 }
 
-/** Not Redis' word: what a real server would have done, and this one cannot. */
+/**
+ * Error for a feature that real Redis has and the simulation lacks. This text is not from Redis.
+ */
 export function notModelled(what: string): ErrorReply {
   return error(`ERR ${what} is not simulated by splitbrain`);
 }

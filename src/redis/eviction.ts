@@ -3,7 +3,7 @@ import { byteLength } from '../util/utf8.ts';
 import { wordsOf } from './value.ts';
 import type { StoredValue, Value } from './value.ts';
 
-/** What goes when the memory is full. The two `lfu` policies are not modelled. */
+/** Supported values of `maxmemory-policy`. The two `lfu` policies are not modelled. */
 export const EVICTION_POLICIES = [
   'noeviction',
   'allkeys-lru',
@@ -15,17 +15,20 @@ export const EVICTION_POLICIES = [
 export type EvictionPolicy = (typeof EVICTION_POLICIES)[number];
 
 export interface MemoryOptions {
-  /** Redis' `maxmemory`, for keys and values alone: an empty server needs nothing here. 0: no bound. */
+  /**
+   * Redis' `maxmemory`. Only keys and values count, so an empty server uses 0 bytes. 0 means no
+   * limit.
+   */
   readonly maxBytes: number;
   readonly policy: EvictionPolicy;
 }
 
-/** What eviction needs of the data set. */
+/** The parts of the store that eviction uses. */
 export interface MemoryPorts {
   readonly entries: () => readonly (readonly [string, StoredValue])[];
   readonly stored: (key: string) => StoredValue | undefined;
   readonly evict: (key: string) => void;
-  /** The server's wall clock, ms. */
+  /** The server's wall-clock time in ms. */
   readonly nowMs: () => number;
   readonly random: Pick<RandomStream, 'pick'>;
 }
@@ -34,27 +37,30 @@ export interface MemoryPorts {
 const SAMPLES = 5;
 /** Redis' EVPOOL_SIZE. */
 const POOL_SIZE = 16;
-/** What `MEMORY USAGE` tells of a short string beyond its key and its text. */
+/** Overhead that `MEMORY USAGE` reports for a short string, in addition to its key and value. */
 const ENTRY_BYTES = 64;
 
 interface Candidate {
   readonly key: string;
-  /** The greater, the sooner it goes: how long nobody used it, or how soon its time is over. */
+  /**
+   * Keys with a higher rank are evicted first. The rank is the idle time or the negated deadline.
+   */
   readonly rank: number;
 }
 
 /**
- * How much the keys take, and which of them go when that is too much: as `performEvictions` and `evictionPoolPopulate` of
- * Redis 7.0 choose. Redis draws a few keys and takes the best of them and of those it drew before; here the run's seed draws.
+ * Tracks memory usage and evicts keys, following `performEvictions` and `evictionPoolPopulate` in
+ * Redis 7.0. Redis samples a few keys into a pool of candidates and evicts the best one. Here the
+ * sampling uses the run's seeded RNG.
  */
 export class Memory {
-  /** Counted only where there is a bound. */
+  /** Tracked only if a memory limit is set. */
   #usedBytes = 0;
   readonly #options: MemoryOptions;
   readonly #ports: MemoryPorts;
-  /** By key, the second of its last use: Redis' clock for this has whole seconds. */
+  /** Time of each key's last access. Redis' LRU clock has a resolution of one second. */
   readonly #usedS = new Map<string, number>();
-  /** The best last. */
+  /** Eviction candidates, with the best one last. */
   #pool: Candidate[] = [];
 
   constructor(options: MemoryOptions, ports: MemoryPorts) {
@@ -66,7 +72,7 @@ export class Memory {
     return this.#options.maxBytes > 0;
   }
 
-  /** The data set is another: read from disk, or taken over from a primary. */
+  /** Recomputes the usage after the data set was loaded from disk or received from a primary. */
   replaced(): void {
     if (!this.isBounded) return;
     this.#usedBytes = 0;
@@ -83,12 +89,15 @@ export class Memory {
     else this.#usedBytes += sizeOf(key, after);
   }
 
-  /** A command has read or written the key. */
+  /** Records that a command read or wrote the key. */
   used(key: string): void {
     if (this.isBounded) this.#usedS.set(key, this.#nowS());
   }
 
-  /** Removes keys until the rest fits; false: it does not, and no key may go. */
+  /**
+   * Evicts keys until usage is within the limit. Returns false if it is not and no key can be
+   * evicted.
+   */
   makeRoom(): boolean {
     while (this.isBounded && this.#usedBytes > this.#options.maxBytes) {
       const key = this.#next();

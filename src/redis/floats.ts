@@ -2,7 +2,7 @@ const SPECIAL = /^([+-]?)(inf(?:inity)?|nan)$/i;
 const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 const HEXADECIMAL = /^([+-]?)0x([\da-f]+\.?[\da-f]*|\.[\da-f]+)(?:p([+-]?\d+))?$/i;
 
-/** The text as C's strtod reads it when it reads all of it; null when it does not. */
+/** Parses like C's strtod. Returns null unless the whole text is a number. */
 export function strtod(text: string): number | null {
   const special = SPECIAL.exec(text);
   if (special !== null) {
@@ -18,7 +18,10 @@ export function strtod(text: string): number | null {
   return sign === '-' ? -size : size;
 }
 
-/** A score as Redis reads it, or null: no NaN, and no finite number that a double makes 0 or infinite. */
+/**
+ * Parses a score as Redis does. Returns null for NaN and for a finite number that underflows or
+ * overflows a double.
+ */
 export function floatOf(text: string): number | null {
   const value = strtod(text);
   if (value === null || Number.isNaN(value)) return null;
@@ -27,16 +30,19 @@ export function floatOf(text: string): number | null {
   return value === 0 && /[1-9a-f]/i.test(mantissa.replace(/x/i, '')) ? null : value;
 }
 
-/** `size` times 2 to this power. */
+/** Returns `size * 2 ** power`. */
 function scaled(size: number, power: number): number {
   let value = size;
-  // A value that has left the doubles does not come back.
+  // Stop early on underflow or overflow, because the value cannot change any more.
   for (let left = power; left > 0 && value !== 0 && value !== Infinity; left -= 1) value *= 2;
   for (let left = power; left < 0 && value !== 0 && value !== Infinity; left += 1) value /= 2;
   return value;
 }
 
-/** A score as Redis 7.0 writes it, and Lua a number: C's `%.17g`, with `inf` for infinity. */
+/**
+ * Formats a number as Redis 7.0 formats scores and Lua formats numbers: C's `%.17g`, with `inf` for
+ * infinity.
+ */
 export function floatText(score: number): string {
   if (Number.isNaN(score)) return 'nan';
   if (!Number.isFinite(score)) return score > 0 ? 'inf' : '-inf';

@@ -1,4 +1,7 @@
-/** Whether a text fits a pattern of Redis': `*`, `?`, `[a-c]`, `[^a]` and `\` before a character that stands for itself. */
+/**
+ * Tests a text against a Redis glob pattern: `*`, `?`, `[a-c]`, `[^a]`, and `\` to escape a
+ * character.
+ */
 export function globs(pattern: string, text: string): boolean {
   return globExpression(pattern).test(text);
 }

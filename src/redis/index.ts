@@ -1,4 +1,9 @@
-/** The simulated Redis server, for protocols that stand on it. */
+/**
+ * Overview: an in-memory model of Redis 7.0. `store.ts` holds the keyspace and runs the commands in
+ * `commands/`, reporting each change as an effect. `node.ts` wraps the store in a simulated node
+ * for the built-in protocols and adds persistence (AOF and RDB), replication and eviction. The RESP
+ * server in `services/servers/redis` uses the same store for real Redis clients.
+ */
 export { RedisNode } from './node.ts';
 export type { RedisOptions } from './node.ts';
 export { EVICTION_POLICIES } from './eviction.ts';

@@ -1,17 +1,23 @@
 import type { Reply } from './reply.ts';
 
-/** The signed 64-bit integers that Redis counts with. */
+/** Range of Redis' signed 64-bit integers. */
 export const MAX_INTEGER = 9_223_372_036_854_775_807n;
 export const MIN_INTEGER = -9_223_372_036_854_775_808n;
 
-/** The text as Redis reads a signed 64-bit integer: no plus sign, no leading zero, no spaces. Null: it is none. */
+/**
+ * Parses a signed 64-bit integer as Redis does: no plus sign, leading zero or spaces. Returns null
+ * if invalid.
+ */
 export function integerOf(text: string): bigint | null {
   if (!/^(0|-?[1-9]\d{0,18})$/.test(text)) return null;
   const value = BigInt(text);
   return value > MAX_INTEGER || value < MIN_INTEGER ? null : value;
 }
 
-/** The usual case of {@link integerOf}, without a bigint: up to nine digits and no sign. Null: anything else. */
+/**
+ * Fast path of {@link parseInteger} that avoids a bigint. Returns null unless the text is unsigned
+ * and has at most nine digits.
+ */
 export function smallIntegerOf(text: string): number | null {
   if (text.length === 0 || text.length > 9 || (text.length > 1 && text[0] === '0')) return null;
   let value = 0;
@@ -23,12 +29,11 @@ export function smallIntegerOf(text: string): number | null {
   return value;
 }
 
-/** Whether Redis reads this text as an integer. */
 export function isInteger(text: string): boolean {
   return integerOf(text) !== null;
 }
 
-/** An integer reply: a number where a number is exact, its digits beyond. */
+/** Creates an integer reply: a number if that is exact, and otherwise a string of digits. */
 export function integerReply(value: bigint): Reply {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : { integer: String(value) };

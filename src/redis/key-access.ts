@@ -1,35 +1,38 @@
 import type { Reply } from './reply.ts';
 import type { StoredValue, Value } from './value.ts';
 
-/** The data set as a command sees it: overdue keys are gone. */
+/** A command's view of the keyspace, in which expired keys do not exist. */
 export interface KeyAccess {
-  /** The server's wall clock, ms. */
+  /** The server's wall-clock time in ms. */
   readonly nowMs: number;
-  /** The length of a text in bytes. */
+  /** Returns the length of a string in bytes. */
   readonly lengthOf: (text: string) => number;
-  /** Draws a number in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   readonly below: (bound: number) => number;
-  /** All keys, in the order in which they came. */
+  /** Returns all keys in insertion order. */
   names(): readonly string[];
   get(key: string): Value | undefined;
-  /** The value and its deadline. */
+  /** Returns the value together with its deadline. */
   live(key: string): StoredValue | undefined;
-  /** Keeps the key's time to live; null removes the key. */
+  /** Sets the value and preserves the key's TTL. A null value deletes the key. */
   put(key: string, value: Value | null): void;
-  /** With this deadline, null for none. */
+  /** Sets the value and its deadline. A null deadline means no expiry. */
   store(key: string, value: Value, deadlineMs: number | null): void;
-  /** Removes everything. */
+  /** Deletes all keys. */
   flush(): void;
 }
 
-/** One verb: its least and greatest number of arguments, the verb not counted, and what it does. */
+/** Definition of a Redis command. `arity` does not count the command name. */
 export interface Verb {
   readonly arity: readonly [least: number, greatest: number];
-  /** Refused while the server cannot keep what it is told: whatever writes, and PING, so that a watchdog notices. */
+  /**
+   * The command is rejected while persistence is failing. This applies to all writes, and to PING
+   * so that health checks notice.
+   */
   readonly needsFile: boolean;
-  /** Refused when the memory is full: Redis' flag `denyoom`. */
+  /** The command is rejected when memory is full (Redis' `denyoom` flag). */
   readonly grows?: true;
-  /** Does not count as a use of the key: LOOKUP_NOTOUCH. */
+  /** The command does not update the key's access time (LOOKUP_NOTOUCH). */
   readonly peeks?: true;
   readonly run: (args: readonly string[], keys: KeyAccess) => Reply;
 }

@@ -1,7 +1,7 @@
 import type { Reply } from './reply.ts';
 import type { StoredValue } from './value.ts';
 
-/** One command. `type` is the verb, or the script's name, so that faults can be aimed at it. */
+/** A Redis command. `type` is the command or script name, so that a fault can target it. */
 export interface RedisRequest {
   readonly type:
     'Set' | 'Get' | 'Incr' | 'Del' | 'Release' | 'Extend' | 'Fence' | 'Queue' | 'Subscribe';
@@ -13,19 +13,25 @@ export interface RedisReply {
   readonly reply: Reply;
 }
 
-/** To one who listens to the channel. Nobody asks for it, nobody answers it, and one that is lost is not sent again. */
+/**
+ * A pub/sub message to a subscriber. It is delivered at most once, without acknowledgement or
+ * retry.
+ */
 export interface Published {
   readonly type: 'Published';
   readonly channel: string;
   readonly text: string;
 }
 
-/** The primary's whole data set, sent after changes and as a heartbeat; its epoch makes an older primary step down. */
+/**
+ * The primary's full data set, sent after changes and as a heartbeat. A primary that receives a
+ * higher epoch steps down.
+ */
 export interface Replicate {
   readonly type: 'Replicate';
   readonly epoch: number;
   readonly entries: readonly (readonly [string, StoredValue])[];
-  /** What was published since the last one, for those who listen at the replica. */
+  /** Messages published since the previous `Replicate`, for the replica's subscribers. */
   readonly published: readonly Published[];
 }
 
@@ -44,12 +50,15 @@ export const redisMessageTypes: readonly string[] = [
   'Replicate',
 ];
 
-/** The channel on which the release of a lock is told. */
+/** Returns the channel on which the release of a lock is published. */
 export function releaseChannel(key: string): string {
   return `released:${key}`;
 }
 
-/** The channel on which one waiter of a fair lock is told that it is the first, and the lock is free. */
+/**
+ * Returns the channel that notifies a fair lock's waiter that it is first in the queue and the lock
+ * is free.
+ */
 export function turnChannel(waiter: string): string {
   return `turn:${waiter}`;
 }

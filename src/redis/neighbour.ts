@@ -1,22 +1,25 @@
 import type { NodeEnv } from '../sim/engine/env.ts';
 
-/** An application that uses the same server as a cache: each time it stores a new key. */
+/**
+ * Options of another application that uses the same server as a cache and periodically stores a new
+ * key.
+ */
 export interface NeighbourOptions {
   readonly everyUs: number;
   readonly valueBytes: number;
-  /** 0: its keys have no time to live. */
+  /** TTL of its keys, or 0 for none. */
   readonly ttlUs: number;
 }
 
 const TIMER = 'neighbour';
 const PREFIX = 'neighbour:';
 
-/** Whether a key belongs to it, and not to those who lock. */
+/** Returns true if the key belongs to the neighbouring application and not to a lock client. */
 export function isNeighbours(key: string): boolean {
   return key.startsWith(PREFIX);
 }
 
-/** Fills the memory of a server that also keeps locks, which is how locks are evicted. */
+/** A noisy neighbour that fills the memory of a lock server, which causes locks to be evicted. */
 export class Neighbour {
   readonly #env: NodeEnv;
   readonly #options: NeighbourOptions;

@@ -21,18 +21,20 @@ import type { StoredValue } from './value.ts';
 
 export interface RedisOptions {
   readonly aof: AofMode;
-  /** What a server without an append-only file keeps. One with such a file makes no snapshots here. */
+  /** RDB settings. They apply only if the append-only file is off. */
   readonly snapshots: SnapshotOptions;
   readonly memory: MemoryOptions;
-  /** Another application's use of the same server; null: there is none. */
+  /** Another application that shares the server, or null. */
   readonly neighbour: NeighbourOptions | null;
-  /** How long a restarted server stays silent, µs. */
+  /** Time for which a restarted server ignores requests, in µs. */
   readonly restartDelayUs: number;
-  /** Null: an independent server. */
+  /** Null for a standalone server. */
   readonly replication: ReplicationOptions | null;
-  /** Time between rounds of the active expiry cycle, µs; Redis' `hz 10` makes it 100,000. */
+  /** Interval of the active expiry cycle in µs. Redis' `hz 10` corresponds to 100,000. */
   readonly activeExpiryUs: number;
-  /** What judges time to live. Redis has only `wall`; `monotonic` is for the contrast. */
+  /**
+   * Clock that TTLs are measured on. Redis always uses `wall`; `monotonic` exists for comparison.
+   */
   readonly expiryClock: 'wall' | 'monotonic';
 }
 
@@ -40,7 +42,10 @@ const EXPIRY_TIMER = 'active-expiry';
 const OPEN_TIMER = 'open';
 const READ_ONLY = error("READONLY You can't write against a read only replica.");
 
-/** One Redis server. Time to live is judged on its wall clock, which may jump; that is Redis' own choice. What it promises is in the protected methods. */
+/**
+ * A simulated Redis server. As in Redis, TTLs use the wall clock, which can jump. Its guarantees
+ * are implemented in the protected methods, so that a subclass can plant bugs in them.
+ */
 export class RedisNode implements NodeProgram {
   readonly store: RedisStore;
   readonly replication: Replication | null;
@@ -48,18 +53,18 @@ export class RedisNode implements NodeProgram {
   readonly #options: RedisOptions;
   readonly #observer: RedisObserver | null;
   readonly #aof: AppendOnlyFile;
-  /** Null: there is an append-only file. */
+  /** Null if the append-only file is enabled. */
   readonly #snapshots: Snapshots | null;
   readonly #memory: Memory;
   readonly #neighbour: Neighbour | null;
   #open = false;
   #client: NodeId | null = null;
-  /** What the command being carried out has changed so far; null between commands. */
+  /** Changes made so far by the current command. Null between commands. */
   #effects: Effect[] | null = null;
   readonly #subscriptions = new Subscriptions();
-  /** What the command being carried out has published so far. */
+  /** Messages published so far by the current command. */
   #published: { readonly to: NodeId; readonly message: Published }[] = [];
-  /** When the active cycle last removed all that was overdue; null: it has not run. */
+  /** Time of the last active expiry cycle, or null before the first one. */
   #cycleUs: number | null = null;
 
   constructor(env: NodeEnv, options: RedisOptions, observer: RedisObserver | null) {
@@ -129,7 +134,7 @@ export class RedisNode implements NodeProgram {
     this.#memory.replaced();
     for (const { channel, text } of message.published) this.#tell(channel, text);
     this.#tellListeners();
-    // Nobody waits for an answer, and `always` forces it all the same.
+    // No reply is waiting, but `appendfsync always` must still fsync.
     this.#aof.whenSafe(() => undefined);
     for (const [key] of this.store.entries()) this.#tellStored(key, null);
   }
@@ -160,11 +165,11 @@ export class RedisNode implements NodeProgram {
 
   onSynced(token: number, failure: DiskError | null): void {
     if (this.#snapshots === null) this.#aof.onSynced(token, failure);
-    // It could not save, and goes on.
+    // The shutdown snapshot failed, so the server keeps running.
     else if (this.#snapshots.onSynced(token, failure)) this.#open = true;
   }
 
-  /** SHUTDOWN, or SIGTERM: it answers nobody any more, saves what it would keep, and ends. */
+  /** Handles SHUTDOWN or SIGTERM: stops serving requests, persists the data and exits. */
   onStop(): void {
     this.#open = false;
     this.replication?.handOver();
@@ -180,35 +185,38 @@ export class RedisNode implements NodeProgram {
     return this.replication?.isReplica === true ? 'replica' : 'primary';
   }
 
-  /** From here on it answers; until then it could give nothing away, whatever it has forgotten. */
+  /**
+   * Starts serving requests. Before this point the server cannot grant a lock, even if it has lost
+   * data.
+   */
   #begin(): void {
     this.#open = true;
     this.#observer?.started(this.#env.id, (key) => this.#look(key));
     for (const [key] of this.store.entries()) this.#tellStored(key, null);
   }
 
-  /** A round of the active cycle: what is overdue goes, whether or not anybody asks for it. */
+  /** Runs the active expiry cycle, which removes expired keys even if no client accesses them. */
   protected expireOverdue(): void {
     this.store.expire(this.#nowMs());
     this.#cycleUs = this.#env.monotonicUs();
   }
 
-  /** What the disk gave back, oldest first. */
+  /** Returns the changes recovered from disk, oldest first. */
   protected recovered(): readonly Effect[] {
     return this.#snapshots === null ? this.#aof.load() : this.#snapshots.load();
   }
 
-  /** How long a restarted server answers nobody, µs. */
+  /** Returns the time for which a restarted server ignores requests, in µs. */
   protected silenceUs(): number {
     return this.#options.restartDelayUs;
   }
 
-  /** Answers when the append-only file has what the answer promises. */
+  /** Sends the reply once the append-only file is as durable as the fsync policy requires. */
   protected whenSafe(answer: () => void): void {
     this.#aof.whenSafe(answer);
   }
 
-  /** Its commands come over a connection of its own, which is no part of the simulated network. */
+  /** The neighbour's commands bypass the simulated network. */
   #serveNeighbour(): void {
     if (this.role === 'primary') {
       this.#effects = [];
@@ -225,7 +233,7 @@ export class RedisNode implements NodeProgram {
     return this.#tell(channel, text);
   }
 
-  /** Those who listen here, and how many they are. */
+  /** Queues the message for local subscribers and returns their number. */
   #tell(channel: string, text: string): number {
     const listeners = this.#subscriptions.listenersOf(channel);
     const message: Published = { type: 'Published', channel, text };
@@ -233,7 +241,10 @@ export class RedisNode implements NodeProgram {
     return listeners.length;
   }
 
-  /** With the answers, no earlier: Redis writes to no client before the append-only file is as safe as it must be. */
+  /**
+   * Sends queued pub/sub messages no earlier than replies. Redis writes to no client until the
+   * append-only file satisfies the fsync policy.
+   */
   #tellListeners(): void {
     if (this.#published.length === 0) return;
     const published = this.#published;
@@ -250,7 +261,7 @@ export class RedisNode implements NodeProgram {
     );
   }
 
-  /** A key cannot be overdue for longer than this, however far its clock has jumped. */
+  /** Upper bound on how long a key can have been expired, regardless of clock jumps. */
   #sinceCycleMs(): number {
     return this.#cycleUs === null ? Infinity : (this.#env.monotonicUs() - this.#cycleUs) / 1_000;
   }
@@ -268,7 +279,7 @@ export class RedisNode implements NodeProgram {
     const isCommand = effect.op === 'set' || (effect.why !== 'expired' && effect.why !== 'evicted');
     this.#snapshots?.changed(effect, before);
     this.#memory.changed(effect.key, before?.value, effect.op === 'set' ? effect.value : undefined);
-    // An expiry is no part of the command that notices it, and an eviction none of the one that it makes room for.
+    // An expiry or eviction gets its own AOF record, separate from the command that triggered it.
     if (this.#effects === null || !isCommand) this.#aof.write([effect]);
     else this.#effects.push(effect);
     this.replication?.changed();

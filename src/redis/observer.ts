@@ -2,20 +2,27 @@ import type { NodeId } from '../sim/engine/env.ts';
 import type { Reply } from './reply.ts';
 import type { Removal } from './store.ts';
 
-/** What a copy of a key with a string looks like from outside. */
+/** A string key on one node, as seen by an observer. */
 export interface Copy {
   readonly value: string;
-  /** Milliseconds of the node's wall clock until it expires, negative when overdue; null: never. */
+  /**
+   * Remaining TTL in ms on the node's wall clock. Negative if expired, and null if the key has no
+   * TTL.
+   */
   readonly remainingMs: number | null;
 }
 
-/** What a judge is told of a node's keys; a node behaves the same with and without one. */
+/**
+ * Reports changes of a node's keys to a checker. An observer does not affect the node's behaviour.
+ */
 export interface RedisObserver {
-  /** A new incarnation runs; `peek` looks at a key without touching it. */
+  /** Called when a new incarnation starts. `peek` reads a key without side effects. */
   started(node: NodeId, peek: (key: string) => Copy | null): void;
-  /** `by`: whose command it was; null when recovered from disk or taken over from a primary. */
+  /**
+   * `by` is the client that stored the key, or null if the key came from disk or from a primary.
+   */
   stored(node: NodeId, key: string, copy: Copy, by: NodeId | null): void;
-  /** `overdueMs`: for how long the deadline had passed when the expiry was noticed. */
+  /** `overdueMs` is the time between the deadline and the detection of the expiry. */
   removed(
     node: NodeId,
     key: string,
@@ -24,10 +31,12 @@ export interface RedisObserver {
     by: NodeId | null,
     overdueMs: number,
   ): void;
-  /** What a list holds now; an empty one for any key that was deleted. */
+  /** Reports the current items of a list. Any deleted key is reported with no items. */
   queued(node: NodeId, key: string, items: readonly string[]): void;
-  /** A client's command has come, and is carried out next. */
+  /** Called just before a client's command is executed. */
   asked(node: NodeId, command: readonly string[], by: NodeId): void;
-  /** Its answer leaves; with `aof: always` what it did cannot be forgotten any more. */
+  /**
+   * Called when the reply is sent. With `aof: always` the command's changes are durable by then.
+   */
   answered(node: NodeId, command: readonly string[], reply: Reply): void;
 }

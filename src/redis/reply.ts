@@ -1,6 +1,6 @@
 /**
- * A reply as clients see it: a bulk string, a number, nil (null), a list, a status or an error. An integer that a number
- * cannot hold is there by its digits. A nil list is told like a nil.
+ * A Redis reply: a bulk string, integer, nil (null), array, status or error. An integer outside the
+ * safe range is stored as a string of digits. A nil array is also null.
  */
 export type Reply =
   | string
@@ -26,7 +26,9 @@ export function isOk(reply: Reply): boolean {
   return typeof reply === 'object' && reply !== null && 'simple' in reply && reply.simple === 'OK';
 }
 
-/** Whether the server does not know the script of an EVALSHA, as after a restart. */
+/**
+ * Returns true for the error that EVALSHA gives for an unknown script, for example after a restart.
+ */
 export function isNoScript(reply: Reply): boolean {
   return isError(reply) && reply.error.startsWith('NOSCRIPT');
 }

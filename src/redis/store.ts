@@ -17,14 +17,17 @@ import { unknownCommand } from './commands/unknown-command.ts';
 import { byteLength } from '../util/utf8.ts';
 import type { StoredValue, Value } from './value.ts';
 
-/** What the append-only file keeps of one change: effects, not commands, with absolute deadlines. */
+/**
+ * One change as stored in the append-only file. It records the result of a command, with an
+ * absolute deadline.
+ */
 export type Effect =
   | {
       readonly op: 'set';
       readonly key: string;
       readonly value: Value;
       readonly deadlineMs: number | null;
-      /** Which of the server's databases; the first when there is none. */
+      /** Database index. Defaults to 0. */
       readonly database?: number;
     }
   | {
@@ -34,37 +37,45 @@ export type Effect =
       readonly database?: number;
     };
 
-/** Why a key went: deleted by a command, its time was over, the memory was full, or another value was stored over it. */
+/** The reason why a key's value was removed. */
 export type Removal = 'deleted' | 'expired' | 'evicted' | 'overwritten';
 
-/** Told of every change, in order: the node persists and replicates them, the monitor counts copies. */
+/**
+ * Called for every change, in order. The node persists and replicates the changes, and the monitor
+ * counts replicas.
+ */
 export type OnEffect = (effect: Effect, before: StoredValue | undefined) => void;
 
-/** Sends a message to whoever listens to a channel, and answers how many those are. */
+/** Publishes a message on a channel and returns the number of subscribers. */
 export type Publish = (channel: string, text: string) => number;
 
-/** What a server lets commands do. */
+/** Hooks through which the server restricts commands. */
 export interface Limits {
-  /** The error for whatever writes, while the server cannot keep it; null: it can. */
+  /** Returns the error for write commands while persistence is failing, and null otherwise. */
   readonly refusal: () => ErrorReply | null;
-  /** Before each command of a client: false when more is stored than may be, and nothing of it may go. */
+  /**
+   * Called before each client command. Returns false if memory is over the limit and nothing can be
+   * evicted.
+   */
   readonly makeRoom: () => boolean;
-  /** A command has looked at the key, or stored it. */
+  /** Called when a command reads or writes the key. */
   readonly used: (key: string) => void;
 }
 
-/** What differs between servers that speak messages, and those that speak bytes. */
+/** Behaviour that differs between the message-based node and the RESP server. */
 export interface StoreParts {
   readonly scripts: ScriptCommands;
-  /** In bytes: a text has characters, or a character for each byte. */
+  /** Returns the length in bytes. A string holds either Unicode text or one character per byte. */
   readonly lengthOf: (text: string) => number;
-  /** Draws a number in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   readonly below: (bound: number) => number;
 }
 
 const NO_LIMITS: Limits = { refusal: () => null, makeRoom: () => true, used: () => undefined };
 
-/** A map, since a verb comes from a client and may be a word that every object has. */
+/**
+ * This is a Map because a client could send a name such as `constructor`, which every object has.
+ */
 const verbs: ReadonlyMap<string, Verb> = new Map(
   Object.entries({
     ...keyspaceVerbs,
@@ -88,13 +99,13 @@ const ON_SERVER: ReadonlyMap<string, Verb['arity']> = new Map([
   ['SCRIPT', [1, Infinity]],
 ]);
 
-/** What a store understands, in capitals. */
+/** Upper-case names of all commands that the store supports. */
 export const STORE_COMMANDS: readonly string[] = [...verbs.keys(), ...ON_SERVER.keys()];
 
 /**
- * The data set of one Redis server: strings, lists and sorted sets with an optional deadline on the wall clock. A key
- * whose deadline has come is gone for every command (lazy expiry), whether or not the active cycle has removed it. Edge
- * semantics are those of Redis 7.0.15.
+ * The keyspace of one Redis server. Each key has an optional wall-clock deadline. Commands treat an
+ * expired key as missing (lazy expiry), even if the active expiry cycle has not removed it yet.
+ * Edge cases follow Redis 7.0.15.
  */
 export class RedisStore {
   readonly #keys = new Map<string, StoredValue>();
@@ -102,7 +113,10 @@ export class RedisStore {
   readonly #publish: Publish;
   readonly #limits: Limits;
   readonly #parts: StoreParts;
-  /** As the client's command found the memory; what a script has begun it may end. */
+  /**
+   * Whether memory was full when the client's command began. A script that has already written may
+   * finish.
+   */
   #isFull = false;
 
   constructor(
@@ -117,13 +131,17 @@ export class RedisStore {
     this.#parts = { scripts: new NamedScripts(), lengthOf: byteLength, below: () => 0, ...parts };
   }
 
-  /** Runs one command, words as a client would send them, at this wall clock time in ms. */
+  /**
+   * Executes a command, given as the arguments that a client sends, at the wall-clock time `nowMs`.
+   */
   execute(command: readonly string[], nowMs: number): Reply {
     this.#isFull = !this.#limits.makeRoom();
     return this.#run(command, nowMs);
   }
 
-  /** The error for a command that there is not, or that has too few or too many words; null: it may be tried. */
+  /**
+   * Returns the error for an unknown command or a wrong number of arguments, and null otherwise.
+   */
   static complaintOf([verb = '', ...args]: readonly string[]): ErrorReply | null {
     const known = verbs.get(verb.toUpperCase());
     const arity = known?.arity ?? ON_SERVER.get(verb.toUpperCase());
@@ -133,7 +151,7 @@ export class RedisStore {
     return args.length < least || tooMany ? wrongArity(verb.toLowerCase()) : null;
   }
 
-  /** One command, a client's or a script's. */
+  /** Executes a command from a client or a script. */
   #run(command: readonly string[], nowMs: number): Reply {
     const verb = command[0] ?? '';
     const args = command.slice(1);
@@ -143,7 +161,8 @@ export class RedisStore {
     const least = known.arity[0];
     const greatest = known.arity[1];
     const tooMany = args.length > greatest;
-    // Redis knows one number of arguments, or the least: a greatest number is the command's own affair, after the file.
+    // Redis checks an exact or minimum arity first. Each command checks its own maximum, after the
+    // persistence check.
     if (args.length < least || (tooMany && least === greatest))
       return wrongArity(verb.toLowerCase());
     if (known.grows === true && this.#isFull) return OUT_OF_MEMORY;
@@ -157,7 +176,7 @@ export class RedisStore {
     );
   }
 
-  /** The key as every command sees it now; expired keys are removed on the way. */
+  /** Returns the stored value, or removes the key and returns undefined if it has expired. */
   live(key: string, nowMs: number): StoredValue | undefined {
     const stored = this.#keys.get(key);
     if (stored === undefined || !isOver(stored, nowMs)) return stored;
@@ -165,12 +184,12 @@ export class RedisStore {
     return undefined;
   }
 
-  /** What is stored, overdue or not; changes nothing. */
+  /** Returns the stored value even if it has expired, without side effects. */
   stored(key: string): StoredValue | undefined {
     return this.#keys.get(key);
   }
 
-  /** One round of the active expiry cycle: removes every key whose deadline has come. */
+  /** Runs the active expiry cycle, which removes every expired key. */
   expire(nowMs: number): void {
     const overdue: string[] = [];
     this.#keys.forEach((stored, key) => {
@@ -179,7 +198,7 @@ export class RedisStore {
     for (let at = 0; at < overdue.length; at += 1) this.remove(overdue[at]!, 'expired');
   }
 
-  /** Takes over a change from the append-only file or from the primary, without telling anybody. */
+  /** Applies a change from the append-only file or the primary without calling `onEffect`. */
   apply(effect: Effect): void {
     if (effect.op === 'del') this.#keys.delete(effect.key);
     else this.#keys.set(effect.key, { value: effect.value, deadlineMs: effect.deadlineMs });
@@ -189,7 +208,7 @@ export class RedisStore {
     return [...this.#keys];
   }
 
-  /** Takes over another server's data set; answers what that changed. */
+  /** Replaces the data set with another server's and returns the resulting changes. */
   replaceBy(entries: readonly (readonly [string, StoredValue])[]): readonly Effect[] {
     const next = new Map(entries);
     const effects: Effect[] = [];
@@ -204,12 +223,12 @@ export class RedisStore {
     return effects;
   }
 
-  /** The keys that are not overdue. */
+  /** Returns the keys that have not expired. */
   namesAt(nowMs: number): readonly string[] {
     return [...this.#keys].flatMap(([key, stored]) => (isOver(stored, nowMs) ? [] : [key]));
   }
 
-  /** The commands that need more of the server than its keys. */
+  /** Executes the commands that need more than the keyspace: PUBLISH and scripting. */
   #onServer(verb: string, args: readonly string[], nowMs: number): Reply {
     const name = ON_SERVER.has(verb) ? verb : verb.toUpperCase();
     switch (name) {
@@ -225,12 +244,10 @@ export class RedisStore {
     }
   }
 
-  /** The memory is full. */
   evict(key: string): void {
     this.remove(key, 'evicted');
   }
 
-  /** A command stores this. */
   store(key: string, value: Value, deadlineMs: number | null): void {
     const before = this.#keys.get(key);
     this.#keys.set(key, { value, deadlineMs });
@@ -245,13 +262,13 @@ export class RedisStore {
   }
 }
 
-/** The data set as one command sees it. */
+/** One command's view of the keyspace. */
 class CommandKeys implements KeyAccess {
   readonly nowMs: number;
   readonly lengthOf: StoreParts['lengthOf'];
   readonly below: StoreParts['below'];
   readonly #store: RedisStore;
-  /** Told of the keys that the command looks at. */
+  /** Notified of each key that the command accesses. */
   readonly #limits: Limits;
 
   constructor(store: RedisStore, { lengthOf, below }: StoreParts, nowMs: number, limits: Limits) {

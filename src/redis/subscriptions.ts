@@ -3,17 +3,18 @@ import { notModelled, wrongArity } from './errors.ts';
 import type { Reply } from './reply.ts';
 
 /**
- * Who listens to which channel. It is kept in memory alone: a restart forgets it, and what is published meanwhile reaches
- * nobody. A node stands for the one connection it subscribes with; one that dies without a word stays in the list, as
- * behind a connection whose end nobody has noticed. One channel a command is modelled.
+ * Tracks the subscribers of each channel, in memory only: a restart forgets them, and messages
+ * published before they resubscribe are lost. Each node counts as one connection. A crashed
+ * subscriber stays in the list, like a half-open connection. Only one channel per command is
+ * modelled.
  */
 export class Subscriptions {
   readonly #listeners = new Map<string, Set<NodeId>>();
 
-  /** The answer to SUBSCRIBE and UNSUBSCRIBE; undefined for any other command. */
+  /** Handles SUBSCRIBE and UNSUBSCRIBE. Returns undefined for any other command. */
   execute(command: readonly string[], client: NodeId): Reply | undefined {
     const verb = command[0] ?? '';
-    // Every command comes here, and most are short.
+    // Fast path: every command passes through here, and most names are short.
     if (verb.length < 'subscribe'.length) return undefined;
     const word = verb.toLowerCase();
     if (word !== 'subscribe' && word !== 'unsubscribe') return undefined;

@@ -1,58 +1,60 @@
-/** What a key holds. Values are never changed in place: they lie in the append-only file and in messages. */
+/**
+ * The value of a key. Values are immutable, because the append-only file and messages share them.
+ */
 export type Value = string | ListValue | SortedSetValue | HashValue | SetValue | StreamValue;
 
 interface ListValue {
   readonly kind: 'list';
-  /** Never empty: the key goes with the last one. */
+  /** Never empty, because removing the last item deletes the key. */
   readonly items: readonly string[];
 }
 
 export interface SortedSetValue {
   readonly kind: 'sorted-set';
-  /** By score, then by member; never empty. */
+  /** Sorted by score, then by member. Never empty. */
   readonly members: readonly (readonly [member: string, score: number])[];
 }
 
 export interface HashValue {
   readonly kind: 'hash';
-  /** In the order in which they came; never empty. */
+  /** In insertion order. Never empty. */
   readonly fields: readonly (readonly [field: string, value: string])[];
 }
 
 interface SetValue {
   readonly kind: 'set';
-  /** In the order in which they came; never empty. */
+  /** In insertion order. Never empty. */
   readonly members: readonly string[];
 }
 
 export interface StreamValue {
   readonly kind: 'stream';
-  /** By their ids. */
+  /** Sorted by ID. */
   readonly entries: readonly StreamEntry[];
   readonly last: StreamId;
-  /** How many there ever were. */
+  /** Number of entries ever added. */
   readonly added: number;
   readonly deleted: StreamId;
   readonly groups: readonly StreamGroup[];
 }
 
-/** `<ms>-<seq>`, as numbers: beyond 2^53 they are rounded. */
+/** A stream ID, `<ms>-<seq>`. Parts above 2^53 are rounded. */
 export type StreamId = readonly [ms: number, seq: number];
 
 export interface StreamEntry {
   readonly id: StreamId;
-  /** Fields and values in turn. */
+  /** Alternating field names and values. */
   readonly words: readonly string[];
 }
 
 export interface StreamGroup {
   readonly name: string;
-  /** The last entry that was given out. */
+  /** ID of the last delivered entry. */
   readonly last: StreamId;
-  /** How many entries were given out; null: nobody knows. */
+  /** Number of delivered entries, or null if unknown. */
   readonly read: number | null;
   readonly consumers: readonly { readonly name: string; readonly seenMs: number }[];
-  /** Given out and not acknowledged, by their ids. */
+  /** Delivered but unacknowledged entries, sorted by ID. */
   readonly pending: readonly PendingEntry[];
 }
 
@@ -65,16 +67,19 @@ export interface PendingEntry {
 
 export interface StoredValue {
   readonly value: Value;
-  /** Wall clock milliseconds at which the key is gone; null: it has no time to live. */
+  /** Expiry time in wall-clock ms, or null if the key has no TTL. */
   readonly deadlineMs: number | null;
 }
 
-/** The items of a list; null for another type. */
+/** Returns the items of a list, or null for a value of another type. */
 export function listItems(value: Value): readonly string[] | null {
   return typeof value === 'object' && value.kind === 'list' ? value.items : null;
 }
 
-/** A value for people: a string as it is, a list as `[a b]`, a sorted set as `{a:1 b:2}`; words cut to `width`. */
+/**
+ * Formats a value for display: a list as `[a b]`, a sorted set as `{a:1 b:2}`. Each string is
+ * truncated to `width`.
+ */
 export function shown(value: Value, width = Infinity): string {
   if (typeof value === 'string') return value.slice(0, width);
   const cut = (word: string): string => word.slice(0, width);
@@ -92,7 +97,7 @@ export function shown(value: Value, width = Infinity): string {
   }
 }
 
-/** All words that a value has. */
+/** Returns all strings that a value contains. */
 export function wordsOf(value: Value): readonly string[] {
   if (typeof value === 'string') return [value];
   switch (value.kind) {

@@ -4,19 +4,20 @@ import { integerOf } from '../integers.ts';
 import { error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
 
-/** Up to so many members Redis keeps packed, and a cursor tells them all at once. */
+/** Redis stores collections up to this size in a packed encoding and returns them in one scan. */
 const PACKED = 128;
 
 interface ScanOptions {
   readonly fits: (name: string) => boolean;
   readonly count: number;
-  /** A type's name; null: any. */
+  /** Type name to filter by, or null for any type. */
   readonly type: string | null;
 }
 
 /**
- * One step of SCAN and its kin: `[next cursor, what was found]`. Names go by a hash of theirs and the cursor is a place among the
- * hashes, so that whatever is there all the time is found, whatever comes and goes meanwhile.
+ * Runs one step of SCAN, HSCAN, SSCAN or ZSCAN and returns `[next cursor, results]`. Names are
+ * ordered by hash and the cursor is a hash value, so a name that exists for the whole scan is
+ * always returned, even if other names are added or removed.
  */
 export function scan(
   [cursor, ...words]: readonly string[],
@@ -44,7 +45,7 @@ export function scan(
   return [String(end ?? 0), found];
 }
 
-/** From 1: a cursor of 0 is the beginning, and the end. */
+/** Returns the FNV-1a hash plus 1, because cursor 0 marks the start and the end of a scan. */
 function placeOf(name: string): number {
   let hash = 0x811c9dc5 | 0;
   for (let at = 0; at < name.length; at += 1)

@@ -2,13 +2,13 @@ import { NOT_INTEGER, invalidExpireTime } from '../errors.ts';
 import { MAX_INTEGER, MIN_INTEGER, integerOf, smallIntegerOf } from '../integers.ts';
 import type { ErrorReply } from '../reply.ts';
 
-/** How a time is named: in seconds or milliseconds, from now or since 1970. */
+/** Unit of an expiry argument: seconds or milliseconds, relative to now or to the Unix epoch. */
 export interface TimeUnit {
   readonly seconds: boolean;
   readonly absolute: boolean;
 }
 
-/** The units of SET and GETEX, by their option. */
+/** Maps the expiry options of SET and GETEX to their units. */
 export const timeUnits: ReadonlyMap<string, TimeUnit> = new Map([
   ['EX', { seconds: true, absolute: false }],
   ['PX', { seconds: false, absolute: false }],
@@ -17,8 +17,9 @@ export const timeUnits: ReadonlyMap<string, TimeUnit> = new Map([
 ]);
 
 /**
- * The deadline that these words name, in ms of the wall clock, or the error of a time that ends beyond 64 bits. Redis
- * keeps it exactly; a JavaScript number rounds it beyond 2^53, some 285,000 years from now, by up to half a second.
+ * Parses an expiry argument into a wall-clock deadline in ms. Returns an error reply if the
+ * deadline overflows 64 bits. Redis stores the exact value; a JavaScript number rounds values above
+ * 2^53 (about 285,000 years from now) by up to half a second.
  */
 export function deadlineOf(
   text: string,
@@ -36,7 +37,9 @@ export function deadlineOf(
   return Number(atMs);
 }
 
-/** As {@link deadlineOf}, where the time must be above 0: a deadline in the past can be named only by its date. */
+/**
+ * Like {@link parseDeadline}, but rejects values <= 0. Only an absolute time can be in the past.
+ */
 export function deadlineAhead(
   text: string,
   unit: TimeUnit,

@@ -4,10 +4,10 @@ import type { KeyAccess } from '../key-access.ts';
 import { error } from '../reply.ts';
 import type { ErrorReply } from '../reply.ts';
 
-/** Redis' bound where the same may come twice. */
+/** Redis' limit on the size of a negative count. */
 const MOST = 1n << 62n;
 
-/** `count` different ones, or with a negative count as many that may repeat. */
+/** Samples `count` distinct items, or `-count` items with replacement if the count is negative. */
 export function draw<T>(
   items: readonly T[],
   text: string,

@@ -5,7 +5,7 @@ import type { KeyAccess, Verb } from '../key-access.ts';
 import { error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
 
-/** The verbs that give, take and tell times to live. */
+/** Commands that set, remove and report a key's TTL. */
 export const expiryVerbs: Readonly<Record<string, Verb>> = {
   EXPIRE: expireIn({ seconds: true, absolute: false }, 'expire'),
   PEXPIRE: expireIn({ seconds: false, absolute: false }, 'pexpire'),
@@ -29,7 +29,7 @@ function expireIn(unit: TimeUnit, verb: string): Verb {
       if (typeof deadlineMs !== 'number') return deadlineMs;
       const stored = keys.live(key!);
       if (stored === undefined || !isMet(conditions, deadlineMs, stored.deadlineMs)) return 0;
-      // A deadline in the past deletes at once.
+      // A deadline in the past deletes the key immediately.
       if (deadlineMs <= keys.nowMs) keys.put(key!, null);
       else keys.store(key!, stored.value, deadlineMs);
       return 1;
@@ -37,7 +37,7 @@ function expireIn(unit: TimeUnit, verb: string): Verb {
   };
 }
 
-/** NX, XX, GT and LT in capitals, or the error that Redis has for them. */
+/** Parses NX, XX, GT and LT. Returns Redis' error for an unknown or conflicting option. */
 function conditionsOf(words: readonly string[]): ReadonlySet<string> | ErrorReply {
   const names = new Set(words.map((word) => word.toUpperCase()));
   const unknown = words.find((word) => !['NX', 'XX', 'GT', 'LT'].includes(word.toUpperCase()));
@@ -49,7 +49,7 @@ function conditionsOf(words: readonly string[]): ReadonlySet<string> | ErrorRepl
   return names;
 }
 
-/** A key without a deadline counts as one that lives for ever. */
+/** A key without a deadline is treated as having an infinite TTL. */
 function isMet(conditions: ReadonlySet<string>, nextMs: number, currentMs: number | null): boolean {
   if (conditions.has('NX') && currentMs !== null) return false;
   if (conditions.has('XX') && currentMs === null) return false;
@@ -57,7 +57,7 @@ function isMet(conditions: ReadonlySet<string>, nextMs: number, currentMs: numbe
   return !conditions.has('LT') || nextMs < (currentMs ?? Infinity);
 }
 
-/** Seconds are rounded to the nearest. */
+/** Creates a TTL or EXPIRETIME command. Times in seconds are rounded to the nearest second. */
 function tellIn({ seconds, absolute }: TimeUnit): Verb {
   return {
     arity: [1, 1],
@@ -67,7 +67,7 @@ function tellIn({ seconds, absolute }: TimeUnit): Verb {
       const stored = keys.live(key!);
       if (stored === undefined) return -2;
       if (stored.deadlineMs === null) return -1;
-      // The greatest deadline, as a number, is rounded to one more than that.
+      // The largest deadline rounds up to MAX_INTEGER + 1 when it is stored as a number.
       const deadlineMs = BigInt(stored.deadlineMs);
       const atMs = deadlineMs > MAX_INTEGER ? MAX_INTEGER : deadlineMs;
       const ms = absolute ? atMs : atMs - BigInt(keys.nowMs);

@@ -77,7 +77,7 @@ function valueOf(fields: Fields, field: string): string | undefined {
   return fields.find(([name]) => name === field)?.[1];
 }
 
-/** A field that is there keeps its place. */
+/** An existing field keeps its position. */
 function withField(fields: Fields, field: string, value: string): Fields {
   const at = fields.findIndex(([name]) => name === field);
   return at < 0 ? [...fields, [field, value]] : fields.with(at, [field, value]);
@@ -136,7 +136,7 @@ function store(keys: KeyAccess, key: string, fields: Fields): void {
   keys.put(key, fields.length === 0 ? null : { kind: 'hash', fields });
 }
 
-/** Without fields for a missing key. */
+/** Calls `then` with the fields of the hash. A missing key has no fields. */
 function onHash(keys: KeyAccess, key: string, then: (fields: Fields) => Reply): Reply {
   const value = keys.get(key);
   if (value === undefined) return then([]);

@@ -6,7 +6,7 @@ import { NIL, OK, error } from '../reply.ts';
 import type { StoredValue, Value } from '../value.ts';
 import { reads, writes } from './verb.ts';
 
-/** The verbs on keys of any type, and those on none. */
+/** Commands that apply to keys of any type or take no key. */
 export const keyspaceVerbs: Readonly<Record<string, Verb>> = {
   PING: { arity: [0, 1], needsFile: true, run: ([text]) => text ?? { simple: 'PONG' } },
   TIME: {
@@ -21,7 +21,7 @@ export const keyspaceVerbs: Readonly<Record<string, Verb>> = {
     run: (names, keys) => names.filter((key) => keys.get(key) !== undefined).length,
   },
   DEL: { arity: [1, Infinity], needsFile: true, run: del },
-  /** It differs from DEL in when the memory is free. */
+  /** UNLINK differs from DEL only in when the memory is freed. */
   UNLINK: { arity: [1, Infinity], needsFile: true, run: del },
   FLUSHDB: { arity: [0, Infinity], needsFile: true, run: flushall },
   DBSIZE: reads(0, (_, keys) => keys.names().length),

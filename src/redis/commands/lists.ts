@@ -7,7 +7,6 @@ import { grows, reads, writes } from './verb.ts';
 
 type Items = readonly string[];
 
-/** The list commands. */
 export const listVerbs: Readonly<Record<string, Verb>> = {
   RPUSH: { arity: [2, Infinity], needsFile: true, grows: true, run: rpush },
   LPOP: {
@@ -88,7 +87,7 @@ function rpush([key, ...added]: readonly string[], keys: KeyAccess): Reply {
   return items.length + added.length;
 }
 
-/** Without a count it takes one; with one it answers a list, of nothing for a count of 0. */
+/** Returns one element if no count is given, and otherwise a list, which is empty for count 0. */
 function pop(
   [key, text]: readonly string[],
   keys: KeyAccess,
@@ -104,7 +103,7 @@ function pop(
   });
 }
 
-/** A missing key answers before the index is read, as in Redis. */
+/** As in Redis, a missing key returns nil before the index is validated. */
 function lindex([key, text]: readonly string[], keys: KeyAccess): Reply {
   return onList(keys, key!, NIL, (items) =>
     isInteger(text!) ? (items.at(Number(text)) ?? NIL) : NOT_INTEGER,
@@ -116,7 +115,7 @@ function lrange([key, start, stop]: readonly string[], keys: KeyAccess): Reply {
   return onList(keys, key!, [], (items) => slice(items, Number(start), Number(stop)));
 }
 
-/** Removes the first `count` that equal the element; the last ones when negative, all when 0. */
+/** Removes the first `count` matches: the last ones if `count` is negative, and all if it is 0. */
 function lrem([key, count, element]: readonly string[], keys: KeyAccess): Reply {
   if (!isInteger(count!)) return NOT_INTEGER;
   const most = Number(count);
@@ -133,7 +132,7 @@ function lrem([key, count, element]: readonly string[], keys: KeyAccess): Reply 
   });
 }
 
-/** From `start` to `stop`, both included; negative ones count from the end. */
+/** Returns items `start` to `stop`, inclusive. Negative indexes count from the end. */
 export function slice<T>(items: readonly T[], start: number, stop: number): readonly T[] {
   const from = start < 0 ? Math.max(0, items.length + start) : start;
   const to = stop < 0 ? items.length + stop : stop;
@@ -155,7 +154,7 @@ function onList(
   return items.length === 0 ? missing : then(items);
 }
 
-/** Empty for a missing key, null for one of another type. */
+/** Returns an empty list for a missing key, and null for a key of another type. */
 function itemsOf(keys: KeyAccess, key: string): Items | null {
   const value = keys.get(key);
   return value === undefined ? [] : listItems(value);
@@ -219,7 +218,7 @@ function lpos([key, element, ...options]: readonly string[], keys: KeyAccess): R
   });
 }
 
-/** `LMPOP count key... LEFT [COUNT n]`: of the first key that has something. */
+/** `LMPOP numkeys key... LEFT|RIGHT [COUNT n]` pops from the first non-empty key. */
 function lmpop([text, ...words]: readonly string[], keys: KeyAccess): Reply {
   const asked = firstOf(text!, words);
   if ('error' in asked) return asked;
@@ -243,7 +242,7 @@ interface Popping {
   readonly count: number;
 }
 
-/** The words of LMPOP and ZMPOP. */
+/** Parses the arguments of LMPOP and ZMPOP. */
 export function firstOf(text: string, words: readonly string[]): Popping | ErrorReply {
   const numkeys = integerOf(text);
   if (numkeys === null || numkeys < 1n) return error('ERR numkeys should be greater than 0');

@@ -154,7 +154,7 @@ function onMembers(keys: KeyAccess, key: string, then: (members: Members) => Rep
   return members === null ? WRONG_TYPE : then(members);
 }
 
-/** Empty for a missing key, null for one of another type. */
+/** Returns an empty list for a missing key, and null for a key of another type. */
 function membersOf(keys: KeyAccess, key: string): Members | null {
   const value = keys.get(key);
   if (value === undefined) return [];

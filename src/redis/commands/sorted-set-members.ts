@@ -6,7 +6,7 @@ import type { SortedSetValue } from '../value.ts';
 
 export type Members = SortedSetValue['members'];
 
-/** A command that changes nothing leaves no trace in the append-only file. */
+/** Skips the write if nothing changed, so that a no-op does not reach the append-only file. */
 export function storeMembers(
   keys: KeyAccess,
   key: string,
@@ -23,9 +23,9 @@ export function storeMembers(
   keys.put(key, sorted.length === 0 ? null : { kind: 'sorted-set', members: sorted });
 }
 
-/** By score, then by member. */
+/** Orders by score, then by member. */
 export function byRank([a, scoreOfA]: Members[number], [b, scoreOfB]: Members[number]): number {
-  // Two infinities of one sign have no difference.
+  // Subtracting two equal infinities would give NaN.
   return (scoreOfA === scoreOfB ? 0 : scoreOfA - scoreOfB) || compareBytes(a, b);
 }
 
@@ -40,7 +40,7 @@ export function onSet(
   return members.length === 0 ? missing : then(members);
 }
 
-/** Empty for a missing key, null for one of another type. */
+/** Returns an empty list for a missing key, and null for a key of another type. */
 export function membersOf(keys: KeyAccess, key: string): Members | null {
   const value = keys.get(key);
   if (value === undefined) return [];

@@ -10,7 +10,7 @@ import type { Members } from './sorted-set-members.ts';
 import { compareBytes } from '../../util/utf8.ts';
 import { grows, reads, writes } from './verb.ts';
 
-/** Chooses members of a sorted set, in their order. */
+/** Selects members of a sorted set, in order. */
 type Choose = (members: Members) => Members;
 type By = 'RANK' | 'BYSCORE' | 'BYLEX';
 
@@ -23,7 +23,7 @@ interface Options {
 
 const PLAIN: Options = { by: 'RANK', isReversed: false, withScores: false, limit: null };
 
-/** The verbs that read or remove ranges of a sorted set. */
+/** Commands that read or remove ranges of a sorted set. */
 export const sortedSetRangeVerbs: Readonly<Record<string, Verb>> = {
   ZRANGE: reads(3, (args, keys) => range(args, keys, PLAIN, ['BYSCORE', 'BYLEX', 'REV']), Infinity),
   ZREVRANGE: reads(3, (args, keys) => range(args, keys, { ...PLAIN, isReversed: true }), Infinity),
@@ -133,7 +133,7 @@ function optionsOf(
   return options;
 }
 
-/** A reversed range names its greater end first. */
+/** A reversed range lists its upper bound first. */
 function chooser(
   from: string,
   to: string,

@@ -11,7 +11,7 @@ import { firstOf } from './lists.ts';
 import { told } from './sorted-set-ranges.ts';
 import { grows, reads, writes } from './verb.ts';
 
-/** The sorted set commands, except for those on ranges. */
+/** Sorted set commands other than the range commands. */
 export const sortedSetVerbs: Readonly<Record<string, Verb>> = {
   ZADD: { arity: [3, Infinity], needsFile: true, grows: true, run: zadd },
   ZREM: { arity: [2, Infinity], needsFile: true, run: zrem },
@@ -107,7 +107,7 @@ function zpop([key, text, ...more]: readonly string[], keys: KeyAccess, end: End
   );
 }
 
-/** `ZMPOP count key... MIN [COUNT n]`: of the first key that has something. */
+/** `ZMPOP numkeys key... MIN|MAX [COUNT n]` pops from the first non-empty key. */
 function zmpop([text, ...words]: readonly string[], keys: KeyAccess): Reply {
   const asked = firstOf(text!, words);
   if ('error' in asked) return asked;
@@ -168,7 +168,7 @@ function storing(way: Way): Verb {
 }
 
 const AGGREGATES: Readonly<Record<string, (a: number, b: number) => number>> = {
-  // Of two infinities that cancel out nothing is left.
+  // Redis treats inf + -inf as 0.
   SUM: (a, b) => (Number.isNaN(a + b) ? 0 : a + b),
   MIN: Math.min,
   MAX: Math.max,
@@ -228,7 +228,7 @@ function joinAll(
   return [...result].sort(byRank);
 }
 
-/** A plain set has scores of 1. */
+/** The members of a plain set have score 1. */
 function scoresOf(keys: KeyAccess, key: string): Scores | null {
   const value = keys.get(key);
   if (value === undefined) return new Map();

@@ -21,7 +21,7 @@ import { EMPTY_STREAM, streamOf } from './streams.ts';
 import type { PendingEntry, StreamGroup, StreamId, StreamValue } from '../value.ts';
 import { reads, writes } from './verb.ts';
 
-/** Consumer groups: who has which entries, and who takes them over. */
+/** Consumer group commands, which track and transfer the ownership of pending entries. */
 export const streamGroupVerbs: Readonly<Record<string, Verb>> = {
   XGROUP: writes(1, xgroup, Infinity),
   XACK: writes(3, xack, Infinity),
@@ -35,12 +35,12 @@ export function groupOf(stream: StreamValue | undefined, name: string): StreamGr
   return stream?.groups.find((group) => group.name === name);
 }
 
-/** The stream with this group in place of the one of its name. */
+/** Returns a copy of the stream in which `group` replaces the group of the same name. */
 export function withGroup(stream: StreamValue, group: StreamGroup): StreamValue {
   return { ...stream, groups: byName([...without(stream.groups, group.name), group]) };
 }
 
-/** The group after this consumer was heard of. */
+/** Returns a copy of the group with the consumer's last-seen time updated, adding it if needed. */
 export function seenBy(group: StreamGroup, name: string, nowMs: number): StreamGroup {
   const consumers = byName([...without(group.consumers, name), { name, seenMs: nowMs }]);
   return { ...group, consumers };
@@ -249,7 +249,10 @@ function claimOptions(words: readonly string[], nowMs: number): ClaimOptions | E
   return options;
 }
 
-/** Gives entries to another consumer. Those that are no more are forgotten, and told. */
+/**
+ * Transfers entries to another consumer. Deleted entries are dropped from the pending list and
+ * returned in `deleted`.
+ */
 function claim(
   keys: KeyAccess,
   key: string,
@@ -289,7 +292,7 @@ function claim(
   }
   const last = compareIds(options.last, group.last) > 0 ? options.last : group.last;
   const next = { ...group, pending, last };
-  // Whoever gets nothing does not become a consumer by asking.
+  // A consumer is created only if it claims at least one entry.
   const seen = claimed.length > 0 ? seenBy(next, consumer, keys.nowMs) : next;
   keys.put(key, withGroup(stream, seen));
   return { claimed, deleted };
@@ -321,7 +324,7 @@ function xautoclaim(
   const group = groupOf(stream, name!);
   if (stream === undefined || group === undefined) return noGroup(key!, name!);
   const ahead = between(group.pending, from, LAST);
-  // So many are looked at for each that is asked for.
+  // Redis examines at most 10 pending entries per requested entry.
   const looked = ahead.slice(0, count * 10);
   const ids: StreamId[] = [];
   let next: StreamId = looked.length < ahead.length ? ahead[looked.length]!.id : FIRST;

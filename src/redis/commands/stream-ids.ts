@@ -4,7 +4,7 @@ import type { StreamEntry, StreamId } from '../value.ts';
 
 export const INVALID_ID = error('ERR Invalid stream ID specified as stream command argument');
 export const FIRST: StreamId = [0, 0];
-/** The greatest one. */
+/** Upper bound of all stream IDs. */
 export const LAST: StreamId = [18_446_744_073_709_551_616, 18_446_744_073_709_551_616];
 
 export function idText([ms, seq]: StreamId): string {
@@ -19,7 +19,7 @@ export function idAfter([ms, seq]: StreamId): StreamId {
   return [ms, seq + 1];
 }
 
-/** `<ms>-<seq>`, or `<ms>` with this number after it. Null: it is none. */
+/** Parses `<ms>-<seq>`, or `<ms>` with `missingSeq` as the sequence. Returns null if invalid. */
 export function idOf(text: string, missingSeq = 0): StreamId | null {
   const [ms, seq, ...more] = text.split('-');
   const parts = [partOf(ms!), seq === undefined ? missingSeq : partOf(seq)];
@@ -32,7 +32,7 @@ function partOf(text: string): number | null {
   return value < 1n << 64n ? Number(value) : null;
 }
 
-/** Where a range begins or ends: `-`, `+`, an id, or one after `(`, which is not in it. */
+/** Parses a range bound: `-`, `+`, an ID, or `(` followed by an ID for an exclusive bound. */
 export function boundOf(text: string, end: 'from' | 'to'): StreamId | null {
   if (text === '-') return FIRST;
   if (text === '+') return LAST;
@@ -43,7 +43,7 @@ export function boundOf(text: string, end: 'from' | 'to'): StreamId | null {
   return id[1] > 0 ? [id[0], id[1] - 1] : [id[0] - 1, LAST[1]];
 }
 
-/** The place of the first entry that is not before this id. */
+/** Returns the index of the first item whose ID is >= `id`. */
 export function placeOf(items: readonly { readonly id: StreamId }[], id: StreamId): number {
   let [low, high] = [0, items.length];
   while (low < high) {

@@ -1,7 +1,10 @@
 import { FIRST, compareIds } from './stream-ids.ts';
 import type { StreamGroup, StreamId, StreamValue } from '../value.ts';
 
-/** How many entries of all that there ever were come up to this id; null: deleted ones make it unknown. */
+/**
+ * Counts the entries ever added up to and including `id`. Returns null if deletions make the count
+ * unknown.
+ */
 function countUpTo({ entries, last, added, deleted }: StreamValue, id: StreamId): number | null {
   if (added === 0) return 0;
   const toLast = compareIds(id, last);
@@ -15,12 +18,12 @@ function countUpTo({ entries, last, added, deleted }: StreamValue, id: StreamId)
   return added - entries.length + (toFirst === 0 ? 1 : 0);
 }
 
-/** Whether one was deleted from this id on. */
+/** Returns true if an entry at or after `id` was deleted. */
 function hasHoleAfter({ entries, deleted }: StreamValue, id: StreamId): boolean {
   return entries.length > 0 && compareIds(deleted, FIRST) > 0 && compareIds(id, deleted) <= 0;
 }
 
-/** A group's `entries-read` after it was given these. */
+/** Returns the group's `entries-read` counter after these entries are delivered to it. */
 export function readAfter(
   stream: StreamValue,
   { read }: StreamGroup,
@@ -32,7 +35,7 @@ export function readAfter(
   return count;
 }
 
-/** How many entries a group has still to come; null: nobody knows. */
+/** Returns the number of entries not yet delivered to the group, or null if it is unknown. */
 export function lagOf(stream: StreamValue, { read, last }: StreamGroup): number | null {
   if (stream.added === 0) return 0;
   const count = read !== null && !hasHoleAfter(stream, last) ? read : countUpTo(stream, last);

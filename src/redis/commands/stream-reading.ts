@@ -18,17 +18,17 @@ import { streamOf } from './streams.ts';
 import type { PendingEntry, StreamGroup, StreamId, StreamValue } from '../value.ts';
 import { reads, writes } from './verb.ts';
 
-/** What XREAD and XREADGROUP are given. */
+/** Parsed arguments of XREAD and XREADGROUP. */
 export interface StreamRequest {
   readonly count: number;
-  /** How long to wait, ms; 0 for ever, null not at all. */
+  /** BLOCK timeout in ms. 0 blocks indefinitely, and null does not block. */
   readonly blockMs: number | null;
   readonly group: readonly [name: string, consumer: string] | null;
   readonly acknowledges: boolean;
   readonly streams: readonly (readonly [key: string, id: string])[];
 }
 
-/** These never wait: a server that can lets them ask again. */
+/** These commands never block. A server that supports blocking reruns them when data arrives. */
 export const streamReadingVerbs: Readonly<Record<string, Verb>> = {
   XREAD: reads(
     3,
@@ -98,7 +98,7 @@ export function streamRequest(verb: string, words: readonly string[]): StreamReq
   return SYNTAX;
 }
 
-/** Streams that have nothing are left out, and nil when none has. */
+/** Omits streams without matching entries, and returns nil if no stream has any. */
 function readAll(
   { streams }: StreamRequest,
   read: (key: string, id: string) => readonly Reply[] | ErrorReply | null,
@@ -177,7 +177,7 @@ function readAsGroup(
   return entries.map(entryReply);
 }
 
-/** What a consumer has and did not acknowledge; entries that were deleted meanwhile have no words. */
+/** Returns the consumer's unacknowledged entries. A deleted entry has nil instead of its fields. */
 function history(
   { entries }: StreamValue,
   { pending }: StreamGroup,

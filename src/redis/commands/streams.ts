@@ -17,7 +17,7 @@ import {
 import type { StreamEntry, StreamId, StreamValue } from '../value.ts';
 import { grows, reads, writes } from './verb.ts';
 
-/** Redis keeps so many entries in one node, and `~` removes whole nodes alone. */
+/** Redis stores this many entries per radix tree node, and `~` trims only whole nodes. */
 const NODE_ENTRIES = 100;
 
 export const EMPTY_STREAM: StreamValue = {
@@ -29,7 +29,7 @@ export const EMPTY_STREAM: StreamValue = {
   groups: [],
 };
 
-/** The stream commands without consumer groups. */
+/** Stream commands other than the consumer group commands. */
 export const streamVerbs: Readonly<Record<string, Verb>> = {
   XADD: grows(4, xadd, Infinity),
   XLEN: reads(1, ([key], keys) => onStream(keys, key!, 0, ({ entries }) => entries.length)),
@@ -101,7 +101,7 @@ function xadd([key, ...words]: readonly string[], keys: KeyAccess): Reply {
   return idText(id);
 }
 
-/** `ms`: that of the id `<ms>-*`; null for `*`. */
+/** `ms` is the timestamp of an ID of the form `<ms>-*`, or null for `*`. */
 function nextId(last: StreamId, ms: number | null, nowMs: number): StreamId {
   if (ms !== null) return ms === last[0] ? [ms, last[1] + 1] : [ms, 0];
   return nowMs > last[0] ? [nowMs, 0] : [last[0], last[1] + 1];
@@ -112,7 +112,7 @@ interface Trimming {
   readonly rest: readonly string[];
 }
 
-/** `MAXLEN|MINID [=|~] threshold [LIMIT count]`, if it is there. */
+/** Parses the optional clause `MAXLEN|MINID [=|~] threshold [LIMIT count]`. */
 function trimmingOf(words: readonly string[]): Trimming | ErrorReply {
   const kind = words[0]?.toUpperCase();
   if (kind !== 'MAXLEN' && kind !== 'MINID') return { trim: null, rest: words };
@@ -135,7 +135,7 @@ function trimmingOf(words: readonly string[]): Trimming | ErrorReply {
   if (kind === 'MAXLEN' && length === null) return NOT_INTEGER;
   if (kind === 'MAXLEN' && length! < 0n) return error('ERR The MAXLEN argument must be >= 0.');
   if (kind === 'MINID' && least === null) return INVALID_ID;
-  /** How many go, of so many that are asked for at once. */
+  /** Counts the entries to remove when they are removed in blocks of `size`. */
   const goes = (entries: readonly StreamEntry[], size: number): number => {
     let count = 0;
     while (count < entries.length) {
@@ -210,7 +210,7 @@ function onStream(
   return stream === undefined ? missing : then(stream);
 }
 
-/** Undefined for a missing key, null for one of another type. */
+/** Returns undefined for a missing key, and null for a key of another type. */
 export function streamOf(keys: KeyAccess, key: string): StreamValue | undefined | null {
   const value = keys.get(key);
   if (value === undefined) return undefined;

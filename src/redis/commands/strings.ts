@@ -123,7 +123,7 @@ export const stringVerbs: Readonly<Record<string, Verb>> = {
   }),
 };
 
-/** The string, nil, or the error of another type. */
+/** Returns the string, nil for a missing key, or a WRONGTYPE error. */
 function stringOf(keys: KeyAccess, key: string): Reply {
   const value = keys.get(key);
   return typeof value === 'object' ? WRONG_TYPE : (value ?? NIL);
@@ -153,7 +153,7 @@ function incrby([key, text]: readonly string[], keys: KeyAccess): Reply {
 function decrby([key, text]: readonly string[], keys: KeyAccess): Reply {
   const by = integerOf(text!);
   if (by === null) return NOT_INTEGER;
-  // Its opposite is no 64-bit integer.
+  // The negation of MIN_INTEGER does not fit in 64 bits.
   return by === MIN_INTEGER ? error('ERR decrement would overflow') : add(keys, key!, -by);
 }
 
@@ -174,11 +174,14 @@ function onString(keys: KeyAccess, key: string, then: (text: string | undefined)
   return typeof value === 'object' ? WRONG_TYPE : then(value);
 }
 
-/** Options in capitals. Of each kind one may be given, and that one more than once. */
+/**
+ * Options of SET and GETEX, in upper case. An option may be repeated, but not combined with another
+ * of its kind.
+ */
 interface Options {
   /** NX or XX. */
   condition: string | null;
-  /** What becomes of the time to live: KEEPTTL, PERSIST, or a unit of time. */
+  /** KEEPTTL, PERSIST, or a time unit such as EX. */
   expiry: string | null;
   time: { readonly unit: TimeUnit; readonly text: string } | null;
   get: boolean;
@@ -204,7 +207,7 @@ function set(args: readonly string[], keys: KeyAccess): Reply {
   const old = get ? stringOf(keys, key) : NIL;
   if (isError(old)) return old;
   const refused = condition === (before === undefined ? 'XX' : 'NX');
-  // A plain SET takes the time to live away with the value it replaces.
+  // A plain SET clears the key's TTL.
   if (!refused)
     keys.store(key, args[1]!, expiry === 'KEEPTTL' ? (before?.deadlineMs ?? null) : deadlineMs);
   if (get) return old;
@@ -229,7 +232,7 @@ function getset([key, value]: readonly string[], keys: KeyAccess): Reply {
   return old;
 }
 
-/** A missing key answers before the time is read, as in Redis. */
+/** As in Redis, a missing key returns nil before the expiry time is validated. */
 function getex([key, ...words]: readonly string[], keys: KeyAccess): Reply {
   const options = optionsOf(words, 0, GETEX_OPTIONS);
   if (options === null) return SYNTAX;
@@ -246,7 +249,10 @@ function getex([key, ...words]: readonly string[], keys: KeyAccess): Reply {
   return text;
 }
 
-/** The options among the words from `first` on, or null when one is unknown, lacks its time, or is excluded by one before it. */
+/**
+ * Parses the options starting at index `first`. Returns null if an option is unknown, has no time
+ * argument, or conflicts with an earlier one.
+ */
 function optionsOf(
   words: readonly string[],
   first: number,
@@ -287,7 +293,7 @@ function getrange([key, start, stop]: readonly string[], keys: KeyAccess): Reply
     if (Number(start) < 0 && Number(stop) < 0 && Number(start) > Number(stop)) return '';
     const from = Number(start) < 0 ? Math.max(0, text.length + Number(start)) : Number(start);
     const to = Number(stop) < 0 ? text.length + Number(stop) : Number(stop);
-    // A place before the beginning is the beginning.
+    // A negative end index is clamped to 0.
     return text.slice(from, Math.max(from, Math.max(0, to) + 1));
   });
 }

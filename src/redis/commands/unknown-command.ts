@@ -3,7 +3,7 @@ import { error } from '../reply.ts';
 import type { ErrorReply } from '../reply.ts';
 import { byteLength, firstBytes } from '../../util/utf8.ts';
 
-/** The commands of Redis 7.0.15 (COMMAND LIST) that the simulated server does not have. */
+/** Commands of Redis 7.0.15 (COMMAND LIST) that the simulated server does not implement. */
 const NOT_MODELLED = new Set(
   (
     'acl asking auth bgrewriteaof bgsave bitcount bitfield bitfield_ro bitop bitpos blmove blmpop ' +
@@ -18,10 +18,16 @@ const NOT_MODELLED = new Set(
   ).split(' '),
 );
 
-/** How much of a name, and of all arguments together, Redis repeats in its error, in bytes. */
+/**
+ * Maximum number of bytes of the command name, and of all arguments together, that Redis echoes in
+ * the error.
+ */
 const MOST_BYTES = 128;
 
-/** The error for a verb that the simulated server does not have; Redis' own when Redis does not have it either. */
+/**
+ * Returns a "not simulated" error for a real Redis command, and Redis' own error for any other
+ * name.
+ */
 export function unknownCommand(verb: string, args: readonly string[]): ErrorReply {
   if (NOT_MODELLED.has(verb.toLowerCase())) return notModelled(verb.toUpperCase());
   let shown = '';
@@ -31,13 +37,13 @@ export function unknownCommand(verb: string, args: readonly string[]): ErrorRepl
     shown += `'${firstBytes(untilNul(arg), left)}' `;
   }
   const name = firstBytes(untilNul(verb), MOST_BYTES);
-  // A line break would end the reply.
+  // A line break would terminate the RESP error reply.
   return error(
     `ERR unknown command '${name}', with args beginning with: ${shown}`.replace(/[\r\n]/g, ' '),
   );
 }
 
-/** C's text ends there. */
+/** Truncates at the first NUL byte, like a C string. */
 function untilNul(text: string): string {
   return text.split('\0', 1)[0]!;
 }

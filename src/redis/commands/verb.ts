@@ -2,17 +2,17 @@ import type { Verb } from '../key-access.ts';
 
 type Run = Verb['run'];
 
-/** A verb that changes nothing. `greatest`: the same as `least` unless it is told. */
+/** Defines a read-only command. `maxArgs` defaults to `minArgs`. */
 export function reads(least: number, run: Run, greatest = least): Verb {
   return { arity: [least, greatest], needsFile: false, run };
 }
 
-/** A verb that takes away, or moves. */
+/** Defines a write command that only removes or moves data. */
 export function writes(least: number, run: Run, greatest = least): Verb {
   return { arity: [least, greatest], needsFile: true, run };
 }
 
-/** A verb that may need more memory. */
+/** Defines a write command that may increase memory usage. */
 export function grows(least: number, run: Run, greatest = least): Verb {
   return { ...writes(least, run, greatest), grows: true };
 }

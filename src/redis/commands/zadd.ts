@@ -9,7 +9,10 @@ type Options = ReadonlySet<string>;
 
 const OPTIONS = ['NX', 'XX', 'GT', 'LT', 'CH', 'INCR'];
 
-/** ZADD with all its options; ZINCRBY is the one with INCR. Scores are read before the key is looked at. */
+/**
+ * Implements ZADD, and ZINCRBY through the INCR option. Scores are validated before the key is
+ * read.
+ */
 export function zadd([key, ...words]: readonly string[], keys: KeyAccess): Reply {
   const first = words.findIndex((word) => !OPTIONS.includes(word.toUpperCase()));
   const options = new Set(
@@ -37,7 +40,8 @@ export function zadd([key, ...words]: readonly string[], keys: KeyAccess): Reply
     if (Number.isNaN(last)) return NAN_SCORE;
     if (current === last) continue;
     changed += 1;
-    // A short set is packed, and the packing keeps a negative zero as 0. A long one that kept it is not modelled.
+    // Redis packs small sorted sets, and the packed encoding stores -0 as 0. Large sets, which
+    // preserve -0, are not modelled.
     scores.set(member, last === 0 ? 0 : last);
   }
   storeMembers(keys, key!, [...scores], before);
@@ -60,7 +64,7 @@ function clashOf(options: Options, pairs: number): ErrorReply | null {
   return null;
 }
 
-/** The score that a member gets, NaN when there is none; null: the options leave it as it is, or out. */
+/** Returns the member's new score, which may be NaN, or null if the options skip the member. */
 function nextScore(options: Options, score: number, current: number | undefined): number | null {
   if (current === undefined) return options.has('XX') ? null : score;
   if (options.has('NX')) return null;

@@ -2,42 +2,59 @@ import { TORN_RECORD } from '../../sim/engine/env.ts';
 import type { DiskError, NodeEnv } from '../../sim/engine/env.ts';
 import type { Effect } from '../store.ts';
 
-/** When the append-only file is forced to disk: `off` keeps none, `no` leaves it to the operating system. */
+/**
+ * The fsync policy. `off` disables the append-only file, and `no` leaves flushing to the operating
+ * system.
+ */
 export type AofMode = 'off' | 'no' | 'everysec' | 'always';
 
 const FILE = 'appendonly.aof';
 const FLUSH_TIMER = 'aof-flush';
-/** Redis' `hz 10`: how often it looks at its file when no command makes it. */
+/** Interval of the background flush, from Redis' `hz 10`. */
 const FLUSH_EVERY_US = 100_000;
-/** How long `everysec` keeps changes in memory for a sync that does not end, s. */
+/** Maximum time in seconds for which `everysec` buffers changes while an fsync is in progress. */
 const POSTPONED_AT_MOST_S = 2;
 
 /**
- * Redis' append-only file. With `always` an answer waits until everything written before it is durable, and the process
- * ends when a sync fails. With `everysec` up to a second of answered commands is lost with the power, though not with the
- * process; but while a sync is under way the changes after it stay in the memory of the process (at most 2 s), and are lost
- * with it, too; and after a sync that failed no write is accepted. No new one is tried then before something is written all
- * the same: a key that expires. The rules are those of `flushAppendOnlyFile` and `writeCommandsDeniedByDiskError` in Redis
- * 7.0, seen on a real 7.0.15 with a slow and with a failing fdatasync.
+ * Redis' append-only file (AOF).
+ *
+ * With `always`, a reply waits until all earlier writes are durable, and the process exits if an
+ * fsync fails.
+ *
+ * With `everysec`, a power loss can lose up to a second of acknowledged commands. A process crash
+ * loses only the changes that are buffered (for at most 2 s) while an fsync is in progress. After a
+ * failed fsync all writes are rejected, and the fsync is retried only when something is appended
+ * anyway, such as a key expiry.
+ *
+ * The rules follow `flushAppendOnlyFile` and `writeCommandsDeniedByDiskError` in Redis 7.0, and
+ * were observed on Redis 7.0.15 with a slow and a failing fdatasync.
  */
 export class AppendOnlyFile {
   readonly #env: NodeEnv;
   readonly #mode: AofMode;
-  /** With `everysec`: changes that are not in the page cache yet. */
+  /** With `everysec`, the changes that have not reached the page cache yet. */
   #buffer: (readonly Effect[])[] = [];
-  /** The second of the wall clock since which the buffer waits for a sync to end; null: it does not. */
+  /**
+   * Wall-clock second since which the buffer has been waiting for an fsync, or null if it is not
+   * waiting.
+   */
   #postponedS: number | null = null;
-  /** Whether the page cache has what no sync was begun for. */
+  /** True if the page cache has data for which no fsync has been started. */
   #dirty = false;
-  /** With `everysec`: whether a sync is under way, and the second in which the last was due. */
+  /**
+   * With `everysec`, whether an fsync is in progress. `#lastSyncS` is the second in which the last
+   * one was due.
+   */
   #syncing = false;
   #lastSyncS: number;
   #nextToken = 1;
-  /** With `always`: answers that wait, by the sync that frees them. */
+  /** With `always`, the pending replies and the token of the fsync that each one waits for. */
   readonly #waiting: { readonly token: number; readonly answer: () => void }[] = [];
-  /** A planned stop waits for this sync. */
+  /** The fsync that a graceful shutdown waits for. */
   #end: { readonly token: number; readonly act: () => void } | null = null;
-  /** With `everysec` no write is accepted after a failed sync, until a later one succeeds (MISCONF). */
+  /**
+   * With `everysec`, writes fail with MISCONF from a failed fsync until the next successful one.
+   */
   refuses = false;
 
   constructor(env: NodeEnv, mode: AofMode) {
@@ -46,7 +63,10 @@ export class AppendOnlyFile {
     this.#lastSyncS = this.#nowS();
   }
 
-  /** The changes on disk, oldest first; a torn tail is cut off, as `aof-load-truncated yes` does. */
+  /**
+   * Returns the changes on disk, oldest first. A torn tail is truncated, as with
+   * `aof-load-truncated yes`.
+   */
   load(): readonly Effect[] {
     if (this.#mode === 'off') return [];
     const records = this.#env.disk.read(FILE);
@@ -57,7 +77,10 @@ export class AppendOnlyFile {
     return whole.flat();
   }
 
-  /** All that one command or script changes is one record: it is there as a whole or not at all (MULTI, EXEC in Redis). */
+  /**
+   * Writes all changes of one command or script as a single atomic record. Redis wraps them in
+   * MULTI/EXEC.
+   */
   write(effects: readonly Effect[]): void {
     if (this.#mode === 'off' || effects.length === 0) return;
     if (this.#mode !== 'everysec') {
@@ -68,7 +91,7 @@ export class AppendOnlyFile {
     this.#everySecond();
   }
 
-  /** Answers now, or when what was written so far is durable. */
+  /** Calls `sendReply` immediately or, with `always`, once all earlier writes are durable. */
   whenSafe(answer: () => void): void {
     if (this.#mode !== 'always' || (!this.#dirty && this.#waiting.length === 0)) {
       answer();
@@ -78,7 +101,10 @@ export class AppendOnlyFile {
     this.#waiting.push({ token: this.#nextToken - 1, answer });
   }
 
-  /** Writes and forces what is left, and calls `end`, whether or not that worked: a planned stop. */
+  /**
+   * Flushes and fsyncs the remaining changes for a graceful shutdown. Calls `end` even if the fsync
+   * fails.
+   */
   close(end: () => void): void {
     this.#empty();
     if (!this.#dirty && !this.#syncing) {
@@ -108,7 +134,7 @@ export class AppendOnlyFile {
     while (waiting.length > 0 && waiting[0]!.token <= token) waiting.shift()!.answer();
   }
 
-  /** Writes what is in memory, and begins a sync when the last was due in an earlier second. */
+  /** Writes the buffer, and starts an fsync if the last one was due in an earlier second. */
   #everySecond(): void {
     if (this.#syncing && (this.#buffer.length === 0 || this.#mayPostpone())) return;
     this.#empty();
@@ -117,13 +143,16 @@ export class AppendOnlyFile {
     if (!this.#syncing) this.#sync();
   }
 
-  /** While a sync is under way a write could wait for it in the operating system, and every client with it. */
+  /**
+   * Redis postpones writes during an fsync, because a write could block in the kernel and stall all
+   * clients.
+   */
   #mayPostpone(): boolean {
     this.#postponedS ??= this.#nowS();
     return this.#nowS() - this.#postponedS < POSTPONED_AT_MOST_S;
   }
 
-  /** From the memory of the process to the page cache. */
+  /** Moves the buffered changes to the page cache. */
   #empty(): void {
     for (const effects of this.#buffer) this.#append(effects);
     this.#buffer = [];
@@ -142,7 +171,7 @@ export class AppendOnlyFile {
     this.#nextToken += 1;
   }
 
-  /** Redis' `unixtime`: whole seconds of the wall clock. */
+  /** Redis' `unixtime`: the wall-clock time in whole seconds. */
   #nowS(): number {
     return Math.floor(this.#env.wallUs() / 1_000_000);
   }

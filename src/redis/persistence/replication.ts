@@ -3,18 +3,24 @@ import type { Published, Replicate } from '../messages.ts';
 import type { Effect, RedisStore } from '../store.ts';
 
 export interface ReplicationOptions {
-  /** Both servers; the first starts as the primary. */
+  /** The two servers. The first starts as the primary. */
   readonly pair: readonly [NodeId, NodeId];
-  /** How long the primary collects changes before it sends them, µs. Clients are answered before. */
+  /**
+   * Time in µs for which the primary batches changes before replicating them. Clients get their
+   * replies earlier.
+   */
   readonly delayUs: number;
-  /** The replica takes over after this much silence, µs. */
+  /** The replica promotes itself after this many µs without a message from the primary. */
   readonly failoverAfterUs: number;
 }
 
 const SEND_TIMER = 'replicate';
 const SILENCE_TIMER = 'primary-silent';
 
-/** Asynchronous replication with fail-over by silence: a write that was answered may not have reached the replica. */
+/**
+ * Asynchronous replication with timeout-based failover. An acknowledged write may not have reached
+ * the replica.
+ */
 export class Replication {
   isReplica: boolean;
   readonly #env: NodeEnv;
@@ -31,7 +37,7 @@ export class Replication {
     this.#store = store;
     const [first, second] = options.pair;
     this.#peer = env.id === first ? second : first;
-    // Whoever restarts waits for the other one's word before it leads.
+    // A restarted server always starts as a replica, in case its peer has become the primary.
     this.isReplica = env.id !== first || env.incarnation > 1;
   }
 
@@ -51,12 +57,15 @@ export class Replication {
     this.changed();
   }
 
-  /** A planned stop: the replica gets what was not sent yet. */
+  /** Sends pending changes to the replica before a graceful shutdown. */
   handOver(): void {
     if (!this.isReplica) this.#heartbeat();
   }
 
-  /** Takes over the primary's data set; answers what that changes here, for the append-only file. */
+  /**
+   * Replaces the local data set with the primary's, and returns the resulting changes for the
+   * append-only file.
+   */
   receive({ epoch, entries }: Replicate): readonly Effect[] {
     if (epoch < this.#epoch || (epoch === this.#epoch && !this.isReplica)) return [];
     this.#epoch = epoch;

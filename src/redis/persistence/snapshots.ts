@@ -3,16 +3,19 @@ import type { Effect } from '../store.ts';
 import { listItems } from '../value.ts';
 import type { StoredValue, Value } from '../value.ts';
 
-/** Redis' `save`: a snapshot is made when more than so many seconds have passed since the last and so much has changed. */
+/**
+ * A Redis `save` rule: take a snapshot after more than `afterS` seconds and at least `changes`
+ * changes.
+ */
 export interface SavePoint {
   readonly afterS: number;
   readonly changes: number;
 }
 
 export interface SnapshotOptions {
-  /** None: nothing is ever saved. */
+  /** An empty list disables snapshots. */
   readonly points: readonly SavePoint[];
-  /** How long the background process writes before it forces its file to disk, µs. */
+  /** Time in µs that the background process spends writing before it calls fsync. */
   readonly writeUs: number;
 }
 
@@ -26,33 +29,36 @@ const RETRY_AFTER_S = 5;
 
 interface Save {
   readonly entries: Entries;
-  /** What had changed when it began. */
+  /** Value of the change counter when the save began. */
   readonly changes: number;
-  /** The sync that is awaited; null: it is still being written. */
+  /** Token of the pending fsync, or null while the file is being written. */
   token: number | null;
-  /** Whether it has its name, and only the folder is not on the disk yet. */
+  /** True once the file has been renamed and only the fsync of the directory is pending. */
   isNamed: boolean;
-  /** The server ends with it; null: it goes on meanwhile. */
+  /** Called to exit after a shutdown save. Null for a background save. */
   readonly thenEnd: (() => void) | null;
 }
 
 /**
- * Redis' snapshots (RDB), all that a server without an append-only file keeps: made in the background at the save points, and
- * on a planned stop before it ends. A restart finds the last whole one. After one that failed no write is accepted until one
- * succeeds (`stop-writes-on-bgsave-error`), and a server that cannot save does not end. The rules are those of `serverCron`,
- * `rdbSave` and `finishShutdown` in Redis 7.0; a process that is killed takes its background process with it here.
+ * RDB snapshots, the only persistence of a server without an append-only file. They are taken in
+ * the background at the save points and during a graceful shutdown, and a restart loads the last
+ * complete one. After a failed snapshot, writes are rejected until one succeeds
+ * (`stop-writes-on-bgsave-error`), and a server that cannot save does not shut down.
+ *
+ * The rules follow `serverCron`, `rdbSave` and `finishShutdown` in Redis 7.0. In this model,
+ * killing the server also kills its background process.
  */
 export class Snapshots {
   readonly #env: NodeEnv;
   readonly #options: SnapshotOptions;
   readonly #entries: () => Entries;
-  /** Redis' `dirty`: changes since the last snapshot. */
+  /** Redis' `dirty`: the number of changes since the last snapshot. */
   changes = 0;
   #lastSavedS: number;
   #lastTriedS = 0;
   #save: Save | null = null;
   #nextToken = 1;
-  /** The last one failed. */
+  /** True if the last snapshot failed. */
   refuses = false;
 
   constructor(env: NodeEnv, options: SnapshotOptions, entries: () => Entries) {
@@ -77,7 +83,7 @@ export class Snapshots {
     this.changes += changesOf(effect, before);
   }
 
-  /** A round of Redis' `serverCron`. */
+  /** Runs one iteration of Redis' `serverCron`. */
   onRound(): void {
     if (this.#save !== null) return;
     const nowS = this.#nowS();
@@ -88,7 +94,9 @@ export class Snapshots {
     if (isDue && mayTry) this.#begin(null);
   }
 
-  /** Saves once more and calls `end`; where nothing is ever saved, at once. */
+  /**
+   * Takes a final snapshot and then calls `end`. Calls it immediately if snapshots are disabled.
+   */
   close(end: () => void): void {
     this.#env.cancelTimer(WRITTEN_TIMER);
     if (this.#options.points.length === 0) end();
@@ -101,7 +109,7 @@ export class Snapshots {
     return true;
   }
 
-  /** True: a planned stop has failed, and the server goes on. */
+  /** Returns true if the shutdown snapshot failed, in which case the server keeps running. */
   onSynced(token: number, error: DiskError | null): boolean {
     const save = this.#save;
     if (save?.token !== token) return false;
@@ -140,19 +148,22 @@ export class Snapshots {
     this.#env.disk.sync(save.token);
   }
 
-  /** Redis' `unixtime`: whole seconds of the wall clock. */
+  /** Redis' `unixtime`: the wall-clock time in whole seconds. */
   #nowS(): number {
     return Math.floor(this.#env.wallUs() / 1_000_000);
   }
 }
 
-/** How much Redis counts as changed. Nobody has asked for an expiry or an eviction. */
+/**
+ * Returns the amount that an effect adds to Redis' `dirty` counter. Expiries and evictions do not
+ * count.
+ */
 export function changesOf(effect: Effect, before: StoredValue | undefined): number {
   if (effect.op === 'set') return changesBetween(before?.value, effect.value);
   return effect.why === 'expired' || effect.why === 'evicted' ? 0 : 1;
 }
 
-/** Each item of a list, and each member, field and entry, counts by itself. */
+/** Each list item, set member and hash field counts as one change. */
 function changesBetween(before: Value | undefined, after: Value): number {
   if (typeof after === 'string') return 1;
   if (after.kind === 'list') {

@@ -3,27 +3,35 @@ import { luaNumber } from './lua-numbers.ts';
 import type { Call, Script } from './scripts.ts';
 
 /**
- * The queue of a fair lock on the server, as Redisson's `RedissonFairLock` keeps it: a list of waiters, and a sorted set
- * of the times at which each may be dropped, one `waitTime` after the one before. Our own code, and three things differ.
- * The time is the server's (`TIME`) unless the caller sends its own, which Redisson always does. The timeouts are set
- * anew whenever the lock or the front changes hands, where Redisson takes `waitTime` off each (redisson/redisson#2100)
- * and leaves them behind when the lock is extended (#3004). And a waiter is known by a value of its own, not by its
- * thread, so that nothing is re-entered.
+ * Server-side scripts of a fair lock, modelled on Redisson's `RedissonFairLock`. A list holds the
+ * waiters, and a sorted set holds the time at which each may be dropped, spaced `waitTime` apart.
+ * The keys are the lock, the queue and the timeouts. This is an independent implementation, with
+ * three differences:
  *
- * Why nobody who keeps asking is dropped: the first one's time is over no earlier than `waitTime` after the lock was
- * free, or after the one before it was to be dropped; a question of its own in that time would have been answered with
- * the lock.
+ * - It uses the server's time (`TIME`) unless the caller sends its own, as Redisson always does.
+ * - It recomputes the timeouts whenever the holder or the head of the queue changes. Redisson
+ *   subtracts `waitTime` from each (redisson/redisson#2100) and does not update them when the lock
+ *   is extended (#3004).
+ * - It identifies a waiter by a unique value and not by its thread, so the lock is not reentrant.
  *
- * Keys: the lock, the queue, the timeouts.
+ * A waiter that keeps polling is never dropped. The head's timeout is at least `waitTime` after the
+ * lock became free or after its predecessor's timeout, and any poll in that interval acquires the
+ * lock.
  */
 export const fairScripts: Readonly<Record<string, Script>> = {
-  /** Takes the lock or a place in the queue: 0, or the place from 1. Args: value, ttl ms, wait ms, perhaps the time in ms. */
+  /**
+   * Acquires the lock (returns 0) or joins the queue (returns the 1-based position). Args: value,
+   * ttl ms, wait ms, optional time ms.
+   */
   'fair-acquire': acquire,
-  /** The same, and for how long the lock has to live: the place and that time in ms. */
+  /** Like `fair-acquire`, but returns the position and the lock's remaining TTL in ms. */
   'fair-try-acquire': (call, keys, args) => [acquire(call, keys, args), call('PTTL', keys[0]!)],
-  /** Ends the hold of this value, or its waiting: 1 when it had either, else 0. Args: value, wait ms, perhaps the time. */
+  /**
+   * Releases the lock or leaves the queue. Returns 1 if the value held the lock or was queued,
+   * otherwise 0. Args: value, wait ms, optional time ms.
+   */
   'fair-release': release,
-  /** The same, and tells the first waiter when the lock is free. */
+  /** Like `fair-release`, and also notifies the first waiter if the lock is free. */
   'fair-release-and-tell': (call, keys, args) => {
     const released = release(call, keys, args);
     const [lock, list] = keys;
@@ -32,7 +40,10 @@ export const fairScripts: Readonly<Record<string, Script>> = {
       call('PUBLISH', turnChannel(first as string), 'free');
     return released;
   },
-  /** A new time to live for the lock of this value: 1, else 0. Args: value, ttl ms, wait ms, perhaps the time. */
+  /**
+   * Renews the TTL and returns 1 if the value holds the lock, otherwise returns 0. Args: value, ttl
+   * ms, wait ms, optional time ms.
+   */
   'fair-extend': (call, keys, [value, ttlMs, waitMs, timeMs]) => {
     const [lock] = keys;
     if (call('GET', lock!) !== value) return 0;
@@ -52,7 +63,7 @@ function acquire(
   const [lock] = keys;
   const holder = call('GET', lock!);
   const waiters = queue.waiters();
-  // One whose answer was lost asks again for what it has.
+  // The holder itself may be retrying after a lost response.
   const isTurn = holder === null && (waiters.length === 0 || waiters[0] === value);
   if (holder === value || isTurn) {
     call('SET', lock!, value!, 'PX', ttlMs!);
@@ -82,7 +93,7 @@ function release(
   return 1;
 }
 
-/** The waiters of one lock and their timeouts, within one script. */
+/** Returns the operations on a lock's wait queue, valid for one script execution. */
 function queueOf(
   call: Call,
   [lock, list, timeouts]: readonly string[],
@@ -90,7 +101,7 @@ function queueOf(
   timeText: string | undefined,
 ) {
   const nowMs = luaNumber(timeText) ?? serverMs(call);
-  // With a wait that is none, ZADD refuses the sum.
+  // A wait time that is not a number becomes NaN, which ZADD rejects.
   const waitMs = luaNumber(waitText) ?? NaN;
   const waiters = (): readonly string[] => call('LRANGE', list!, '0', '-1') as readonly string[];
   const timeoutMs = (waiter: string): number => Number(call('ZSCORE', timeouts!, waiter));
@@ -98,9 +109,12 @@ function queueOf(
     call('LREM', list!, '0', waiter);
     call('ZREM', timeouts!, waiter);
   };
-  /** When the lock is free at the latest: the first waiter has `waitMs` from then on. */
+  /**
+   * Returns the latest time at which the lock becomes free. The first waiter's `waitMs` starts
+   * then.
+   */
   const freeMs = (): number => nowMs + Math.max(0, call('PTTL', lock!) as number);
-  /** Sets the timeouts anew from this place on: each `waitMs` after the one before. */
+  /** Recomputes the timeouts starting at position `from`, spaced `waitMs` apart. */
   const chain = (from: number): void => {
     const all = waiters();
     let beforeMs = from === 0 ? freeMs() : timeoutMs(all[from - 1]!);
@@ -114,14 +128,17 @@ function queueOf(
     waiters,
     remove,
     chain,
-    /** Drops the first one while its time is over: who lives would have asked within it. */
+    /**
+     * Drops waiters from the head while their timeout has passed. A live waiter would have polled
+     * by then.
+     */
     dropStale(): void {
       for (let first = waiters()[0]; first !== undefined; first = waiters()[0]) {
         if (timeoutMs(first) > nowMs) return;
         remove(first);
       }
     },
-    /** The place of this waiter, from 0; the last one for who is new. */
+    /** Returns the waiter's 0-based position, appending it to the queue if it is new. */
     join(waiter: string): number {
       const place = waiters().indexOf(waiter);
       if (place >= 0) return place;

@@ -6,9 +6,9 @@ import { runScript, scripts } from './scripts.ts';
 import type { Call } from './scripts.ts';
 import { firstBytes } from '../../util/utf8.ts';
 
-/** EVAL, EVALSHA and SCRIPT of one server. */
+/** A server's implementation of EVAL, EVALSHA and SCRIPT. */
 export interface ScriptCommands {
-  /** `call` runs a command within the script. */
+  /** `call` executes a command on behalf of the script. */
   evaluate(verb: string, args: readonly string[], call: Call): Reply;
   manage(args: readonly string[]): Reply;
 }
@@ -20,9 +20,9 @@ export interface Evaluation {
 }
 
 export const NO_SCRIPT = error('NOSCRIPT No matching script. Please use EVAL.');
-const NO_LUA = notModelled('Lua on a server that knows scripts by their name');
+const NO_LUA = notModelled('Lua source on a server that runs only built-in named scripts');
 
-/** What EVAL and EVALSHA are given. */
+/** Parses the arguments of EVAL and EVALSHA. */
 export function evaluation(verb: string, words: readonly string[]): Evaluation | ErrorReply {
   if (words.length < 2) return wrongArity(verb.toLowerCase());
   const count = smallIntegerOf(words[1]!) ?? integerOf(words[1]!);
@@ -34,7 +34,7 @@ export function evaluation(verb: string, words: readonly string[]): Evaluation |
   return { script: words[0]!, keys: words.slice(2, keysEnd), args: words.slice(keysEnd) };
 }
 
-/** Scripts that a server knows by their names. */
+/** Runs built-in scripts that are identified by name instead of Lua source. */
 export class NamedScripts implements ScriptCommands {
   readonly #loaded = new Set<string>();
 

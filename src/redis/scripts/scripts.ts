@@ -9,25 +9,34 @@ export type Call = (...command: string[]) => Reply;
 export type Script = (call: Call, keys: readonly string[], args: readonly string[]) => Reply;
 
 /**
- * The server-side scripts that lock clients use, by name; a real server knows them by the SHA-1 of their Lua text. Each
- * runs without anything in between, as Redis promises for scripts.
+ * The server-side scripts of the lock clients, by name. A real server identifies a script by the
+ * SHA-1 of its Lua source. As in Redis, each script runs atomically.
  */
 const byName: Readonly<Record<string, Script>> = {
-  /** Takes the lock and counts its counter in one step, as Redisson's fenced lock does: the token, or nil when it is held. */
+  /**
+   * Acquires the lock and increments its counter atomically, like Redisson's fenced lock. Returns
+   * the fencing token, or nil if the lock is held.
+   */
   acquire: (call, [key, counter], [value, ttlMs]) =>
     call('SET', key!, value!, 'NX', 'PX', ttlMs!) === null ? null : call('INCR', counter!),
   release,
-  /** Gives the key a new time to live if it holds this value: 1, else 0. Never creates it. */
+  /**
+   * Renews the TTL and returns 1 if the key holds this value, otherwise returns 0. Never creates
+   * the key.
+   */
   extend: (call, [key], [value, ttlMs]) =>
     call('GET', key!) === value ? call('PEXPIRE', key!, ttlMs!) : 0,
-  /** The same, and takes a key that is not there anew: 1, or 0 when another value holds it. */
+  /**
+   * Like `extend`, but also re-creates a missing key. Returns 0 only if another value holds the
+   * lock.
+   */
   'extend-or-take': (call, [key], [value, ttlMs]) => {
     const holder = call('GET', key!);
     if (holder !== null && holder !== value) return 0;
     call('SET', key!, value!, 'PX', ttlMs!);
     return 1;
   },
-  /** Raises the counter to at least this number, and answers what it is then. */
+  /** Raises the counter to at least the given number and returns its new value. */
   fence: (call, keys, args) => {
     const key = keys[0]!;
     const current = luaNumber((call('GET', key) as string | null) ?? '0');
@@ -40,10 +49,10 @@ const byName: Readonly<Record<string, Script>> = {
     call('SET', key, floatText(greatest));
     return greatest;
   },
-  /** SET NX PX; one that finds the key answers how long that one has to live, ms. Args: value, ttl ms. */
+  /** Runs SET NX PX, and returns the remaining TTL in ms if the key exists. Args: value, ttl ms. */
   'try-acquire': (call, [key], [value, ttlMs]) =>
     call('SET', key!, value!, 'NX', 'PX', ttlMs!) ?? call('PTTL', key!),
-  /** As `release`, and tells whoever listens to the channel. Args: value, channel. */
+  /** Like `release`, and also publishes on the channel. Args: value, channel. */
   'release-and-tell': (call, keys, args) => {
     const released = release(call, keys, args);
     if (released === 1) call('PUBLISH', args[1]!, 'released');
@@ -53,29 +62,34 @@ const byName: Readonly<Record<string, Script>> = {
   ...fairScripts,
 };
 
-/** A map, since a name comes from a client and may be one that every object has. */
+/**
+ * This is a Map because a client could send a name such as `constructor`, which every object has.
+ */
 export const scripts: ReadonlyMap<string, Script> = new Map(Object.entries(byName));
 
-/** Deletes the key if it holds this value: 1, else 0. */
+/** Deletes the key and returns 1 if it holds this value, otherwise returns 0. */
 function release(call: Call, keys: readonly string[], args: readonly string[]): Reply {
   return call('GET', keys[0]!) === args[0] ? call('DEL', keys[0]!) : 0;
 }
 
-/** An error reply within a script, on its way out of it. */
+/** Carries a command's error reply out of the script. */
 class ScriptAborted extends Error {
   readonly reply: Reply;
   constructor(reply: Reply) {
-    super('a command of the script failed');
+    super('a command in the script failed');
     this.reply = reply;
   }
 }
 
-/** The errors of a script's own commands differ from a client's. */
+/** Redis words these errors differently for commands that a script calls. */
 const ARITY_PREFIX = 'ERR wrong number of arguments';
 const NO_WORD = error('ERR Lua redis lib command arguments must be strings or integers');
 const ARITY = error('ERR Wrong number of args calling Redis command from script');
 
-/** Runs a script; a command that answers with an error ends it, and what it did before stays (`redis.call`). */
+/**
+ * Runs a script. As with `redis.call`, an error reply aborts the script without rolling back its
+ * earlier writes.
+ */
 export function runScript(
   script: Script,
   call: Call,
@@ -83,7 +97,7 @@ export function runScript(
   args: readonly string[],
 ): Reply {
   const orAbort: Call = (...command) => {
-    // A key or an argument that the caller did not send.
+    // The caller omitted a key or an argument.
     if ((command as readonly unknown[]).includes(undefined)) throw new ScriptAborted(NO_WORD);
     const reply = call(...command);
     if (isError(reply))

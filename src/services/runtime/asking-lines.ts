@@ -4,13 +4,17 @@ import { fileURLToPath } from 'node:url';
 
 import { isInternalFile, packagePath } from '../../util/package-paths.ts';
 
-/** Node's own frames and those of packages lie between a socket and who asked for it. */
+/**
+ * The limit is high because many Node.js and package frames can lie between a socket call and the
+ * user's code.
+ */
 const STACK_FRAMES = 60;
 const PACKAGE = packagePath('./');
 
 /**
- * Which line of people's own files asked for what a process does: the innermost of its stack, or else of the stack on which the tick, the
- * timer or the promise was made that goes on. To know it takes long, so only a run that is told does.
+ * Attributes a process's I/O to the user's source line: the innermost user frame on the current
+ * stack, or else on the stack that created the current tick, timer or promise. Capturing stacks is
+ * slow, so this is enabled only for runs that are reported.
  */
 export class AskingLines {
   readonly #known = new WeakMap<object, string>();
@@ -30,7 +34,7 @@ export class AskingLines {
     this.#hook.disable();
   }
 
-  /** `routes/orders.js:12`; null: nobody's own. */
+  /** Returns a location such as `routes/orders.js:12`, or null if no user code is involved. */
   now(): string | null {
     for (const frame of framesNow()) {
       const line = this.#lineOf(frame);
@@ -51,7 +55,7 @@ export class AskingLines {
   }
 }
 
-/** As people name it; null: it is of a package. */
+/** Returns the display path of a user's file, or null for a file of a package or of splitbrain. */
 export function ownFile(path: string): string | null {
   if (isInternalFile(path) || !path.includes(sep)) return null;
   const below = path.startsWith(PACKAGE) ? path.slice(PACKAGE.length) : path;

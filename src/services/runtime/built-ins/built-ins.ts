@@ -22,23 +22,23 @@ import { Console } from 'node:console';
 
 type Exports = Record<string, unknown>;
 
-/** What built-in modules need of their process. */
+/** The parts of a process that the built-in modules depend on. */
 interface ProcessParts {
   readonly process: NodeJS.Process;
   readonly clocks: Clocks;
   readonly chance: Chance;
   readonly print: (descriptor: number, bytes: Uint8Array) => void;
-  /** An exception that nobody caught. */
+  /** Reports an uncaught exception. */
   readonly fail: (error: unknown) => void;
   /** Creates a module that is neither simulated nor run from Node's library. */
   readonly createModule: (name: string) => unknown;
-  /** Runs a file of Node's with the globals of the process. */
+  /** Evaluates a Node.js library file with the globals of the process. */
   readonly undici: (source: string, file: string) => Exports;
 }
 
 const hostRequire = createRequire(import.meta.url);
 
-/** Node's built-in modules as one process sees them. */
+/** The Node.js built-in modules of one simulated process. */
 export class BuiltIns {
   readonly timers: TimersBinding;
   readonly loop: EventLoop;
@@ -141,7 +141,7 @@ function hostWith(name: string, own: Exports): Exports {
   return moduleWith(hostRequire(`node:${name}`) as Exports, own);
 }
 
-/** `console` of one process, also as the module. */
+/** Creates the `console` of one process, which also serves as the `node:console` module. */
 function consoleOf({ stdout, stderr }: NodeJS.Process): Console {
   return moduleWith(new Console({ stdout, stderr }), { Console });
 }

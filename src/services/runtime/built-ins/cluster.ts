@@ -1,6 +1,9 @@
 import { EventEmitter } from 'node:events';
 
-/** Node's `cluster`: a process is a worker if it was started with what a primary gives its workers. */
+/**
+ * Creates the `cluster` module. A process is a worker if NODE_UNIQUE_ID is set, as a real primary
+ * would set it.
+ */
 export function clusterOf(process: NodeJS.Process, fork: () => never): object {
   const id = process.env['NODE_UNIQUE_ID'];
   const isWorker = id !== undefined;

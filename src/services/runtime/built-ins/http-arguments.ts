@@ -1,4 +1,4 @@
-/** A call of the built-in HTTP client that it cannot carry out as written. */
+/** A call of the built-in HTTP client with arguments that it does not support. */
 export interface HttpMisuse {
   /** The offending part of the call, such as `a fourth argument`. */
   readonly argument: string;
