@@ -270,7 +270,7 @@ describe('outputs', () => {
   });
 
   it.each(['show stale.yaml', 'list --bugs', 'scenario schema', '--help'])(
-    '`%s | head -1` ends quietly with 0',
+    '`%s | head -1` exits quietly with 0',
     (command) => {
       const { stdout, stderr } = shop.shell(`$SPLITBRAIN ${command} | head -1; echo $PIPESTATUS`);
       expect(stdout.trimEnd().split('\n').at(-1)).toBe('0');
@@ -279,7 +279,7 @@ describe('outputs', () => {
   );
 
   it.each(['run passes.yaml', 'list', '--version', '--help'])(
-    'a full disk under `%s` is told in words and ends with 70',
+    '`%s` reports a full disk and exits with 70',
     (command) => {
       const { code, stderr } = shop.shell(`$SPLITBRAIN ${command} > /dev/full`);
       expect(code).toBe(70);

@@ -71,7 +71,7 @@ it('points to the schema of the installed package, also in a parent folder', () 
   );
 });
 
-it('`fuzz` says when the service never answered anybody', async () => {
+it('`fuzz` reports a service that never responds', async () => {
   shop.write('package.json', '{ "type": "module" }');
   shop.write(
     'mute.js',
