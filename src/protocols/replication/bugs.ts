@@ -5,7 +5,7 @@ import { quorumBugs } from './bugs/quorum-bugs.ts';
 import { regionBugs } from './bugs/region-bugs.ts';
 import type { StoreClasses } from './node.ts';
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<StoreClasses>[] = [
   ...primaryBugs,
   ...quorumBugs,

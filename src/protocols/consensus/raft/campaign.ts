@@ -4,7 +4,10 @@ import { nearMisses } from './near-misses.ts';
 const PARTITIONS = ['isolate-leader', 'halves', 'bridge', 'one-way', 'drop', 'clog'];
 const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majority'];
 
-/** Drifts of the default fault profile reach 10 % either way; two servers may differ by twice that. */
+/**
+ * The default fault profile drifts clocks by up to 10% either way, so two servers may differ by
+ * twice that.
+ */
 const LEASE = {
   reads: 'lease',
   followerReads: false,
@@ -13,12 +16,12 @@ const LEASE = {
   clockDriftPpm: 250_000,
 };
 
-/** What swarm campaigns vary: every feature is on in some runs, and meets the faults that are hard for it in others. */
+/** Options that swarm testing varies, and the faults that are most likely to break each feature. */
 export const campaign: CampaignHints = {
   small: { sessions: false },
   nearMisses,
   variants: [
-    // One entry a round trip back is for short logs: not with reads that lengthen it.
+    // Slow backtracking only suits short logs, so it is never combined with reads through the log.
     [
       { reads: 'readIndex' },
       { reads: 'readIndex', followerReads: true },

@@ -8,75 +8,78 @@ import { parseLogs } from './planted-logs.ts';
 export const configTable = {
   electionTimeout: electionTimeout(
     ['150ms', '300ms'],
-    'Silence of the leader after which a server stands for election, drawn from [min, max).',
+    'Time without a message from the leader before a server starts an election, random in [min, max).',
   ),
-  heartbeat: duration('50ms', 'Time between two heartbeats of the leader.'),
+  heartbeat: duration('50ms', 'Interval between leader heartbeats.'),
   reads: choice(
     ['readIndex', 'lease', 'log', 'leaderLocal', 'anyLocal'],
-    'How reads are answered: after a round of heartbeats, within the lease of the leader, through the log, or from the state of the leader or of any server at once; the last two may be stale.',
+    'How reads are served: ReadIndex, leader lease, through the log, or from the local state of the leader or any server (possibly stale).',
   ),
   followerReads: flag(
     false,
-    'Whether followers serve reads after asking the leader for its read index; only with reads: readIndex.',
+    'Whether followers serve reads using a read index from the leader; requires reads: readIndex.',
   ),
-  preVote: flag(false, 'Whether a candidate asks for pre-votes before it raises the term.'),
-  checkQuorum: flag(false, 'Whether a leader steps down when no quorum answers it.'),
-  stickyLeader: flag(false, 'Whether servers that hear a leader ignore requests for votes.'),
+  preVote: flag(false, 'Whether a server runs a pre-vote before it increments its term.'),
+  checkQuorum: flag(false, 'Whether a leader steps down when it does not hear from a quorum.'),
+  stickyLeader: flag(
+    false,
+    'Whether a server that has recently heard from a leader ignores vote requests.',
+  ),
   clockDriftPpm: count(
     1_000,
-    'With reads: lease, the assumed bound of clock drift, in parts per million.',
+    'Maximum clock drift that lease reads assume, in parts per million.',
     [0, 999_999],
   ),
-  learners: count(0, 'How many servers, after the voters, start as learners.'),
+  learners: count(0, 'Number of servers, following the voters, that start as learners.'),
   voters: count(
-    workedOut('all that are not learners', ({ config, servers }) =>
+    workedOut('all servers except the learners', ({ config, servers }) =>
       Math.max(1, servers - Number(config['learners'])),
     ),
-    'How many servers, the first of the topology, start as voters.',
+    'Number of servers, from the start of the topology, that start as voters.',
     [1],
   ),
-  // Any number is read: what is wrong with one is said with the number of voters.
+  // Any value is accepted here and validated later, when the number of voters is known.
   quorum: row(
     {
-      type: 'majority, or its number',
+      type: 'majority, or the equivalent number',
       unit: '',
       schema: { anyOf: [{ const: 'majority' }, { type: 'integer', minimum: 1 }] },
       parse: (_key, value) => value,
     },
     'majority',
-    'How many voters decide; other numbers than the majority are refused with the reason.',
+    'Quorum size; only a majority of the voters is accepted.',
   ),
   membershipChange: choice(
     ['single', 'joint'],
-    'How voters are changed: one server at a time, or several by joint consensus.',
+    'Whether membership changes use single-server changes or joint consensus.',
   ),
-  autoLeave: flag(true, 'Whether the leader ends a joint phase by itself.'),
+  autoLeave: flag(true, 'Whether the leader leaves joint consensus automatically.'),
   backtracking: choice(
     ['fast', 'slow'],
-    'What a leader skips when a follower rejects its entries: a whole conflicting term, or one entry.',
+    'Whether a leader backtracks by a whole conflicting term (fast) or one entry (slow) after a rejection.',
   ),
   pipeline: flag(
     true,
-    'Whether the next AppendEntries is sent before the one before it is answered.',
+    'Whether the leader sends the next AppendEntries before the previous one is acknowledged.',
   ),
-  inflightEntries: count(256, 'Entries sent to a follower and not acknowledged, at most.', [1]),
-  entriesPerAppend: count(64, 'Entries in one AppendEntries, at most.', [1]),
+  inflightEntries: count(256, 'Maximum number of unacknowledged entries per follower.', [1]),
+  entriesPerAppend: count(64, 'Maximum number of entries in one AppendEntries.', [1]),
   uncommittedEntries: count(
     1_024,
-    'Uncommitted entries above which a leader refuses proposals.',
+    'Maximum number of uncommitted entries; the leader rejects further proposals.',
     [1],
   ),
   batch: duration(
     '0ms',
-    'How long proposals are collected before they are replicated; 0ms sends each at once.',
+    'Time for which proposals are batched before replication; 0ms disables batching.',
   ),
   syncsInFlight: count(
     1,
-    'Disk syncs under way at once; with 1, what is written meanwhile goes into the next one.',
+    'Maximum number of concurrent fsyncs; with 1, writes made during an fsync share the next one.',
     [1],
   ),
-  snapshotEvery: count(0, 'Applied entries between two snapshots of a server; 0 takes none.'),
-  snapshotChunk: count(64, 'Records in one InstallSnapshot message.', [1]),
+  snapshotEvery: count(0, 'Number of applied entries between snapshots; 0 disables snapshots.'),
+  snapshotChunk: count(64, 'Number of records per InstallSnapshot chunk.', [1]),
   ...clientRows,
   logs: row(
     {
@@ -89,16 +92,16 @@ export const configTable = {
       parse: (_key, value, _model, { servers }) => parseLogs(value, servers),
     },
     [],
-    'The logs that the servers start with, in topology order, each entry by its term: for scripts that begin in the middle.',
+    'Initial log of each server, in topology order, as a list of entry terms.',
     { example: '[[1, 1, 2], [1, 1], []]' },
   ),
   transferEvery: duration(
     '0s',
-    'How often, about, a built-in operator hands leadership over; 0s never.',
+    'Approximate interval between automatic leadership transfers; 0s disables them.',
   ),
   reconfigureEvery: duration(
     '0s',
-    'How often, about, a built-in operator changes the membership; 0s never.',
+    'Approximate interval between random membership changes; 0s disables them.',
   ),
   reconfigure: row(
     {
@@ -108,11 +111,11 @@ export const configTable = {
       parse: (_key, value) => parseMembershipSteps(value),
     },
     [],
-    'Which servers a built-in operator removes or adds, and when.',
+    'Scheduled membership changes: which servers to add or remove, and when.',
     { example: '[{ at: 2s, remove: n1 }, { at: 5s, add: [n1, n4] }]' },
   ),
 };
 
-/** Durations in µs. */
+/** Resolved configuration. Durations are in microseconds. */
 export interface RaftConfig
   extends Omit<ConfigOf<typeof configTable>, 'electionTimeoutUs' | 'quorum'>, ElectionTimeouts {}

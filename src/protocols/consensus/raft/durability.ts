@@ -3,7 +3,7 @@ import { INNER_STATE, type WithInnerState } from '../../../sim/engine/inner-stat
 import type { RaftMessage } from './messages.ts';
 
 export interface HeldMessage {
-  /** Number of the last write that must be durable before this goes out. */
+  /** Sequence number of the last write that must be durable before the message is sent. */
   readonly write: number;
   readonly to: NodeId;
   readonly message: RaftMessage;
@@ -11,26 +11,31 @@ export interface HeldMessage {
 
 interface SyncUnderWay {
   readonly write: number;
-  /** Last log index it makes durable; lowered when the log is truncated meanwhile. */
+  /** Last log index that this fsync makes durable. A truncation during the fsync lowers it. */
   logIndex: number;
 }
 
-/** What of a server's writes is on its disk, which syncs are under way, and the messages that wait for them. */
+/**
+ * Tracks which of a server's writes are durable, the fsyncs in flight, and the messages that wait
+ * for them.
+ */
 export class Durability implements WithInnerState {
-  /** Last index whose entry is known to be on this server's disk. */
+  /** Last log index that is known to be durable on this server. */
   logIndex = 0;
-  /** Writes handed to the disk so far; a write is known by its number. */
+  /** Number of writes so far, which is also the sequence number of the last write. */
   #written = 0;
-  /** The last write that a sync under way or ended covers. */
+  /** Last write that a started or completed fsync covers. */
   #covered = 0;
   #durable = 0;
-  /** The write that makes the current term durable. */
+  /** Sequence number of the write that persists the current term. */
   #termWrite = 0;
   #lastToken = 0;
   readonly #syncs: SyncUnderWay[] = [];
   readonly #held: HeldMessage[] = [];
 
-  /** How many writes there ever were decides nothing: only what is still to become durable does. */
+  /**
+   * Uses offsets from the last durable write, because the absolute counts do not affect behavior.
+   */
   [INNER_STATE](): unknown {
     const left = ({ write }: { readonly write: number }): number => write - this.#durable;
     return [
@@ -42,13 +47,13 @@ export class Durability implements WithInnerState {
     ];
   }
 
-  /** Something was handed to the disk. Returns its number. */
+  /** Records a write and returns its sequence number. */
   wrote(): number {
     this.#written += 1;
     return this.#written;
   }
 
-  /** The current term and vote were handed to the disk. Returns the write's number. */
+  /** Records a write of the term and vote, and returns its sequence number. */
   wroteTerm(): number {
     this.#termWrite = this.wrote();
     return this.#termWrite;
@@ -62,40 +67,40 @@ export class Durability implements WithInnerState {
     return write <= this.#durable;
   }
 
-  /** Whether everything written is durable. */
+  /** True if every write is durable. */
   get complete(): boolean {
     return this.#durable === this.#written;
   }
 
-  /** Whether the current term and vote are durable. */
+  /** True if the current term and vote are durable. */
   get termComplete(): boolean {
     return this.#termWrite <= this.#durable;
   }
 
-  /** Whether a sync is under way. */
+  /** True while an fsync is in flight. */
   get syncing(): boolean {
     return this.#syncs.length > 0;
   }
 
-  /** Keeps a message until everything written so far is durable. */
+  /** Queues a message until all writes so far are durable. */
   hold(to: NodeId, message: RaftMessage): void {
     this.#held.push({ write: this.#written, to, message });
   }
 
-  /** Keeps a message until the current term is durable. */
+  /** Queues a message until the current term is durable. */
   holdForTerm(to: NodeId, message: RaftMessage): void {
     this.#held.push({ write: this.#termWrite, to, message });
   }
 
-  /** Takes the oldest message that need not wait any longer; undefined: there is none. */
+  /** Removes and returns the oldest queued message if it may now be sent, otherwise undefined. */
   release(): HeldMessage | undefined {
     const held = this.#held;
     return held.length > 0 && this.isDurable(held[0]!.write) ? held.shift() : undefined;
   }
 
   /**
-   * Begins a sync of a log that ends at `lastIndex`, unless all is covered, or `limit` of them are under way and the next
-   * should wait. Returns its token, or 0.
+   * Starts an fsync of a log that ends at `lastIndex` and returns its token. Returns 0 if every
+   * write is already covered or `limit` fsyncs are in flight.
    */
   beginSync(lastIndex: number, limit: number): number {
     if (this.#written === this.#covered || this.#syncs.length >= limit) return 0;
@@ -105,15 +110,17 @@ export class Durability implements WithInnerState {
     return this.#lastToken;
   }
 
-  /** The oldest sync has succeeded. */
+  /** Records that the oldest fsync has succeeded. */
   endSync(): void {
     const sync = this.#syncs.shift();
-    if (sync === undefined) throw new Error('a sync ended that was never started');
+    if (sync === undefined) throw new Error('an fsync completed that was never started');
     this.#durable = sync.write;
     this.logIndex = Math.max(this.logIndex, sync.logIndex);
   }
 
-  /** Entries from `index` on were removed: a sync under way no longer makes anything there durable. */
+  /**
+   * Records a truncation at `index`. No fsync in flight can make entries from there onward durable.
+   */
   forget(index: number): void {
     this.logIndex = Math.min(this.logIndex, index - 1);
     for (const sync of this.#syncs) sync.logIndex = Math.min(sync.logIndex, index - 1);

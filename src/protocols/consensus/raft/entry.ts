@@ -1,22 +1,22 @@
 import type { Membership } from './membership.ts';
 
-/** One log entry; made once by a leader, then shared by reference between all logs and disks, never changed. */
+/** A log entry. It is immutable and shared by reference between all logs and disks. */
 export interface Entry {
   readonly index: number;
   readonly term: number;
-  /** Term of the entry before it, 0 at the start: what it stands on. */
+  /** Term of the previous entry, or 0 for the first entry. */
   readonly prevTerm: number;
   /**
-   * What the state machine is asked to do: nobody else knows what it says. Null for the blank entry at a term's start
+   * Command that only the state machine interprets. It is null for the no-op at the start of a term
    * (Raft §8) and for a membership entry.
    */
   readonly command: unknown;
   readonly membership: Membership | null;
-  /** The proposing leader's wall clock; the state machine's only notion of time (session expiry). */
+  /** Wall-clock time of the proposing leader. The state machine has no other clock. */
   readonly timeUs: number;
 }
 
-/** True when two entries carry the same content; a copied entry is as good as the shared one. */
+/** Compares two entries by content, because an entry may have been copied. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   if (a === b) return true;
   return (
@@ -33,7 +33,7 @@ function sameContent(a: unknown, b: unknown): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** An entry in words: `no-op`, `membership`, or what `describe` says of its command. */
+/** Formats an entry as `no-op`, `membership`, or the result of `describe` for its command. */
 export function describeEntry(entry: Entry, describe: (command: unknown) => string): string {
   if (entry.membership !== null) return 'membership';
   return entry.command === null ? 'no-op' : describe(entry.command);

@@ -1,3 +1,9 @@
+// Overview: Raft, following Ongaro and Ousterhout (2014) and Ongaro's dissertation. raft.ts is the
+// consensus core, which does no I/O of its own; key-value-replica.ts and service-replica.ts build
+// on it, and storage.ts is its segmented log. The monitor in ghost/ checks the invariants with
+// ghost state, which no server can see. Each planted bug in bugs/ is a subclass that overrides one
+// rule.
+
 import { storeMisfit } from '../../kit/operation-values.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
@@ -15,7 +21,7 @@ import { quorumCommits } from './quorum-commits.ts';
 import { recovery } from './recovery.ts';
 import { lane, raftOf, view } from './view.ts';
 
-/** Raft (Ongaro & Ousterhout 2014; Ongaro's dissertation 2014) with a replicated key-value store on top. */
+/** Raft with a replicated key-value store. */
 export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol({
   name: 'raft',
   config: {
@@ -62,12 +68,14 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
           return 'the operator (reconfigureEvery) may move the quorum to servers outside the core';
         if (reconfigure.length > 0)
           return 'the operator (reconfigure) may move the quorum to servers outside the core';
-        // Such a leader is never deposed: nobody tells it that its quorum is gone (dissertation §6.2).
+        // Such a leader is never deposed, because it never detects that it has lost its quorum
+        // (dissertation §6.2).
         if ((stickyLeader || preVote) && !checkQuorum)
-          return 'a leader outside the core that is heard inside keeps servers there from voting (stickyLeader or preVote without checkQuorum)';
+          return 'a leader outside the core can keep servers in the core from voting (stickyLeader or preVote without checkQuorum)';
         return null;
       },
-      // It hears no leader, and deposes each with a higher term; pre-votes are refused to it (dissertation §9.6).
+      // A server outside the core hears no leader and deposes each one with a higher term. Pre-vote
+      // prevents that (dissertation §9.6).
       disturbed: ({ preVote }) => !preVote,
       commits: quorumCommits,
     },
@@ -83,13 +91,13 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
       decides: ({ transferEveryUs, reconfigureEveryUs, reconfigure }: RaftConfig) =>
         transferEveryUs === 0 && reconfigureEveryUs === 0 && reconfigure.length === 0,
       ignored: ['port', 'config', 'observer'],
-      // Entries, and who is a member from which on.
+      // These fields hold immutable objects: log entries and memberships.
       constants: ['membership', 'voters'],
     },
   },
 });
 
-/** The replication core, for services that replicate something else than keys and values. */
+/** The consensus core, exported for services other than the key-value store. */
 export { replicaLane } from './view.ts';
 export { ServiceMachine, ServiceReplica } from './service-replica.ts';
 export type { Logged, ReplicaListener, Service } from './service-replica.ts';

@@ -1,36 +1,43 @@
 import { answerInvariants } from '../key-value/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
-/** What `ghost/monitor.ts` judges at every event, whether or not a fault makes it visible to a client. */
+/**
+ * Invariants that `ghost/monitor.ts` checks after every event, even if no client could observe a
+ * violation.
+ */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'election-safety',
-    statement: 'At most one server leads a term, and only it speaks as that leader.',
+    statement:
+      'Each term has at most one leader, and only that server sends leader messages for it.',
     source: 'Raft §5.2, Figure 3',
   },
   {
     name: 'election-quorum',
-    statement: 'A leader has the votes of a majority, of both majorities during joint consensus.',
+    statement:
+      'A leader has the votes of a majority, or of both majorities during joint consensus.',
     source: 'Raft §5.2, §6',
   },
   {
     name: 'one-vote-a-term',
-    statement: 'A server tells at most one candidate its vote in a term, crashes or not.',
+    statement: 'A server votes for at most one candidate per term, even across crashes.',
     source: 'Raft §5.2',
   },
   {
     name: 'leader-append-only',
-    statement: 'A leader never removes entries of its own log.',
+    statement: 'A leader never removes entries from its own log.',
     source: 'Raft §5.3, Figure 3',
   },
   {
     name: 'log-matching',
-    statement: 'Two logs with an entry of the same index and term are equal up to it.',
+    statement:
+      'Two logs that have an entry with the same index and term are identical up to that entry.',
     source: 'Raft §5.3, Figure 3',
   },
   {
     name: 'log-shape',
-    statement: 'Indexes are contiguous, terms never fall, none is above the current term.',
+    statement:
+      'Log indexes are contiguous, and entry terms never decrease or exceed the current term.',
     source: 'Raft §5.3',
   },
   {
@@ -40,27 +47,27 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'state-machine-safety',
-    statement: 'No two servers commit or apply different entries at one index.',
+    statement: 'No two servers commit or apply different entries at the same index.',
     source: 'Raft §5.4.3, Figure 3',
   },
   {
     name: 'deterministic-apply',
-    statement: 'Equal entries bring every state machine to equal states and answers.',
+    statement: 'The same entries produce the same state and results on every server.',
     source: 'Raft §2: state machines are deterministic',
   },
   {
     name: 'exactly-once',
-    statement: 'A command that a client repeats within its session takes effect once.',
+    statement: 'A command that a client retries within its session takes effect only once.',
     source: 'Raft §8, dissertation §6.3',
   },
   {
     name: 'apply-in-order',
-    statement: 'Each index is applied once, right after the one before it.',
+    statement: 'Entries are applied once each, in order and without gaps.',
     source: 'Raft Figure 2',
   },
   {
     name: 'state-ordering',
-    statement: 'Compacted, applied, committed and last index rise in this order.',
+    statement: 'On every server, compacted index <= applied index <= commit index <= last index.',
     source: 'Raft Figure 2',
   },
   {
@@ -70,12 +77,12 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'own-term-commit',
-    statement: 'A leader counts replicas only for entries of its own term.',
+    statement: 'A leader commits by counting replicas only for entries from its own term.',
     source: 'Raft §5.4.2',
   },
   {
     name: 'committed-on-durable-quorum',
-    statement: 'What a leader commits is on the disks of a majority.',
+    statement: 'An entry that a leader commits is durable on a majority.',
     source: 'Raft §5.3, Figure 2',
   },
   {
@@ -85,111 +92,116 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'promise-after-durable',
-    statement: 'A vote, an acknowledgement, an own copy counts only once it is on disk.',
+    statement:
+      "A vote, an acknowledgement or a leader's own entry counts only after it is synced to disk.",
     source: 'Raft Figure 2',
   },
   {
     name: 'recovery-is-faithful',
-    statement: 'A restart finds everything that was durable.',
+    statement: 'A restarted server recovers everything that was durable.',
     source: 'Raft Figure 2',
   },
   {
     name: 'progress-is-sound',
-    statement: 'A leader counts for a member only what that member promised in this term.',
+    statement:
+      "A leader's match index for a member reflects only that member's acknowledgements in the current term.",
     source: 'Raft §5.3',
   },
   {
     name: 'term-monotonic',
-    statement: 'A server never goes back to an earlier term, restarts included.',
+    statement: "A server's term never decreases, even across restarts.",
     source: 'Raft §5.1',
   },
   {
     name: 'message-term',
-    statement: 'No message speaks of a term that its sender has not reached.',
+    statement: 'No message carries a term that its sender has not reached.',
     source: 'raft.tla, MessageTermsLtCurrentTerm',
   },
   {
     name: 'snapshot-is-prefix',
-    statement: 'A snapshot is the state, term and membership at its last index, sessions included.',
+    statement: 'A snapshot contains the state, sessions, term and membership as of its last index.',
     source: 'Raft §7',
   },
   {
     name: 'snapshot-moves-forward',
     statement:
-      'Installing a snapshot never takes a state machine back, nor drops entries after it.',
+      'Installing a snapshot never rolls back the state machine or discards matching later entries.',
     source: 'Raft §7, Figure 13',
   },
   {
     name: 'latest-membership-in-force',
-    statement: 'A server acts on the latest membership in its log.',
+    statement: 'A server uses the latest membership in its log.',
     source: 'Raft §6',
   },
   {
     name: 'membership-change-rules',
     statement:
-      'One change at a time, after an entry of the own term, by one voter or through a joint phase.',
+      'A leader makes one membership change at a time, after committing in its term, by one voter or by joint consensus.',
     source: 'dissertation §4.1, Raft §6',
   },
   {
     name: 'roles-follow-membership',
-    statement: 'Only voters campaign.',
+    statement: 'Only voters start elections.',
     source: 'dissertation §4.2',
   },
   {
     name: 'removed-leader-resigns',
-    statement: 'A leader that the committed membership leaves out leads no longer.',
+    statement: 'A leader steps down once a membership that excludes it is committed.',
     source: 'Raft §6',
   },
   {
     name: 'answers-are-committed',
-    statement: 'A client is told of success only when its own command is committed at its index.',
+    statement: 'A command is acknowledged to its client only after it is committed.',
     source: 'Raft §5.3, §8',
   },
   {
     name: 'reads-are-fresh',
-    statement: 'A read reflects everything acknowledged before it arrived (where promised).',
+    statement:
+      'A read reflects every write acknowledged before it arrived, unless the configuration allows stale reads.',
     source: 'Raft §8, dissertation §6.4',
   },
   {
     name: 'lease-is-exclusive',
-    statement: 'While a read is served on a lease no later term has a leader.',
+    statement: 'No later term has a leader while a read is served under a lease.',
     source: 'dissertation §6.4.1',
   },
   ...answerInvariants,
   {
     name: 'resources-are-bounded',
-    statement: 'Uncommitted, unacknowledged and compactable entries stay within their limits.',
+    statement:
+      'The numbers of uncommitted, unacknowledged and compactable entries stay within their limits.',
     source: 'etcd-io/raft, MaxUncommittedEntriesSize and MaxInflightMsgs',
   },
   {
     name: 'leader-within-bound',
     from: 'healed',
-    statement: 'Ten election timeouts after the heal some server leads.',
+    statement: 'A leader is elected within ten election timeouts after the faults are healed.',
     source: 'Raft §5.2, §5.6',
   },
   {
     name: 'logs-converge',
     from: 'healed',
-    statement: 'After the heal all members come to one log, one commit index, one state.',
+    statement:
+      'After the faults are healed, all members converge on the same log, commit index and state.',
     source: 'Raft §5.3',
   },
   {
     name: 'replication-progresses',
     from: 'healed',
-    statement: 'On a healed network no place of a log is refused, no chunk sent, for ever.',
+    statement:
+      'On a healed network, no log index is rejected and no snapshot chunk is resent indefinitely.',
     source: 'Raft §5.3',
   },
   {
     name: 'terms-settle',
     from: 'idle',
-    statement: 'With no fault and nothing asked a leader that all can hear keeps its term.',
+    statement: 'In an idle, fault-free cluster, a leader that reaches every member keeps its term.',
     source: 'Raft §5.6; dissertation §4.2.3, §9.6',
   },
   {
     name: 'handovers-succeed',
     from: 'healed',
-    statement:
-      'On a healed network who is told to campaign becomes the next leader, sooner or later.',
+    statement: 'On a healed network, a leadership transfer eventually succeeds.',
     source: 'dissertation §3.10',
   },
 ];

@@ -15,21 +15,24 @@ import type { Entry } from './entry.ts';
 import type { AdminRequest, RaftMessage, ReadIndexReply, ReadIndexRequest } from './messages.ts';
 import { Raft } from './raft.ts';
 
-/** A command in the log whose caller waits for it to be applied. */
+/** A command in the log whose caller is waiting for it to be applied. */
 interface WaitingCommand {
   readonly caller: Caller;
   readonly entry: Entry;
 }
 
-/** A Raft server that replicates keys and values, and what its clients see of it (Raft §8, dissertation §6). */
+/**
+ * Raft server that replicates a key-value store and handles client requests (Raft §8; dissertation
+ * §6).
+ */
 export class KeyValueReplica extends Raft {
   declare machine: KeyValueMachine;
   readonly reads = new Reads();
-  /** On a leader: commands in the log whose callers wait for them to be applied, by index. */
+  /** The leader's waiting commands, by log index. */
   #waiting = new Numbered<WaitingCommand>();
-  /** On a follower: reads whose index was asked of the leader, by ticket. */
+  /** Reads for which this follower has requested a read index, by ticket. */
   readonly #asked = new Map<number, PendingRead>();
-  /** On a follower: the clients behind the requests passed on, by ticket. */
+  /** Callers of the requests that this follower has forwarded, by ticket. */
   readonly #forwarded = new Map<number, Caller>();
   #lastTicket = 1;
 
@@ -42,7 +45,7 @@ export class KeyValueReplica extends Raft {
     return new KeyValueMachine(this.config.sessionExpiryUs);
   }
 
-  // --- What clients, operators and forwarding servers send ---
+  // --- Requests from clients, operators and forwarding servers ---
 
   override step(from: NodeId, message: RaftMessage, replyTo = 0): void {
     switch (message.type) {
@@ -67,7 +70,7 @@ export class KeyValueReplica extends Raft {
         this.onAdminRequest({ from, replyTo, ticket: 0 }, message);
         break;
       case 'ClientReply':
-        // The call that it answers is over.
+        // This is a late reply to a call that has already ended.
         break;
       case 'RequestVote':
       case 'RequestVoteReply':
@@ -108,7 +111,9 @@ export class KeyValueReplica extends Raft {
     this.#waiting.set(entry.index, { caller, entry });
   }
 
-  /** Not while leadership is being handed over, and not when too much is waiting for a quorum. */
+  /**
+   * Proposals are rejected during a leadership transfer and when too many entries are uncommitted.
+   */
   protected acceptsProposals(): boolean {
     return (
       this.transferTarget === null &&
@@ -127,12 +132,16 @@ export class KeyValueReplica extends Raft {
     }
   }
 
-  /** The index alone does not tell: after a change of leaders another's command may stand there. */
+  /**
+   * The index is not enough to match a response: after a leader change it may hold another command.
+   */
   protected answersEntry(proposed: Entry, applied: Entry): boolean {
     return proposed === applied;
   }
 
-  /** Commands of a deposed leader may or may not be committed by its successor. */
+  /**
+   * The next leader may or may not commit a deposed leader's commands, so their outcome is unknown.
+   */
   protected abandonWaiting(): void {
     if (this.#waiting.size === 0) return;
     const waiting = this.#waiting.entries();
@@ -181,7 +190,7 @@ export class KeyValueReplica extends Raft {
     super.leadershipWon();
   }
 
-  /** Whoever waits for this leader is told to look for the next. */
+  /** Fails all waiting requests, so that their clients look for the next leader. */
   protected override leadershipLost(): void {
     super.leadershipLost();
     for (const read of this.reads.takeAll()) this.refuseRead(read);
@@ -198,16 +207,16 @@ export class KeyValueReplica extends Raft {
     if (this.#asked.size > 0) this.serveAskedReads();
   }
 
-  /** The leader that was asked may be gone: clients whose requests were passed to it ask again by themselves. */
+  /** Drops the requests that wait for the leader, which may be down. The clients will retry. */
   protected override electionTimedOut(): void {
     if (this.#asked.size > 0) this.dropAskedReads();
     if (this.#forwarded.size > 0) this.#forwarded.clear();
     super.electionTimedOut();
   }
 
-  // --- Reads that do not go through the log, and are still never stale (§8, dissertation §6.4) ---
+  // --- Linearizable reads that bypass the log (§8; dissertation §6.4) ---
 
-  /** A client's read at the leader. */
+  /** Handles a read on the leader. `key` is null if a follower only requests the read index. */
   protected leaderRead(caller: Caller, key: string | null): void {
     const read = this.#newRead(caller, key);
     if (this.readsUnchecked()) this.finishRead(read, this.lastApplied, false);
@@ -224,24 +233,33 @@ export class KeyValueReplica extends Raft {
     return { caller, key, floor, round: 0, readIndex: 0 };
   }
 
-  /** Config `reads: leaderLocal` answers from whatever this server has: stale when it was deposed unnoticed. */
+  /** `leaderLocal` and `anyLocal` reads use local state, which is stale on a deposed leader. */
   protected readsUnchecked(): boolean {
     return this.config.reads === 'leaderLocal' || this.config.reads === 'anyLocal';
   }
 
-  /** Until an entry of its own term is committed a leader's commit index may be behind (dissertation §6.4, step 1). */
+  /**
+   * A leader's commit index may be stale until it has committed an entry in its term (dissertation
+   * §6.4, step 1).
+   */
   protected knowsCommitted(): boolean {
     return this.hasCommittedInTerm();
   }
 
-  /** Saves the commit index and waits for a round of messages begun no earlier than now (steps 2 and 3). */
+  /**
+   * Saves the commit index as the read index and waits for the next heartbeat round (steps 2 and
+   * 3).
+   */
   #register(read: PendingRead): void {
     read.readIndex = this.commitIndex;
     read.round = this.round + 1;
     if (this.reads.openRound === 0) this.#confirmLeadership();
   }
 
-  /** Sends a round of messages now; at most one such round is unanswered, later reads share the next. */
+  /**
+   * Starts a heartbeat round now. At most one such round is in flight, and later reads share the
+   * next.
+   */
   #confirmLeadership(): void {
     this.startRound();
     this.reads.openRound = this.round;
@@ -251,13 +269,13 @@ export class KeyValueReplica extends Raft {
     this.roundAnswered();
   }
 
-  /** With leases it counts when a round began. */
+  /** Also records the round's start time, from which a lease is measured. */
   protected override startRound(): void {
     super.startRound();
     if (this.config.reads === 'lease') this.reads.roundBegan(this.round, this.port.monotonicUs());
   }
 
-  /** Reads that waited for the rounds which a quorum has now answered are released, and the lease is extended. */
+  /** Releases the reads whose round a quorum has now acknowledged, and extends the lease. */
   protected override roundAnswered(): void {
     if (this.reads.idle) return;
     const confirmed = this.confirmedRound();
@@ -270,7 +288,7 @@ export class KeyValueReplica extends Raft {
     if (this.reads.openRound === 0 && this.reads.waitsForRound) this.#confirmLeadership();
   }
 
-  /** An entry of the own term was committed: reads that waited for it may now be given an index. */
+  /** Assigns a read index to the reads that were waiting for the first commit of this term. */
   protected releaseWaitingReads(): void {
     if (this.reads.idle || !this.knowsCommitted()) return;
     const waiting = this.reads.withoutIndex();
@@ -278,8 +296,9 @@ export class KeyValueReplica extends Raft {
   }
 
   /**
-   * No other leader can have been elected while a quorum still protects this one: they do so for the minimum election
-   * timeout of their clocks, so this one counts on less, by both clocks' worst drift (dissertation §6.4.1).
+   * Returns true while no other leader can have been elected. Followers withhold their votes for
+   * the minimum election timeout on their own clocks, so the lease is shorter than that by the
+   * worst-case drift of both clocks (dissertation §6.4.1).
    */
   protected leaseHolds(): boolean {
     return (
@@ -288,12 +307,14 @@ export class KeyValueReplica extends Raft {
     );
   }
 
-  /** Whoever is told to campaign is voted for although a leader is heard. */
+  /**
+   * TimeoutNow revokes the lease, because the election that it starts bypasses leader stickiness.
+   */
   protected leaseRevoked(): boolean {
     return this.toldToCampaign;
   }
 
-  /** The lease counts from when the confirmed round was sent, never from when its answers came. */
+  /** The lease starts when the confirmed round was sent, not when its acknowledgements arrived. */
   protected leaseStart(roundSentUs: number): number {
     return roundSentUs;
   }
@@ -305,7 +326,10 @@ export class KeyValueReplica extends Raft {
     );
   }
 
-  /** Answers a read whose index is known and confirmed; a leader has always applied what it committed. */
+  /**
+   * Completes a read whose index is confirmed. A leader has always applied everything that it
+   * committed.
+   */
   protected finishRead(read: PendingRead, readIndex: number, leased: boolean): void {
     if (read.key === null)
       this.transmit(read.caller.from, {
@@ -327,7 +351,10 @@ export class KeyValueReplica extends Raft {
     if (read.key !== null) this.answer(read.caller, 'notLeader', null);
   }
 
-  /** A client's read at a follower: the leader gives the index, this server the value (dissertation §6.4). */
+  /**
+   * Handles a read on a follower, which gets the read index from the leader and serves the value
+   * itself (dissertation §6.4).
+   */
   protected followerRead(caller: Caller, key: string): void {
     if (this.leaderId === null) {
       this.answer(caller, 'notLeader', null);
@@ -342,7 +369,10 @@ export class KeyValueReplica extends Raft {
     });
   }
 
-  /** Never used twice, not even after a restart: a late answer must not release a newer read (etcd raft#397). */
+  /**
+   * Tickets are unique across restarts, so that a late response cannot release a newer read (etcd
+   * raft#397).
+   */
   protected newTicket(): number {
     this.#lastTicket += 1;
     return this.port.incarnation * 0x1_0000_0000 + this.#lastTicket;
@@ -374,7 +404,9 @@ export class KeyValueReplica extends Raft {
     return this.lastApplied >= readIndex;
   }
 
-  /** The leader may be gone: the clients are told to try again. */
+  /**
+   * Rejects the pending follower reads so that the clients retry, because the leader may be down.
+   */
   protected dropAskedReads(): void {
     for (const read of this.#asked.values()) this.refuseRead(read);
     this.#asked.clear();

@@ -2,7 +2,7 @@ import { TORN_RECORD } from '../../../sim/engine/env.ts';
 import type { Entry } from './entry.ts';
 import type { Snapshot } from './storage.ts';
 
-/** The first record of a log segment: which entry its own follow. */
+/** First record of a log segment, which identifies the entry that precedes the segment. */
 export interface SegmentHeader {
   readonly baseIndex: number;
   readonly baseTerm: number;
@@ -11,8 +11,9 @@ export interface SegmentHeader {
 export type SegmentRecord = SegmentHeader | Entry | typeof TORN_RECORD;
 
 /**
- * Rebuilds the log from its segments, in the order written. An entry is taken only when it stands on what is there:
- * right after an entry of the term it says. So a write that a power loss swallowed never lets a later one in.
+ * Rebuilds the log from its segments in write order. An entry is accepted only if its predecessor
+ * is present with the expected term, so the entries after a write that a power loss dropped are
+ * discarded.
  */
 export class LogReplay {
   readonly #snapshot: Snapshot | null;
@@ -35,7 +36,7 @@ export class LogReplay {
     }
   }
 
-  /** True when a segment with this header continues what was replayed so far, or starts the log. */
+  /** Returns true if a segment with this header continues the replayed log or starts a new one. */
   #follows(header: SegmentHeader): boolean {
     const { baseIndex, baseTerm } = header;
     if (this.#started && this.#termAt(baseIndex) === baseTerm) return true;
@@ -54,7 +55,7 @@ export class LogReplay {
   #take(entry: Entry): void {
     const known = this.#termAt(entry.index);
     if (known !== entry.term && entry.index <= this.#baseIndex) {
-      // It replaced the entry that the first segment stood on; what it stands on itself is in the snapshot.
+      // This entry overwrote the base of the first segment. Its own predecessor is in the snapshot.
       this.#baseIndex = entry.index - 1;
       this.#baseTerm = entry.prevTerm;
       this.#entries = [entry];
@@ -70,7 +71,10 @@ export class LogReplay {
     return this.#entries[index - this.#baseIndex - 1]?.term;
   }
 
-  /** The entries after the snapshot: none when the log does not reach it, or disagrees with it. */
+  /**
+   * Returns the entries after the snapshot, or none if the log does not reach or match the
+   * snapshot.
+   */
   entries(): Entry[] {
     const snapshot = this.#snapshot;
     if (snapshot === null) return this.#baseIndex === 0 ? this.#entries : [];

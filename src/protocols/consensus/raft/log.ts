@@ -2,14 +2,14 @@ import { INNER_STATE } from '../../../sim/engine/inner-state.ts';
 import type { Entry } from './entry.ts';
 
 /**
- * The log in memory: a compacted prefix known only by its last index and term, then the entries, contiguous.
- * Index 0 with term 0 stands before the first entry (Raft Figure 2: first index is 1).
+ * The in-memory log: a compacted prefix, of which only the last index and term are known, followed
+ * by contiguous entries. The first entry has index 1 (Raft Figure 2), and index 0 has term 0.
  */
 export class RaftLog {
-  /** Last index covered by the snapshot; entries start right after. */
+  /** Last index that the snapshot covers. The entries start right after it. */
   compactedIndex = 0;
   compactedTerm = 0;
-  /** Last index, cached: read on every message. */
+  /** Cached, because it is read for every message. */
   lastIndex = 0;
   #entries: Entry[] = [];
   #lineage: object = {};
@@ -18,7 +18,10 @@ export class RaftLog {
     return [this.#entries];
   }
 
-  /** The same object as long as entries were only appended, another when some went. */
+  /**
+   * Identity token that stays the same while entries are only appended and changes when any are
+   * removed.
+   */
   get lineage(): object {
     return this.#lineage;
   }
@@ -28,17 +31,19 @@ export class RaftLog {
     return count === 0 ? this.compactedTerm : this.#entries[count - 1]!.term;
   }
 
-  /** How many entries are held in memory. */
+  /** Number of entries in memory. */
   get size(): number {
     return this.#entries.length;
   }
 
-  /** The entry, or undefined when compacted or beyond the end. */
+  /** Returns the entry, or undefined if the index is compacted or past the end. */
   at(index: number): Entry | undefined {
     return this.#entries[index - this.compactedIndex - 1];
   }
 
-  /** The term at an index; 0 for index 0; undefined when compacted away or beyond the end. */
+  /**
+   * Returns the term at an index (0 for index 0), or undefined if it is compacted or past the end.
+   */
   termAt(index: number): number | undefined {
     if (index === this.compactedIndex) return this.compactedTerm;
     return this.#entries[index - this.compactedIndex - 1]?.term;
@@ -57,13 +62,13 @@ export class RaftLog {
     this.lastIndex = this.compactedIndex + this.#entries.length;
   }
 
-  /** Up to `limit` entries from `from` on. */
+  /** Returns up to `limit` entries, starting at index `from`. */
   slice(from: number, limit: number): Entry[] {
     const start = from - this.compactedIndex - 1;
     return this.#entries.slice(start, start + limit);
   }
 
-  /** Drops everything up to `index`, which the snapshot now covers; what lies beyond stays. */
+  /** Discards the entries up to `index`, which a snapshot now covers, and keeps the rest. */
   compactTo(index: number, term: number): void {
     this.#lineage = {};
     this.#entries.splice(0, index - this.compactedIndex);
@@ -72,7 +77,10 @@ export class RaftLog {
     this.lastIndex = index + this.#entries.length;
   }
 
-  /** Drops everything: the log now starts after a snapshot that ends at `index` (Raft Figure 13, rule 7). */
+  /**
+   * Discards the whole log, which now starts after a snapshot that ends at `index` (Raft Figure 13,
+   * rule 7).
+   */
   resetTo(index: number, term: number): void {
     this.#lineage = {};
     this.#entries = [];
@@ -81,7 +89,10 @@ export class RaftLog {
     this.lastIndex = index;
   }
 
-  /** The first held index whose term is at least `term`; one past the end when there is none. Terms never fall. */
+  /**
+   * Returns the first uncompacted index whose term is at least `term`, or `lastIndex + 1`. Binary
+   * search works because terms never decrease.
+   */
   firstIndexOfTerm(term: number): number {
     let low = 0;
     let high = this.#entries.length;
@@ -93,7 +104,7 @@ export class RaftLog {
     return this.compactedIndex + 1 + low;
   }
 
-  /** The last held index of exactly this term, or 0 when no held entry has it. */
+  /** Returns the last uncompacted index with this term, or 0 if there is none. */
   lastIndexOfTerm(term: number): number {
     const index = this.firstIndexOfTerm(term + 1) - 1;
     return index > this.compactedIndex && this.termAt(index) === term ? index : 0;

@@ -3,7 +3,7 @@ import { durationUs } from '../../kit/config/durations.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 import type { Membership } from './membership.ts';
 
-/** What the operator does at some time: these servers, by name, come in as voters, those go. */
+/** A scheduled membership change: the names of the servers to add as voters and to remove. */
 export interface MembershipStep {
   readonly atUs: number;
   readonly add: readonly string[];
@@ -11,14 +11,14 @@ export interface MembershipStep {
 }
 
 const KEY = 'reconfigure';
-const EXAMPLE = 'write for example [{ at: 2s, remove: n1 }, { at: 5s, add: n1 }]';
+const EXAMPLE = 'use a list such as [{ at: 2s, remove: n1 }, { at: 5s, add: n1 }]';
 
 /**
- * Checks the `reconfigure:` of a scenario.
- * @throws ConfigError
+ * Parses a scenario's `reconfigure:` key and sorts the steps by time.
+ * @throws ConfigError if a step is malformed.
  */
 export function parseMembershipSteps(value: unknown): readonly MembershipStep[] {
-  if (!Array.isArray(value)) throw new ConfigError(KEY, `${KEY} is no list of steps`, EXAMPLE);
+  if (!Array.isArray(value)) throw new ConfigError(KEY, `${KEY} must be a list of steps`, EXAMPLE);
   const steps = value.map((entry: unknown, index) => parseStep(entry, `${KEY}[${index}]`));
   return steps.sort((a, b) => a.atUs - b.atUs);
 }
@@ -28,19 +28,19 @@ function parseStep(entry: unknown, place: string): MembershipStep {
     throw new ConfigError(KEY, `${place} ${reason}`, EXAMPLE);
   };
   if (typeof entry !== 'object' || entry === null || Array.isArray(entry))
-    return refuse('is no step');
+    return refuse('must be a mapping with at, and add or remove');
   const step = entry as Readonly<Record<string, unknown>>;
   for (const key of Object.keys(step))
-    if (!['at', 'add', 'remove'].includes(key)) refuse(`has no key "${key}"`);
+    if (!['at', 'add', 'remove'].includes(key)) refuse(`has an unknown key "${key}"`);
   const [add, remove] = [namesIn(step['add']), namesIn(step['remove'])];
-  if (add === null || remove === null) return refuse('names no servers in add or remove');
+  if (add === null || remove === null) return refuse('must have server names in add and remove');
   if (add.length + remove.length === 0) refuse('neither adds nor removes a server');
   const both = add.find((name) => remove.includes(name));
   if (both !== undefined) refuse(`both adds and removes ${both}`);
   return { atUs: durationUs(KEY, step['at'], `${place}.at`), add, remove };
 }
 
-/** A name or a list of names; null: neither. */
+/** Normalizes a name or a list of names to a list. Returns null for any other value. */
 function namesIn(value: unknown): readonly string[] | null {
   const names: readonly unknown[] = Array.isArray(value)
     ? value
@@ -50,7 +50,7 @@ function namesIn(value: unknown): readonly string[] | null {
   return names.every((name) => typeof name === 'string') ? names : null;
 }
 
-/** Every server that the steps name. */
+/** Returns the name of every server that the steps mention. */
 export function serversInSteps(value: unknown): readonly string[] {
   if (!Array.isArray(value)) return [];
   return value.flatMap((entry: unknown) => {
@@ -60,15 +60,16 @@ export function serversInSteps(value: unknown): readonly string[] {
   });
 }
 
-/** Voters and learners to ask for next. */
+/** Voters and learners of the next membership to request. */
 interface NextMembership {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
 }
 
 /**
- * The next change towards what the steps that are due want together, or null when it is so. Who comes in is a learner first;
- * `atOnce`: all voters may change together, else one at a time.
+ * Returns the next change toward the membership that the due steps describe, or null if it is
+ * reached. A new server joins as a learner first. With `atOnce`, all voters change together instead
+ * of one at a time.
  */
 export function nextTowards(
   due: readonly MembershipStep[],

@@ -2,8 +2,9 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import { INNER_STATE, type WithInnerState } from '../../../sim/engine/inner-state.ts';
 
 /**
- * Who takes part. While `outgoing` is not null the cluster is in joint consensus (Raft §6): every decision needs a
- * majority of `voters` and a majority of `outgoing`. Learners receive the log but never vote and never count.
+ * Cluster configuration. While `outgoing` is not null, the cluster is in joint consensus (Raft §6)
+ * and every decision needs a majority of both `voters` and `outgoing`. Learners receive the log but
+ * do not vote or count toward a quorum.
  */
 export interface Membership {
   readonly voters: readonly NodeId[];
@@ -19,7 +20,7 @@ export function isMember(membership: Membership, id: NodeId): boolean {
   return isVoter(membership, id) || membership.learners.includes(id);
 }
 
-/** Every member once, ascending. */
+/** Returns all members without duplicates, in ascending order. */
 export function members(membership: Membership): NodeId[] {
   const all = new Set([
     ...membership.voters,
@@ -29,7 +30,7 @@ export function members(membership: Membership): NodeId[] {
   return [...all].sort((a, b) => a - b);
 }
 
-/** True when both name the same servers in the same roles. */
+/** Returns true if both memberships have the same servers in the same roles. */
 export function sameMembership(a: Membership, b: Membership): boolean {
   if (a === b) return true;
   return (
@@ -47,7 +48,7 @@ function sameIds(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return true;
 }
 
-/** How many voters differ between two voter sets, joins and leaves together. */
+/** Returns the number of voters that were added or removed. */
 export function voterDistance(before: readonly NodeId[], after: readonly NodeId[]): number {
   const left = before.filter((id) => !after.includes(id)).length;
   const joined = after.filter((id) => !before.includes(id)).length;
@@ -66,9 +67,12 @@ interface MembershipAt {
   readonly membership: Membership;
 }
 
-/** The memberships that a log brings, by the indexes of their entries. The last is in force, committed or not (Raft §6). */
+/**
+ * The memberships in a log and their indexes. The latest is in effect even if it is uncommitted
+ * (Raft §6).
+ */
 export class MembershipHistory implements WithInnerState {
-  /** Never empty: the first is that of the snapshot, or of the start at index 0. */
+  /** Never empty: the first element is the snapshot's membership, or the initial one at index 0. */
   #all: MembershipAt[];
 
   constructor(index: number, membership: Membership) {
@@ -83,12 +87,12 @@ export class MembershipHistory implements WithInnerState {
     return this.#all[this.#all.length - 1]!.membership;
   }
 
-  /** The entry that brought the latest. */
+  /** Log index of the latest membership. */
   get latestIndex(): number {
     return this.#all[this.#all.length - 1]!.index;
   }
 
-  /** The one before the latest, if the log still tells. */
+  /** The membership before the latest, or undefined if it is no longer in the log. */
   get previous(): Membership | undefined {
     return this.#all[this.#all.length - 2]?.membership;
   }
@@ -103,14 +107,14 @@ export class MembershipHistory implements WithInnerState {
     this.#all.push({ index, membership });
   }
 
-  /** The entries from `index` on are gone. True when that changes what is in force. */
+  /** Removes the memberships from `index` onward. Returns true if any was removed. */
   removeFrom(index: number): boolean {
     const before = this.#all.length;
     while (this.latestIndex >= index) this.#all.pop();
     return this.#all.length < before;
   }
 
-  /** A snapshot up to `index`, with this membership, now stands for the log before it. */
+  /** Replaces the memberships up to `index` with the snapshot's membership. */
   compactTo(index: number, membership: Membership): void {
     this.#all = [{ index, membership }, ...this.#all.filter((at) => at.index > index)];
   }

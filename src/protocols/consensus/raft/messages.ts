@@ -15,7 +15,10 @@ export interface RequestVote {
   readonly candidateId: NodeId;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
-  /** Set when a leader asked for this election (TimeoutNow): voters then do not protect that leader. */
+  /**
+   * True if the leader requested this election with TimeoutNow. Voters then bypass leader
+   * stickiness.
+   */
   readonly leadershipTransfer: boolean;
 }
 
@@ -25,10 +28,13 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** "Would you vote for me in `term`?" (dissertation §9.6). Changes nothing at the receiver. */
+/**
+ * Asks whether the receiver would vote for the sender in `term` (dissertation §9.6). It changes no
+ * state.
+ */
 export interface RequestPreVote {
   readonly type: 'RequestPreVote';
-  /** The term the candidate would campaign in: its own plus one. */
+  /** The term in which the sender would campaign: its current term plus one. */
   readonly term: number;
   readonly candidateId: NodeId;
   readonly lastLogIndex: number;
@@ -39,7 +45,7 @@ export interface RequestPreVoteReply {
   readonly type: 'RequestPreVoteReply';
   /** The receiver's current term. */
   readonly term: number;
-  /** The term asked about. */
+  /** The term from the request. */
   readonly proposedTerm: number;
   readonly voteGranted: boolean;
 }
@@ -53,9 +59,14 @@ export interface AppendEntries {
   readonly prevLogTerm: number;
   readonly entries: readonly Entry[];
   readonly leaderCommit: number;
-  /** The leader's latest confirmation round (ReadIndex, lease): echoed by the follower. */
+  /**
+   * The leader's latest heartbeat round, which the follower echoes for ReadIndex and lease reads.
+   */
   readonly round: number;
-  /** Which stretch of the receiver's membership, in this term, the message belongs to: echoed. */
+  /**
+   * Replication session, which the follower echoes. It changes when a member is removed and
+   * re-added within a term.
+   */
   readonly session: number;
 }
 
@@ -63,13 +74,13 @@ export interface AppendEntriesReply {
   readonly type: 'AppendEntriesReply';
   readonly term: number;
   readonly success: boolean;
-  /** On success: the log is known to match up to here, durably. */
+  /** On success, the index up to which the follower's log durably matches the leader's. */
   readonly matchIndex: number;
-  /** On failure: the request's prevLogIndex, by which the leader tells a late reply from a new one. */
+  /** On failure, the request's prevLogIndex, which lets the leader recognize a delayed reply. */
   readonly rejectedIndex: number;
-  /** On failure: the term of the conflicting entry, or 0 when the log is too short (Raft §5.3). */
+  /** On failure, the term of the conflicting entry, or 0 if the log is too short (Raft §5.3). */
   readonly conflictTerm: number;
-  /** On failure: the first index of that term, or one past the log's end. */
+  /** On failure, the first index of `conflictTerm`, or one past the end of the log. */
   readonly conflictIndex: number;
   readonly round: number;
   readonly session: number;
@@ -84,7 +95,7 @@ export interface InstallSnapshot {
   readonly lastIncludedTerm: number;
   /** The membership committed at `lastIncludedIndex`. */
   readonly membership: Membership;
-  /** Where this chunk starts, counted in records. */
+  /** Position of this chunk in the snapshot, in records. */
   readonly offset: number;
   readonly data: readonly unknown[];
   readonly done: boolean;
@@ -96,24 +107,24 @@ export interface InstallSnapshotReply {
   readonly type: 'InstallSnapshotReply';
   readonly term: number;
   readonly lastIncludedIndex: number;
-  /** How many records of this snapshot the follower holds; the leader goes on from there. */
+  /** Number of snapshot records that the follower has. The leader resumes from there. */
   readonly received: number;
   readonly installed: boolean;
   readonly round: number;
   readonly session: number;
 }
 
-/** The leader tells a caught-up follower to campaign at once (dissertation §3.10). */
+/** Instructs an up-to-date follower to start an election immediately (dissertation §3.10). */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly term: number;
 }
 
-/** A follower asks the leader which index a read must wait for (dissertation §6.4). */
+/** A follower's request for the index that a read must wait for (dissertation §6.4). */
 export interface ReadIndexRequest {
   readonly type: 'ReadIndexRequest';
   readonly term: number;
-  /** The follower's number for the read. */
+  /** The follower's id for the read. */
   readonly ticket: number;
 }
 
@@ -121,11 +132,13 @@ export interface ReadIndexReply {
   readonly type: 'ReadIndexReply';
   readonly term: number;
   readonly ticket: number;
-  /** 0 when the asked server could not confirm its leadership. */
+  /** The read index, or 0 if the server could not confirm its leadership. */
   readonly readIndex: number;
 }
 
-/** Asks the leader to hand over, or to change the membership; for operators and scripts, answered by ClientReply. */
+/**
+ * Operator request to transfer leadership or change the membership. The response is a ClientReply.
+ */
 export type AdminRequest =
   | { readonly type: 'TransferLeadership'; readonly target: NodeId }
   | {
@@ -135,7 +148,7 @@ export type AdminRequest =
     }
   | { readonly type: 'LeaveJoint' };
 
-/** What the servers of a cluster say to each other to agree on a log, whatever stands in it. */
+/** Consensus messages between servers, which are independent of the replicated state machine. */
 export type PeerMessage =
   | RequestVote
   | RequestVoteReply

@@ -3,8 +3,9 @@ import type { Raft } from './raft.ts';
 import { raftOf } from './view.ts';
 
 /**
- * Situations in which a correct cluster may be, and from which a wrong one is a step away: two leaders that both hear a
- * quorum, the shape of Raft's Figure 8, a lease that a newer leader overlaps, memberships in force at once.
+ * Names the legal but risky states that the cluster is in, where a bug would become a violation.
+ * Examples are two leaders that both hear a quorum, the situation in Raft's Figure 8, a lease that
+ * overlaps a newer leader, and several active memberships.
  */
 export function nearMisses(programs: readonly NodeProgram[]): readonly string[] {
   const servers = programs.map(raftOf);
@@ -45,7 +46,7 @@ function ofLeader(leader: Raft): string[] {
   return near;
 }
 
-/** A server that may come to lead although it lacks what another has committed. */
+/** Returns true if a candidate or leader lacks entries that another server has committed. */
 function isBehind(server: Raft, servers: readonly Raft[]): boolean {
   return (
     (server.role === 'candidate' || server.role === 'leader') &&
@@ -53,7 +54,7 @@ function isBehind(server: Raft, servers: readonly Raft[]): boolean {
   );
 }
 
-/** Two logs that hold different terms at the same uncommitted index. */
+/** Returns true if two logs have different terms at the same index. */
 function divergentTails(servers: readonly Raft[]): boolean {
   return servers.some((one) =>
     servers.some((other) => {

@@ -9,7 +9,7 @@ import { Operator } from './operator.ts';
 import { plantLog } from './planted-logs.ts';
 import type { RaftPort } from './port.ts';
 
-/** The correct core, or one of the zoo's. */
+/** Constructor of the correct replica or of a subclass with a planted bug. */
 export type RaftClass = new (
   port: RaftPort,
   config: RaftConfig,
@@ -17,7 +17,7 @@ export type RaftClass = new (
   observer: RaftObserver | null,
 ) => KeyValueReplica;
 
-/** The classes that a run is made of. */
+/** The classes that a run instantiates. */
 export interface RaftClasses {
   readonly core: RaftClass;
   readonly client: typeof StoreClient;
@@ -25,14 +25,17 @@ export interface RaftClasses {
 
 export const CORRECT: RaftClasses = { core: KeyValueReplica, client: StoreClient };
 
-/** The voters and learners a cluster starts with: the first servers of the topology. */
+/**
+ * Returns the initial membership: the first servers of the topology are voters, and the next are
+ * learners.
+ */
 export function initialMembership(servers: readonly NodeId[], config: RaftConfig): Membership {
   const voters = servers.slice(0, config.voters);
   const learners = servers.slice(config.voters, config.voters + config.learners);
   return { voters, outgoing: null, learners };
 }
 
-/** A Raft server as a node of the simulator. The rules are in `raft.ts`. */
+/** Adapts a Raft server to the simulator's node interface. The protocol rules are in `raft.ts`. */
 export class RaftNode implements NodeProgram {
   readonly raft: KeyValueReplica;
   readonly #operator: Operator;

@@ -7,7 +7,7 @@ import type { RaftMessage } from './messages.ts';
 import type { Progress } from './progress.ts';
 import type { Snapshot } from './storage.ts';
 
-/** What an observer may look at in a server. */
+/** Server state that an observer may read. */
 export interface RaftView {
   readonly id: NodeId;
   readonly role: string;
@@ -17,41 +17,44 @@ export interface RaftView {
   readonly lastApplied: number;
   readonly log: RaftLog;
   readonly membership: Membership;
-  /** Its disk was lost: it takes no part. */
+  /** True if the server lost its disk and no longer participates. */
   readonly inert: boolean;
-  /** On a leader: to whom it hands its office over. */
+  /** On a leader, the target of the leadership transfer in progress. */
   readonly transferTarget: NodeId | null;
-  /** On a leader: what it knows of each member, by id. */
+  /** On a leader, the replication progress of each member, by node id. */
   readonly progress: readonly (Progress | undefined)[];
 }
 
-/** Told by the store about every write and every completed sync: the ghost copy of the disk is made from this. */
+/** Callbacks that the store invokes for every write and fsync. They maintain the shadow disk. */
 export interface DiskObserver {
   wroteHardState(id: NodeId, term: number, votedFor: NodeId | null): void;
   wroteEntry(id: NodeId, entry: Entry): void;
   wroteTruncation(id: NodeId, fromIndex: number): void;
-  /** `keepsSuffix` false: the log was replaced by the snapshot as a whole. */
+  /** `keepsSuffix` is false if the snapshot replaces the whole log. */
   wroteSnapshot(id: NodeId, snapshot: Snapshot, keepsSuffix: boolean): void;
   syncIssued(id: NodeId): void;
   syncDone(id: NodeId): void;
 }
 
-/** Told by the core what happens, at the moment it happens; the invariants are judged from this. */
+/** Callbacks that the core invokes synchronously, so that the monitor can check the invariants. */
 export interface RaftObserver extends DiskObserver {
-  /** After recovery; `usedDisk` false: the disk was empty. */
+  /** Called after recovery. `usedDisk` is false if the disk was empty. */
   started(node: RaftView, snapshot: Snapshot | null, stateHash: number, usedDisk: boolean): void;
   sending(node: RaftView, to: NodeId, message: RaftMessage): void;
   becameLeader(node: RaftView): void;
-  /** `prevTerm` is the term of the entry before it in this log. */
+  /** `prevTerm` is the term of the previous entry in this server's log. */
   appended(node: RaftView, entry: Entry, prevTerm: number): void;
-  /** Before the entries from `fromIndex` on are removed. */
+  /** Called before the entries from `fromIndex` onward are removed. */
   truncating(node: RaftView, fromIndex: number): void;
-  /** `counted`: this leader counted replicas; otherwise the index was learned from a leader. */
+  /**
+   * `counted` is true if this leader committed by counting replicas, and false if a follower
+   * learned the index.
+   */
   commitAdvanced(node: RaftView, from: number, counted: boolean): void;
   applied(node: RaftView, entry: Entry, result: ApplyResult, stateHash: number): void;
-  /** A leader counts `matchIndex` for a member; `session` tells one stretch of its membership from another. */
+  /** Called when a leader records a member's `matchIndex` in the replication session `session`. */
   matchAdvanced(node: RaftView, peer: NodeId, matchIndex: number, session: number): void;
-  /** After a rejection a leader goes on sending from `nextIndex`. */
+  /** Called when a leader resumes sending from `nextIndex` after a rejection. */
   backtracked(node: RaftView, peer: NodeId, nextIndex: number, matchIndex: number): void;
   snapshotTaken(node: RaftView, snapshot: Snapshot): void;
   snapshotInstalled(
@@ -60,12 +63,21 @@ export interface RaftObserver extends DiskObserver {
     stateHash: number,
     commitBefore: number,
   ): void;
-  /** A leader made an entry of this client's request. */
+  /** Called when a leader creates an entry for a client request. */
   proposed(entry: Entry, request: ClientRequest): void;
-  /** The highest index that any client was answered from so far: what a read received now must reflect. */
+  /**
+   * Returns the highest index acknowledged to any client, which a read that arrives now must
+   * reflect.
+   */
   acknowledgedIndex(): number;
-  /** A client is being answered from the state at `index`; `entry` is its own command, null for a read. */
+  /**
+   * Called when a client gets a response from the state at `index`. `entry` is its command, or null
+   * for a read.
+   */
   acknowledged(node: RaftView, index: number, entry: Entry | null): void;
-  /** A read is being answered from the state at `index`; it arrived when `floor` was acknowledged. */
+  /**
+   * Called when a read is served from the state at `index`. `floor` was acknowledged when it
+   * arrived.
+   */
   readServed(node: RaftView, key: string, index: number, floor: number, leased: boolean): void;
 }

@@ -7,9 +7,9 @@ const RECONFIGURE = 'operator-reconfigure';
 const STEP = 'operator-step';
 
 /**
- * Someone at the leader's console: hands leadership over and changes the membership now and then, drawn from its own
- * stream, so that seeded runs exercise both (config `transferEvery`, `reconfigureEvery`). Or by a list (`reconfigure`), asking
- * again until it is so.
+ * Simulated administrator on the leader. It transfers leadership and changes the membership at
+ * random times (`transferEvery`, `reconfigureEvery`), using a separate random stream. It also
+ * carries out scheduled changes (`reconfigure`), retrying until they are complete.
  */
 export class Operator {
   readonly #env: NodeEnv;
@@ -28,7 +28,7 @@ export class Operator {
     this.#awaitStep();
   }
 
-  /** True when the timer was the operator's. */
+  /** Returns true if the timer belongs to the operator. */
   onTimer(name: string): boolean {
     if (name === TRANSFER) {
       if (this.#raft.role === 'leader') this.#transfer();
@@ -48,7 +48,10 @@ export class Operator {
     return false;
   }
 
-  /** Whoever leads by then does it; so each server looks, at the time of a step and after the first one again and again. */
+  /**
+   * Any server may be leader when a step is due, so each wakes up at every step and polls after the
+   * first one.
+   */
   #awaitStep(): void {
     const { reconfigure, electionTimeoutMinUs } = this.#raft.config;
     if (reconfigure.length === 0) return;
@@ -80,7 +83,11 @@ export class Operator {
     if (others.length > 0) this.#raft.requestTransfer(this.#env.random('operator').pick(others));
   }
 
-  /** Single: one server leaves, or the next step of its coming back. Joint: any set of at least half the servers. */
+  /**
+   * Makes a random change. With single-server changes, it removes one voter or advances that
+   * server's return by one step. With joint consensus, it switches to a random majority of the
+   * servers.
+   */
   #reconfigure(): void {
     const random = this.#env.random('operator');
     const { voters, learners } = this.#raft.membership;
@@ -88,7 +95,7 @@ export class Operator {
       const size = random.between((this.#servers.length >> 1) + 1, this.#servers.length);
       const chosen = random.shuffle(this.#servers).slice(0, size);
       const known = new Set([...voters, ...learners]);
-      // Servers that are outside must catch up as learners first.
+      // Non-members must first catch up as learners.
       const ready = chosen.filter((id) => known.has(id));
       const outside = this.#servers.filter((id) => !known.has(id));
       if (ready.length > 0 && outside.length === 0) this.#raft.requestMembership(ready, []);

@@ -4,7 +4,10 @@ import { refuseUselessClient } from '../key-value/index.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { configTable, type RaftConfig } from './config.ts';
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if the keys contradict each other or the topology.
+ */
 export function resolveConfig(
   { electionTimeoutUs, quorum, ...section }: ConfigOf<typeof configTable>,
   { input, serverCount }: ConfigContext,
@@ -24,41 +27,44 @@ function refuseUnworkable(config: RaftConfig, votersChosen: boolean, serverCount
   if (config.voters + config.learners > serverCount)
     refuse(
       votersChosen ? 'voters' : 'learners',
-      `${config.voters} voters and ${config.learners} learners are more than the ${serverCount} servers`,
+      `${config.voters} voters and ${config.learners} learners exceed the ${serverCount} servers`,
       'lower them, or add servers to the topology',
     );
   if (config.reads === 'lease' && !config.checkQuorum)
     refuse(
       'reads',
-      'lease reads need checkQuorum: a leader without a quorum would go on believing in its lease',
+      'lease reads require checkQuorum; otherwise a leader that lost its quorum would not step down',
       'set checkQuorum: true',
     );
   if (config.reads === 'lease' && !config.stickyLeader)
     refuse(
       'reads',
-      'lease reads need stickyLeader: followers that vote within the lease elect a second leader',
+      'lease reads require stickyLeader; otherwise followers could elect a second leader during the lease',
       'set stickyLeader: true',
     );
   if (config.followerReads && config.reads !== 'readIndex')
     refuse(
       'followerReads',
-      `followers can serve reads only by asking for a read index, but reads is ${config.reads}`,
+      `follower reads require a read index, but reads is ${config.reads}`,
       'set reads: readIndex, or followerReads: false',
     );
   if (config.reconfigure.length > 0 && config.reconfigureEveryUs > 0)
     refuse(
       'reconfigureEvery',
-      'one operator changes the membership by chance, the other by its list, and each undoes what the other does',
-      'keep reconfigure or reconfigureEvery',
+      'random and scheduled membership changes would undo each other',
+      'use either reconfigure or reconfigureEvery',
     );
   refuseUselessClient(config);
 }
 
-/** Any two quorums must share a voter, or two of them decide differently; half of an even number is not enough. */
+/**
+ * Accepts only a majority. Any two quorums must intersect, so half of an even number of voters is
+ * not enough.
+ */
 function refuseOtherQuorum({ voters }: RaftConfig, quorum: unknown): void {
   const majority = Math.floor(voters / 2) + 1;
   if (quorum === 'majority' || quorum === majority) return;
-  const fix = `write quorum: majority (of ${voters} voters: ${majority})`;
+  const fix = `set quorum: majority (${majority} of ${voters} voters)`;
   if (typeof quorum !== 'number' || !Number.isInteger(quorum))
     throw new ConfigError(
       'quorum',
@@ -66,12 +72,12 @@ function refuseOtherQuorum({ voters }: RaftConfig, quorum: unknown): void {
       fix,
     );
   if (quorum > voters)
-    throw new ConfigError('quorum', `a quorum of ${quorum} is more than ${voters} voters`, fix);
+    throw new ConfigError('quorum', `a quorum of ${quorum} exceeds the ${voters} voters`, fix);
   throw new ConfigError(
     'quorum',
     quorum * 2 <= voters
-      ? `a quorum of ${quorum} of ${voters} voters lets two halves elect two leaders and decide apart`
-      : `a quorum of ${quorum} of ${voters} voters is more than a majority: more servers than necessary could stop the cluster`,
+      ? `a quorum of ${quorum} of ${voters} voters allows split brain: two disjoint groups could each elect a leader`
+      : `a quorum of ${quorum} of ${voters} voters is larger than a majority, so the cluster would tolerate fewer failures`,
     fix,
   );
 }

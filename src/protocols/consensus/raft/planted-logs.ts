@@ -3,13 +3,13 @@ import { ConfigError } from '../../kit/protocol.ts';
 import type { Entry } from './entry.ts';
 import type { SegmentHeader } from './log-replay.ts';
 
-/** The terms of a log from index 1 on: `[1, 1, 4]`. */
+/** The terms of a log's entries, starting at index 1, for example `[1, 1, 4]`. */
 export type LogTerms = readonly number[];
 
 /**
- * Checks the `logs:` of a scenario: one log a server, in topology order. They must be logs that a correct cluster could
- * have come to: terms never fall, and two logs with an equal entry are equal up to it.
- * @throws ConfigError
+ * Parses a scenario's `logs:` key, which has one log per server in topology order. A correct
+ * cluster must be able to produce the logs: terms never decrease, and Log Matching holds.
+ * @throws ConfigError if the logs are malformed or impossible.
  */
 export function parseLogs(value: unknown, serverCount: number): readonly LogTerms[] {
   const refuse = (reason: string, fix: string): never => {
@@ -17,12 +17,12 @@ export function parseLogs(value: unknown, serverCount: number): readonly LogTerm
   };
   if (!Array.isArray(value) || !value.every(isLog))
     return refuse(
-      'logs is no list of logs, each a list of terms (whole numbers of 1 or more, never falling)',
-      'write one log a server, for example [[1, 1, 2], [1, 1], []]',
+      'logs must be a list of logs, each a non-decreasing list of terms (integers of 1 or more)',
+      'give one log per server, for example [[1, 1, 2], [1, 1], []]',
     );
   if (value.length > serverCount)
     return refuse(
-      `logs names ${value.length} logs for ${serverCount} servers`,
+      `there are ${value.length} logs for ${serverCount} servers`,
       'remove some, or add servers to the topology',
     );
   const before = new Map<string, number>();
@@ -32,8 +32,8 @@ export function parseLogs(value: unknown, serverCount: number): readonly LogTerm
       const prevTerm = log[at - 1] ?? 0;
       if ((before.get(entry) ?? prevTerm) !== prevTerm)
         return refuse(
-          `two logs have an entry of term ${term} at index ${at + 1}, but not the same entry before it`,
-          'make logs with an equal entry equal up to it (log matching), or use another term',
+          `two logs have an entry of term ${term} at index ${at + 1}, but different entries before it`,
+          'make the logs identical up to that entry (Log Matching), or use another term',
         );
       before.set(entry, prevTerm);
     }
@@ -51,7 +51,10 @@ function isLog(value: unknown): value is number[] {
   );
 }
 
-/** Puts a server's planted log on its empty disk, as if written earlier; every server has seen the highest term. */
+/**
+ * Writes a server's initial log to its empty disk. Every server starts in the highest term of any
+ * log.
+ */
 export function plantLog(disk: Disk, logs: readonly LogTerms[], server: number): void {
   disk.put('state', { term: Math.max(...logs.flat(), 0), votedFor: null });
   disk.append('log-0', { baseIndex: 0, baseTerm: 0 } satisfies SegmentHeader);
@@ -61,7 +64,7 @@ export function plantLog(disk: Disk, logs: readonly LogTerms[], server: number):
       index: at + 1,
       term,
       prevTerm: terms[at - 1] ?? 0,
-      // A key of its own: no client of the run has written it.
+      // No client writes this key, so the entry does not affect the history.
       command: { session: 0, sequence: 0, f: 'write', key: 'planted', value: `${at + 1}/${term}` },
       membership: null,
       timeUs: 0,

@@ -1,6 +1,6 @@
 import type { NodeEnv } from '../../../sim/engine/env.ts';
 
-/** The core's only door to the outside; a node's `env` is one. The core never reads or sends anything else. */
+/** The only interface through which the Raft core performs I/O. A node's `env` implements it. */
 export type RaftPort = Pick<
   NodeEnv,
   | 'id'

@@ -1,30 +1,41 @@
 import type { Snapshot } from './storage.ts';
 
-/** How the leader feeds one member: `probe` one message at a time, `replicate` ahead of answers, `snapshot`. */
+/**
+ * Replication mode for a member: `probe` sends one message at a time, `replicate` pipelines, and
+ * `snapshot` sends chunks.
+ */
 export type ProgressMode = 'probe' | 'replicate' | 'snapshot';
 
-/** What a leader knows of one member (Raft Figure 2, volatile state on leaders). */
+/** A leader's replication state for one member (Raft Figure 2, "Volatile state on leaders"). */
 export class Progress {
-  /** Highest index known to be replicated there, durably. */
+  /** Highest index that is known to be durable on the member. */
   matchIndex = 0;
   /** Next index to send. */
   nextIndex: number;
   mode: ProgressMode = 'probe';
-  /** In `probe`: an AppendEntries is under way; the next waits for its answer or the heartbeat. */
+  /**
+   * In `probe` mode, true while an AppendEntries is in flight. The next waits for its reply or a
+   * heartbeat.
+   */
   probing = false;
-  /** Highest confirmation round that the member answered. */
+  /** Highest heartbeat round that the member has acknowledged. */
   round = 0;
-  /** Heard from since the last quorum check. */
+  /** True if the member has replied since the last quorum check. */
   active = true;
-  /** `matchIndex` at the last heartbeat: no move since then means that something got lost. */
+  /**
+   * `matchIndex` at the last heartbeat. If it has not advanced since, a message was probably lost.
+   */
   matchAtHeartbeat = 0;
-  /** How often since the last heartbeat what was sent ahead of answers had to be sent again. */
+  /** Number of times since the last heartbeat that pipelined entries had to be resent. */
   sentBack = 0;
-  /** In `snapshot`: the one under way; a newer one waits until this has arrived. */
+  /** In `snapshot` mode, the snapshot being sent. A newer one waits until this one is installed. */
   snapshot: Snapshot | null = null;
-  /** In `snapshot`: records acknowledged so far. */
+  /** In `snapshot` mode, the number of acknowledged records. */
   snapshotReceived = 0;
-  /** Tells this stretch of membership from an earlier one in the same term. */
+  /**
+   * Distinguishes this replication session from one before the member was removed and re-added in
+   * the same term.
+   */
   readonly session: number;
 
   constructor(nextIndex: number, session: number) {
@@ -32,7 +43,7 @@ export class Progress {
     this.session = session;
   }
 
-  /** Falls back to one message at a time from `nextIndex` on. */
+  /** Falls back to one message at a time, starting at `nextIndex`. */
   becomeProbe(nextIndex: number): void {
     this.mode = 'probe';
     this.probing = false;
@@ -41,8 +52,8 @@ export class Progress {
   }
 
   /**
-   * Goes on from the match, which is all that an acceptance proves: that of an earlier heartbeat says nothing about the
-   * place that is probed now (etcd: "pr.Next = pr.Match + 1").
+   * Resumes from `matchIndex`, not from the probed index, because the successful reply may belong
+   * to an earlier heartbeat (etcd: "pr.Next = pr.Match + 1").
    */
   becomeReplicate(): void {
     this.mode = 'replicate';

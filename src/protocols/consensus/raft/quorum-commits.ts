@@ -4,26 +4,31 @@ import type { CommitRule } from '../../kit/protocol.ts';
 import type { RaftConfig } from './config.ts';
 import { raftOf } from './view.ts';
 
-/** Round trips, each with a sync and a heartbeat to notice a loss, in which a new leader brings a quorum up to date. */
+/**
+ * Number of round trips that a new leader gets to bring a quorum up to date. Each includes an
+ * fsync, and a heartbeat interval to detect message loss.
+ */
 const ROUNDS = 20;
 
 /**
- * "As long as any majority of the servers is operational and can communicate" (Raft §2), whatever becomes of the others:
- * it has a leader, and what that leader has in its log, its own first entry at least, is committed.
+ * "As long as any majority of the servers is operational and can communicate" (Raft §2), it must
+ * elect a leader and commit that leader's log, including its no-op, regardless of the other
+ * servers.
  */
 export const quorumCommits: CommitRule<RaftConfig> = {
   boundUs: (config, messageUs, syncUs) =>
     electionBoundUs(config) + ROUNDS * (2 * messageUs + syncUs + config.heartbeatUs),
 
   excuse: (config, messageUs, syncUs) => {
-    // A candidate syncs its vote, asks, and the voter syncs before it answers.
+    // The candidate syncs its own vote before it sends RequestVote, and each voter syncs before it
+    // replies.
     const electionUs = 2 * (messageUs + syncUs);
     if (electionUs >= config.electionTimeoutMinUs)
-      return `an election may take ${electionUs / 1_000} ms on this network and these disks, and the election timeout may be over by then`;
+      return `an election can take ${electionUs / 1_000} ms with this network and disk latency, which reaches the election timeout`;
     if (config.backtracking === 'slow')
-      return 'with backtracking: slow a leader goes back one entry a round trip, for as long as the logs differ';
+      return 'with backtracking: slow, a leader needs one round trip for each entry in which the logs differ';
     if (config.transferEveryUs > 0)
-      return 'the operator (transferEvery) may hand the office to a server that is cut off, again and again';
+      return 'the operator (transferEvery) may repeatedly transfer leadership to a partitioned server';
     return null;
   },
 

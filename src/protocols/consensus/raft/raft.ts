@@ -29,7 +29,7 @@ import type { Snapshot } from './storage.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/** The chunks of a snapshot that have arrived so far. */
+/** The snapshot chunks that have arrived so far. */
 interface IncomingSnapshot {
   readonly index: number;
   readonly term: number;
@@ -38,8 +38,9 @@ interface IncomingSnapshot {
 
 const NO_ENTRIES: readonly Entry[] = [];
 /**
- * So often between two heartbeats a member is sent again what it refused, ahead of its answers. On links that overtake, each
- * refusal would be followed by everything once more, and that by as many refusals: real servers speak over TCP.
+ * Maximum number of pipelined resends to one member between two heartbeats. On a link that reorders
+ * messages, each rejection would otherwise resend everything and cause as many new rejections. Real
+ * servers avoid this by using TCP.
  */
 const SENT_BACK = 8;
 
@@ -47,73 +48,96 @@ const matchOf = (progress: Progress): number => progress.matchIndex;
 const roundOf = (progress: Progress): number => progress.round;
 
 /**
- * One Raft server without any I/O of its own: messages, timers and completed syncs go in; messages, writes and timers come
- * out through its port.
+ * A Raft server that does no I/O itself. Its inputs are messages, timers and completed fsyncs, and
+ * its outputs go through its port.
  *
- * To be read beside Figure 2 of the paper, in its order: the state; the receivers of AppendEntries and RequestVote; the
- * rules for all servers, followers, candidates and leaders. Then what the figure leaves out: stable storage, snapshots
- * (Figure 13), pre-vote, changes of membership, and handing leadership over. Each rule is one method, and a planted bug
- * overrides it. What the commands in the log say only the state machine knows; who stands on this class makes it, and serves
- * its clients: `KeyValueReplica`, `ServiceReplica`.
+ * The code follows the order of Figure 2 in the paper: state, the AppendEntries and RequestVote
+ * receivers, and the rules for all servers, followers, candidates and leaders. Stable storage,
+ * snapshots (Figure 13), pre-vote, membership changes and leadership transfer come after that. Each
+ * rule is a separate method so that a planted bug can override it.
+ *
+ * Commands are opaque to this class. The subclasses `KeyValueReplica` and `ServiceReplica` supply
+ * the state machine and serve clients.
  */
 export abstract class Raft implements RaftView, WithInnerState {
   // --- State (Figure 2) ---
 
-  // Persistent on all servers.
+  // Persistent state on all servers.
 
-  /** Latest term seen; durable before any message says it. */
+  /** Latest term seen. It is persisted before any message carries it. */
   currentTerm = 0;
-  /** Who got this server's vote in the current term; durable before the vote is told. */
+  /**
+   * Candidate that received this server's vote in the current term. It is persisted before the vote
+   * is sent.
+   */
   votedFor: NodeId | null = null;
   readonly log = new RaftLog();
 
-  // Volatile on all servers.
+  // Volatile state on all servers.
 
   commitIndex = 0;
   lastApplied = 0;
 
-  // Volatile on leaders.
+  // Volatile state on leaders.
 
-  /** On a leader: what it knows of each member (nextIndex, matchIndex, and more), by id, itself included. */
+  /** On a leader, the replication progress of each member including itself, by node id. */
   progress: (Progress | undefined)[] = [];
 
-  // What the figure leaves out: roles and elections, memberships, the disk, snapshots, rounds of messages, the world.
+  // State that Figure 2 omits: elections, membership, durability, snapshots and heartbeat rounds.
 
   role: Role = 'follower';
-  /** The leader of the current term, once heard. */
+  /** Leader of the current term, or null if none is known. */
   leaderId: NodeId | null = null;
-  /** When a valid message of the current leader last arrived, by the monotonic clock; protects that leader. */
+  /**
+   * Monotonic time of the last valid message from the current leader, used for stickiness and
+   * pre-vote.
+   */
   protected leaderHeardUs = Number.NEGATIVE_INFINITY;
-  /** Who granted this candidate its vote in the current term; a set, so that a repeated reply counts once. */
+  /** Servers that voted for this candidate in the current term, without duplicates. */
   protected votes: NodeId[] = [];
-  /** The write that holds this candidate's vote for itself. */
+  /** Sequence number of the write that persists this candidate's vote for itself. */
   #ownVoteWrite = 0;
-  /** Who would vote for this server, itself included. */
+  /** Servers that granted a pre-vote, including this one. */
   protected preVotes: NodeId[] = [];
 
-  /** Who takes part: the latest membership in the log. */
+  /** The latest membership in the log. */
   membership: Membership;
   memberships: MembershipHistory;
-  /** The other members, ascending. */
+  /** The other members, in ascending order. */
   peers: readonly NodeId[] = [];
 
-  /** A disk that was lost leaves a server that must not take part: it cannot know what it promised. */
+  /**
+   * True if the disk was lost. The server must not participate, because it has forgotten its votes
+   * and acknowledgements.
+   */
   inert = false;
   readonly durability = new Durability();
   snapshot: Snapshot | null = null;
-  /** The write that makes the latest snapshot durable; 0 when the log is already compacted. */
+  /**
+   * Sequence number of the write that persists the latest snapshot, or 0 if the log is already
+   * compacted.
+   */
   #compactAfterWrite = 0;
   #incoming: IncomingSnapshot | null = null;
 
-  /** On a leader: the number of its latest round of messages. They carry it, answers echo it, and so confirm that it led. */
+  /**
+   * On a leader, the latest heartbeat round. Followers echo it, which confirms that the server was
+   * still leader.
+   */
   protected round = 0;
-  /** On a leader: stretches of membership so far, to tell an answer from before a member was removed and added again. */
+  /**
+   * On a leader, a counter of replication sessions, used to ignore replies from before a member was
+   * removed and re-added.
+   */
   #sessions = 0;
   #lastSent: AppendEntries | null = null;
   #batching = false;
-  /** On a leader: to whom it hands its office over. */
+  /** On a leader, the target of the leadership transfer in progress. */
   transferTarget: NodeId | null = null;
-  /** A TimeoutNow was sent in this term: it may arrive at any time and bypasses the protection a lease rests on. */
+  /**
+   * True if TimeoutNow was sent in this term. It may arrive at any time and bypasses the stickiness
+   * that leases rely on.
+   */
   protected toldToCampaign = false;
 
   readonly id: NodeId;
@@ -155,16 +179,18 @@ export abstract class Raft implements RaftView, WithInnerState {
     return new RaftStore(this.port.disk, this.id, this.observer);
   }
 
-  /** What the log is replicated for. Called by the constructor, before a subclass has set any field. */
+  /**
+   * Creates the state machine. The constructor calls this before subclass fields are initialized.
+   */
   protected abstract createMachine(): StateMachine;
 
   name(id: NodeId = this.id): string {
     return this.port.nameOf(id);
   }
 
-  // --- What goes in ---
+  // --- Inputs ---
 
-  /** Recovers from the disk and begins as a follower (Raft §5.2). */
+  /** Recovers the state from disk and starts as a follower (Raft §5.2). */
   start(): void {
     const found = this.store.recover();
     this.inert = !found.used && !this.trustsEmptyDisk();
@@ -182,7 +208,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
     this.adoptLatestMembership();
     this.observer?.started(this, found.snapshot, this.machine.stateHash, found.used);
-    // What was read back may have survived only in the page cache: make it durable before building on it.
+    // The recovered data may exist only in the page cache, so sync it before relying on it.
     if (!this.inert) this.persistHardState();
     if (this.config.stickyLeader && this.port.incarnation > 1)
       this.leaderHeardUs = this.port.monotonicUs();
@@ -191,8 +217,8 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /**
-   * An empty disk is right at the first boot, and until its first sync has ended, for before that a server tells nobody anything.
-   * Later it was lost, and with it votes and acknowledgements.
+   * An empty disk is expected on the first boot and until the first fsync completes, because the
+   * server sends nothing before that. Afterward it means that votes and acknowledgements were lost.
    */
   protected trustsEmptyDisk(): boolean {
     return this.port.incarnation === 1 || this.port.disk.isNew === true;
@@ -260,14 +286,17 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.syncWrites();
   }
 
-  /** An operator's wish, from outside any message. False when refused. */
+  /** Starts a leadership transfer for the operator. Returns false if it was rejected. */
   requestTransfer(target: NodeId): boolean {
     const begun = this.transferLeadership(target);
     this.syncWrites();
     return begun;
   }
 
-  /** An operator's wish, from outside any message. Null when proposed, else why it was refused. */
+  /**
+   * Proposes a membership change for the operator. Returns null on success, or the reason for the
+   * rejection.
+   */
   requestMembership(voters: readonly NodeId[], learners: readonly NodeId[]): string | null {
     const refusal = this.changeMembership(voters, learners);
     this.syncWrites();
@@ -301,12 +330,15 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   /** "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (Raft §5.3). */
   protected consistent(request: AppendEntries): boolean {
-    // A compacted prefix is committed, hence the same at every leader.
+    // A compacted prefix is committed, so it matches the log of every leader.
     if (request.prevLogIndex < this.log.compactedIndex) return true;
     return this.log.termAt(request.prevLogIndex) === request.prevLogTerm;
   }
 
-  /** Adds what is new; cuts only at a real conflict, never because a message is short or late (Raft §5.3). */
+  /**
+   * Appends new entries. It truncates only at a real conflict, never because a message is short or
+   * delayed (Raft §5.3).
+   */
   protected storeEntries(entries: readonly Entry[]): void {
     for (let at = 0; at < entries.length; at += 1) {
       const entry = entries[at]!;
@@ -324,12 +356,18 @@ export abstract class Raft implements RaftView, WithInnerState {
     return this.log.termAt(entry.index) !== entry.term;
   }
 
-  /** "Set commitIndex = min(leaderCommit, index of last new entry)": beyond it the logs may differ (Raft Figure 2). */
+  /**
+   * "Set commitIndex = min(leaderCommit, index of last new entry)" (Raft Figure 2). The logs may
+   * differ beyond that entry.
+   */
   protected learnCommit(request: AppendEntries, lastNew: number): void {
     this.advanceCommit(Math.min(request.leaderCommit, lastNew), false);
   }
 
-  /** What this follower may acknowledge: as far as the request was checked, or what it knows to be committed. */
+  /**
+   * A follower may acknowledge up to the last entry that the request verified, or up to its
+   * snapshot.
+   */
   protected matchToReport(lastNew: number): number {
     return Math.max(lastNew, this.log.compactedIndex);
   }
@@ -348,7 +386,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     });
   }
 
-  /** Tells the leader where to look next: past the end, or before the whole conflicting term (Raft §5.3, end). */
+  /**
+   * Rejects with a backtracking hint: the end of the log, or the start of the conflicting term (end
+   * of Raft §5.3).
+   */
   protected rejectInconsistent(from: NodeId, request: AppendEntries): void {
     const conflictTerm = this.log.termAt(request.prevLogIndex);
     if (conflictTerm === undefined) this.reject(from, request, 0, this.log.lastIndex + 1);
@@ -389,8 +430,9 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /**
-   * A server that hears from a leader drops vote requests, and does not even learn their term, so that a server
-   * which was removed or cut off cannot depose that leader (dissertation §4.2.3). A transfer is the exception.
+   * Leader stickiness: a server that has recently heard from a leader ignores vote requests and
+   * their terms, so that a removed or partitioned server cannot depose the leader (dissertation
+   * §4.2.3). Leadership transfers are exempt.
    */
   protected protectsLeader(request: RequestVote): boolean {
     return this.config.stickyLeader && !request.leadershipTransfer && this.leaderIsAlive();
@@ -404,12 +446,15 @@ export abstract class Raft implements RaftView, WithInnerState {
     );
   }
 
-  /** One vote a term, first come first served (Raft §5.2). */
+  /** A server grants one vote per term, first come, first served (Raft §5.2). */
   protected voteIsFree(candidate: NodeId): boolean {
     return this.role !== 'leader' && (this.votedFor === null || this.votedFor === candidate);
   }
 
-  /** The later last term wins; with equal last terms the longer log does (Raft §5.4.1). */
+  /**
+   * The log with the later last term is more up to date. With equal terms, the longer log is (Raft
+   * §5.4.1).
+   */
   protected isUpToDate(lastLogIndex: number, lastLogTerm: number): boolean {
     const ownTerm = this.log.lastTerm;
     return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= this.log.lastIndex);
@@ -430,7 +475,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     if (term > this.currentTerm) this.becomeFollower(term, null);
   }
 
-  /** Follows `leader`, or nobody yet, in `term`, which is never below the current term. */
+  /**
+   * Becomes a follower in `term`, which is at least the current term. `leader` is null if it is not
+   * known yet.
+   */
   becomeFollower(term: number, leader: NodeId | null): void {
     const wasLeader = this.role === 'leader';
     const wasFollower = this.role === 'follower';
@@ -444,7 +492,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
   }
 
-  /** Moves to a later term, in which the vote is free or, when campaigning, one's own. */
+  /**
+   * Advances to a later term. `votedFor` is null, or this server's id if it is starting an
+   * election.
+   */
   protected enterTerm(term: number, votedFor: NodeId | null): void {
     this.currentTerm = term;
     this.votedFor = votedFor;
@@ -452,7 +503,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.persistHardState();
   }
 
-  /** Raises the commit index, never lowers it, and goes on with whatever waited for that. */
+  /**
+   * Raises the commit index, applies the newly committed entries and takes a snapshot if one is
+   * due.
+   */
   protected advanceCommit(index: number, counted: boolean): void {
     if (index > this.commitIndex) {
       const from = this.commitIndex;
@@ -479,29 +533,32 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
   }
 
-  /** A deterministic function of the entry and the state before it (Raft §2). */
+  /** Must be a deterministic function of the entry and the previous state (Raft §2). */
   protected applyEntry(entry: Entry): ApplyResult {
     return this.machine.apply(entry);
   }
 
-  /** What follows from an entry that has taken effect here. */
+  /** Runs the follow-up actions for an applied entry. */
   protected entryApplied(entry: Entry, result: ApplyResult): void {
     this.tellApplied(entry, result);
     if (entry.membership !== null) this.resignIfRemoved();
     if (this.role === 'leader') this.leaderApplied();
   }
 
-  /** Tells whoever waits for the entry at this index. */
+  /** Notifies the caller that is waiting for the entry at this index. */
   protected abstract tellApplied(entry: Entry, result: ApplyResult): void;
 
-  /** A leader goes on with whatever waited for an entry to be committed. */
+  /** Resumes leader work that was waiting for an entry to commit. */
   protected leaderApplied(): void {
     if (this.jointPhaseOver()) this.proposeMembership({ ...this.membership, outgoing: null });
   }
 
   // --- Rules for followers (Figure 2, §5.2) ---
 
-  /** A message of the current term's leader arrived. A candidate of that term has lost (Figure 2, "Candidates"). */
+  /**
+   * Handles a message from the leader of the current term. A candidate in that term steps down
+   * (Figure 2, "Candidates").
+   */
   protected heardFromLeader(leader: NodeId): void {
     this.leaderHeardUs = this.port.monotonicUs();
     if (this.role !== 'follower') this.becomeFollower(this.currentTerm, leader);
@@ -509,19 +566,28 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.resetElectionTimer();
   }
 
-  /** Only members that may campaign keep an election timer; learners and removed servers wait to be called. */
+  /**
+   * Only servers that may campaign run an election timer. Learners and removed servers stay
+   * passive.
+   */
   protected resetElectionTimer(): void {
     if (this.promotable()) this.port.setTimer('election', this.electionTimeoutUs());
     else this.port.cancelTimer('election');
   }
 
-  /** The timeout is drawn anew each time, so that split votes are rare and resolved quickly (Raft §5.2). */
+  /**
+   * The timeout is randomized on every reset, so that split votes are rare and resolve quickly
+   * (Raft §5.2).
+   */
   protected electionTimeoutUs(): number {
     const { electionTimeoutMinUs: min, electionTimeoutMaxUs: max } = this.config;
     return min + this.#electionRandom.below(max - min);
   }
 
-  /** The election timeout elapsed without a leader or a granted vote (Raft §5.2). */
+  /**
+   * Called when the election timeout elapses without hearing from a leader or granting a vote (Raft
+   * §5.2).
+   */
   protected electionTimedOut(): void {
     if (!this.promotable() || this.role === 'leader') return;
     this.leaderId = null;
@@ -529,14 +595,18 @@ export abstract class Raft implements RaftView, WithInnerState {
     else this.startElection(false);
   }
 
-  /** A server that may campaign: a voter, of the membership in force or of the one before, with a disk it can trust. */
+  /**
+   * Returns true if this server may campaign: its disk is intact, and it is a voter or may still be
+   * needed as one.
+   */
   promotable(): boolean {
     return !this.inert && (isVoter(this.membership, this.id) || this.mayBeNeeded());
   }
 
   /**
-   * True while the leader was heard within the minimum election timeout (dissertation §4.2.3). A leader counts itself: one
-   * whose quorum went elsewhere learns the later term from the replies to its heartbeats, or by checkQuorum.
+   * Returns true if the leader was heard within the minimum election timeout (dissertation §4.2.3).
+   * A leader always counts as alive to itself; if it is deposed, it finds out from heartbeat
+   * replies or from checkQuorum.
    */
   protected leaderIsAlive(): boolean {
     if (this.role === 'leader') return true;
@@ -571,7 +641,7 @@ export abstract class Raft implements RaftView, WithInnerState {
       if (isVoter(membership, peers[at]!)) this.sendPromise(peers[at]!, request);
   }
 
-  /** The candidate's vote for itself counts once it is durable, as any other. */
+  /** Like any other vote, the candidate's own vote counts only once it is durable. */
   protected countOwnVote(): void {
     if (this.role !== 'candidate' || !this.durability.isDurable(this.#ownVoteWrite)) return;
     if (isVoter(this.membership, this.id)) this.countVote(this.id);
@@ -583,7 +653,7 @@ export abstract class Raft implements RaftView, WithInnerState {
       this.countVote(from);
   }
 
-  /** A vote given in an earlier term says nothing about this one. */
+  /** Votes from earlier terms do not count. */
   protected voteIsCurrent(reply: RequestVoteReply): boolean {
     return reply.term === this.currentTerm;
   }
@@ -602,7 +672,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     return this.isQuorum((id) => this.votes.includes(id));
   }
 
-  // --- Rules for leaders (Figure 2): office ---
+  // --- Rules for leaders (Figure 2): gaining and losing leadership ---
 
   protected becomeLeader(): void {
     this.role = 'leader';
@@ -613,7 +683,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.leadershipWon();
   }
 
-  /** A leader at first knows nothing of the others: "nextIndex = last log index + 1, matchIndex = 0" (Figure 2). */
+  /** Initializes each member with "nextIndex = last log index + 1, matchIndex = 0" (Figure 2). */
   protected leadershipWon(): void {
     this.transferTarget = null;
     this.toldToCampaign = false;
@@ -627,12 +697,15 @@ export abstract class Raft implements RaftView, WithInnerState {
       this.port.setTimer('checkQuorum', this.config.electionTimeoutMinUs);
   }
 
-  /** A blank entry of one's own term commits everything before it, without waiting for clients (Raft §8). */
+  /**
+   * A no-op in the new term commits all earlier entries without waiting for a client command (Raft
+   * §8).
+   */
   protected proposeNoop(): void {
     this.propose({ command: null, membership: null });
   }
 
-  /** A leader that a quorum has not answered for an election timeout steps down (dissertation §6.2). */
+  /** Steps down if no quorum has replied within an election timeout (dissertation §6.2). */
   protected checkQuorum(): void {
     if (this.role !== 'leader') return;
     this.progress[this.id]!.active = true;
@@ -642,7 +715,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     else this.becomeFollower(this.currentTerm, null);
   }
 
-  /** Whoever waits for this leader is told to look for the next. */
+  /** Clears the leader state and timers. Subclasses also fail the requests that are waiting. */
   protected leadershipLost(): void {
     this.port.cancelTimer('heartbeat');
     this.port.cancelTimer('checkQuorum');
@@ -651,7 +724,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.port.cancelTimer('transfer');
   }
 
-  // --- Rules for leaders (Figure 2): sending the log (§5.3) ---
+  // --- Rules for leaders (Figure 2): log replication (§5.3) ---
 
   /** "If command received from client: append entry to local log" (Raft Figure 2). */
   protected propose(content: Pick<Entry, 'command' | 'membership'>): Entry {
@@ -672,7 +745,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     return entry;
   }
 
-  /** "Repeat during idle periods to prevent election timeouts" (Raft §5.2); also finds lost messages. */
+  /**
+   * "Repeat during idle periods to prevent election timeouts" (Raft §5.2). It also detects lost
+   * messages.
+   */
   protected heartbeat(): void {
     this.startRound();
     for (let at = 0; at < this.peers.length; at += 1) {
@@ -684,7 +760,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.announce();
   }
 
-  /** Every member hears from its leader now, unless a message to it has just left. */
+  /** Sends entries or a heartbeat to every member that has no probe in flight. */
   protected announce(): void {
     this.port.setTimer('heartbeat', this.config.heartbeatUs);
     for (let at = 0; at < this.peers.length; at += 1) {
@@ -694,7 +770,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
   }
 
-  /** Messages are under way but nothing was acknowledged since the last heartbeat: send again from the match on. */
+  /**
+   * Falls back to probing from `matchIndex` if entries are in flight but none was acknowledged
+   * since the last heartbeat.
+   */
   protected noticeLoss(progress: Progress): void {
     const stalled =
       progress.mode === 'replicate' &&
@@ -715,7 +794,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     while (progress.nextIndex <= this.log.lastIndex && this.sendNext(peer, progress));
   }
 
-  /** Sends the next entries, or the snapshot when they are compacted away. False when nothing may be sent now. */
+  /**
+   * Sends the next entries, or the snapshot if they are compacted. Returns false if nothing may be
+   * sent now.
+   */
   protected sendNext(peer: NodeId, progress: Progress): boolean {
     if (progress.mode === 'snapshot') return this.sendSnapshot(peer, progress);
     if (progress.probing) return false;
@@ -729,7 +811,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     return true;
   }
 
-  /** How many entries the limits let go to this member now. */
+  /** Returns the number of entries that flow control allows to be sent to this member now. */
   protected sendableEntries(progress: Progress): number {
     const { entriesPerAppend, inflightEntries, pipeline } = this.config;
     if (progress.mode === 'probe') return entriesPerAppend;
@@ -739,13 +821,18 @@ export abstract class Raft implements RaftView, WithInnerState {
     return Math.min(entriesPerAppend, inflightEntries - inflight);
   }
 
-  /** Says "I lead" about the part of the log that the member is known to share. */
+  /**
+   * Sends an empty AppendEntries that refers to the part of the log that the member is known to
+   * match.
+   */
   protected sendHeartbeat(peer: NodeId, progress: Progress): void {
     const shared = Math.max(progress.matchIndex, this.log.compactedIndex);
     this.transmit(peer, this.appendFrom(shared, 0, progress));
   }
 
-  /** Builds an AppendEntries, or takes the last one again when it says the same: messages are never changed. */
+  /**
+   * Builds an AppendEntries. Messages are immutable, so an identical previous message is reused.
+   */
   protected appendFrom(prevLogIndex: number, limit: number, progress: Progress): AppendEntries {
     const count = Math.min(limit, this.log.lastIndex - prevLogIndex);
     const leaderCommit = this.commitIndex;
@@ -789,12 +876,15 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
   }
 
-  /** An answer to an earlier leadership of this server says nothing about this one's log. */
+  /** A reply from an earlier term says nothing about the log of this term. */
   protected answersThisTerm(reply: AppendEntriesReply): boolean {
     return reply.term === this.currentTerm;
   }
 
-  /** An answer from before the member was removed and added again may speak of a log that is gone (etcd raft#349). */
+  /**
+   * A reply from before the member was removed and re-added may describe a log that no longer
+   * exists (etcd raft#349).
+   */
   protected answersThisSession(progress: Progress, reply: { readonly session: number }): boolean {
     return reply.session === progress.session;
   }
@@ -815,16 +905,18 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /**
-   * The place to go on from is found; whoever refuses again and again gets one message at a time until the next
-   * heartbeat. For them only an answer that raised the match lets the next message go: if its duplicates did too, each
-   * would bring forth a message that is duplicated in turn.
+   * Resumes pipelining after a successful probe. A member that rejects too often stays in probe
+   * mode until the next heartbeat. In that mode, only a reply that raised `matchIndex` triggers the
+   * next message; otherwise duplicated replies would multiply the traffic.
    */
   protected probed(progress: Progress, raised: boolean): void {
     if (progress.sentBack < SENT_BACK) progress.becomeReplicate();
     else if (raised) progress.becomeProbe(progress.matchIndex + 1);
   }
 
-  /** Acknowledgements may arrive in any order: the match only rises (Raft Figure 2: "increases monotonically"). */
+  /**
+   * Acknowledgements can be reordered, but `matchIndex` "increases monotonically" (Raft Figure 2).
+   */
   protected raiseMatch(progress: Progress, matchIndex: number): boolean {
     if (matchIndex <= progress.matchIndex) return false;
     progress.matchIndex = matchIndex;
@@ -836,7 +928,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     if (peer === this.transferTarget) this.tellToCampaign(peer, progress);
   }
 
-  /** A late rejection, of a message before the ones that since succeeded or were retried, changes nothing. */
+  /** Returns false for a delayed rejection of a message that has since been superseded. */
   protected rejectionIsNews(progress: Progress, reply: AppendEntriesReply): boolean {
     if (progress.mode === 'replicate') return reply.rejectedIndex > progress.matchIndex;
     return progress.mode === 'probe' && reply.rejectedIndex === progress.nextIndex - 1;
@@ -849,7 +941,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     return Math.max(progress.matchIndex + 1, Math.min(next, reply.rejectedIndex));
   }
 
-  /** The optimization at the end of Raft §5.3: one rejection a conflicting term instead of one an entry. */
+  /**
+   * The optimization at the end of Raft §5.3: one rejection per conflicting term instead of one per
+   * entry.
+   */
   protected skipConflictingTerm(reply: AppendEntriesReply): number {
     if (reply.conflictTerm === 0) return reply.conflictIndex;
     const shared = this.log.lastIndexOfTerm(reply.conflictTerm);
@@ -868,17 +963,23 @@ export abstract class Raft implements RaftView, WithInnerState {
       this.advanceCommit(index, true);
   }
 
-  /** The highest index that a quorum holds. */
+  /** Returns the highest index that is replicated on a quorum. */
   protected replicatedIndex(): number {
     return this.quorumValue(matchOf);
   }
 
-  /** Only entries of the own term are committed by counting; those before them follow (Raft §5.4.2, Figure 8). */
+  /**
+   * Only entries from the current term are committed by counting. Earlier ones commit indirectly
+   * (Raft §5.4.2, Figure 8).
+   */
   protected mayCommitByCounting(index: number): boolean {
     return this.log.termAt(index) === this.currentTerm;
   }
 
-  /** The leader's own copy counts once it is on its disk; sending need not wait for that (dissertation §10.2.1). */
+  /**
+   * The leader's own entries count once they are durable, but it may send them earlier
+   * (dissertation §10.2.1).
+   */
   protected countOwnEntries(): void {
     const own = this.progress[this.id]!;
     const held = this.ownMatch();
@@ -892,12 +993,15 @@ export abstract class Raft implements RaftView, WithInnerState {
     return this.durability.logIndex;
   }
 
-  /** True once an entry of this leader's own term is committed: from then on it knows what is committed. */
+  /**
+   * Returns true once this leader has committed an entry in its term, so its commit index is up to
+   * date.
+   */
   hasCommittedInTerm(): boolean {
     return this.log.termAt(this.commitIndex) === this.currentTerm;
   }
 
-  // --- Rounds of messages: an answer to one confirms that this server led when it began (dissertation §6.4) ---
+  // --- Heartbeat rounds, which confirm leadership as of their start (dissertation §6.4) ---
 
   protected startRound(): void {
     this.round += 1;
@@ -910,24 +1014,30 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.roundAnswered();
   }
 
-  /** The latest round that a quorum has answered. */
+  /** Returns the latest round that a quorum has acknowledged. */
   protected confirmedRound(): number {
     return this.quorumValue(roundOf);
   }
 
-  /** A member has answered a later round than before, or fewer need to: for those who wait for a round to be confirmed. */
+  /**
+   * Hook that is called when a round may have become confirmed, because a member replied or the
+   * quorum shrank.
+   */
   protected roundAnswered(): void {
-    // Here nobody does.
+    // The core itself does not wait for rounds.
   }
 
-  // --- Quorums (§5.2; of both memberships during joint consensus, §6) ---
+  // --- Quorums (§5.2; joint consensus: §6) ---
 
-  /** A majority of `size` servers: more than half (Raft §5.2). */
+  /** Returns the smallest number that is more than half of `size` (Raft §5.2). */
   majority(size: number): number {
     return Math.floor(size / 2) + 1;
   }
 
-  /** True when `count` of every voter set satisfies `test`: of both, during joint consensus (Raft §6). */
+  /**
+   * Returns true if a majority of the voters pass `test`. Joint consensus needs both majorities
+   * (Raft §6).
+   */
   isQuorum(test: (id: NodeId) => boolean): boolean {
     const { voters, outgoing } = this.membership;
     return (
@@ -941,16 +1051,19 @@ export abstract class Raft implements RaftView, WithInnerState {
     return count >= this.majority(voters.length);
   }
 
-  /** The highest value that a quorum has reached, each member's being `read` from its progress. */
+  /**
+   * Returns the highest value that a quorum has reached. `read` extracts the value from a member's
+   * progress.
+   */
   quorumValue(read: (progress: Progress) => number): number {
     const { voters, outgoing } = this.membership;
     const value = this.majorityValue(voters, read);
     return outgoing === null ? value : Math.min(value, this.majorityValue(outgoing, read));
   }
 
-  /** The highest value that a majority of `voters` has reached. */
+  /** Returns the highest value that a majority of `voters` has reached. */
   protected majorityValue(voters: readonly NodeId[], read: (progress: Progress) => number): number {
-    // Asked at every answer, and they are few: each is put in its place as it is read.
+    // Insertion sort is used because this runs for every reply and there are few voters.
     const descending: number[] = [];
     for (let at = 0; at < voters.length; at += 1) {
       const progress = this.progress[voters[at]!];
@@ -965,13 +1078,12 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   // --- Stable storage: "updated on stable storage before responding to RPCs" (Figure 2) ---
 
-  /** Writes term and vote. */
+  /** Writes the term and the vote. */
   protected persistHardState(): void {
     this.store.saveHardState(this.currentTerm, this.votedFor);
     this.durability.wroteTerm();
   }
 
-  /** Adds an entry at the log's end. */
   protected appendEntry(entry: Entry): void {
     const prevTerm = this.log.lastTerm;
     this.log.append(entry);
@@ -981,7 +1093,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.observer?.appended(this, entry, prevTerm);
   }
 
-  /** Removes the entries from `index` on. */
+  /** Removes the entries from `index` onward. */
   protected truncateLog(index: number): void {
     this.observer?.truncating(this, index);
     this.log.truncateFrom(index);
@@ -991,18 +1103,22 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.rollBackMembership(index);
   }
 
-  /** What replaces removed entries is not durable yet, though a sync of those before may still be under way. */
+  /**
+   * An fsync that is in flight for the removed entries must not mark their replacements as durable.
+   */
   protected forgetDurable(index: number): void {
     this.durability.forget(index);
   }
 
-  /** Sends a promise: at once when everything it may rest on is durable, else after the sync that makes it so. */
+  /**
+   * Sends a message that depends on persistent state, as soon as all earlier writes are durable.
+   */
   sendPromise(to: NodeId, message: RaftMessage): void {
     if (this.durability.complete) this.transmit(to, message);
     else this.durability.hold(to, message);
   }
 
-  /** Sends what promises nothing but its term: that one must not be spoken of before it is durable. */
+  /** Sends a message that depends only on the term, as soon as the term is durable. */
   protected sendOfTerm(to: NodeId, message: RaftMessage): void {
     if (this.durability.termComplete) this.transmit(to, message);
     else this.durability.holdForTerm(to, message);
@@ -1013,15 +1129,16 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.port.send(to, message);
   }
 
-  /** Starts a sync for what the last input wrote, unless one is under way that the next should wait for. */
+  /** Starts an fsync for the writes of the last input, unless too many fsyncs are in flight. */
   protected syncWrites(): void {
     const token = this.durability.beginSync(this.log.lastIndex, this.config.syncsInFlight);
     if (token > 0) this.store.sync(token);
   }
 
   /**
-   * The oldest sync has ended: votes and entries that it covers may be counted, and what waited for it may leave.
-   * When it failed, that may be lost for good: this server stops, and recovers from its disk when it starts again.
+   * Handles the completion of the oldest fsync: it counts the votes and entries that are now
+   * durable and sends the held messages. A failed fsync may have lost data, so the server exits and
+   * recovers from disk when it restarts.
    */
   protected syncEnded(error: DiskError | null): void {
     if (error !== null)
@@ -1040,8 +1157,8 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /**
-   * What was overtaken while it waited for the disk: an acknowledgement of an earlier term, as the log it spoke of may
-   * have been cut since; a request for votes in a campaign that is over.
+   * Returns true for a held message that became obsolete: an acknowledgement from an earlier term
+   * (the log may have been truncated since), or a vote request for an election that is over.
    */
   protected outdated(message: RaftMessage): boolean {
     if (message.type === 'AppendEntriesReply' || message.type === 'InstallSnapshotReply')
@@ -1051,7 +1168,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     return false;
   }
 
-  // --- Snapshots: taken by each server, and sent in chunks to who lags too far (§7, Figure 13) ---
+  // --- Snapshots: compaction and chunked transfer to lagging members (§7, Figure 13) ---
 
   protected snapshotDue(): boolean {
     const every = this.config.snapshotEvery;
@@ -1072,17 +1189,19 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.observer?.snapshotTaken(this, snapshot);
   }
 
-  /** A snapshot holds what was applied, no more and no less. */
+  /** A snapshot contains exactly the applied entries. */
   protected snapshotIndex(): number {
     return this.lastApplied;
   }
 
-  /** The membership as of `index`: a later one in the log may still be undone. */
+  /**
+   * Returns the membership as of `index`, because a later one in the log may still be rolled back.
+   */
   protected membershipForSnapshot(index: number): Membership {
     return this.memberships.asOf(index);
   }
 
-  /** The snapshot is durable: the entries that it replaces go. */
+  /** Discards the entries that the snapshot covers, once it is durable. */
   protected compact(): void {
     this.#compactAfterWrite = 0;
     const { lastIncludedIndex: index, lastIncludedTerm: term, membership } = this.snapshot!;
@@ -1091,7 +1210,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.memberships.compactTo(index, membership);
   }
 
-  /** Sends the next chunk to a member that needs entries which are compacted away. */
+  /** Sends the next snapshot chunk to a member that needs compacted entries. */
   protected sendSnapshot(peer: NodeId, progress: Progress): boolean {
     if (progress.snapshot === null) progress.becomeSnapshot(this.snapshot!);
     if (progress.probing) return false;
@@ -1163,12 +1282,12 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
   }
 
-  /** A snapshot of what is committed here already must change nothing: state never goes back. */
+  /** A snapshot of already committed entries is ignored, so that the state never rolls back. */
   protected snapshotIsNews(request: InstallSnapshot): boolean {
     return request.lastIncludedIndex > this.commitIndex;
   }
 
-  /** Adds the chunk when it continues what is held of the very same snapshot. */
+  /** Stores the chunk and returns true if it continues the snapshot that is being received. */
   protected takeChunk(request: InstallSnapshot): boolean {
     if (request.offset === 0)
       this.#incoming = {
@@ -1181,12 +1300,12 @@ export abstract class Raft implements RaftView, WithInnerState {
     return true;
   }
 
-  /** True while chunks of some snapshot are here and more are to come. */
+  /** Returns true while a snapshot is partially received. */
   protected receiving(): boolean {
     return this.#incoming !== null;
   }
 
-  /** How many records of the snapshot that `request` belongs to are here. */
+  /** Returns the number of records received so far for the snapshot that `request` belongs to. */
   #held(request: InstallSnapshot): number {
     const incoming = this.#incoming;
     return incoming !== null && this.sameSnapshot(incoming, request) ? incoming.records.length : 0;
@@ -1221,7 +1340,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.membershipChanged();
   }
 
-  /** State machine, indexes and membership as the snapshot has them. */
+  /** Restores the state machine, indexes and membership from a snapshot. */
   protected loadSnapshot(snapshot: Snapshot): void {
     const index = snapshot.lastIncludedIndex;
     this.machine = this.createMachine();
@@ -1249,9 +1368,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     });
   }
 
-  // --- Pre-vote: a server that was cut off does not disturb the cluster when it comes back (dissertation §9.6) ---
+  // --- Pre-vote, which keeps a rejoining server from disrupting the cluster (dissertation §9.6)
+  // ---
 
-  /** Before it raises its term a server asks whether it could win at all. */
+  /** Checks whether this server could win an election before it increments its term. */
   protected startPreVote(): void {
     this.role = 'preCandidate';
     this.preVotes = [this.id];
@@ -1271,7 +1391,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.#askVoters(request);
   }
 
-  /** Answers without changing anything: neither term, nor vote, nor timer. */
+  /** Replies without changing the term, the vote or the election timer. */
   protected onRequestPreVote(from: NodeId, request: RequestPreVote): void {
     if (this.inert) return;
     this.sendPromise(from, {
@@ -1302,12 +1422,15 @@ export abstract class Raft implements RaftView, WithInnerState {
     if (this.isQuorum((id) => this.preVotes.includes(id))) this.startElection(false);
   }
 
-  /** A refusal for being behind must teach the term, or a cohort of low terms asks for ever (etcd#8501). */
+  /**
+   * A rejected server must adopt the higher term, or servers with low terms would retry forever
+   * (etcd#8501).
+   */
   protected learnTermFromPreVote(reply: RequestPreVoteReply): void {
     this.observeTerm(reply.term);
   }
 
-  // --- Membership: who takes part (§6; single-server changes: dissertation §4.1) ---
+  // --- Membership changes (§6; single-server changes: dissertation §4.1) ---
 
   /** "A server always uses the latest configuration in its log, regardless of whether it is committed" (Raft §6). */
   protected activateMembership(entry: Entry): void {
@@ -1316,7 +1439,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.membershipChanged();
   }
 
-  /** A membership whose entry is gone was never in force: back to the one before (Raft §6). */
+  /** Reverts to the previous membership if the latest one's entry was truncated (Raft §6). */
   protected rollBackMembership(fromIndex: number): void {
     if (!this.memberships.removeFrom(fromIndex)) return;
     this.adoptLatestMembership();
@@ -1328,7 +1451,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.peers = members(this.membership).filter((id) => id !== this.id);
   }
 
-  /** On a leader, members that joined get progress, members that left lose it. */
+  /** On a leader, creates progress for new members and drops it for removed ones. */
   protected membershipChanged(): void {
     if (this.role !== 'leader') {
       this.resetElectionTimer();
@@ -1341,21 +1464,21 @@ export abstract class Raft implements RaftView, WithInnerState {
       if (id !== this.id && !isMember(this.membership, id)) this.progress[id] = undefined;
   }
 
-  /** True when the log's last membership entry is not known to be committed. */
+  /** Returns true if the latest membership entry is not known to be committed. */
   protected membershipPending(): boolean {
     return this.memberships.latestIndex > this.commitIndex;
   }
 
   /**
-   * A server that its latest membership leaves out campaigns all the same while that one is not known to be committed:
-   * "it might still be needed until the C_new entry is committed" (dissertation §4.2.2). Its own vote counts for nothing.
+   * A server that an uncommitted membership removes still campaigns, because "it might still be
+   * needed until the C_new entry is committed" (dissertation §4.2.2). Its own vote does not count.
    */
   protected mayBeNeeded(): boolean {
     const { previous } = this.memberships;
     return this.membershipPending() && previous !== undefined && isVoter(previous, this.id);
   }
 
-  /** Null when the change was proposed, else why it was refused. */
+  /** Proposes a membership change. Returns null on success, or the reason for the rejection. */
   changeMembership(voters: readonly NodeId[], learners: readonly NodeId[]): string | null {
     if (this.role !== 'leader') return 'not the leader';
     const refusal = this.refusesMembership(voters);
@@ -1364,7 +1487,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     return null;
   }
 
-  /** Leaves the joint phase when `autoLeave` is off. Null when proposed, else why not. */
+  /**
+   * Leaves joint consensus when `autoLeave` is off. Returns null on success, or the reason for the
+   * rejection.
+   */
   leaveJoint(): string | null {
     if (this.role !== 'leader') return 'not the leader';
     if (this.membership.outgoing === null) return 'not in a joint phase';
@@ -1383,24 +1509,36 @@ export abstract class Raft implements RaftView, WithInnerState {
     return null;
   }
 
-  /** One change at a time: majorities of two pending memberships need not overlap (dissertation §4.1). */
+  /**
+   * Only one change may be pending, because the majorities of two pending memberships may not
+   * overlap (dissertation §4.1).
+   */
   protected previousChangeCommitted(): boolean {
     return !this.membershipPending();
   }
 
-  /** Or an uncommitted change of an earlier leader could come back beside this one (Ongaro, raft-dev, July 2015). */
+  /**
+   * Without a commit in this term, an earlier leader's uncommitted change could compete with this
+   * one (Ongaro, raft-dev, July 2015).
+   */
   protected committedInOwnTerm(): boolean {
     return this.hasCommittedInTerm();
   }
 
-  /** Without a joint phase old and new majorities overlap only when one voter changes (dissertation §4.1). */
+  /**
+   * Without joint consensus, the old and new majorities are sure to overlap only if one voter
+   * changes (dissertation §4.1).
+   */
   protected changesTooMany(voters: readonly NodeId[]): boolean {
     return (
       this.config.membershipChange === 'single' && voterDistance(this.membership.voters, voters) > 1
     );
   }
 
-  /** A voter that cannot acknowledge yet would make the cluster unavailable: be a learner first (dissertation §4.2.1). */
+  /**
+   * A lagging voter could make the cluster unavailable, so it must catch up as a learner first
+   * (dissertation §4.2.1).
+   */
   protected newVotersCaughtUp(voters: readonly NodeId[]): boolean {
     return voters.every((id) => isVoter(this.membership, id) || this.hasCaughtUp(id));
   }
@@ -1423,15 +1561,19 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /**
-   * In force at once (Raft §6): a round of reads that waited for a member which is none any more may be confirmed now, and
-   * where only the leader is left no answer would ever come to say so (raft-rs, read_when_quorum_becomes_less).
+   * The membership takes effect immediately (Raft §6), so pending read rounds are rechecked: one
+   * may have been waiting for a removed member, and a sole remaining leader gets no reply that
+   * would trigger the check (raft-rs, read_when_quorum_becomes_less).
    */
   protected proposeMembership(membership: Membership): void {
     this.propose({ command: null, membership });
     this.roundAnswered();
   }
 
-  /** The joint membership is committed: whoever leads now finishes the change (Raft §6). */
+  /**
+   * Returns true once the joint membership is committed and the current leader should complete the
+   * change (Raft §6).
+   */
   protected jointPhaseOver(): boolean {
     return (
       this.membership.outgoing !== null &&
@@ -1441,15 +1583,21 @@ export abstract class Raft implements RaftView, WithInnerState {
     );
   }
 
-  /** "The leader steps down once it has committed the C_new log entry" that it is no part of (Raft §6). */
+  /**
+   * If C_new excludes it, "the leader steps down once it has committed the C_new log entry" (Raft
+   * §6).
+   */
   protected resignIfRemoved(): void {
     if (this.role === 'leader' && !isVoter(this.membership, this.id) && !this.membershipPending())
       this.becomeFollower(this.currentTerm, null);
   }
 
-  // --- Leadership transfer: bring the target up to date, then let it campaign at once (dissertation §3.10) ---
+  // --- Leadership transfer (dissertation §3.10) ---
 
-  /** True when the transfer has begun: proposals are refused until it ends, or is given up after an election timeout. */
+  /**
+   * Starts a transfer and returns true, or returns false if it is not possible. Proposals are
+   * rejected until the transfer completes or times out after an election timeout.
+   */
   transferLeadership(target: NodeId): boolean {
     if (this.role !== 'leader' || !this.mayTransferTo(target)) return false;
     this.transferTarget = target;
@@ -1462,14 +1610,14 @@ export abstract class Raft implements RaftView, WithInnerState {
     return target !== this.id && isVoter(this.membership, target) && this.transferTarget === null;
   }
 
-  /** The target must hold the whole log, or it could not win. */
+  /** Sends TimeoutNow once the target has the whole log, without which it could not win. */
   protected tellToCampaign(target: NodeId, progress: Progress): void {
     if (progress.matchIndex !== this.log.lastIndex) return;
     this.toldToCampaign = true;
     this.transmit(target, { type: 'TimeoutNow', term: this.currentTerm });
   }
 
-  /** The target did not take over in time: serve clients again. */
+  /** Aborts the transfer, so that the leader accepts proposals again. */
   protected transferTimedOut(): void {
     this.transferTarget = null;
   }
@@ -1478,7 +1626,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     if (this.mayCampaignNow(from, message)) this.startElection(true);
   }
 
-  /** Only at the word of the current leader: an old message must not start an election. */
+  /**
+   * Accepts TimeoutNow only from the current leader, so that a stale message cannot start an
+   * election.
+   */
   protected mayCampaignNow(from: NodeId, message: TimeoutNow): boolean {
     return (
       message.term === this.currentTerm &&

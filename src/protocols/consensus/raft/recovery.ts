@@ -3,7 +3,10 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
 import type { RaftConfig } from './config.ts';
 
-/** A leader, and whoever asks a server that is none, or none any more, asks the next. */
+/**
+ * Recovery takes one election, plus the time for a client to try each server until it finds the
+ * leader.
+ */
 export function recovery(config: RaftConfig, { servers }: Surroundings): readonly Wait[] {
   return [
     wait('electionTimeout', electionBoundUs(config)),
@@ -13,7 +16,10 @@ export function recovery(config: RaftConfig, { servers }: Surroundings): readonl
   ];
 }
 
-/** What a service on the replication core waits for before it serves at all. */
+/**
+ * Returns the time that a Raft-based service may need to elect a leader before it can serve
+ * requests.
+ */
 export function electionWait(config: RaftConfig): Wait {
   return wait('electionTimeout', electionBoundUs(config));
 }

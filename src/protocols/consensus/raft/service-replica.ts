@@ -2,19 +2,21 @@ import type { ApplyResult, StateMachine } from '../key-value/index.ts';
 import { Raft } from './raft.ts';
 import type { Entry } from './entry.ts';
 
-/** What a service replicates: a deterministic function of the changes applied, in the order of the log. */
+/** Replicated state of a service: a deterministic function of the changes applied in log order. */
 export interface Service<Change, Outcome> {
-  /** Equal states have equal hashes, whatever the order they were built in. 32 bit. */
+  /** 32-bit hash of the state, independent of the order in which the state was built. */
   readonly hash: number;
   apply(change: Change, entry: Entry): Outcome;
-  /** The whole state as plain records, and back. */
+  /** Serializes the whole state as plain records that `restore` accepts. */
   save(): unknown[];
   restore(records: readonly unknown[]): void;
-  /** A change in words. */
+  /** Formats a change for display. */
   describe(change: Change): string;
 }
 
-/** What stands in the log: a change, and which request of which server asked for it. */
+/**
+ * A log command: a change, and a ticket that identifies the server and request that submitted it.
+ */
 export interface Logged<Change> {
   readonly ticket: string;
   readonly change: Change;
@@ -22,10 +24,10 @@ export interface Logged<Change> {
 
 const APPLIED: ApplyResult = { status: 'ok', value: null };
 
-/** A service as the state machine of a log. */
+/** Adapts a service to the `StateMachine` interface. */
 export class ServiceMachine<Change, Outcome> implements StateMachine {
   readonly service: Service<Change, Outcome>;
-  /** Of the entry applied last; null when it carried no change. */
+  /** Outcome of the last applied entry, or null if that entry had no change. */
   outcome: Outcome | null = null;
 
   constructor(service: Service<Change, Outcome>) {
@@ -55,14 +57,17 @@ export class ServiceMachine<Change, Outcome> implements StateMachine {
   }
 }
 
-/** What a service is told by its replica. */
+/** Callbacks from a replica to its service. */
 export interface ReplicaListener<Change, Outcome> {
   applied(entry: Entry, logged: Logged<Change>, outcome: Outcome): void;
-  /** The state was replaced by a snapshot: whatever was promised to clients about changes is void. */
+  /**
+   * Called when a snapshot replaces the state, so the individual changes that it covers will not be
+   * reported.
+   */
   replaced(): void;
 }
 
-/** A Raft server whose log carries the changes of a service. */
+/** Raft server whose log replicates the changes of a service. */
 export abstract class ServiceReplica<
   Change,
   Outcome,
@@ -76,16 +81,20 @@ export abstract class ServiceReplica<
   }
 
   /**
-   * Whether this server leads and has applied all that its predecessors committed, which it knows by an entry of its own term
-   * (Raft §8). Before that it must not say what is alive: the end of a session or lease may stand in its log, unapplied
-   * (etcd waits for the applied index before it renews a lease).
+   * True if this server is the leader and has applied an entry from its term, and therefore
+   * everything that earlier leaders committed (Raft §8). Until then it must not report a session or
+   * lease as alive, because its expiry may be in the log but not applied. etcd likewise waits for
+   * the applied index before it renews a lease.
    */
   get leadsUpToDate(): boolean {
     const applied = this.lastApplied;
     return this.role === 'leader' && applied > 0 && this.log.termAt(applied) === this.currentTerm;
   }
 
-  /** Appends to the log when this server leads; the outcome comes to the listener of every server. */
+  /**
+   * Appends the change, or returns false if this server is not the leader. Every server's listener
+   * gets the outcome.
+   */
   submit(logged: Logged<Change>): boolean {
     if (this.role !== 'leader') return false;
     this.propose({ command: logged, membership: null });
@@ -93,27 +102,33 @@ export abstract class ServiceReplica<
     return true;
   }
 
-  /** Writes what stands already: whoever does so now and then notices a disk that hangs. */
+  /** Rewrites and syncs the hard state. Calling this periodically detects a stalled disk. */
   touchDisk(): void {
     this.persistHardState();
     this.syncWrites();
   }
 
-  /** The service's empty state. Called by the constructor, before any field is set. */
+  /**
+   * Creates the service's empty state. The constructor calls this before subclass fields are
+   * initialized.
+   */
   protected abstract createState(): State;
 
   protected override createMachine(): ServiceMachine<Change, Outcome> {
     return new ServiceMachine<Change, Outcome>(this.createState());
   }
 
-  /** Followers apply what is committed without waiting for the next heartbeat, as ZAB's COMMIT and etcd's raft have it. */
+  /**
+   * Sends the new commit index immediately instead of with the next heartbeat, as ZAB (COMMIT) and
+   * etcd do.
+   */
   protected override advanceCommit(index: number, counted: boolean): void {
     const before = this.commitIndex;
     super.advanceCommit(index, counted);
     if (this.role === 'leader' && this.commitIndex > before) this.#tellCommit();
   }
 
-  /** Stands on what is under way to each follower: on one link it arrives first. */
+  /** The message refers to the entries in flight, which arrive first on an ordered link. */
   #tellCommit(): void {
     for (let at = 0; at < this.peers.length; at += 1) {
       const peer = this.peers[at]!;

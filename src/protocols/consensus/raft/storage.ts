@@ -7,23 +7,23 @@ import type { SegmentRecord } from './log-replay.ts';
 import type { Membership } from './membership.ts';
 import type { DiskObserver } from './observer.ts';
 
-/** The state machine at `lastIncludedIndex`, with what the log before it said (Raft §7). */
+/** The state machine and log metadata as of `lastIncludedIndex` (Raft §7). */
 export interface Snapshot {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The membership in force at that index. */
+  /** The membership in effect at `lastIncludedIndex`. */
   readonly membership: Membership;
   readonly records: readonly unknown[];
 }
 
-/** What a server finds on its disk when it starts. */
+/** State that a server recovers from its disk at startup. */
 export interface Recovered {
   readonly term: number;
   readonly votedFor: NodeId | null;
   readonly snapshot: Snapshot | null;
-  /** Contiguous, starting right after the snapshot. */
+  /** Contiguous entries that start right after the snapshot. */
   readonly entries: readonly Entry[];
-  /** False when this disk never belonged to a server: a first boot, or a lost disk. */
+  /** False if the disk is empty, after a first boot or a disk loss. */
   readonly used: boolean;
 }
 
@@ -34,15 +34,19 @@ interface HardState {
 
 interface SnapshotFile {
   readonly snapshot: Snapshot | null;
-  /** Where the log begins. */
+  /** Number of the first log segment. */
   readonly firstSegment: number;
 }
 
 /**
- * The server's files: `state` (term and vote, one record, replaced as a whole), `snapshot` (with the number of the
- * first log segment), and the log in segments `log-0`, `log-1`, ..., to which entries are only ever added: one whose
- * index is taken replaces it and all that followed. Writes reach the disk's cache at once and are promises only after
- * a sync. Files go only when what replaces them is durable.
+ * Stable storage of a Raft server, in three kinds of files:
+ * - `state`: the term and vote, as one record that is replaced atomically.
+ * - `snapshot`: the snapshot and the number of the first log segment.
+ * - `log-0`, `log-1`, ...: append-only segments. An entry whose index already exists replaces that
+ *   entry and all later ones.
+ *
+ * Writes go to the page cache and are durable only after an fsync. A file is deleted only after its
+ * replacement is durable.
  */
 export class RaftStore {
   readonly #disk: Disk;
@@ -50,12 +54,12 @@ export class RaftStore {
   readonly #observer: DiskObserver | null;
   #firstSegment = 0;
   #segment = 0;
-  /** The file of the current segment. */
+  /** File name of the current segment. */
   #segmentFile = '';
-  /** Last index in each segment from the first on, except the current one. */
+  /** Last log index of each closed segment, starting at the first segment. */
   #segmentEnds: number[] = [];
   #snapshot: Snapshot | null = null;
-  /** What to do when the syncs under way end, oldest first. */
+  /** Action to run when each fsync in flight completes, oldest first. */
   readonly #afterSync: ((() => void) | null)[] = [];
   #next: (() => void) | null = null;
 
@@ -76,7 +80,7 @@ export class RaftStore {
     this.#observer = observer;
   }
 
-  /** Reads everything back, as far as it is whole. */
+  /** Reads back all intact state. */
   recover(): Recovered {
     const state = this.#last('state') as HardState | undefined;
     const file = this.#last('snapshot') as SnapshotFile | undefined;
@@ -102,8 +106,8 @@ export class RaftStore {
   }
 
   /**
-   * What was read may stand in the page cache only, even after a sync failed on it: it is written anew. The old files
-   * go in two steps, first the pointer to them, then they themselves.
+   * Rewrites the recovered data, which may exist only in the page cache, especially after a failed
+   * fsync. The old segments are removed in two steps: first the pointer to them, then the files.
    */
   #rewrite(entries: readonly Entry[]): void {
     const old = this.#firstSegment;
@@ -121,7 +125,10 @@ export class RaftStore {
     this.#next = dropOld;
   }
 
-  /** Term and vote in one atomic write: apart, a crash between them could forget the vote but keep the term. */
+  /**
+   * Writes the term and vote atomically. With separate writes, a crash could keep the term but lose
+   * the vote.
+   */
   saveHardState(term: number, votedFor: NodeId | null): void {
     this.#disk.put('state', { term, votedFor } satisfies HardState);
     this.#observer?.wroteHardState(this.#id, term, votedFor);
@@ -132,12 +139,18 @@ export class RaftStore {
     this.#observer?.wroteEntry(this.#id, entry);
   }
 
-  /** The next entry replaces what stands from `index` on; nothing needs to be written before it. */
+  /**
+   * Truncation needs no write, because the next appended entry overwrites the log from `index`
+   * onward.
+   */
   truncateFrom(index: number): void {
     this.#observer?.wroteTruncation(this.#id, index);
   }
 
-  /** Writes a snapshot; entries after it stay. `lastIndex` and `lastTerm` are the log's end. */
+  /**
+   * Writes a snapshot and keeps the entries after it. `lastIndex` and `lastTerm` describe the end
+   * of the log.
+   */
   saveSnapshot(snapshot: Snapshot, lastIndex: number, lastTerm: number): void {
     this.#snapshot = snapshot;
     this.#segmentEnds.push(lastIndex);
@@ -169,7 +182,7 @@ export class RaftStore {
     this.#disk.sync(token);
   }
 
-  /** To be called when a sync has succeeded, before anything is promised on its strength. */
+  /** Must be called when an fsync has succeeded, before any message that depends on it is sent. */
   synced(): void {
     this.#observer?.syncDone(this.#id);
     this.#afterSync.shift()?.();
@@ -189,7 +202,7 @@ export class RaftStore {
     } satisfies SnapshotFile);
   }
 
-  /** The log now begins at `segment`; what came before is removed once that is durable. */
+  /** Makes `segment` the first segment, and deletes the earlier ones once that is durable. */
   #putSnapshotAndDrop(segment: number): void {
     const from = this.#firstSegment;
     this.#segmentEnds.splice(0, segment - from);
@@ -200,7 +213,10 @@ export class RaftStore {
     });
   }
 
-  /** Files go only after the sync that makes what replaces them durable (Raft §7). */
+  /**
+   * Defers `action` until the next fsync completes, so that files outlive their replacement's write
+   * (Raft §7).
+   */
   protected whenDurable(action: () => void): void {
     const before = this.#next;
     const both = (): void => {

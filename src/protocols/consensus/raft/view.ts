@@ -26,10 +26,10 @@ const TONES: Readonly<Record<string, LaneTone>> = {
 
 export function raftOf(program: NodeProgram): RaftNode['raft'] {
   if (program instanceof RaftNode) return program.raft;
-  throw new TypeError('not a Raft server');
+  throw new TypeError('the program is not a Raft server');
 }
 
-/** A server's role, term and log. */
+/** Displays a server's role, term and log in timelines and reports. */
 export const { view, lane } = tellPrograms([
   told(RaftNode, {
     role: ({ raft }) => roleOf(raft),
@@ -52,11 +52,11 @@ function roleOf(raft: RaftNode['raft']): string {
   return isMember(raft.membership, raft.id) ? 'learner' : 'removed';
 }
 
-/** Entries are shared between all logs of a run: each is put into words once. */
+/** Entries are shared between all logs of a run, so each is formatted only once. */
 // eslint-disable-next-line determinism/no-module-state
 const entryTexts = new WeakMap<Entry, string>();
 
-/** An entry's term and what it says. */
+/** Formats an entry as its term and content. */
 function textOf(entry: Entry, machine: StateMachine): string {
   let text = entryTexts.get(entry);
   if (text === undefined) {
@@ -66,7 +66,7 @@ function textOf(entry: Entry, machine: StateMachine): string {
   return text;
 }
 
-/** The same for whoever stands on Raft. */
+/** Builds the report lane of a Raft server. Services that are built on Raft also use it. */
 export function replicaLane(raft: Raft, role: string, nameOf: (node: number) => string): LaneState {
   const { log, currentTerm, votedFor, leaderId, commitIndex, lastApplied, durability } = raft;
   const first = log.compactedIndex + 1;
@@ -97,7 +97,7 @@ export function replicaLane(raft: Raft, role: string, nameOf: (node: number) => 
   };
 }
 
-/** Read after every event of a leader. */
+/** This runs after every event on a leader, so it must be cheap. */
 function matchIndexes(raft: Raft, nameOf: (node: number) => string): LaneValue {
   const indexes: Record<string, number> = {};
   raft.progress.forEach((progress, node) => {

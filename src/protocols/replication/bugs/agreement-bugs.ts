@@ -15,7 +15,7 @@ class ReadsWhatMayBePassedOver extends AgreeingNode {
 }
 
 const BALLOTS = { writes: 'quorum', clock: 'promised' };
-/** One copy hears of values long before the others. */
+/** Delays writes to two replicas, so that the third has each value long before them. */
 const SLOW_TO_TWO = {
   id: 'slow',
   at: '100ms',
@@ -28,17 +28,17 @@ const SLOW_TO_TWO = {
 export const agreementBugs: readonly PlantedBug<StoreClasses>[] = [
   {
     id: 'takes-what-is-older-than-its-promise',
-    mutation: 'A copy takes a value of a lower ballot than the one that it has promised.',
+    mutation: 'A replica accepts a value whose ballot is lower than the one that it promised.',
     source: 'Lamport 2001, Paxos Made Simple, phase 2',
     caughtBy: ['linearizable'],
-    needs: ['two ballots at once'],
+    needs: ['two concurrent ballots'],
     rarity: 'easy',
     setup: { config: BALLOTS, faults: [SLOW_TO_TWO] },
     classes: { agreeing: TakesWhatIsOlderThanItsPromise },
   },
   {
     id: 'reads-what-may-be-passed-over',
-    mutation: 'A reader believes the newest value that it finds, whoever else has it.',
+    mutation: 'A read returns the newest value that it finds, even if no quorum has accepted it.',
     source: 'Lamport 2001, Paxos Made Simple, phase 1',
     caughtBy: ['linearizable'],
     needs: ['a read during a write'],

@@ -57,14 +57,14 @@ class BeginsWithNothing extends Replica {
   }
 }
 
-/** In every scenario, also in one whose clients write to any region. */
+/** Overrides the write mode in every scenario, including the multi-region ones. */
 const ONE_PRIMARY = { writes: 'primary' };
 const SAFE = { ...ONE_PRIMARY, acknowledge: 'majority', primaryShows: 'acknowledged' };
 
 export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   {
     id: 'counts-before-the-disk',
-    mutation: 'A copy counts for writes that are not on its disk yet.',
+    mutation: 'A replica acknowledges writes before they are synced to disk.',
     source: 'redis.io/docs: Redis persistence; classic',
     caughtBy: ['acknowledged-kept', 'linearizable'],
     needs: ['power loss of a majority'],
@@ -72,7 +72,7 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
     setup: {
       config: SAFE,
       faults: [
-        // The longer a sync takes, the more writes the power finds on their way to the disk.
+        // Slow fsyncs leave more writes unsynced when the power fails.
         { id: 'slow', at: '0s', kind: 'slow-disk', target: 'servers', factor: 20 },
         ...again(['1s', '2s', '3s'], { kind: 'power-loss', target: 'servers', for: '200ms' }),
       ],
@@ -81,20 +81,20 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'follows-the-shorter-log',
-    mutation: 'Copies agree to a new primary that has fewer writes than they have.',
+    mutation: 'Replicas vote for a new primary whose log is shorter than their own.',
     source: 'github.com/redis/redis/issues/6062',
     caughtBy: ['acknowledged-kept', 'linearizable'],
-    needs: ['a replica that is behind, and the end of the primary'],
+    needs: ['a lagging replica and a primary failure'],
     rarity: 'medium',
     setup: { config: SAFE },
     classes: { replica: FollowsTheShorterLog },
   },
   {
     id: 'serves-on-when-cut-off',
-    mutation: 'A primary that a majority no longer answers goes on serving.',
+    mutation: 'A primary keeps serving after it loses contact with a majority.',
     source: 'aphyr.com/posts/283',
     caughtBy: ['linearizable'],
-    needs: ['partition of the primary with clients'],
+    needs: ['a partition that isolates the primary with some clients'],
     rarity: 'medium',
     setup: {
       config: SAFE,
@@ -115,17 +115,17 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'ignores-the-token',
-    mutation: 'A copy answers a session without looking at what that has seen.',
+    mutation: 'A replica serves a session read without checking the session token.',
     source: 'Terry et al. 1994, session guarantees',
     caughtBy: ['pram', 'weak-causal', 'sequential'],
-    needs: ['a copy that is behind'],
+    needs: ['a lagging replica'],
     rarity: 'easy',
     setup: { config: { ...ONE_PRIMARY, reads: 'session', shipEvery: '50ms' } },
     classes: { replica: IgnoresTheToken },
   },
   {
     id: 'counts-what-was-seen',
-    mutation: 'A token says how many writes a session has seen, and not before which failover.',
+    mutation: 'A session token contains a log position but not the failover epoch.',
     source: 'dev.mysql.com/doc: GTIDs instead of binary log positions',
     caughtBy: ['pram', 'weak-causal', 'sequential'],
     needs: ['a failover that loses writes'],
@@ -144,7 +144,7 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'applies-what-comes',
-    mutation: 'A copy that has missed writes goes on with the next ones.',
+    mutation: 'A replica that missed writes applies later ones anyway.',
     source: 'dev.mysql.com/doc: replica_preserve_commit_order',
     caughtBy: ['same-order'],
     needs: ['a lost message'],
@@ -154,7 +154,8 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'leads-after-a-restart',
-    mutation: 'The first server takes writes again as soon as it is back, whoever has taken over.',
+    mutation:
+      'The original primary accepts writes after a restart, although another server has taken over.',
     source: 'redis.io/docs: Redis replication, when the primary has persistence turned off',
     caughtBy: ['acknowledged-kept', 'one-primary', 'linearizable'],
     needs: ['restart of the first server'],
@@ -168,10 +169,10 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   {
     id: 'goes-on-alone',
     mutation:
-      'A primary whose copies do not answer in time acknowledges writes that it alone has, and was told never to.',
+      'When its replicas time out, the primary falls back to asynchronous replication although that is disabled.',
     source: 'dev.mysql.com/doc: rpl_semi_sync_source_timeout',
     caughtBy: ['acknowledged-kept', 'linearizable'],
-    needs: ['a primary that is cut off, and a failover'],
+    needs: ['a partitioned primary and a failover'],
     rarity: 'easy',
     setup: {
       config: { ...SAFE, acknowledgeWithin: '50ms' },
@@ -182,14 +183,14 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   {
     id: 'begins-with-nothing',
     mutation:
-      'The first server, back without its data, begins a new store, and its copies throw theirs away.',
+      'The original primary restarts with an empty disk, and its replicas discard their data to follow it.',
     source:
       'redis.io/docs: Redis replication, Safety of replication when master has persistence turned off',
     caughtBy: ['acknowledged-kept', 'linearizable'],
-    needs: ['loss of the disk of the first server'],
+    needs: ['disk loss on the first server'],
     rarity: 'easy',
     setup: {
-      // Every copy has each write: the loss of one is none.
+      // Every replica has each write, so one lost disk must not lose data.
       config: { ...ONE_PRIMARY, acknowledge: 'all', primaryShows: 'acknowledged' },
       faults: [{ id: 'lost', at: '2s', kind: 'disk-loss', target: 'n1', for: '50ms' }],
     },
@@ -197,7 +198,7 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
   },
 ];
 
-/** The same fault at each of these times. */
+/** Repeats a fault at each of these times. */
 export function again<Fault extends Readonly<Record<string, unknown>>>(
   times: readonly string[],
   fault: Fault,

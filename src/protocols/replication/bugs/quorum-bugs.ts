@@ -20,7 +20,7 @@ class DoesNotWriteBack extends QuorumNode {
 class AsksWhoeverIsNear extends QuorumNode {
   protected override copiesOf(key: string) {
     const ring = ringFrom(key, this.servers);
-    // Each server begins with itself: two that ask need not meet.
+    // Bug: each coordinator starts the replica list with itself, so two quorums may not intersect.
     const place = ring.indexOf(this.env.id);
     return [...ring.slice(place), ...ring.slice(0, place)].slice(0, this.config.copies);
   }
@@ -39,7 +39,7 @@ class TakesSilenceForFailure extends StoreClient {
 }
 
 const ABD = { writes: 'quorum', clock: 'asked', repair: 'before' };
-/** Some copies have a write long before others. */
+/** Delays writes to two replicas, so that the others have each write long before them. */
 const SLOW_WRITES = {
   id: 'slow',
   at: '100ms',
@@ -52,7 +52,7 @@ const SLOW_WRITES = {
 export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
   {
     id: 'reads-too-few',
-    mutation: 'Readers ask N - W copies, which need not have the last write: R + W = N.',
+    mutation: 'Reads query only N - W replicas (R + W = N), which may miss the last write.',
     source: 'Dynamo §4.5',
     caughtBy: ['linearizable'],
     needs: ['nothing'],
@@ -62,7 +62,8 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'does-not-write-back',
-    mutation: 'A reader answers with a value that too few copies have; the next one finds the old.',
+    mutation:
+      'A read skips the write-back of a partially replicated value, so a later read can return the old one.',
     source: 'Attiya, Bar-Noy & Dolev 1995',
     caughtBy: ['linearizable'],
     needs: ['a read during a write'],
@@ -72,10 +73,10 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'asks-whoever-is-near',
-    mutation: 'A sloppy quorum is taken for a strict one: two that ask need not meet.',
+    mutation: 'A sloppy quorum is treated as a strict one, so two quorums may not intersect.',
     source: 'Dynamo §4.6',
     caughtBy: ['linearizable'],
-    needs: ['more servers than copies'],
+    needs: ['more servers than replicas'],
     rarity: 'easy',
     setup: {
       config: { ...ABD, copies: 3 },
@@ -86,13 +87,14 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'forgets-deletions-at-once',
-    mutation: 'A copy forgets that a key was deleted before the others have heard of it.',
+    mutation: 'A replica drops a tombstone before the other replicas have seen the deletion.',
     source: 'cassandra.apache.org/doc: gc_grace_seconds',
     caughtBy: ['acknowledged-kept'],
-    needs: ['a copy that missed the deletion'],
+    needs: ['a replica that missed the deletion'],
     rarity: 'medium',
     setup: {
-      // Copies forget at 2.49 s and at 4.98 s, when one of them has missed the last deletions.
+      // Tombstones are collected at 2.49 s and at 4.98 s, when one replica has missed the last
+      // deletions.
       config: { writes: 'quorum', deletedKept: '2490ms', hintsKept: '0s' },
       faults: [{ id: 'away', at: '4400ms', kind: 'kill', target: 'n3', for: '600ms' }],
     },
@@ -100,10 +102,10 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'takes-silence-for-failure',
-    mutation: 'A client that gets no answer reports that nothing was written.',
+    mutation: 'A client reports a timed-out write as failed.',
     source: 'classic',
     caughtBy: ['linearizable'],
-    needs: ['a lost answer'],
+    needs: ['a lost response'],
     rarity: 'easy',
     setup: {
       config: ABD,

@@ -36,7 +36,7 @@ const CHAIN = { config: { writes: 'chain' }, serverNames: ['master', 'a', 'b', '
 export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
   {
     id: 'applies-before-what-it-follows',
-    mutation: 'A region shows a change before those that its writer had seen.',
+    mutation: 'A region applies a change before its causal dependencies.',
     source: 'Lloyd et al. 2011 (COPS)',
     caughtBy: ['causal-convergence'],
     needs: ['a slow or broken link between two of three regions'],
@@ -49,20 +49,21 @@ export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'last-counter-wins',
-    mutation: 'A region takes over the sum of another one instead of adding what it has added.',
+    mutation:
+      "A region overwrites its counter with another region's total instead of adding the increment.",
     source: 'Shapiro et al. 2011, G-counter',
     caughtBy: ['copies-agree'],
-    needs: ['two regions that add at once'],
+    needs: ['concurrent increments in two regions'],
     rarity: 'easy',
     setup: { config: { writes: 'regions', merge: 'counters' } },
     classes: { region: LastCounterWins },
   },
   {
     id: 'answers-without-the-promise',
-    mutation: 'A tail that the master has replaced still answers readers.',
+    mutation: 'A tail that the master has replaced still serves reads.',
     source: 'van Renesse & Schneider 2004',
     caughtBy: ['linearizable'],
-    needs: ['a tail that the master cannot reach, and clients can'],
+    needs: ['a tail that clients can reach but the master cannot'],
     rarity: 'medium',
     setup: {
       ...CHAIN,
@@ -83,11 +84,10 @@ export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
   },
   {
     id: 'removes-whoever-is-silent',
-    mutation:
-      'The master takes out the last server that has every write, because a new one has answered.',
+    mutation: 'The master removes the last up-to-date server because a new, empty one has joined.',
     source: 'van Renesse & Schneider 2004, §3',
     caughtBy: ['acknowledged-kept', 'linearizable'],
-    needs: ['servers that die one after the other'],
+    needs: ['servers that crash one after another'],
     rarity: 'medium',
     setup: {
       ...CHAIN,

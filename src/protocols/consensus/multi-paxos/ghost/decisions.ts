@@ -4,25 +4,30 @@ import type { Judge } from '../../../kit/judge.ts';
 import type { PaxosView } from '../observer.ts';
 import { sameValue, valueText, type Proposal, type Value } from '../value.ts';
 
-/** Below 2^53 for ballots below 2^21. */
+/**
+ * The key `slot * BALLOTS + ballot` is unique while ballots are below 2^21, and stays below 2^53.
+ */
 const BALLOTS = 0x20_0000;
 
-/** What one ballot does with one slot. */
+/** The proposal of one ballot for one slot, and its acceptors. */
 interface Vote {
   readonly proposer: NodeId;
   readonly value: Value;
-  /** Acceptors that have it on disk, now or once. */
+  /** Acceptors that have persisted the proposal at some time. */
   readonly acceptors: Set<NodeId>;
 }
 
-/** Values that are chosen, as nobody inside can see it: accepted by a majority in one ballot (Lamport 2001, §2.2). */
+/**
+ * Ghost state that tracks the chosen values, which no single server can observe. A value is chosen
+ * once a majority has accepted it in one ballot (Lamport 2001, §2.2).
+ */
 export class Decisions {
   readonly #judge: Judge;
   readonly #majority: number;
   readonly #votes = new Map<number, Vote>();
-  /** By slot. */
+  /** The chosen proposal of each slot. */
   readonly #chosen: (Proposal | undefined)[] = [];
-  /** By slot: values that were made of a client's request. */
+  /** For each slot, the values that were created from client requests. */
   readonly #asked: (Value[] | undefined)[] = [];
 
   constructor(judge: Judge, servers: number) {
@@ -38,7 +43,7 @@ export class Decisions {
     return this.#chosen[slot]?.value ?? null;
   }
 
-  /** A leader proposes. */
+  /** Checks a leader's proposal against its ballot's other proposals and the chosen value. */
   proposed({ id, ballot }: PaxosView, slot: number, value: Value): void {
     const key = slot * BALLOTS + ballot;
     const vote = this.#votes.get(key);
@@ -47,23 +52,23 @@ export class Decisions {
       this.#judge.violated(
         'one-value-a-ballot',
         [vote.proposer, id],
-        fact`${this.#judge.name(id)} proposes "${valueText(value)}" for slot ${slot} in ballot ${ballot}, in which ${this.#judge.name(vote.proposer)} proposed "${valueText(vote.value)}".`,
-        [fact`an acceptor cannot tell the two proposals apart, and both may be counted as chosen`],
+        fact`${this.#judge.name(id)} proposed "${valueText(value)}" for slot ${slot} in ballot ${ballot}, but ${this.#judge.name(vote.proposer)} proposed "${valueText(vote.value)}" in the same ballot.`,
+        [fact`acceptors cannot distinguish the two proposals, so both could be counted as chosen`],
       );
     const chosen = this.#chosen[slot];
     if (chosen === undefined || chosen.ballot >= ballot || sameValue(chosen.value, value)) return;
     this.#judge.violated(
       'chosen-survives',
       [id],
-      fact`${this.#judge.name(id)} proposes "${valueText(value)}" for slot ${slot} in ballot ${ballot}, although another value is chosen there.`,
+      fact`${this.#judge.name(id)} proposed "${valueText(value)}" for slot ${slot} in ballot ${ballot}, although a different value is already chosen.`,
       [
         this.#told(chosen),
-        fact`a majority of promises tells of it: the value accepted at the highest ballot has to be proposed again`,
+        fact`every majority of promises reports the chosen value, and the leader must propose the value with the highest ballot`,
       ],
     );
   }
 
-  /** An acceptor has this on its disk. */
+  /** Records that an acceptor has persisted the proposal. */
   accepted(acceptor: NodeId, proposal: Proposal): void {
     const vote = this.#votes.get(proposal.slot * BALLOTS + proposal.ballot);
     if (vote === undefined) return;
@@ -94,14 +99,14 @@ export class Decisions {
       );
   }
 
-  /** A server takes the value for chosen. */
+  /** Checks that a value that a server has learned is really chosen. */
   learned({ id }: PaxosView, slot: number, value: Value): void {
     const chosen = this.#chosen[slot];
     if (chosen !== undefined && sameValue(chosen.value, value)) return;
     this.#judge.violated(
       'learned-is-chosen',
       [id],
-      fact`${this.#judge.name(id)} takes "${valueText(value)}" for chosen in slot ${slot}, which it is not.`,
+      fact`${this.#judge.name(id)} learned "${valueText(value)}" for slot ${slot}, but that value is not chosen.`,
       [chosen === undefined ? this.#mostAccepted(slot) : this.#told(chosen)],
     );
   }
@@ -117,8 +122,8 @@ export class Decisions {
       if (Math.floor(key / BALLOTS) === slot && vote.acceptors.size >= (most?.acceptors.size ?? 0))
         most = vote;
     return most === null || most.acceptors.size === 0
-      ? fact`nobody has accepted anything there`
-      : fact`on disk in one ballot: "${valueText(most.value)}" at ${this.#names(most.acceptors)}; ${this.#majority} are a majority`;
+      ? fact`no acceptor has accepted a value for that slot`
+      : fact`the most widely accepted value is "${valueText(most.value)}", persisted by ${this.#names(most.acceptors)}; a majority is ${this.#majority}`;
   }
 
   #names(ids: ReadonlySet<NodeId>): string {
@@ -126,7 +131,7 @@ export class Decisions {
   }
 }
 
-/** One leader proposes one value made in its ballot for a slot. */
+/** Compares by ballot and command, which suffices because a ballot creates one value per slot. */
 function saysTheSame(a: Value, b: Value): boolean {
   return (
     a === b || (a.madeIn === b.madeIn && JSON.stringify(a.command) === JSON.stringify(b.command))

@@ -5,25 +5,28 @@ import type { ApplyResult, KeyValueMachine, Witness } from '../../key-value/inde
 import type { PaxosView } from '../observer.ts';
 import { sameValue, valueText, type Value } from '../value.ts';
 
-/** What a state machine of our own came to at a slot. */
+/** State of the reference state machine after a slot. */
 interface Expected {
   readonly value: Value;
   readonly result: ApplyResult;
   readonly stateHash: number;
-  /** The command repeats one that took effect before. */
+  /** True if the command is a duplicate of one that already took effect. */
   readonly repeats: boolean;
 }
 
-/** Executed once, in order, by a state machine of our own: what every server's state is measured against. */
+/**
+ * Executes each slot once, in order, on a reference state machine and compares every server with
+ * it.
+ */
 export class Executions {
   readonly #judge: Judge;
   readonly #reference: KeyValueMachine;
   readonly #witness: Witness;
-  /** By slot, from 1. */
+  /** Indexed by slot, starting at 1. */
   readonly #expected: (Expected | undefined)[] = [undefined];
-  /** Highest sequence executed, by session. */
+  /** Highest executed sequence number of each session. */
   readonly #sequences = new Map<number, number>();
-  /** By server. */
+  /** Last executed slot of each server. */
   readonly #executed: number[] = [];
 
   constructor(judge: Judge, reference: KeyValueMachine, witness: Witness) {
@@ -44,12 +47,13 @@ export class Executions {
         'executed-in-order',
         [id],
         fact`${this.#judge.name(id)} executed slot ${slot} right after slot ${before}.`,
-        [fact`another server may find a command in between`],
+        [fact`another server may execute a command in one of the skipped slots`],
       );
     if (slot === this.#expected.length) this.#expected.push(this.#execute(slot, value));
     const expected = this.#expected[slot];
     if (expected === undefined) return;
-    // Two values for one slot are a matter of agreement; what follows from them is no news.
+    // The `agreement` invariant reports two values for one slot, so do not report the consequence
+    // too.
     if (!sameValue(expected.value, value)) return;
     if (expected.stateHash !== hash || !sameResult(expected.result, result))
       this.#otherState(id, slot, value, result, expected);
@@ -79,20 +83,20 @@ export class Executions {
   ): void {
     const name = this.#judge.name(id);
     const because = [
-      fact`${name} answered ${JSON.stringify(result)}, the reference ${JSON.stringify(expected.result)}`,
+      fact`${name} returned ${JSON.stringify(result)}; the reference returned ${JSON.stringify(expected.result)}`,
     ];
     if (expected.repeats)
       this.#judge.violated(
         'exactly-once',
         [id],
         fact`${name} executed "${valueText(value)}" a second time, in slot ${slot}.`,
-        [...because, fact`its client repeats a command that took effect before`],
+        [...because, fact`the client retried a command that had already taken effect`],
       );
     else
       this.#judge.violated(
         'state-machines-agree',
         [id],
-        fact`${name} reached another state than the reference by "${valueText(value)}" in slot ${slot}.`,
+        fact`${name} diverged from the reference state machine when it executed "${valueText(value)}" in slot ${slot}.`,
         because,
       );
   }

@@ -19,9 +19,9 @@ import { Executions } from './executions.ts';
 import { Promises } from './promises.ts';
 import { Recovery } from './recovery.ts';
 
-/** Watches all servers of one run and judges the invariants at every event. */
+/** Observes all servers of a run and checks the invariants after every event. */
 export class PaxosMonitor implements PaxosObserver {
-  /** Clients tell it what they asked and learned. */
+  /** Receives the clients' requests and outcomes. */
   readonly witness: Witness;
   readonly #judge: Judge;
   readonly #freshReads: boolean;
@@ -104,8 +104,8 @@ export class PaxosMonitor implements PaxosObserver {
     this.#judge.violated(
       'answered-when-chosen',
       [id],
-      fact`${this.#judge.name(id)} answers a client that "${valueText(value)}" is done, which is not chosen for slot ${slot}.`,
-      [fact`the next leader may give the slot to another command`],
+      fact`${this.#judge.name(id)} acknowledged "${valueText(value)}" to a client, but that command is not chosen for slot ${slot}.`,
+      [fact`the next leader may assign the slot to another command`],
     );
   }
 
@@ -114,7 +114,7 @@ export class PaxosMonitor implements PaxosObserver {
     this.#judge.violated(
       'reads-are-fresh',
       [id],
-      fact`${this.#judge.name(id)}, leader of ballot ${ballot}, answered a read of ${key} from slot ${slot}, although slot ${floor} was acknowledged to a client before the read arrived.`,
+      fact`${this.#judge.name(id)}, leader of ballot ${ballot}, served a stale read of ${key} from slot ${slot}; slot ${floor} was acknowledged to a client before the read arrived.`,
     );
   }
 }

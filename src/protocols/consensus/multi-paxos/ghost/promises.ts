@@ -7,15 +7,17 @@ import type { PaxosMessage } from '../messages.ts';
 import type { PaxosView } from '../observer.ts';
 import type { Proposal } from '../value.ts';
 
-/** What acceptors say: it is on their disks, and they keep to it. */
+/**
+ * Checks that acceptors persist their promises and acceptances before sending them, and honor them.
+ */
 export class Promises {
   readonly #judge: Judge;
   readonly #accepted: (acceptor: NodeId, proposal: Proposal) => void;
   readonly #logs: (ShadowLog<PaxosRecord> | undefined)[] = [];
-  /** By server: the highest ballot that it told anybody to have promised. */
+  /** Highest ballot for which each server has sent a promise. */
   readonly #told: number[] = [];
 
-  /** `accepted`: told of every acceptance that is durable. */
+  /** `accepted` is called for each acceptance once it is durable. */
   constructor(judge: Judge, accepted: (acceptor: NodeId, proposal: Proposal) => void) {
     this.#judge = judge;
     this.#accepted = accepted;
@@ -46,8 +48,10 @@ export class Promises {
     this.#judge.violated(
       'promise-kept',
       [id],
-      fact`${this.#judge.name(id)} ${promises ? 'promises' : 'accepts in'} ballot ${ballot}, although it has promised ballot ${told}.`,
-      [fact`the proposer of ballot ${told} counts on it that nothing below is accepted any more`],
+      fact`${this.#judge.name(id)} ${promises ? 'promised' : 'accepted a proposal in'} ballot ${ballot} after it had promised ballot ${told}.`,
+      [
+        fact`the proposer of ballot ${told} relies on no lower ballot being accepted after that promise`,
+      ],
     );
   }
 
@@ -57,13 +61,13 @@ export class Promises {
     this.#judge.violated(
       'durable-before-talk',
       [id],
-      fact`${this.#judge.name(id)} says to have ${kind} ${what}ballot ${ballot} before that is on its disk.`,
-      [fact`a power loss now takes it back, and others count on it`],
+      fact`${this.#judge.name(id)} reported that it ${kind} ${what}ballot ${ballot} before syncing that to disk.`,
+      [fact`a power loss would now undo a response that other servers rely on`],
     );
   }
 }
 
-/** An acceptance by its ballot and slot, a promise by its ballot. */
+/** Identifies an acceptance by ballot and slot, and a promise by ballot. */
 function nameOfRecord(record: PaxosRecord): RecordName {
   if (record.kind === 'learned') return [record.kind, record.slot];
   return [record.ballot, record.kind === 'accepted' ? record.slot : record.kind];

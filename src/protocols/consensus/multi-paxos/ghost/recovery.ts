@@ -7,13 +7,16 @@ import type { PaxosConfig } from '../config.ts';
 import type { PaxosView } from '../observer.ts';
 import { leaderOf } from '../view.ts';
 
-/** What must become true once all faults are healed: somebody leads, and every server comes to know what is decided. */
+/**
+ * Liveness checks after all faults are healed: a leader is elected and every server learns all
+ * chosen values.
+ */
 export class Recovery {
   readonly #judge: Judge;
   readonly #config: PaxosConfig;
   readonly #servers: number;
   readonly #nowUs: () => number;
-  /** By id: those that run. */
+  /** Running servers, indexed by node id. */
   readonly #running: (PaxosView | undefined)[] = [];
   #healedUs: number | null = null;
 
@@ -39,14 +42,14 @@ export class Recovery {
   unfinished(): readonly InvariantViolation[] {
     if (this.#healedUs === null) return [];
     const able = this.#running.filter((node) => node !== undefined).filter(({ inert }) => !inert);
-    // Without a majority of servers that may take part nothing can be asked.
+    // Progress is not required unless a majority of the servers can participate.
     if (able.length <= this.#servers >> 1) return [];
     const leader = leaderOf(able);
     const states = this.#states();
     if (leader === null) {
       const overdue = this.#nowUs() - this.#healedUs > electionBoundUs(this.#config);
       const name = overdue ? 'leader-within-bound' : 'servers-catch-up';
-      return [broken(name, [], fact`After the heal no server leads.`, states)];
+      return [broken(name, [], fact`No leader was elected after the faults were healed.`, states)];
     }
     const name = this.#judge.name(leader.id);
     if (leader.openSlots > 0)
@@ -54,7 +57,7 @@ export class Recovery {
         broken(
           'servers-catch-up',
           [leader.id],
-          fact`After the heal ${name} has ${leader.openSlots} slots that are begun and not executed.`,
+          fact`After the faults were healed, ${name} still has ${leader.openSlots} slots that are proposed but not executed.`,
           states,
         ),
       ];
@@ -64,13 +67,13 @@ export class Recovery {
         broken(
           'servers-catch-up',
           [id],
-          fact`After the heal ${this.#judge.name(id)} knows what is decided up to slot ${chosenUpTo} only, and ${name}, who leads, up to slot ${leader.chosenUpTo}.`,
+          fact`After the faults were healed, ${this.#judge.name(id)} has learned only up to slot ${chosenUpTo}, while the leader ${name} has reached slot ${leader.chosenUpTo}.`,
           states,
         ),
       );
   }
 
-  /** A line for each server. */
+  /** Describes the state of each running server. */
   #states(): Fact[] {
     return this.#running.flatMap((node) =>
       node === undefined

@@ -4,7 +4,7 @@ import { KeyValueReplica } from '../key-value-replica.ts';
 import type { RaftConfig } from '../config.ts';
 import type { RaftClasses } from '../node.ts';
 
-/** Remembers answers apart from the state: they are gone after a change of leaders. */
+/** Deduplicates commands only on the leader, so followers apply a retried command again. */
 class DedupInLeaderMachine extends KeyValueMachine {
   readonly #leads: () => boolean;
 
@@ -45,7 +45,7 @@ class SessionsExpireByLocalClock extends KeyValueReplica {
 
 class ReplyByIndexOnly extends KeyValueReplica {
   protected override abandonWaiting(): void {
-    // The index will be applied some day.
+    // Bug: the clients keep waiting for any entry to be applied at their index.
   }
 
   protected override answersEntry(): boolean {
@@ -55,7 +55,7 @@ class ReplyByIndexOnly extends KeyValueReplica {
 
 class TransferNeverTimesOut extends KeyValueReplica {
   protected override transferTimedOut(): void {
-    // The target will take over some day.
+    // Bug: the leader waits forever for the target to take over.
   }
 }
 
@@ -73,7 +73,7 @@ class StaleTimeoutNow extends KeyValueReplica {
 
 class PreVoteTermIgnored extends KeyValueReplica {
   protected override learnTermFromPreVote(): void {
-    // Only leaders and candidates teach terms.
+    // Bug: the higher term in a pre-vote reply is ignored.
   }
 }
 
@@ -84,7 +84,10 @@ class TimeoutIsFailure extends StoreClient {
   }
 }
 
-/** Not a bug of Raft: of the bookkeeping around it. Every seventh answer with a value is written down as another. */
+/**
+ * Simulates a bug in history recording, not in Raft: every seventh returned value is recorded
+ * incorrectly.
+ */
 class HistoryTellsOtherwise extends StoreClient {
   #answers = 0;
 
@@ -96,11 +99,11 @@ class HistoryTellsOtherwise extends StoreClient {
   }
 }
 
-/** Bugs at the edge to clients and operators (Raft §8, dissertation §3.10, §6.3, §9.6). */
+/** Bugs in the client and operator interfaces (Raft §8; dissertation §3.10, §6.3, §9.6). */
 export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'dedup-in-leader-only',
-    mutation: 'Only the leader remembers which commands were applied.',
+    mutation: 'Only the leader deduplicates commands.',
     source: 'curvine#676',
     caughtBy: ['deterministic-apply', 'exactly-once'],
     needs: ['client timeouts', 'crash'],
@@ -109,7 +112,7 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'sessions-expire-by-local-clock',
-    mutation: 'Sessions expire by the clock of each server.',
+    mutation: 'Each server expires sessions by its local clock.',
     source: 'dissertation §6.3',
     caughtBy: ['deterministic-apply', 'exactly-once'],
     needs: ['sessionExpiry', 'clock drift'],
@@ -118,7 +121,7 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'reply-by-index-only',
-    mutation: "Answers a client when anybody's command is applied at its index.",
+    mutation: 'A client is acknowledged when any command is applied at its log index.',
     source: 'MIT kvraft classic',
     caughtBy: ['answers-are-committed', 'linearizable'],
     needs: ['partition'],
@@ -127,7 +130,7 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'transfer-never-times-out',
-    mutation: 'A leader whose transfer came to nothing refuses proposals for ever.',
+    mutation: 'After a failed leadership transfer, the leader rejects proposals forever.',
     source: 'etcd TestLeaderTransferTimeout',
     caughtBy: ['logs-converge', 'liveness'],
     needs: ['leadership transfer', 'partition'],
@@ -136,7 +139,7 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'stickiness-blocks-transfer',
-    mutation: 'Servers that hear a leader refuse their vote also when it asked for the election.',
+    mutation: 'Leader stickiness also blocks the election that a leadership transfer starts.',
     source: 'hashicorp/raft docs, divergence',
     caughtBy: ['handovers-succeed', 'liveness'],
     needs: ['stickyLeader', 'leadership transfer'],
@@ -145,7 +148,7 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'stale-timeout-now',
-    mutation: 'Campaigns at any TimeoutNow, also an old one, also as a learner.',
+    mutation: 'A server campaigns on any TimeoutNow, even a stale one or as a learner.',
     source: 'openraft#1805',
     caughtBy: ['roles-follow-membership', 'liveness'],
     needs: ['leadership transfer', 'delays', 'membership change'],
@@ -154,7 +157,7 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'pre-vote-term-ignored',
-    mutation: 'A refused pre-vote with a higher term teaches nothing.',
+    mutation: 'A server ignores the higher term in a rejected pre-vote.',
     source: 'openraft#1796, canonical/raft#279, etcd#8501',
     caughtBy: ['leader-within-bound', 'liveness'],
     needs: ['preVote', 'crash', 'partition'],
@@ -163,7 +166,7 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'timeout-is-failure',
-    mutation: 'The client reports an operation that timed out as one without effect.',
+    mutation: 'The client reports a timed-out operation as failed.',
     source: 'RedisRaft Jepsen report',
     caughtBy: ['failures-have-no-effect', 'linearizable'],
     needs: ['client timeouts'],
@@ -173,8 +176,8 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'history-tells-otherwise',
     mutation:
-      'A mistake of the simulator, not of Raft: the history that is judged is not what the clients were told.',
-    source: 'planted to show that witness and history checker watch each other',
+      'The recorded history differs from what the clients received (a simulator bug, not a Raft bug).',
+    source: 'planted to show that the witness and the history checker cross-check each other',
     caughtBy: ['checkers-agree', 'linearizable'],
     needs: [],
     rarity: 'easy',

@@ -3,20 +3,23 @@ import type { PlantedBug } from '../../../kit/protocol.ts';
 
 type RaftBug = PlantedBug<RaftClasses>;
 
-/** The rules that a bug overrides: the methods that its class has beyond the correct code's. */
+/** Returns the names of the methods that a bug's subclass overrides. */
 function rulesOf({ classes }: RaftBug): string[] {
   const core = classes?.core;
   if (core === undefined) return [];
   return Object.getOwnPropertyNames(core.prototype).filter((name) => name !== 'constructor');
 }
 
-/** Private fields are visible in the text of a class only; they are made by its own constructor. */
+/**
+ * Detects private fields from the class source. Only the class's constructor can create them, so
+ * such a class must be the base of a combination.
+ */
 function keepsState({ classes }: RaftBug): boolean {
   const core = classes?.core;
   return core !== undefined && /#\w/.test(Function.prototype.toString.call(core));
 }
 
-/** Why these bugs cannot be planted together, or null. */
+/** Returns the reason why these bugs cannot be combined, or null if they can. */
 export function findConflict(bugs: readonly RaftBug[]): string | null {
   const ids = new Map<string, string>();
   for (const bug of bugs) {
@@ -24,16 +27,16 @@ export function findConflict(bugs: readonly RaftBug[]): string | null {
     for (const rule of bug.classes?.client === undefined ? rulesOf(bug) : ['the client']) {
       const other = ids.get(rule);
       if (other !== undefined)
-        return `the bugs "${other}" and "${id}" override the same rule, ${rule}: only one of them would be there`;
+        return `the bugs "${other}" and "${id}" both override ${rule}, so only one of them would take effect`;
       ids.set(rule, id);
     }
   }
   const [first, second] = bugs.filter(keepsState);
   if (first === undefined || second === undefined) return null;
-  return `the bugs "${first.id}" and "${second.id}" both keep state of their own, which cannot be combined`;
+  return `the bugs "${first.id}" and "${second.id}" cannot be combined because both have private state`;
 }
 
-/** Returns the correct classes with all of these bugs in them. The bugs must not conflict. */
+/** Returns classes that contain all of these bugs. The bugs must not conflict. */
 export function combine(bugs: readonly RaftBug[], correct: RaftClasses): RaftClasses {
   const clients = bugs.flatMap(({ classes }) => classes?.client ?? []);
   return { core: combineCores(bugs, correct.core), client: clients[0] ?? correct.client };

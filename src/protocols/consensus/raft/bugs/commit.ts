@@ -15,7 +15,7 @@ class FigureEight extends KeyValueReplica {
 
 class NoNoop extends KeyValueReplica {
   protected override proposeNoop(): void {
-    // Waits for a client instead.
+    // Bug: the leader waits for a client command instead of appending a no-op.
   }
 }
 
@@ -69,7 +69,7 @@ class StaleQuorumCache extends KeyValueReplica {
     return [super[INNER_STATE](), this.#order];
   }
 
-  /** Keeps the voters sorted by moving only the last one seen to change, and only upwards past its neighbour. */
+  /** Bug: one swap per call does not always keep the voters sorted by match index. */
   protected override replicatedIndex(): number {
     const { voters } = this.membership;
     const match = (id: NodeId): number => this.progress[id]?.matchIndex ?? 0;
@@ -115,7 +115,7 @@ class ReplyAtAppend extends KeyValueReplica {
   }
 }
 
-/** Bugs of committing (Raft §5.3, §5.4.2). */
+/** Bugs in the commit rules (Raft §5.3, §5.4.2). */
 export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'figure-8',
@@ -128,7 +128,7 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'no-noop',
-    mutation: "A new leader appends no entry of its own at its term's start.",
+    mutation: 'A new leader does not append a no-op at the start of its term.',
     source: 'Raft §8; redisraft#22',
     caughtBy: ['logs-converge', 'liveness'],
     needs: ['crash'],
@@ -137,7 +137,7 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'leader-counts-unsynced',
-    mutation: 'A leader counts its own copy before it is on disk.',
+    mutation: 'A leader counts its own entry toward the quorum before it is synced to disk.',
     source: 'd-engine#444',
     caughtBy: ['promise-after-durable', 'committed-on-durable-quorum'],
     needs: ['power loss'],
@@ -146,7 +146,7 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'learner-counted',
-    mutation: 'Learners count for commits.',
+    mutation: 'Learners count toward the commit quorum.',
     source: 'openraft a10d9906, RedisLabs/raft#13',
     caughtBy: ['committed-on-durable-quorum'],
     needs: ['learners', 'partition'],
@@ -155,16 +155,16 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'commit-needs-everyone',
-    mutation: 'An entry is committed only when every voter holds it.',
-    source: 'write-all instead of a majority (Raft §5.3); stalls as long as one server is gone',
+    mutation: 'An entry is committed only when every voter has it.',
+    source: 'write-all instead of a majority (Raft §5.3); stalls while any server is down',
     caughtBy: ['liveness'],
-    needs: ['a server that stays gone'],
+    needs: ['a server that stays down'],
     rarity: 'medium',
     classes: { core: CommitNeedsEveryone },
   },
   {
     id: 'removed-leader-counts-itself',
-    mutation: 'A leader that is removing itself counts its own copy.',
+    mutation: 'A leader that is removing itself still counts itself toward the quorum.',
     source: 'etcd confchange_v1_remove_leader',
     caughtBy: ['committed-on-durable-quorum'],
     needs: ['membership change'],
@@ -173,7 +173,7 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'median-off-by-one',
-    mutation: 'With an even number of voters half of them is enough to commit.',
+    mutation: 'With an even number of voters, half of them is enough to commit.',
     source: 'classic',
     caughtBy: ['committed-on-durable-quorum'],
     needs: ['partition', 'an even number of voters'],
@@ -182,7 +182,7 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'stale-quorum-cache',
-    mutation: 'Keeps voters sorted by match incrementally, and not always sorted.',
+    mutation: 'An incrementally sorted list of match indexes can fall out of order.',
     source: 'openraft#1802',
     caughtBy: ['committed-on-durable-quorum'],
     needs: ['delays', 'reordering', 'five voters'],
@@ -191,7 +191,7 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'apply-on-append',
-    mutation: 'Applies entries when they are stored, not when they are committed.',
+    mutation: 'Entries are applied when they are appended, not when they are committed.',
     source: 'classic',
     caughtBy: ['state-ordering', 'state-machine-safety'],
     needs: ['partition'],
@@ -200,7 +200,7 @@ export const commitBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'reply-at-append',
-    mutation: 'Acknowledges a write when it is in the log of the leader.',
+    mutation: 'The leader acknowledges a write as soon as it is in its own log.',
     source: 'classic',
     caughtBy: ['answers-are-committed', 'linearizable'],
     needs: ['crash', 'partition'],

@@ -16,11 +16,11 @@ class AckBeforeSync extends KeyValueReplica {
 
 class LateSyncMarksNewEntries extends KeyValueReplica {
   protected override forgetDurable(): void {
-    // Takes the end of an earlier sync for the new entries at the same indexes.
+    // Bug: an earlier fsync is assumed to cover new entries at the same indexes.
   }
 }
 
-/** Writes term and vote apart, and in every second term the vote comes too late. */
+/** Persists the term without the vote in every even term. */
 class ForgetfulStore extends RaftStore {
   override saveHardState(term: number, votedFor: NodeId | null): void {
     super.saveHardState(term, term % 2 === 0 ? null : votedFor);
@@ -45,7 +45,7 @@ class LocalClockInApply extends KeyValueReplica {
 class AppliesTwiceAfterRestart extends KeyValueReplica {
   override start(): void {
     super.start();
-    // "Applied" was saved one short of the state it belongs to.
+    // Bug: the persisted applied index is one behind the persisted state.
     if (this.lastApplied > 0) this.lastApplied -= 1;
   }
 }
@@ -62,11 +62,11 @@ class NoDedup extends KeyValueReplica {
   }
 }
 
-/** Bugs of stable storage and of applying (Raft Figure 2). */
+/** Bugs in stable storage and in applying entries (Raft Figure 2). */
 export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'ack-before-sync',
-    mutation: 'A follower acknowledges entries before they are on disk.',
+    mutation: 'A follower acknowledges entries before they are synced to disk.',
     source: 'dragonboat#201, tikv#994',
     caughtBy: ['promise-after-durable', 'committed-on-durable-quorum', 'leader-completeness'],
     needs: ['power loss of a majority'],
@@ -75,7 +75,7 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'late-sync-marks-new-entries',
-    mutation: 'A sync that ends late makes entries that replaced the synced ones count as durable.',
+    mutation: 'A slow fsync of overwritten entries marks their replacements as durable.',
     source: 'etcd async_storage_writes_append_aba_race, openraft 2af491fb',
     caughtBy: ['promise-after-durable', 'committed-on-durable-quorum'],
     needs: ['slow disk', 'partition'],
@@ -84,7 +84,7 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'vote-lost-on-disk',
-    mutation: 'In every second term the disk gets the term without the vote.',
+    mutation: 'In every second term, the term is persisted without the vote.',
     source: 'hashicorp/raft#661',
     caughtBy: ['promise-after-durable', 'one-vote-a-term'],
     needs: ['crash'],
@@ -93,7 +93,7 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'local-clock-in-apply',
-    mutation: 'The state machine looks at its own clock.',
+    mutation: 'The state machine reads the local clock.',
     source: 'Raft §2: state machines are deterministic',
     caughtBy: ['deterministic-apply', 'linearizable'],
     needs: [],
@@ -103,7 +103,7 @@ export const durabilityBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'applies-twice-after-restart',
     mutation:
-      'The applied index is saved apart from the state: after a restart an entry is applied again.',
+      'The applied index is persisted separately from the state, so an entry is reapplied after a restart.',
     source: 'etcd#13514, etcd#13967',
     caughtBy: ['apply-in-order', 'state-ordering'],
     needs: ['crash', 'snapshots'],

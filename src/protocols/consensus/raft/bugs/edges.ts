@@ -78,11 +78,11 @@ class DedupAtPropose extends KeyValueReplica {
   }
 }
 
-/** Bugs at the edges: where terms meet roles, messages meet terms, the log meets its beginning, sessions meet the log. */
+/** Edge-case bugs in term changes, the start of the log, commit propagation and sessions. */
 export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'leader-keeps-office',
-    mutation: 'A leader that hears of a later term takes the term over and goes on leading.',
+    mutation: 'A leader that sees a higher term adopts it without stepping down.',
     source: 'Raft §5.1; openraft 4015cc38',
     caughtBy: ['election-safety', 'log-matching'],
     needs: ['partition'],
@@ -91,7 +91,7 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'request-term-ahead',
-    mutation: 'A candidate asks for votes in the term after the one it has entered.',
+    mutation: 'A candidate requests votes for the term after its current one.',
     source: 'raft.tla, MessageTermsLtCurrentTerm',
     caughtBy: ['message-term', 'liveness', 'promise-after-durable'],
     needs: [],
@@ -100,7 +100,7 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'first-entry-appended-blindly',
-    mutation: 'Entries from index 1 on are appended whatever is there already.',
+    mutation: 'Entries that start at index 1 are appended without checking the existing log.',
     source: 'willemt/raft#118',
     caughtBy: ['log-matching', 'log-shape'],
     needs: ['duplicates'],
@@ -110,7 +110,7 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'heartbeat-commit-not-cut',
     mutation:
-      'The commit index of a heartbeat is taken over up to the end of the log, matched or not.',
+      "A follower applies a heartbeat's commit index to entries that it has not matched with the leader.",
     source: 'etcd testdata lagging_commit; tikv#994',
     caughtBy: ['state-machine-safety', 'committed-never-removed'],
     needs: ['partition'],
@@ -119,7 +119,7 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'applies-only-the-last',
-    mutation: 'Of entries that become committed together only the last is applied.',
+    mutation: 'When several entries commit together, only the last is applied.',
     source: 'Raft Figure 2, "increment lastApplied, apply log[lastApplied]"',
     caughtBy: ['apply-in-order', 'deterministic-apply'],
     needs: [],
@@ -128,7 +128,7 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'dedup-at-propose',
-    mutation: 'A repeated command is recognized when it is proposed, not when it is applied.',
+    mutation: 'Duplicate commands are detected when they are proposed, not when they are applied.',
     source: 'dissertation §6.3',
     caughtBy: ['exactly-once', 'linearizable'],
     needs: ['client timeouts', 'delays'],

@@ -142,11 +142,11 @@ class WipedServerVotes extends KeyValueReplica {
   }
 }
 
-/** Bugs of leader election (Raft §5.2, §5.4.1). */
+/** Bugs in leader election (Raft §5.2, §5.4.1). */
 export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'double-vote',
-    mutation: 'Grants its vote to every candidate of a term.',
+    mutation: 'A server votes for every candidate in a term.',
     source: 'Raft §5.2; ktoso/akka-raft#47',
     caughtBy: ['one-vote-a-term', 'election-safety'],
     needs: ['delays'],
@@ -155,7 +155,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'vote-erased-on-step-down',
-    mutation: 'Forgets its vote whenever it becomes a follower, also in the same term.',
+    mutation: 'A server clears its vote whenever it becomes a follower, even within the same term.',
     source: 'redpanda#14, redpanda#19, akka-raft#56',
     caughtBy: ['one-vote-a-term', 'election-safety'],
     needs: ['delays', 'partition'],
@@ -164,7 +164,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'self-vote-not-saved',
-    mutation: "A candidate's vote for itself never reaches the disk.",
+    mutation: 'A candidate does not persist its vote for itself.',
     source: 'nebula#3415',
     caughtBy: ['promise-after-durable', 'one-vote-a-term'],
     needs: ['crash', 'delays'],
@@ -173,7 +173,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'vote-before-sync',
-    mutation: 'Tells its vote before the vote is on disk.',
+    mutation: 'A server sends its vote before the vote is synced to disk.',
     source: 'Raft Figure 2; nodedb#161',
     caughtBy: ['promise-after-durable', 'one-vote-a-term'],
     needs: ['power loss'],
@@ -182,7 +182,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'term-not-saved-on-campaign',
-    mutation: 'A candidate raises its term in memory only.',
+    mutation: 'A candidate increments its term only in memory.',
     source: 'raft-java#57',
     caughtBy: ['promise-after-durable', 'term-monotonic'],
     needs: ['crash'],
@@ -191,7 +191,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'stale-vote-counted',
-    mutation: 'Counts a vote that was given to it in an earlier term.',
+    mutation: 'A candidate counts a vote from an earlier term.',
     source: 'xnnyygn/xraft#33',
     caughtBy: ['election-quorum', 'election-safety'],
     needs: ['delays', 'reordering'],
@@ -200,7 +200,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'repeated-vote-counted',
-    mutation: 'Counts votes instead of voters: a duplicated reply is two votes.',
+    mutation: 'A candidate counts votes instead of voters, so a duplicated reply counts twice.',
     source: 'classic',
     caughtBy: ['election-quorum', 'election-safety'],
     needs: ['duplication'],
@@ -209,7 +209,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'no-up-to-date-check',
-    mutation: "Votes without comparing the candidate's log with its own.",
+    mutation: "A server votes without checking that the candidate's log is up to date.",
     source: 'akka-raft#30, jgroups-raft#14',
     caughtBy: ['leader-completeness', 'committed-never-removed', 'state-machine-safety'],
     needs: ['partition', 'crash'],
@@ -218,7 +218,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'length-before-term',
-    mutation: 'Compares the lengths of logs before their last terms.',
+    mutation: 'The up-to-date check compares log lengths before last terms.',
     source: 'openraft a48a3282',
     caughtBy: ['leader-completeness', 'committed-never-removed', 'state-machine-safety'],
     needs: ['partition', 'crash'],
@@ -227,7 +227,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'commit-index-as-log-position',
-    mutation: "Compares the candidate's log with its own commit index.",
+    mutation: "A voter compares the candidate's log with its commit index instead of its log.",
     source: 'CCF#520',
     caughtBy: ['leader-completeness', 'committed-never-removed'],
     needs: ['delays', 'crash'],
@@ -236,7 +236,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'equal-log-refused',
-    mutation: 'Votes only for a strictly better log.',
+    mutation: 'A server votes only for a strictly more up-to-date log.',
     source: 'classic',
     caughtBy: ['leader-within-bound', 'liveness'],
     needs: [],
@@ -245,7 +245,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'last-term-forgotten-by-compaction',
-    mutation: 'Takes the last log term as 0 when everything is compacted.',
+    mutation: 'The last log term is treated as 0 when the whole log is compacted.',
     source: 'willemt/raft#118',
     caughtBy: ['leader-completeness', 'committed-never-removed'],
     needs: ['snapshots', 'crash'],
@@ -254,7 +254,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'half-is-enough',
-    mutation: 'Takes half of the servers for a majority.',
+    mutation: 'Half of the servers count as a majority.',
     source: 'openraft d60f1e85',
     caughtBy: ['election-quorum', 'committed-on-durable-quorum', 'election-safety'],
     needs: ['partition'],
@@ -263,7 +263,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'fixed-timeouts',
-    mutation: 'All servers have the same election timeout.',
+    mutation: 'Election timeouts are not randomized.',
     source: 'Raft §5.2',
     caughtBy: ['leader-within-bound', 'liveness'],
     needs: [],
@@ -272,7 +272,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'timer-reset-by-anything',
-    mutation: 'Any message resets the election timer, also a refused vote request.',
+    mutation: 'Any message resets the election timer, even a rejected vote request.',
     source: 'MIT student guide to Raft',
     caughtBy: ['logs-converge', 'liveness'],
     needs: ['partition', 'one-way partition'],
@@ -281,7 +281,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'stale-leader-accepted',
-    mutation: 'Takes AppendEntries of an earlier term as if it were of the current one.',
+    mutation: 'A server accepts AppendEntries from an earlier term.',
     source: 'Raft §5.1',
     caughtBy: ['log-matching', 'committed-never-removed', 'state-machine-safety'],
     needs: ['partition', 'delays'],
@@ -290,7 +290,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'leader-resumes-after-restart',
-    mutation: 'A restarted server goes on as leader of the term it voted for itself in.',
+    mutation: 'A restarted server becomes leader of a term in which it voted for itself.',
     source: 'openraft ff9a9335',
     caughtBy: ['log-matching', 'election-safety', 'election-quorum'],
     needs: ['crash'],
@@ -299,7 +299,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'pre-votes-counted',
-    mutation: 'Pre-votes count as votes when the real election begins.',
+    mutation: 'Pre-votes are counted as votes in the real election.',
     source: 'raft-rs#83',
     caughtBy: ['election-quorum', 'election-safety'],
     needs: ['preVote', 'partition'],
@@ -308,7 +308,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'wiped-server-votes',
-    mutation: 'A server whose disk was lost takes part as if it had promised nothing.',
+    mutation: 'A server that lost its disk rejoins as if it had never voted.',
     source: 'classic; RethinkDB 2.2.3 (aphyr 330) similar',
     caughtBy: ['one-vote-a-term', 'leader-completeness', 'term-monotonic'],
     needs: ['disk loss'],

@@ -99,7 +99,7 @@ class JointNeverLeft extends KeyValueReplica {
 
 class RemovedLeaderStays extends KeyValueReplica {
   protected override resignIfRemoved(): void {
-    // Goes on leading a cluster that it is no part of.
+    // Bug: the leader keeps leading a cluster that it is no longer a member of.
   }
 }
 
@@ -121,11 +121,11 @@ class VoterWithoutCatchUp extends KeyValueReplica {
   }
 }
 
-/** Bugs of membership changes (Raft §6, dissertation §4). */
+/** Bugs in membership changes (Raft §6; dissertation §4). */
 export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'change-before-own-term-commit',
-    mutation: 'A leader changes the membership before an entry of its own term is committed.',
+    mutation: 'A leader changes the membership before it has committed an entry in its own term.',
     source: 'Ongaro, raft-dev, July 2015; copycat#23, braft#182, openraft#2051',
     caughtBy: ['membership-change-rules', 'election-safety', 'leader-completeness'],
     needs: ['membership change', 'partition', 'crash'],
@@ -134,7 +134,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'two-pending-changes',
-    mutation: 'Begins a membership change while another is not committed.',
+    mutation: 'A leader starts a membership change before the previous one is committed.',
     source: 'redpanda#17675',
     caughtBy: ['membership-change-rules', 'election-safety'],
     needs: ['membership change', 'partition'],
@@ -143,7 +143,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'direct-switch',
-    mutation: 'Changes several voters at once without a joint phase.',
+    mutation: 'Several voters are changed at once without joint consensus.',
     source: 'Raft Figure 10',
     caughtBy: ['membership-change-rules', 'election-safety'],
     needs: ['membership change', 'partition'],
@@ -152,7 +152,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'joint-counts-union',
-    mutation: 'Counts one majority of old and new voters together.',
+    mutation: 'Joint consensus counts one majority over the union of the old and new voters.',
     source: 'CCF#3948, CCF#3837',
     caughtBy: ['election-quorum', 'committed-on-durable-quorum'],
     needs: ['membershipChange: joint', 'partition'],
@@ -161,7 +161,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'joint-counts-new-only',
-    mutation: 'During a joint phase only the new voters count.',
+    mutation: 'Joint consensus counts only the new voters.',
     source: 'classic',
     caughtBy: ['committed-on-durable-quorum', 'election-quorum'],
     needs: ['membershipChange: joint', 'partition'],
@@ -170,7 +170,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'membership-active-at-commit',
-    mutation: 'A membership comes into force when it is committed, not when it is in the log.',
+    mutation: 'A membership takes effect when it is committed, not when it is appended.',
     source: 'etcd#7625, etcd#12359',
     caughtBy: ['latest-membership-in-force', 'election-safety'],
     needs: ['membership change'],
@@ -179,7 +179,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'membership-not-rolled-back',
-    mutation: 'A membership whose entry was cut from the log stays in force.',
+    mutation: 'A membership stays in effect after its entry is truncated from the log.',
     source: 'camunda#57393, canonical/raft#250',
     caughtBy: ['latest-membership-in-force', 'election-safety'],
     needs: ['membership change', 'partition'],
@@ -188,7 +188,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'membership-lost-on-restart',
-    mutation: 'A restart forgets memberships that are in the log only.',
+    mutation: 'A restarted server forgets memberships that are in its log but not in its snapshot.',
     source: 'jraft#1, openraft 6c0ccaf3, NuRaft#67',
     caughtBy: ['latest-membership-in-force', 'election-safety', 'snapshot-is-prefix'],
     needs: ['membership change', 'crash'],
@@ -197,7 +197,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'joint-never-left',
-    mutation: 'A new leader does not finish the joint phase that its predecessor began.',
+    mutation: 'A new leader does not complete the joint consensus that its predecessor started.',
     source: 'etcd confchange_v2',
     caughtBy: ['logs-converge', 'liveness'],
     needs: ['membershipChange: joint', 'crash'],
@@ -206,7 +206,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'removed-leader-stays',
-    mutation: 'A leader that removed itself goes on leading.',
+    mutation: 'A leader that removed itself does not step down.',
     source: 'etcd confchange_v1_remove_leader',
     caughtBy: ['removed-leader-resigns', 'liveness'],
     needs: ['membership change'],
@@ -215,7 +215,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'strangers-get-no-vote',
-    mutation: 'A server that does not know it was made a voter refuses to vote.',
+    mutation: 'A server that has not yet learned of its promotion to voter does not vote.',
     source: 'etcd#10998',
     caughtBy: ['leader-within-bound', 'liveness'],
     needs: ['membership change', 'crash'],
@@ -224,7 +224,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'learner-campaigns',
-    mutation: 'A learner whose timer runs out campaigns.',
+    mutation: 'A learner starts an election when its timer expires.',
     source: 'hashicorp/raft#398',
     caughtBy: ['roles-follow-membership'],
     needs: ['learners'],
@@ -233,7 +233,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'voter-without-catch-up',
-    mutation: 'Makes a server a voter before it has the log.',
+    mutation: 'A server is promoted to voter before it has caught up.',
     source: 'dissertation §4.2.1; EastGuard#150',
     caughtBy: ['membership-change-rules', 'liveness'],
     needs: ['membership change'],

@@ -95,11 +95,11 @@ class ReadCacheKept extends KeyValueReplica {
   }
 }
 
-/** Bugs of reads that do not go through the log (dissertation §6.4). */
+/** Bugs in reads that bypass the log (dissertation §6.4). */
 export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'local-leader-read',
-    mutation: 'A leader answers reads without asking whether it still leads.',
+    mutation: 'A leader serves reads without confirming that it is still the leader.',
     source: 'aphyr 316 (etcd, Consul)',
     caughtBy: ['reads-are-fresh', 'linearizable'],
     needs: ['partition', 'pause'],
@@ -108,7 +108,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'read-before-own-term-commit',
-    mutation: 'A new leader takes its commit index for a read before it knows what is committed.',
+    mutation:
+      'A new leader uses its commit index as the read index before it has committed an entry in its term.',
     source: 'etcd#7331, tikv#6340, tikv#9239',
     caughtBy: ['reads-are-fresh', 'linearizable'],
     needs: ['crash', 'delays', 'partition'],
@@ -117,7 +118,8 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'read-before-quorum',
-    mutation: 'Answers a read when the round is sent, not when a quorum has answered it.',
+    mutation:
+      'A leader serves a read when it sends the heartbeat, not when a quorum acknowledges it.',
     source: 'd-engine#381',
     caughtBy: ['reads-are-fresh', 'linearizable'],
     needs: ['partition', 'pause'],
@@ -126,7 +128,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'read-ticket-reused',
-    mutation: 'A follower reuses the numbers of its reads: a late answer releases a newer read.',
+    mutation: 'A follower reuses read ids, so a late response releases a newer read.',
     source: 'etcd#20418, etcd-io/raft#397',
     caughtBy: ['reads-are-fresh', 'linearizable', 'answers-follow-the-log'],
     needs: ['followerReads', 'delays', 'reordering', 'pause'],
@@ -135,7 +137,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'read-before-apply',
-    mutation: 'A follower answers before it has applied up to the read index.',
+    mutation: 'A follower serves a read before it has applied the log up to the read index.',
     source: 'dissertation §6.4',
     caughtBy: ['reads-are-fresh', 'linearizable'],
     needs: ['followerReads', 'delays'],
@@ -144,7 +146,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'local-follower-read',
-    mutation: 'A follower answers reads from what it has.',
+    mutation: 'A follower serves reads from its local state.',
     source: 'dissertation §6.4',
     caughtBy: ['reads-are-fresh', 'linearizable'],
     needs: ['followerReads', 'delays'],
@@ -153,7 +155,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'lease-from-acknowledgement',
-    mutation: 'Counts the lease from when the answers came, not from when the round was sent.',
+    mutation: 'The lease starts when the acknowledgements arrive, not when the heartbeat was sent.',
     source: 'yugabyte#16',
     caughtBy: ['lease-is-exclusive', 'reads-are-fresh'],
     needs: ['reads: lease', 'delays', 'partition'],
@@ -162,7 +164,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'lease-without-margin',
-    mutation: 'The lease leaves no room for clocks that drift.',
+    mutation: 'The lease has no margin for clock drift.',
     source: 'tikv#964, etcd#6005',
     caughtBy: ['lease-is-exclusive', 'reads-are-fresh'],
     needs: ['reads: lease', 'clock drift', 'partition'],
@@ -171,7 +173,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'lease-kept-during-transfer',
-    mutation: 'Goes on reading on its lease after telling another to campaign.',
+    mutation: 'A leader keeps serving lease reads after it has sent TimeoutNow.',
     source: 'tikv#1593, openraft#1747',
     caughtBy: ['lease-is-exclusive', 'reads-are-fresh'],
     needs: ['reads: lease', 'leadership transfer'],
@@ -180,7 +182,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'lease-without-stickiness',
-    mutation: 'Servers vote although they hear a leader that reads on its lease.',
+    mutation: 'Followers grant votes while the leader still holds a read lease.',
     source: 'raft-rs#141, nebula#5351',
     caughtBy: ['lease-is-exclusive', 'reads-are-fresh', 'terms-settle'],
     needs: ['reads: lease', 'one-way partition'],
@@ -189,7 +191,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'read-cache-without-key',
-    mutation: 'Every fourth read is answered with the answer before it, of whatever key.',
+    mutation: 'Every fourth read returns the result of the previous read, regardless of the key.',
     source: 'classic',
     caughtBy: ['values-were-written', 'answers-follow-the-log', 'linearizable'],
     needs: [],
@@ -198,7 +200,7 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'read-cache-kept',
-    mutation: 'A leader answers reads from a cache that writes do not touch.',
+    mutation: 'A leader serves reads from a cache that writes do not invalidate.',
     source: 'classic',
     caughtBy: ['answers-follow-the-log', 'linearizable'],
     needs: [],

@@ -57,7 +57,7 @@ class InflightWithoutLimit extends KeyValueReplica {
 }
 
 class SnapshotTriggerMissed extends KeyValueReplica {
-  /** Due only at the very multiple: entries committed together may step over it. */
+  /** Bug: a snapshot is due only at an exact multiple, which a batch of commits can skip. */
   protected override snapshotDue(): boolean {
     const every = this.config.snapshotEvery;
     return every > 0 && this.lastApplied % (every * 3) === 0 && super.snapshotDue();
@@ -72,12 +72,12 @@ class StaysInSnapshotMode extends KeyValueReplica {
   }
 }
 
-/** Bugs that leave every promise intact and the cluster without its leader, its order, or an end to what it piles up. */
+/** Bugs that preserve safety but break liveness, leader stability or resource bounds. */
 export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'empty-append-at-snapshot-edge',
     mutation:
-      'For a member whose next entry is the last that was compacted the leader sends an empty AppendEntries, not the snapshot.',
+      'If a follower needs the last compacted entry, the leader sends an empty AppendEntries instead of the snapshot.',
     source: 'willemt/raft#118',
     caughtBy: ['replication-progresses', 'logs-converge'],
     needs: ['snapshots', 'partition'],
@@ -86,7 +86,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'removed-server-disrupts',
-    mutation: 'Vote requests of a removed server depose a leader that everybody hears.',
+    mutation: 'Vote requests from a removed server depose a healthy leader.',
     source: 'dissertation §4.2.3; hashicorp TestRaft_FollowerRemovalNoElection',
     caughtBy: ['terms-settle', 'lease-is-exclusive', 'reads-are-fresh'],
     needs: ['membership change', 'stickyLeader'],
@@ -95,7 +95,8 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'half-connected-leader-kept',
-    mutation: 'A leader that hears from no quorum stays, and its heartbeats keep others quiet.',
+    mutation:
+      'A leader that cannot hear a quorum does not step down, and its heartbeats suppress elections.',
     source: 'Howard & Abraham 2020 (Cloudflare outage); openraft#2080',
     caughtBy: ['liveness', 'leader-within-bound', 'logs-converge'],
     needs: ['preVote', 'one-way partition'],
@@ -104,7 +105,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'pre-vote-raises-term',
-    mutation: 'A server that is asked for a pre-vote takes over the term it is asked about.',
+    mutation: 'A server adopts the term of a pre-vote request.',
     source: 'dissertation §9.6',
     caughtBy: ['terms-settle', 'leader-within-bound', 'liveness', 'logs-converge'],
     needs: ['preVote', 'partition'],
@@ -113,7 +114,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'timer-kept-on-heartbeat',
-    mutation: 'Now and then a heartbeat does not reset the election timer.',
+    mutation: 'A heartbeat occasionally fails to reset the election timer.',
     source: 'MIT student guide to Raft',
     caughtBy: ['terms-settle'],
     needs: [],
@@ -122,7 +123,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'no-cap-without-quorum',
-    mutation: 'A leader that can commit nothing takes commands without end.',
+    mutation: 'A leader that cannot commit accepts an unlimited number of commands.',
     source: 'etcd TestRawNodeBoundedLogGrowthWithPartition',
     caughtBy: ['resources-are-bounded'],
     needs: ['partition'],
@@ -131,7 +132,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'inflight-without-limit',
-    mutation: 'A pipelining leader sends ahead of acknowledgements without limit.',
+    mutation: 'A pipelining leader has no limit on unacknowledged entries.',
     source: 'etcd TestMsgAppFlowControlFull',
     caughtBy: ['resources-are-bounded'],
     needs: ['delays'],
@@ -140,7 +141,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'snapshot-trigger-missed',
-    mutation: 'A snapshot is due at exact indexes only, and entries committed together skip them.',
+    mutation: 'Snapshots trigger only at exact indexes, which a batch of commits can skip.',
     source: 'openraft#1829',
     caughtBy: ['resources-are-bounded'],
     needs: ['snapshots'],
@@ -149,7 +150,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'stuck-after-snapshot',
-    mutation: 'After a snapshot arrived the leader goes on sending it.',
+    mutation: 'The leader keeps resending a snapshot after it was installed.',
     source: 'etcd#10308',
     caughtBy: ['replication-progresses', 'logs-converge'],
     needs: ['snapshots', 'partition'],

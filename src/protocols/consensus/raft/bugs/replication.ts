@@ -116,14 +116,14 @@ class HoleAfterRejection extends KeyValueReplica {
   }
 
   protected override noticeLoss(): void {
-    // Believes in what it sent.
+    // Bug: the leader assumes that everything it sent has arrived.
   }
 }
 
 class IndexReused extends KeyValueReplica {
   protected override propose(content: Parameters<KeyValueReplica['propose']>[0]): Entry {
     const entry = super.propose(content);
-    // Its own write failed, but the message is on its way.
+    // Bug: the local write fails after the entry was sent, and the index is reused.
     if (entry.index % 20 === 0) this.truncateLog(entry.index);
     return entry;
   }
@@ -148,11 +148,11 @@ class CommitRegresses extends KeyValueReplica {
   }
 }
 
-/** Bugs of log replication (Raft §5.3). */
+/** Bugs in log replication (Raft §5.3). */
 export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'no-consistency-check',
-    mutation: 'Appends entries without looking at the entry before them.',
+    mutation: 'A follower appends entries without the consistency check on the previous entry.',
     source: 'Raft §5.3',
     caughtBy: ['log-matching', 'log-shape', 'progress-is-sound'],
     needs: ['loss'],
@@ -161,7 +161,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'previous-term-ignored',
-    mutation: 'The consistency check compares the index before, not its term.',
+    mutation: 'The consistency check compares prevLogIndex but not prevLogTerm.',
     source: 'Raft §5.3',
     caughtBy: ['log-matching', 'promise-after-durable', 'state-machine-safety'],
     needs: ['partition'],
@@ -170,7 +170,8 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'unconditional-truncation',
-    mutation: 'Cuts its log at every AppendEntries with entries, conflict or not.',
+    mutation:
+      'A follower truncates its log on every non-empty AppendEntries, even without a conflict.',
     source: 'openraft 9540c904, CCF#5991',
     caughtBy: ['committed-never-removed', 'committed-on-durable-quorum'],
     needs: ['reordering', 'duplication'],
@@ -179,7 +180,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'no-truncation',
-    mutation: 'Keeps its own entries where the leader has others.',
+    mutation: 'A follower keeps entries that conflict with the log of the leader.',
     source: 'Raft §5.3',
     caughtBy: [
       'log-matching',
@@ -193,7 +194,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'heartbeat-truncates',
-    mutation: 'An empty AppendEntries cuts everything after the entry it names.',
+    mutation: 'An empty AppendEntries truncates everything after prevLogIndex.',
     source: 'raftos#26',
     caughtBy: ['committed-never-removed', 'committed-on-durable-quorum', 'promise-after-durable'],
     needs: ['reordering'],
@@ -202,7 +203,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'acknowledges-whole-log',
-    mutation: 'Acknowledges its own last index instead of the last one that was checked.',
+    mutation: 'A follower acknowledges its last index instead of the last index that it matched.',
     source: 'CCF#6001',
     caughtBy: [
       'progress-is-sound',
@@ -216,7 +217,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'match-may-fall',
-    mutation: 'The leader takes a late acknowledgement for the latest.',
+    mutation: 'A delayed acknowledgement lowers matchIndex.',
     source: 'PySyncObj#167, raftos#25',
     caughtBy: ['progress-is-sound', 'liveness'],
     needs: ['reordering'],
@@ -225,7 +226,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'match-set-at-send',
-    mutation: 'The leader counts entries as replicated when it sends them.',
+    mutation: 'The leader counts entries as replicated as soon as it sends them.',
     source: 'classic',
     caughtBy: ['progress-is-sound', 'committed-on-durable-quorum'],
     needs: ['loss'],
@@ -234,7 +235,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'next-below-match',
-    mutation: 'A late rejection moves the next index below what is known to match.',
+    mutation: 'A delayed rejection moves nextIndex below matchIndex.',
     source: 'PySyncObj#167, etcd-io/raft#149, CCF#3723, openraft fbbf37b1',
     caughtBy: ['progress-is-sound', 'liveness'],
     needs: ['reordering', 'delays'],
@@ -243,7 +244,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'ack-of-earlier-term-counted',
-    mutation: 'A leader counts acknowledgements of an earlier leadership.',
+    mutation: 'A leader counts acknowledgements from an earlier term.',
     source: 'willemt/raft#97, openraft a80579ef',
     caughtBy: ['progress-is-sound', 'committed-on-durable-quorum'],
     needs: ['reordering', 'crash'],
@@ -252,7 +253,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'ack-of-earlier-session-counted',
-    mutation: 'Counts acknowledgements from before the member was removed and added again.',
+    mutation: 'A leader counts acknowledgements sent before a member was removed and added again.',
     source: 'raft-rs#571, etcd-io/raft#349',
     caughtBy: ['progress-is-sound', 'liveness'],
     needs: ['membership change', 'delays'],
@@ -261,7 +262,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'backtracking-never-arrives',
-    mutation: 'After a rejection the leader tries the same place again.',
+    mutation: 'After a rejection, the leader retries the same index.',
     source: 'openraft 6d53aa12',
     caughtBy: ['replication-progresses', 'liveness'],
     needs: ['partition'],
@@ -270,7 +271,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'step-down-truncates',
-    mutation: 'A server that becomes follower drops everything that is not committed.',
+    mutation: 'A server that steps down discards its uncommitted entries.',
     source: 'CCF#5674, camunda#57393',
     caughtBy: ['committed-never-removed', 'committed-on-durable-quorum', 'leader-completeness'],
     needs: ['partition'],
@@ -279,7 +280,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'hole-after-rejection',
-    mutation: 'A pipelining leader ignores rejections and goes on behind the hole.',
+    mutation: 'A pipelining leader ignores rejections and keeps sending past the gap.',
     source: 'etcd#14633',
     caughtBy: ['logs-converge', 'liveness'],
     needs: ['loss'],
@@ -289,7 +290,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'index-reused',
     mutation:
-      'A leader whose own write failed gives the index to the next entry, though it was sent.',
+      'A leader whose local write failed reuses the index, although it already sent the entry.',
     source: 'canonical/raft#320',
     caughtBy: ['leader-append-only', 'log-matching', 'state-machine-safety'],
     needs: [],
@@ -298,7 +299,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'commit-beyond-log',
-    mutation: "A follower takes over the leader's commit index as it is.",
+    mutation: 'A follower adopts leaderCommit without limiting it to its own log.',
     source: 'Raft Figure 2',
     caughtBy: ['state-ordering', 'state-machine-safety'],
     needs: ['reordering'],
@@ -307,7 +308,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'commit-up-to-own-last',
-    mutation: 'A follower commits up to its own last entry, not the last that was checked.',
+    mutation: 'A follower commits up to its last entry instead of the last entry that it matched.',
     source: 'willemt/raft#118',
     caughtBy: ['state-machine-safety', 'committed-never-removed'],
     needs: ['partition'],
@@ -316,7 +317,7 @@ export const replicationBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'commit-regresses',
-    mutation: 'A late AppendEntries lowers the commit index.',
+    mutation: 'A delayed AppendEntries lowers the commit index.',
     source: 'PySyncObj#166',
     caughtBy: ['commit-monotonic', 'state-ordering'],
     needs: ['delays'],

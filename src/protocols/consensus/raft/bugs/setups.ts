@@ -4,13 +4,19 @@ const churn = { transferEvery: '300ms', reconfigureEvery: '150ms' };
 const joint = { ...churn, membershipChange: 'joint' };
 const lease = { reads: 'lease', checkQuorum: true, stickyLeader: true };
 
-/** A server loses its disk and comes back at once, and the leader is cut off: elections with an amnesiac. */
+/**
+ * Wipes a server's disk, restarts it and isolates the leader, so that the wiped server takes part
+ * in an election.
+ */
 const diskLoss: BugSetup['faults'] = [
   { id: 'wipe', at: '500ms', kind: 'disk-loss', target: 'random 1', for: '30ms' },
   { id: 'cut', at: '510ms', kind: 'isolate', target: 'leader', for: '300ms' },
 ];
 
-/** The clock of the leader runs slow while its messages do not get through: its lease outlives the followers' patience. */
+/**
+ * Slows the leader's clock and drops its messages, so that its lease outlasts the followers'
+ * election timeouts.
+ */
 const slowLeader: BugSetup['faults'] = [600, 1_100, 1_500].flatMap((atMs) => [
   {
     id: `slow-${atMs}`,
@@ -30,7 +36,7 @@ const slowLeader: BugSetup['faults'] = [600, 1_100, 1_500].flatMap((atMs) => [
   },
 ]);
 
-/** Messages of these types come late, some so late that their time has passed. */
+/** Delays messages of these types, some of them until they are obsolete. */
 const late = (
   types: readonly string[],
   delay: readonly [string, string],
@@ -38,7 +44,7 @@ const late = (
   { id: 'late', at: '300ms', kind: 'messages', types, delay, for: '1500ms' },
 ];
 
-/** Every 300 ms the leader of the moment hears of no election; acknowledgements reach it. */
+/** Every 300 ms, hides elections from the current leader while acknowledgements still reach it. */
 const unawareLeader: BugSetup['faults'] = [300, 600, 900, 1_200, 1_500].flatMap((atMs) => [
   {
     id: `unaware-${atMs}`,
@@ -52,7 +58,7 @@ const unawareLeader: BugSetup['faults'] = [300, 600, 900, 1_200, 1_500].flatMap(
   },
 ]);
 
-/** One follower of the unaware leader does not hear it, and runs. */
+/** Drops the leader's messages to one follower, which then starts an election. */
 const impatientFollower: BugSetup['faults'] = [300, 600, 900, 1_200, 1_500].map((atMs) => ({
   id: `impatient-${atMs}`,
   at: `${atMs}ms`,
@@ -65,7 +71,7 @@ const impatientFollower: BugSetup['faults'] = [300, 600, 900, 1_200, 1_500].map(
   mayMiss: true,
 }));
 
-/** One member's acknowledgements are long under way. */
+/** Delays the acknowledgements of two random servers. */
 const slowAcknowledgements: BugSetup['faults'] = [200, 700, 1_200].map((atMs) => ({
   id: `slow-acks-${atMs}`,
   at: `${atMs}ms`,
@@ -77,7 +83,7 @@ const slowAcknowledgements: BugSetup['faults'] = [200, 700, 1_200].map((atMs) =>
   for: '450ms',
 }));
 
-/** What a bug needs beyond the default faults and the default configuration, by its id. */
+/** Configuration and faults that each bug needs in addition to the defaults, by bug id. */
 export const setups: Readonly<Record<string, BugSetup>> = {
   'vote-erased-on-step-down': { byScript: true, config: { electionTimeout: ['150ms', '200ms'] } },
   'last-term-forgotten-by-compaction': { config: { snapshotEvery: 5 } },
@@ -86,7 +92,7 @@ export const setups: Readonly<Record<string, BugSetup>> = {
     config: { transferEvery: '60ms' },
     faults: slowAcknowledgements,
   },
-  // No property of a run that is healed as a whole: the scenario heals a quorum core.
+  // Healing every server hides this bug, so its scenario heals only a quorum core.
   'commit-needs-everyone': { byScript: true },
   'learner-counted': { config: { learners: 2 } },
   'removed-leader-counts-itself': { config: { reconfigureEvery: '60ms' } },

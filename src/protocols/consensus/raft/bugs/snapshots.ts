@@ -106,11 +106,11 @@ class TermFromSnapshot extends KeyValueReplica {
   }
 }
 
-/** Bugs of snapshots and compaction (Raft §7, Figure 13). */
+/** Bugs in snapshots and log compaction (Raft §7, Figure 13). */
 export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   {
     id: 'snapshot-off-by-one',
-    mutation: 'A snapshot claims one entry more than it holds.',
+    mutation: "A snapshot's last index is one higher than the last entry that it contains.",
     source: 'classic',
     caughtBy: ['snapshot-is-prefix', 'state-ordering', 'apply-in-order'],
     needs: ['snapshots'],
@@ -119,7 +119,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'uncommitted-membership-in-snapshot',
-    mutation: 'A snapshot holds the latest membership, committed or not.',
+    mutation: 'A snapshot contains the latest membership even if it is uncommitted.',
     source: 'canonical/raft#250, canonical/raft#354',
     caughtBy: ['snapshot-is-prefix', 'latest-membership-in-force'],
     needs: ['snapshots', 'membership change', 'partition'],
@@ -128,7 +128,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'sessions-missing-in-snapshot',
-    mutation: 'A snapshot leaves out the table of sessions.',
+    mutation: 'A snapshot omits the session table.',
     source: 'dissertation §6.3; openraft#2096',
     caughtBy: ['snapshot-is-prefix', 'exactly-once', 'deterministic-apply'],
     needs: ['snapshots', 'crash'],
@@ -137,7 +137,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'old-snapshot-accepted',
-    mutation: 'Installs a snapshot that is older than its own state.',
+    mutation: 'A server installs a snapshot that is older than its own state.',
     source: 'NuRaft#407',
     caughtBy: ['snapshot-moves-forward', 'committed-never-removed'],
     needs: ['snapshots', 'reordering', 'duplication'],
@@ -146,7 +146,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'install-wipes-log',
-    mutation: 'Installing a snapshot drops also the entries after it that were acknowledged.',
+    mutation: 'Installing a snapshot also discards acknowledged entries that follow it.',
     source: 'Raft Figure 13, rule 6; camunda#6092',
     caughtBy: ['committed-on-durable-quorum', 'leader-completeness', 'snapshot-moves-forward'],
     needs: ['snapshots', 'reordering'],
@@ -155,7 +155,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'install-keeps-conflict',
-    mutation: 'Installing a snapshot keeps a log that is long enough but another.',
+    mutation: 'Installing a snapshot keeps a conflicting log if that log is long enough.',
     source: 'hashicorp/raft#697, camunda#10202',
     caughtBy: ['state-machine-safety', 'progress-is-sound'],
     needs: ['snapshots', 'partition'],
@@ -164,7 +164,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'snapshot-chunks-mixed',
-    mutation: 'Adds a chunk of one snapshot to the chunks of another.',
+    mutation: 'A follower mixes the chunks of two different snapshots.',
     source: 'openraft 2eccb9e1',
     caughtBy: ['snapshot-is-prefix'],
     needs: ['snapshots', 'reordering', 'crash'],
@@ -173,7 +173,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'snapshot-never-retried',
-    mutation: 'A chunk that got lost is not sent again.',
+    mutation: 'A lost snapshot chunk is not resent.',
     source: 'etcd TestSnapshotFailure',
     caughtBy: ['replication-progresses', 'liveness'],
     needs: ['snapshots', 'loss'],
@@ -182,7 +182,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'log-cut-before-snapshot-durable',
-    mutation: 'Removes log segments before the snapshot that replaces them is on disk.',
+    mutation: 'Log segments are deleted before the snapshot that replaces them is synced to disk.',
     source: 'redisraft#43, redisraft#654',
     caughtBy: ['recovery-is-faithful', 'term-monotonic'],
     needs: ['snapshots', 'power loss of a disk that reorders writes'],
@@ -191,7 +191,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'purged-leader-sends-nothing',
-    mutation: 'A leader whose log is compacted away altogether sends no snapshot.',
+    mutation: 'A leader whose log is fully compacted does not send its snapshot.',
     source: 'openraft afd6508b',
     caughtBy: ['replication-progresses', 'liveness'],
     needs: ['snapshots', 'crash'],
@@ -200,7 +200,7 @@ export const snapshotBugs: readonly PlantedBug<RaftClasses>[] = [
   },
   {
     id: 'term-from-snapshot',
-    mutation: "Takes the snapshot's term for the current one.",
+    mutation: 'A server replaces its current term with the term of the snapshot.',
     source: 'willemt/raft#118',
     caughtBy: ['term-monotonic', 'message-term'],
     needs: ['snapshots'],

@@ -4,12 +4,12 @@ import type { RaftView } from '../observer.ts';
 import type { Elections } from './elections.ts';
 import type { Judge } from './judge.ts';
 
-/** What clients were told: a read reflects everything acknowledged before it arrived (Raft §8). */
+/** Checks that a read reflects every write that was acknowledged before it arrived (Raft §8). */
 export class Answers {
   highest = 0;
   readonly #judge: Judge;
   readonly #elections: Elections;
-  /** False when the configuration promises no fresh reads: stale ones are then no fault of the servers. */
+  /** False if the configuration allows stale reads, in which case they are not violations. */
   readonly #freshReads: boolean;
   #acknowledgedBy = -1;
   #acknowledgedTerm = 0;
@@ -37,9 +37,9 @@ export class Answers {
       this.#judge.violated(
         'reads-are-fresh',
         [node.id],
-        fact`${this.#judge.name(node.id)} answered a read of ${key} from index ${index}, although index ${floor} was acknowledged to a client before the read arrived.`,
+        fact`${this.#judge.name(node.id)} served a stale read of ${key} from index ${index}; index ${floor} was acknowledged to a client before the read arrived.`,
         [
-          fact`the latest acknowledgement came from ${this.#acknowledgedBy < 0 ? 'nobody' : this.#judge.name(this.#acknowledgedBy)} in term ${this.#acknowledgedTerm}`,
+          fact`the latest acknowledgement came from ${this.#acknowledgedBy < 0 ? 'no server' : this.#judge.name(this.#acknowledgedBy)} in term ${this.#acknowledgedTerm}`,
           fact`${this.#judge.name(node.id)} is ${node.role} of term ${node.currentTerm}`,
         ],
       );
@@ -47,8 +47,8 @@ export class Answers {
       this.#judge.violated(
         'lease-is-exclusive',
         [node.id],
-        fact`${this.#judge.name(node.id)} served a read of ${key} on its lease of term ${node.currentTerm}, but term ${this.#elections.highestLeaderTerm} already has a leader.`,
-        [fact`while a lease holds no other leader may be elected`],
+        fact`${this.#judge.name(node.id)} served a read of ${key} under its lease for term ${node.currentTerm}, but term ${this.#elections.highestLeaderTerm} already has a leader.`,
+        [fact`no other leader may be elected while a lease is valid`],
       );
   }
 }

@@ -8,19 +8,24 @@ import type { Cluster } from './cluster.ts';
 import { protectsLeaders } from './disturbance.ts';
 import type { Judge } from './judge.ts';
 
-/** So many transfers in a row may come to nothing on a healed network. */
+/**
+ * Number of consecutive failed leadership transfers on a healed network that counts as a violation.
+ */
 const VAIN_TRANSFERS = 8;
 
-/** Who leads when no fault is active: it stays when nobody asks for a change, and makes way when somebody does. */
+/**
+ * Checks leadership when no fault is active: the leader stays unless a change is requested, and a
+ * requested transfer succeeds.
+ */
 export class Calm {
   readonly #judge: Judge;
   readonly #config: RaftConfig;
   readonly #cluster: Cluster;
-  /** In the idle phase: the term in which nothing should change any more; null outside it. */
+  /** Term that must not change during the idle phase, or null outside that phase. */
   #settledTerm: number | null = null;
-  /** Servers outside the membership that moved on to later terms in the idle phase. */
+  /** Non-members that advanced to a later term during the idle phase. */
   readonly #outsiders = new Set<NodeId>();
-  /** The last handover that is not decided. */
+  /** The latest leadership transfer whose outcome is not known yet. */
   #transfer: { readonly term: number; readonly target: NodeId } | null = null;
   #vainTransfers = 0;
 
@@ -30,7 +35,7 @@ export class Calm {
     this.#cluster = cluster;
   }
 
-  /** Nothing is asked any more: the leader of now stays. */
+  /** Starts the idle phase, from which point the current leader must stay. */
   idle(): void {
     const leader = this.#cluster.leader();
     if (leader === null) return;
@@ -43,30 +48,32 @@ export class Calm {
     if (this.#settledTerm !== null) this.#checkTerm(node, message, this.#settledTerm);
   }
 
-  /** While the leader of the settled term leads, no member has a reason to move to a later one. */
+  /** No member may advance its term while the leader of the settled term is still leading. */
   #checkTerm(node: RaftView, message: RaftMessage, settledTerm: number): void {
     if (node.currentTerm <= settledTerm) return;
     const before = this.#cluster.running.find((one) => one?.role === 'leader' && !one.inert);
     const handedOver = message.type === 'RequestVote' && message.leadershipTransfer;
     if (before === undefined || before.currentTerm > settledTerm || handedOver) {
-      // It resigned, or told its successor to campaign: what follows is the next term to stay.
+      // The leader stepped down or transferred leadership, so the new term becomes the settled one.
       this.#settledTerm = node.currentTerm;
       return;
     }
-    // One that was just added again, and has not been reached yet, is still outside.
+    // A server that was just re-added counts as a non-member until the leader has reached it.
     const reached = (before.progress[node.id]?.matchIndex ?? 0) > 0;
     if (!isMember(before.membership, node.id) || !reached) {
       this.#outsiders.add(node.id);
       if (!protectsLeaders(this.#config)) {
-        // A member that its leader does not reach deposes it by right. A removed server disturbs a cluster that nothing
-        // protects (dissertation §4.2.3): known, told, and excused (see Disturbance).
+        // A member that the leader has not reached may legitimately depose it. Disruption by a
+        // removed server is a known limitation of an unprotected cluster (dissertation §4.2.3): it
+        // is reported here and then exempted by `Disturbance`.
         if (isMember(before.membership, node.id)) this.#settledTerm = null;
         else this.#unsettled(node, before, settledTerm);
       }
       return;
     }
     if (this.#outsiders.delete(node.id)) {
-      // Added again it brings the term it ran up to outside: one election, or it could never follow (etcd#8501).
+      // A re-added server brings the higher term that it reached outside. One election is needed
+      // before it can follow a leader (etcd#8501).
       this.#settledTerm = node.currentTerm;
       return;
     }
@@ -78,12 +85,12 @@ export class Calm {
     this.#judge.violated(
       'terms-settle',
       [node.id, before.id],
-      fact`${this.#judge.name(node.id)} moved to term ${node.currentTerm} although ${this.#judge.name(before.id)} leads term ${settledTerm}, no fault is active and nobody asked for a change.`,
+      fact`${this.#judge.name(node.id)} advanced to term ${node.currentTerm} although ${this.#judge.name(before.id)} is leader of term ${settledTerm}, no fault is active and no change was requested.`,
       this.#cluster.states(),
     );
   }
 
-  /** A leader tells its successor to campaign. */
+  /** Called when a leader sends TimeoutNow to its successor. */
   transferBegun({ currentTerm }: RaftView, to: NodeId): void {
     if (this.#transfer !== null) this.#inVain();
     this.#transfer = { term: currentTerm, target: to };
@@ -97,14 +104,14 @@ export class Calm {
     else this.#inVain();
   }
 
-  /** The leader still leads, or somebody else does. */
+  /** Counts a transfer whose target did not become the next leader. */
   #inVain(): void {
     this.#vainTransfers += 1;
     if (this.#vainTransfers < VAIN_TRANSFERS) return;
     this.#judge.violated(
       'handovers-succeed',
       [],
-      fact`${VAIN_TRANSFERS} times in a row, on a healed network, a server that was told to campaign has not become the next leader.`,
+      fact`${VAIN_TRANSFERS} leadership transfers in a row failed on a healed network: the target did not become the next leader.`,
       this.#cluster.states(),
     );
   }

@@ -3,15 +3,18 @@ import { isMember } from '../membership.ts';
 import type { RaftView } from '../observer.ts';
 import type { Judge } from './judge.ts';
 
-/** Syncs of one server that have not ended; `early` of them began before the heal, on a disk that may have been slow. */
+/**
+ * Counts a server's fsyncs in flight. `early` of them started before the faults were healed and may
+ * be slow.
+ */
 interface Syncs {
   underWay: number;
   early: number;
 }
 
-/** The servers that run now, as seen from outside. */
+/** The monitor's view of the running servers. */
 export class Cluster {
-  /** By id. */
+  /** Indexed by node id. */
   readonly running: (RaftView | undefined)[] = [];
   readonly #judge: Judge;
   readonly #syncs: (Syncs | undefined)[] = [];
@@ -45,7 +48,10 @@ export class Cluster {
     if (syncs.early > 0) syncs.early -= 1;
   }
 
-  /** The leader that no member of its own membership has left behind; there can be two only for a moment. */
+  /**
+   * Returns the leader with the highest term, or null if there is none or one of its members has a
+   * higher term.
+   */
   leader(): RaftView | null {
     const { running } = this;
     let leader: RaftView | null = null;
@@ -61,12 +67,15 @@ export class Cluster {
     return leader;
   }
 
-  /** Runs, has a disk it can trust, and does not wait for a write of the time before the heal. */
+  /**
+   * Returns true if the server is running, has not lost its disk, and has no fsync pending from
+   * before the faults were healed.
+   */
   ready(id: NodeId): boolean {
     return this.running[id]?.inert === false && this.#syncs[id]?.early === 0;
   }
 
-  /** Of the servers that may take part, the one that knows most to be committed. */
+  /** Returns the participating server with the highest commit index. */
   mostCommitted(): RaftView | null {
     let most: RaftView | null = null;
     for (let id = 0; id < this.running.length; id += 1) {
@@ -77,7 +86,7 @@ export class Cluster {
     return most;
   }
 
-  /** A line for each server. */
+  /** Describes the state of each running server. */
   states(): string[] {
     return this.running.flatMap((node) =>
       node === undefined

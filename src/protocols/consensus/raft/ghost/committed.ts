@@ -8,19 +8,21 @@ import type { Elections } from './elections.ts';
 import type { Judge } from './judge.ts';
 import type { ShadowDisk } from './shadow-disk.ts';
 
-/** What some server has called committed: it must be everywhere, for ever (Raft Figure 3). */
+/** Tracks the committed entries and checks that they are never lost or changed (Raft Figure 3). */
 export class Committed {
   readonly #judge: Judge;
   readonly #disks: readonly ShadowDisk[];
   readonly #elections: Elections;
-  /** By index. */
+  /** Committed entries, indexed by log index. */
   readonly #entries: (Entry | undefined)[] = [];
-  /** By index: the server that first called the entry committed, and its term. */
+  /**
+   * For each index, the server that first committed the entry. `#inTerm` holds that server's term.
+   */
   readonly #by: number[] = [];
   readonly #inTerm: number[] = [];
-  /** Highest index committed in each term, terms ascending. */
+  /** Highest index committed in each term, in ascending order of terms. */
   readonly #highest: { readonly term: number; index: number }[] = [];
-  /** Per server, in this incarnation. */
+  /** Highest commit index of each server since its last restart. */
   readonly #commitSeen: number[] = [];
 
   [INNER_STATE](): unknown {
@@ -37,14 +39,17 @@ export class Committed {
     return this.#entries[index];
   }
 
-  /** The term of the leader that committed the entry at `index`; Infinity when nobody is known to have. */
+  /**
+   * Returns the term in which the entry at `index` was committed, or Infinity if it is not
+   * committed.
+   */
   committedInTerm(index: number): number {
     return this.#inTerm[index] ?? Infinity;
   }
 
   describe(index: number): string {
     const entry = this.#entries[index];
-    if (entry === undefined) return `nobody is known to have committed index ${index}`;
+    if (entry === undefined) return `no server is known to have committed index ${index}`;
     return `index ${index} ("${this.#judge.text(entry)}", term ${entry.term}) was committed by ${this.#judge.name(this.#by[index]!)} in term ${this.#inTerm[index]}`;
   }
 
@@ -52,7 +57,7 @@ export class Committed {
     this.#commitSeen[node.id] = node.commitIndex;
   }
 
-  /** Commit indexes only rise while a server runs. */
+  /** Checks that a running server never lowers its commit index. */
   checkMonotonic(node: RaftView): void {
     const seen = this.#commitSeen[node.id] ?? 0;
     if (node.commitIndex >= seen) return;
@@ -61,7 +66,7 @@ export class Committed {
       'commit-monotonic',
       [node.id],
       fact`${this.#judge.name(node.id)} lowered its commit index from ${seen} to ${node.commitIndex}.`,
-      [fact`what is committed stays committed`],
+      [fact`a committed entry must stay committed`],
     );
   }
 
@@ -92,8 +97,8 @@ export class Committed {
     this.#judge.violated(
       'state-machine-safety',
       [this.#by[index]!, node.id],
-      fact`${this.#judge.name(node.id)} committed "${this.#judge.text(entry)}" (term ${entry.term}) at index ${index}, where another entry is committed.`,
-      [this.describe(index), fact`two servers would apply different commands at one index`],
+      fact`${this.#judge.name(node.id)} committed "${this.#judge.text(entry)}" (term ${entry.term}) at index ${index}, but a different entry is already committed there.`,
+      [this.describe(index), fact`two servers would apply different commands at the same index`],
     );
   }
 
@@ -102,11 +107,14 @@ export class Committed {
       'state-ordering',
       [node.id],
       fact`${this.#judge.name(node.id)} set its commit index to ${node.commitIndex}, but its log ends at ${node.log.lastIndex}.`,
-      [fact`index ${index} is not there to be committed`],
+      [fact`index ${index} is not in the log`],
     );
   }
 
-  /** A leader may count replicas only of entries of its own term, and only durable ones of a quorum. */
+  /**
+   * A leader may commit by counting replicas only if the entry is from its term and durable on a
+   * quorum.
+   */
   #checkCounting(node: RaftView): void {
     const index = node.commitIndex;
     const entry = node.log.at(index);
@@ -117,7 +125,7 @@ export class Committed {
         [node.id],
         fact`${this.#judge.name(node.id)}, leader of term ${node.currentTerm}, committed index ${index} of term ${entry.term} by counting replicas.`,
         [
-          fact`an entry of an earlier term can still be overwritten although a majority holds it (Raft §5.4.2, Figure 8)`,
+          fact`an entry from an earlier term can be overwritten even if a majority has it (Raft §5.4.2, Figure 8)`,
         ],
       );
       return;
@@ -136,14 +144,17 @@ export class Committed {
       this.#judge.violated(
         'committed-on-durable-quorum',
         [node.id],
-        fact`${this.#judge.name(node.id)} committed index ${index} (term ${entry.term}) that is ${where}, not on a majority of ${this.#judge.names(voters)}.`,
-        [fact`a leader that none of them votes for could be elected without the entry`],
+        fact`${this.#judge.name(node.id)} committed index ${index} (term ${entry.term}), which is ${where}, not on a majority of ${this.#judge.names(voters)}.`,
+        [fact`the other servers could elect a leader that lacks the entry`],
       );
     }
     this.#checkLaterLeaders(node, entry);
   }
 
-  /** A slow leader commits after its successor was elected: the successor must have had the entry. */
+  /**
+   * If a slow leader commits after its successor was elected, the successor must have had the
+   * entry.
+   */
   #checkLaterLeaders(node: RaftView, entry: Entry): void {
     if (this.#elections.highestLeaderTerm <= node.currentTerm) return;
     for (const leader of this.#elections.leaders)
@@ -156,14 +167,14 @@ export class Committed {
         );
   }
 
-  /** A client is told that its command took effect: it must be the one committed at its index. */
+  /** Checks that a command that is acknowledged to a client is the one committed at its index. */
   acknowledged(node: RaftView, entry: Entry): void {
     const committed = this.entryAt(entry.index);
     if (committed !== undefined && sameEntry(committed, entry)) return;
     this.#judge.violated(
       'answers-are-committed',
       [node.id],
-      fact`${this.#judge.name(node.id)} answered a client for "${this.#judge.text(entry)}" (index ${entry.index}, term ${entry.term}), which is not committed there.`,
+      fact`${this.#judge.name(node.id)} acknowledged "${this.#judge.text(entry)}" (index ${entry.index}, term ${entry.term}) to a client, but that entry is not committed.`,
       [this.describe(entry.index), fact`the command may never take effect`],
     );
   }

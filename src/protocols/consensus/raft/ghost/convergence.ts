@@ -8,27 +8,35 @@ import { quorum } from './elections.ts';
 import type { Judge } from './judge.ts';
 
 /**
- * An operator that keeps changing things leaves no moment in which everything is equal: then each of these must have been
- * right at some time within so many maximum election timeouts.
+ * With an operator that keeps changing the cluster, all conditions may never be true at once. Each
+ * condition must therefore have been true within this many maximum election timeouts.
  */
 const WINDOW_TIMEOUTS = 4;
-/** A leader that steps back one entry a round trip needs longer in office. */
+/**
+ * Extra time, in maximum election timeouts, for a leader that backtracks one entry per round trip.
+ */
 const SLOW_OFFICE_TIMEOUTS = 10;
 
-/** After the heal all members come to one leader, one log, one commit index, one state. */
+/**
+ * Checks that after the faults are healed, all members converge on one leader, log, commit index
+ * and state.
+ */
 export class Convergence {
   readonly #judge: Judge;
   readonly #config: RaftConfig;
   readonly #cluster: Cluster;
   readonly #nowUs: () => number;
-  /** Who has answered which leader since the heal: who never did is cut off from it for good. */
+  /**
+   * Records which server has replied to which leader since the faults were healed. A server that
+   * never replied is treated as permanently partitioned from that leader.
+   */
   readonly #answered: (true | undefined)[][] = [];
-  /** When each condition was true last. */
+  /** Time at which each condition was last true. */
   readonly #trueUs = new Map<string, number>();
-  /** What was wrong at the last look, by condition. */
+  /** Violation message of each condition that was false at the last check. */
   readonly #wrong = new Map<string, string>();
   #handedOverUs = Number.NEGATIVE_INFINITY;
-  /** By follower: which leader's term and which stretch of its membership it is in, and since when. */
+  /** For each follower, its current term and replication session, and when they began. */
   readonly #stretches: { term: number; session: number; sinceUs: number }[] = [];
 
   constructor(judge: Judge, config: RaftConfig, cluster: Cluster, nowUs: () => number) {
@@ -42,7 +50,7 @@ export class Convergence {
     (this.#answered[from] ??= [])[to] = true;
   }
 
-  /** A leader speaks to a follower. */
+  /** Called when a leader sends AppendEntries to a follower. */
   addressed(
     to: number,
     { term, session }: { readonly term: number; readonly session: number },
@@ -60,7 +68,7 @@ export class Convergence {
     this.#handedOverUs = this.#nowUs();
   }
 
-  /** What is not as it must be, and has not been for a while. */
+  /** Returns a violation for each condition that has been false for too long. */
   unfinished(): readonly InvariantViolation[] {
     const nowUs = this.#nowUs();
     const timeoutUs = this.#config.electionTimeoutMaxUs;
@@ -73,21 +81,21 @@ export class Convergence {
     return violations;
   }
 
-  /** One entry a round trip back: since then that may not have come to the end yet. */
+  /** Returns true if slow backtracking may not have had time to finish since `sinceUs`. */
   #isHasty(nowUs: number, sinceUs: number): boolean {
     const { backtracking, electionTimeoutMaxUs } = this.#config;
     return backtracking === 'slow' && nowUs - sinceUs < SLOW_OFFICE_TIMEOUTS * electionTimeoutMaxUs;
   }
 
-  /** While there is no leader the rest stands as it was seen last. */
+  /** Evaluates the conditions. While there is no leader, the others keep their last result. */
   #look(): void {
     const leader = this.#cluster.leader();
     if (leader !== null) this.#wrong.clear();
     const members = leader?.membership ?? this.#cluster.mostCommitted()?.membership;
-    // Without a quorum of servers that may take part nothing can be asked.
+    // Convergence is not required unless a quorum can participate.
     if (members === undefined || !quorum(members, (id) => this.#cluster.ready(id))) return;
     if (leader === null) {
-      this.#note('leader', 'After the heal the servers have not come to one leader.');
+      this.#note('leader', 'The servers did not agree on a leader after the faults were healed.');
       return;
     }
     this.#note('leader', null);
@@ -102,7 +110,10 @@ export class Convergence {
     }
   }
 
-  /** `wrong`: what is wrong about the condition now, or null. */
+  /**
+   * Records the result of a condition. `wrong` is the violation message, or null if the condition
+   * is true.
+   */
   #note(condition: string, wrong: string | null): void {
     if (wrong === null) this.#trueUs.set(condition, this.#nowUs());
     else this.#wrong.set(condition, wrong);
@@ -117,24 +128,25 @@ export class Convergence {
       node !== leader &&
       this.#cluster.ready(node.id) &&
       this.#answered[node.id]?.[leader.id] === true &&
-      // Taken out and added again it starts anew from the end of the leader's log.
+      // A member that was removed and re-added restarts backtracking from the end of the leader's
+      // log.
       !this.#isHasty(this.#nowUs(), this.#stretches[node.id]?.sinceUs ?? this.#nowUs())
     );
   }
 
   #stillJoint({ id, membership }: RaftView): string | null {
     if (membership.outgoing === null || !this.#config.autoLeave) return null;
-    return `After the heal ${this.#judge.name(id)} has not ended the joint phase of a membership change.`;
+    return `After the faults were healed, ${this.#judge.name(id)} has not left joint consensus.`;
   }
 
   #stillHandsOver({ id, transferTarget }: RaftView): string | null {
     if (transferTarget === null) return null;
-    return `After the heal ${this.#judge.name(id)} still hands its office over to ${this.#judge.name(transferTarget)}, and takes no commands.`;
+    return `After the faults were healed, ${this.#judge.name(id)} is still transferring leadership to ${this.#judge.name(transferTarget)} and rejects commands.`;
   }
 
   #stillUncommitted({ id, currentTerm, commitIndex, log }: RaftView): string | null {
     if (commitIndex === log.lastIndex) return null;
-    return `After the heal ${this.#judge.name(id)}, leader of term ${currentTerm}, has committed only ${commitIndex} of ${log.lastIndex} entries.`;
+    return `After the faults were healed, ${this.#judge.name(id)}, leader of term ${currentTerm}, has committed only ${commitIndex} of ${log.lastIndex} entries.`;
   }
 
   #stillBehind(node: RaftView, leader: RaftView): string | null {
@@ -145,6 +157,6 @@ export class Convergence {
       node.commitIndex === commitIndex &&
       node.lastApplied === commitIndex;
     if (equal) return null;
-    return `After the heal ${this.#judge.name(node.id)} has not come to the log of ${this.#judge.name(leader.id)}, leader of term ${leader.currentTerm}.`;
+    return `After the faults were healed, ${this.#judge.name(node.id)} has not caught up with the log of ${this.#judge.name(leader.id)}, leader of term ${leader.currentTerm}.`;
   }
 }

@@ -6,17 +6,20 @@ import type { RaftView } from '../observer.ts';
 import type { Cluster } from './cluster.ts';
 import type { Judge } from './judge.ts';
 
-/** A server that campaigns on does so at least once within so many maximum election timeouts. */
+/**
+ * A server that keeps campaigning does so at least once within this many maximum election timeouts.
+ */
 const QUIET_TIMEOUTS = 4;
 
-/** The switches that keep a server from deposing a leader which the others hear. */
+/** Returns true if the configuration prevents a server from deposing a healthy leader. */
 export function protectsLeaders({ preVote, stickyLeader, checkQuorum }: RaftConfig): boolean {
   return preVote || (stickyLeader && checkQuorum);
 }
 
 /**
- * A server that was removed while it was away never learns of it, and campaigns in ever higher terms: where nothing protects
- * the leaders of the others, correct code may never come to rest (dissertation §4.2.3).
+ * Detects disruptive servers (dissertation §4.2.3). A server that was removed while unreachable
+ * never learns of it and campaigns with ever higher terms. Without pre-vote or leader stickiness,
+ * even a correct cluster may then never stabilize.
  */
 export class Disturbance {
   readonly #judge: Judge;
@@ -32,7 +35,10 @@ export class Disturbance {
     this.#nowUs = nowUs;
   }
 
-  /** Whoever is outside and speaks of a later term than the leader's has campaigned, or hears who does. */
+  /**
+   * A non-voter is disruptive if it requests votes or sends a message with a higher term than the
+   * leader's.
+   */
   sending(node: RaftView, message: RaftMessage): void {
     if (protectsLeaders(this.#config)) return;
     const { type } = message;
@@ -44,11 +50,11 @@ export class Disturbance {
       this.#last = { by: node.id, atUs: this.#nowUs() };
   }
 
-  /** Why nothing need come to rest, in words; null: it must. */
+  /** Returns the reason why the cluster need not stabilize, or null if it must. */
   reason(): string | null {
     if (this.#last === null) return null;
     const { by, atUs } = this.#last;
     if (this.#nowUs() - atUs > QUIET_TIMEOUTS * this.#config.electionTimeoutMaxUs) return null;
-    return `${this.#judge.name(by)} was removed, does not know it, and campaigns on; without preVote, or stickyLeader and checkQuorum, it deposes every leader (Ongaro's dissertation, §4.2.3)`;
+    return `${this.#judge.name(by)} does not know that it was removed and keeps starting elections; without preVote, or stickyLeader with checkQuorum, it deposes every leader (Ongaro's dissertation, §4.2.3)`;
   }
 }

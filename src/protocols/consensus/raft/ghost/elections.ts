@@ -15,14 +15,17 @@ export interface LeaderRecord {
   readonly log: TermRuns;
 }
 
-/** More than half of `voters` pass the test; written apart from the core's own counting. */
+/**
+ * Returns true if more than half of `voters` pass the test. It is deliberately independent of the
+ * counting in `Raft`.
+ */
 function majority(voters: readonly NodeId[], test: (id: NodeId) => boolean): boolean {
   let count = 0;
   for (let at = 0; at < voters.length; at += 1) if (test(voters[at]!)) count += 1;
   return count * 2 > voters.length;
 }
 
-/** A majority of each voter set in force passes the test. */
+/** Returns true if a majority of each active voter set passes the test. */
 export function quorum(membership: Membership, test: (id: NodeId) => boolean): boolean {
   return (
     majority(membership.voters, test) &&
@@ -30,23 +33,28 @@ export function quorum(membership: Membership, test: (id: NodeId) => boolean): b
   );
 }
 
-/** The latest membership may still be undone: who was a voter before it may be needed (dissertation §4.2.2). */
+/**
+ * Returns true if a membership entry is uncommitted, so former voters may still be needed
+ * (dissertation §4.2.2).
+ */
 function awaitsMembership({ log, commitIndex }: RaftView): boolean {
   for (let index = commitIndex + 1; index <= log.lastIndex; index += 1)
     if ((log.at(index)?.membership ?? null) !== null) return true;
   return false;
 }
 
-/** Who voted for whom, who led which term: election safety and what it rests on. */
+/**
+ * Tracks votes and leaders by term, and checks Election Safety and the rules that it depends on.
+ */
 export class Elections {
-  /** In order of election. */
+  /** All leaders, in order of election. */
   readonly leaders: LeaderRecord[] = [];
   highestLeaderTerm = 0;
   readonly #judge: Judge;
   readonly #disks: readonly ShadowDisk[];
-  /** By term. */
+  /** The leader of each term. */
   readonly #leaderOf: (NodeId | undefined)[] = [];
-  /** Per server: the candidate that it told each term's vote. */
+  /** For each server, the candidate that it voted for in each term. */
   readonly #votes: Map<number, NodeId>[] = [];
 
   [INNER_STATE](): unknown {
@@ -58,7 +66,7 @@ export class Elections {
     this.#disks = disks;
   }
 
-  /** Election Safety (Raft Figure 3): at most one leader a term. */
+  /** Election Safety (Raft Figure 3): there is at most one leader per term. */
   becameLeader(node: RaftView): void {
     const term = node.currentTerm;
     const other = this.#leaderOf[term];
@@ -101,7 +109,10 @@ export class Elections {
     return `votes for ${this.#judge.name(candidate)} in term ${term}: ${this.#judge.names(voters)} of ${this.#judge.names(membership.voters)}`;
   }
 
-  /** A vote is about to be told (Raft §5.2: one a term; Figure 2: on disk first). */
+  /**
+   * Checks an outgoing vote: there is one per term (Raft §5.2), and it is persisted first (Figure
+   * 2).
+   */
   voteSent(node: RaftView, to: NodeId, reply: RequestVoteReply): void {
     if (!reply.voteGranted) return;
     this.#recordVote(node.id, reply.term, to);
@@ -110,9 +121,9 @@ export class Elections {
     this.#judge.violated(
       'promise-after-durable',
       [node.id, to],
-      fact`${this.#judge.name(node.id)} told ${this.#judge.name(to)} its vote of term ${reply.term} before the vote was on its disk.`,
+      fact`${this.#judge.name(node.id)} sent its vote for term ${reply.term} to ${this.#judge.name(to)} before syncing it to disk.`,
       [
-        fact`on the disk: term ${disk.term}, vote for ${this.#judge.name(disk.votedFor)}`,
+        fact`on disk: term ${disk.term}, vote for ${this.#judge.name(disk.votedFor)}`,
         fact`after a power loss it could vote again in this term`,
       ],
     );
@@ -126,12 +137,12 @@ export class Elections {
         'one-vote-a-term',
         [voter, before, candidate],
         fact`${this.#judge.name(voter)} voted twice in term ${term}: for ${this.#judge.name(before)}, then for ${this.#judge.name(candidate)}.`,
-        [fact`two candidates of one term can now both have a majority`],
+        [fact`two candidates could now both win this term`],
       );
     votes.set(term, candidate);
   }
 
-  /** A candidate asks for votes: it has voted for itself, and that must be on its disk. */
+  /** Checks that a candidate has persisted its vote for itself before it requests votes. */
   voteRequested(node: RaftView, request: RequestVote): void {
     const votes = (this.#votes[node.id] ??= new Map<number, NodeId>());
     if (votes.get(request.term) !== node.id) this.#recordVote(node.id, request.term, node.id);
@@ -140,8 +151,8 @@ export class Elections {
       this.#judge.violated(
         'promise-after-durable',
         [node.id],
-        fact`${this.#judge.name(node.id)} campaigned in term ${request.term} before its vote for itself was on its disk.`,
-        [fact`on the disk: term ${disk.term}, vote for ${this.#judge.name(disk.votedFor)}`],
+        fact`${this.#judge.name(node.id)} requested votes in term ${request.term} before syncing its own vote to disk.`,
+        [fact`on disk: term ${disk.term}, vote for ${this.#judge.name(disk.votedFor)}`],
       );
     if (
       node.currentTerm === request.term &&
@@ -152,17 +163,17 @@ export class Elections {
         'roles-follow-membership',
         [node.id],
         fact`${this.#judge.name(node.id)} campaigned in term ${request.term} without being a voter.`,
-        [fact`voters, as it knows them: ${this.#judge.names(node.membership.voters)}`],
+        [fact`voters in its membership: ${this.#judge.names(node.membership.voters)}`],
       );
   }
 
-  /** Only the leader of a term speaks as one. */
+  /** Checks that only the leader of a term sends leader messages for it. */
   leaderSpoke(node: RaftView, message: Extract<RaftMessage, { leaderId: NodeId }>): void {
     if (this.#leaderOf[message.term] === node.id) return;
     this.#judge.violated(
       'election-safety',
       [node.id],
-      fact`${this.#judge.name(node.id)} sent ${message.type} as leader of term ${message.term}, which it does not lead.`,
+      fact`${this.#judge.name(node.id)} sent ${message.type} for term ${message.term}, but it is not the leader of that term.`,
       [
         fact`leader of term ${message.term}: ${this.#judge.name(this.#leaderOf[message.term] ?? null)}`,
       ],

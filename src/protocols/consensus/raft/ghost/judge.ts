@@ -5,14 +5,17 @@ import { describeCommand } from '../../key-value/index.ts';
 import type { ReportViolation } from '../../../kit/protocol.ts';
 import { describeEntry, type Entry } from '../entry.ts';
 
-/** Passes violations on, each invariant's first only: what follows a broken rule is rarely news. */
+/**
+ * Reports only the first violation of each invariant, because later ones are usually its
+ * consequences.
+ */
 export class Judge {
   readonly #report: ReportViolation;
   readonly #nameOf: (id: NodeId) => string;
   readonly #describe: (command: unknown) => string;
   readonly #reported = new Set<string>();
 
-  /** `describe`: a command in words. */
+  /** `describe` formats a command for messages. */
   constructor(
     report: ReportViolation,
     nameOf: (id: NodeId) => string,
@@ -23,7 +26,7 @@ export class Judge {
     this.#describe = describe;
   }
 
-  /** What an entry says. */
+  /** Formats the content of an entry. */
   text(entry: Entry): string {
     return describeEntry(entry, this.#describe);
   }

@@ -8,17 +8,23 @@ import type { Judge } from './judge.ts';
 
 interface Seen {
   readonly entry: Entry;
-  /** Term of the entry before it: with every entry checked, (index, term) stands for the whole prefix. */
+  /**
+   * Term of the previous entry. Because every entry is checked, (index, term) identifies the whole
+   * prefix.
+   */
   readonly prevTerm: number;
-  /** An entry of an earlier term at the same index. */
+  /** Entry of an earlier term at the same index. */
   earlier: Seen | undefined;
 }
 
-/** The logs, committed or not: log matching and what may be added or removed (Raft Figure 3, §5.3). */
+/** Checks Log Matching and the rules for appending and truncating entries (Raft Figure 3, §5.3). */
 export class Logs {
   readonly #judge: Judge;
   readonly #committed: Committed;
-  /** By index: the latest term's first, so that equal states look equal. */
+  /**
+   * Entries by log index. Each list is sorted by descending term, so that equal states hash
+   * equally.
+   */
   readonly #seen: (Seen | undefined)[] = [];
 
   [INNER_STATE](): unknown {
@@ -61,13 +67,13 @@ export class Logs {
     this.#judge.violated(
       'log-matching',
       [node.id],
-      fact`${name} stored an entry of term ${term} at index ${index} that differs from another server's entry of the same term and index, or stands on another log.`,
+      fact`${name} stored an entry of term ${term} at index ${index} whose content or predecessor differs from another server's entry with the same index and term.`,
       [
         fact`${name} has "${this.#judge.text(entry)}" after an entry of term ${prevTerm}`,
         fact`first seen as "${this.#judge.text(seen.entry)}" after an entry of term ${seen.prevTerm}`,
         same
-          ? fact`the consistency check let an entry in whose predecessor does not match`
-          : fact`one leader made two entries with the same index and term`,
+          ? fact`the consistency check accepted an entry whose predecessor does not match`
+          : fact`a leader created two entries with the same index and term`,
       ],
     );
   }
@@ -76,21 +82,21 @@ export class Logs {
     this.#judge.violated(
       'log-shape',
       [node.id],
-      fact`${this.#judge.name(node.id)} stored an entry of index ${entry.index} and term ${entry.term} where it cannot stand.`,
+      fact`${this.#judge.name(node.id)} stored an entry with index ${entry.index} and term ${entry.term} at an invalid position in its log.`,
       [
-        fact`its log ends at ${node.log.lastIndex}, the entry before has term ${prevTerm}, the current term is ${node.currentTerm}`,
+        fact`its log ends at ${node.log.lastIndex}, the previous entry has term ${prevTerm}, and the current term is ${node.currentTerm}`,
       ],
     );
   }
 
-  /** Entries from `fromIndex` on are about to go. */
+  /** Called before the entries from `fromIndex` onward are removed. */
   truncating(node: RaftView, fromIndex: number): void {
     const name = this.#judge.name(node.id);
     if (node.role === 'leader')
       this.#judge.violated(
         'leader-append-only',
         [node.id],
-        fact`${name} removed entries from index ${fromIndex} on while leading term ${node.currentTerm}.`,
+        fact`${name} truncated its log from index ${fromIndex} while it was leader of term ${node.currentTerm}.`,
         [fact`a leader never overwrites or deletes entries of its own log (Raft Figure 3)`],
       );
     const committed = this.#committed.entryAt(fromIndex);
@@ -100,7 +106,8 @@ export class Logs {
       (committed !== undefined &&
         entry !== undefined &&
         committed.term === entry.term &&
-        // A server that still follows an earlier leader was not counted for the commitment: its copy may go.
+        // A server that still follows an earlier leader was not part of the commit quorum, so it
+        // may drop the entry.
         node.currentTerm >= this.#committed.committedInTerm(fromIndex));
     if (!removesCommitted) return;
     this.#judge.violated(

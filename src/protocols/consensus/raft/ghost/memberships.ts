@@ -11,11 +11,14 @@ interface At {
   readonly membership: Membership;
 }
 
-/** Memberships in the logs: which is in force, and which may follow which (Raft §6, dissertation §4). */
+/**
+ * Checks which membership each server uses and which changes a leader may propose (Raft §6;
+ * dissertation §4).
+ */
 export class Memberships {
   readonly #judge: Judge;
   readonly #initial: Membership;
-  /** Per server: the memberships in its log, oldest first. */
+  /** For each server, the memberships in its log, oldest first. */
   readonly #logs: At[][] = [];
 
   [INNER_STATE](): unknown {
@@ -27,7 +30,7 @@ export class Memberships {
     this.#initial = initial;
   }
 
-  /** Rebuilt from what the server found on its disk, or was sent. */
+  /** Rebuilds the list after a server has recovered from disk or installed a snapshot. */
   reset(node: RaftView, base: Membership | null): void {
     const log: At[] = [{ index: node.log.compactedIndex, membership: base ?? this.#initial }];
     for (let index = node.log.compactedIndex + 1; index <= node.log.lastIndex; index += 1) {
@@ -63,12 +66,12 @@ export class Memberships {
     this.#judge.violated(
       'latest-membership-in-force',
       [node.id],
-      fact`${this.#judge.name(node.id)} acts on the membership ${this.#words(node.membership)}, but the latest in its log, at index ${latest.index}, is ${this.#words(latest.membership)}.`,
-      [fact`a membership is in force as soon as it is in the log, committed or not`],
+      fact`${this.#judge.name(node.id)} uses the membership ${this.#words(node.membership)}, but the latest one in its log, at index ${latest.index}, is ${this.#words(latest.membership)}.`,
+      [fact`a membership takes effect as soon as it is in the log, even before it is committed`],
     );
   }
 
-  /** A leader that is no voter of the committed membership has resigned (Raft §6). */
+  /** Checks that a leader has stepped down if the committed membership excludes it (Raft §6). */
   leaderSpoke(node: RaftView): void {
     if (isVoter(node.membership, node.id)) return;
     const log = this.#logs[node.id];
@@ -77,9 +80,9 @@ export class Memberships {
     this.#judge.violated(
       'removed-leader-resigns',
       [node.id],
-      fact`${this.#judge.name(node.id)} still leads term ${node.currentTerm}, although the committed membership ${this.#words(latest.membership)} leaves it out.`,
+      fact`${this.#judge.name(node.id)} is still leader of term ${node.currentTerm}, although the committed membership ${this.#words(latest.membership)} excludes it.`,
       [
-        fact`that membership stands at index ${latest.index}; it has applied up to ${node.lastApplied}`,
+        fact`that membership is at index ${latest.index}, and the leader has applied up to index ${node.lastApplied}`,
       ],
     );
   }
@@ -88,26 +91,26 @@ export class Memberships {
     const after = entry.membership!;
     const reasons: string[] = [];
     if (before.index > node.commitIndex)
-      reasons.push(`the change before it, at index ${before.index}, is not committed yet`);
+      reasons.push(`the previous change, at index ${before.index}, is not committed yet`);
     if (node.log.termAt(node.commitIndex) !== node.currentTerm)
       reasons.push(`no entry of term ${node.currentTerm} is committed yet`);
     if (!this.#legalStep(before.membership, after))
-      reasons.push('old and new majorities need not overlap, and there is no joint phase between');
+      reasons.push('the old and new majorities may not overlap, and joint consensus was not used');
     for (const id of after.voters)
       if (!isVoter(before.membership, id) && this.#lags(node, id))
         reasons.push(
-          `${this.#judge.name(id)} becomes a voter without the log (dissertation §4.2.1)`,
+          `${this.#judge.name(id)} becomes a voter before it has caught up (dissertation §4.2.1)`,
         );
     if (reasons.length === 0) return;
     this.#judge.violated(
       'membership-change-rules',
       [node.id],
-      fact`${this.#judge.name(node.id)}, leader of term ${node.currentTerm}, changed the membership from ${this.#words(before.membership)} to ${this.#words(after)} at index ${entry.index} when it must not.`,
+      fact`${this.#judge.name(node.id)}, leader of term ${node.currentTerm}, made an unsafe membership change from ${this.#words(before.membership)} to ${this.#words(after)} at index ${entry.index}.`,
       reasons,
     );
   }
 
-  /** A voter that cannot acknowledge yet may be what a majority needs. */
+  /** A lagging voter may be needed for a majority before it can acknowledge new entries. */
   #lags(node: RaftView, id: number): boolean {
     return (node.progress[id]?.matchIndex ?? 0) < node.commitIndex;
   }

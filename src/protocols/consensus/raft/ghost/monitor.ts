@@ -28,12 +28,13 @@ import { Resources } from './resources.ts';
 import { ShadowDisk } from './shadow-disk.ts';
 
 /**
- * Watches all servers of one run and judges the invariants at every event, each in constant time: with every entry
- * checked on its way in, (index, term) stands for a whole log.
+ * Observes all servers of a run and checks the invariants after every event. Each check takes
+ * constant time: every entry is checked when it is appended, so (index, term) identifies a whole
+ * log.
  */
 export class RaftMonitor implements RaftObserver {
   readonly #judge: Judge;
-  /** By node id. */
+  /** Indexed by node id. */
   readonly #disks: ShadowDisk[] = [];
   readonly #elections: Elections;
   readonly #committed: Committed;
@@ -44,10 +45,10 @@ export class RaftMonitor implements RaftObserver {
   readonly #answers: Answers;
   readonly #resources: Resources;
   readonly #recovery: Recovery;
-  /** Clients tell it what they asked and learned. */
+  /** Receives the clients' requests and outcomes. */
   readonly witness: Witness;
 
-  /** Without what begins only when all faults are healed. */
+  /** Omits the recovery checks, which start only after all faults are healed. */
   [INNER_STATE](): unknown {
     return [
       this.#disks,
@@ -63,7 +64,7 @@ export class RaftMonitor implements RaftObserver {
     ];
   }
 
-  /** `reference`: a fresh state machine of the kind that the servers run. */
+  /** `reference` must be a fresh state machine of the type that the servers run. */
   constructor(
     servers: readonly NodeId[],
     config: RaftConfig,
@@ -88,12 +89,12 @@ export class RaftMonitor implements RaftObserver {
     this.#recovery = new Recovery(this.#judge, config, nowUs);
   }
 
-  /** What has not converged since the heal. */
+  /** Returns the conditions that have not converged since the faults were healed. */
   unfinished(): readonly InvariantViolation[] {
     return this.#recovery.unfinished();
   }
 
-  /** Why correct code may break this property here; null: it may not. */
+  /** Returns the reason why correct code may violate this property in this run, or null. */
   excuse(property: string): string | null {
     return this.#recovery.excuse(property);
   }
@@ -168,7 +169,7 @@ export class RaftMonitor implements RaftObserver {
     }
   }
 
-  /** compacted <= applied <= committed <= last, always. */
+  /** Checks that compactedIndex <= lastApplied <= commitIndex <= lastIndex. */
   #checkOrdering(node: RaftView): void {
     const { log, lastApplied, commitIndex } = node;
     if (
@@ -180,8 +181,8 @@ export class RaftMonitor implements RaftObserver {
     this.#judge.violated(
       'state-ordering',
       [node.id],
-      fact`${this.#judge.name(node.id)} has applied up to ${lastApplied}, committed up to ${commitIndex}, and a log ${log.compactedIndex + 1}..${log.lastIndex}.`,
-      [fact`compacted, applied, committed and last index must rise in this order`],
+      fact`${this.#judge.name(node.id)} has inconsistent indexes: applied ${lastApplied}, committed ${commitIndex}, log ${log.compactedIndex + 1}..${log.lastIndex}.`,
+      [fact`the required order is compacted <= applied <= committed <= last index`],
     );
   }
 

@@ -6,25 +6,27 @@ import type { RaftView } from '../observer.ts';
 import type { Judge } from './judge.ts';
 import type { ShadowDisk } from './shadow-disk.ts';
 
-/** What a server has acknowledged in one term and stretch of membership. */
+/** A server's acknowledgements within one term and replication session. */
 interface Acknowledged {
-  /** See {@link promiseKey}. */
+  /** Term and session, combined by {@link acknowledgementKey}. */
   readonly key: number;
-  /** The highest match. */
+  /** Highest acknowledged log index. */
   index: number;
 }
 
 const NOTHING: Acknowledged = { key: -1, index: 0 };
 
-/** What servers acknowledge, and what leaders make of it. */
+/**
+ * Checks terms, restarts and acknowledgements, and the match indexes that leaders derive from them.
+ */
 export class Promises {
   readonly #judge: Judge;
   readonly #disks: readonly ShadowDisk[];
-  /** Per server, by their keys. */
+  /** For each server, its acknowledgements by key. */
   readonly #acknowledged: Map<number, Acknowledged>[] = [];
-  /** Per server: the one it spoke of last. */
+  /** For each server, a cache of its most recently used record. */
   readonly #latest: Acknowledged[] = [];
-  /** Per leader and member: what the leader last counted. */
+  /** For each leader and member, the last match index that the leader recorded. */
   readonly #counted: { term: number; session: number; index: number }[][] = [];
   readonly #highestTermSent: number[] = [];
   readonly #highestTermSeen: number[] = [];
@@ -38,7 +40,10 @@ export class Promises {
     this.#disks = disks;
   }
 
-  /** Terms only rise; a message never speaks of a term that its sender has not reached. */
+  /**
+   * Checks that terms never decrease and that no message carries a term that its sender has not
+   * reached.
+   */
   checkTerm(node: RaftView, type: RaftMessage['type'], term: number): void {
     const seen = this.#highestTermSeen[node.id] ?? 0;
     if (node.currentTerm < seen)
@@ -46,7 +51,7 @@ export class Promises {
         'term-monotonic',
         [node.id],
         fact`${this.#judge.name(node.id)} went back from term ${seen} to term ${node.currentTerm}.`,
-        [fact`terms are a logical clock: they only rise, and survive restarts`],
+        [fact`terms must never decrease, even across restarts`],
       );
     this.#highestTermSeen[node.id] = node.currentTerm;
     if (type === 'RequestPreVote') return;
@@ -55,12 +60,12 @@ export class Promises {
         'message-term',
         [node.id],
         fact`${this.#judge.name(node.id)}, in term ${node.currentTerm}, sent ${type} of term ${term}.`,
-        [fact`a server speaks only for terms it has reached`],
+        [fact`a server may send messages only for terms that it has reached`],
       );
     if (term > (this.#highestTermSent[node.id] ?? 0)) this.#highestTermSent[node.id] = term;
   }
 
-  /** A restart must find at least what the last incarnation promised. */
+  /** Checks that a restarted server has recovered everything that was durable. */
   restarted(node: RaftView): void {
     this.#highestTermSeen[node.id] = node.currentTerm;
     const disk = this.#disks[node.id]!;
@@ -71,8 +76,8 @@ export class Promises {
       this.#judge.violated(
         'term-monotonic',
         [node.id],
-        fact`${name} restarted in term ${node.currentTerm} although it had spoken for term ${sent}.`,
-        [fact`the term must be on disk before any message says it (Raft Figure 2)`],
+        fact`${name} restarted in term ${node.currentTerm} although it had sent messages in term ${sent}.`,
+        [fact`a term must be persisted before any message carries it (Raft Figure 2)`],
       );
     const forgotVote =
       node.currentTerm === disk.term && disk.votedFor !== null && node.votedFor !== disk.votedFor;
@@ -87,14 +92,14 @@ export class Promises {
     this.#judge.violated(
       'recovery-is-faithful',
       [node.id],
-      fact`${this.#judge.name(node.id)} restarted without something that was durable: ${what}.`,
+      fact`${this.#judge.name(node.id)} lost durable state in a restart: ${what}.`,
       [
         fact`recovered: term ${node.currentTerm}, vote for ${this.#judge.name(node.votedFor)}, log ${node.log.compactedIndex + 1}..${node.log.lastIndex}`,
       ],
     );
   }
 
-  /** A follower is about to acknowledge entries: all of them must be on its disk. */
+  /** Checks that the entries that a follower is about to acknowledge are durable. */
   appendAcknowledged(node: RaftView, to: NodeId, reply: AppendEntriesReply): void {
     if (reply.success) this.#acknowledge(node, to, reply, reply.matchIndex);
   }
@@ -116,10 +121,10 @@ export class Promises {
     this.#judge.violated(
       'promise-after-durable',
       [node.id, to],
-      fact`${this.#judge.name(node.id)} acknowledged index ${index} to ${this.#judge.name(to)} in term ${term} before the entry was on its disk.`,
+      fact`${this.#judge.name(node.id)} acknowledged index ${index} to ${this.#judge.name(to)} in term ${term} before syncing the entry to disk.`,
       [
-        fact`on the disk: the log up to index ${disk.lastIndex}`,
-        fact`the leader may commit the entry, and a power loss then removes it`,
+        fact`on disk: the log up to index ${disk.lastIndex}`,
+        fact`the leader could commit the entry, and a power loss would then remove it`,
       ],
     );
   }
@@ -134,7 +139,10 @@ export class Promises {
     return acknowledged;
   }
 
-  /** A leader counts `matchIndex` for `peer`: it must have been promised, or be its own and durable. */
+  /**
+   * Checks a new match index: the peer must have acknowledged it, or it must be durable on the
+   * leader itself.
+   */
   matchAdvanced(node: RaftView, peer: NodeId, matchIndex: number, session: number): void {
     this.#checkRises(node, peer, matchIndex, session);
     const disk = this.#disks[peer];
@@ -143,8 +151,8 @@ export class Promises {
       this.#judge.violated(
         'promise-after-durable',
         [node.id],
-        fact`${this.#judge.name(node.id)} counted its own copy of index ${matchIndex} before it was on its disk.`,
-        [fact`on the disk: the log up to index ${disk.lastIndex}`],
+        fact`${this.#judge.name(node.id)} counted its own entry at index ${matchIndex} toward the quorum before syncing it to disk.`,
+        [fact`on disk: the log up to index ${disk.lastIndex}`],
       );
       return;
     }
@@ -158,13 +166,13 @@ export class Promises {
         peer,
         matchIndex,
         promised === 0
-          ? `it acknowledged nothing in term ${node.currentTerm} since it last became a member`
-          : `it acknowledged only ${promised} in term ${node.currentTerm} since it last became a member`,
+          ? `the follower has acknowledged nothing in term ${node.currentTerm} since it last became a member`
+          : `the follower has acknowledged only index ${promised} in term ${node.currentTerm} since it last became a member`,
       );
     else this.#checkWithinLog(node, peer, matchIndex);
   }
 
-  /** Within one term and one stretch of membership a match only rises (Raft Figure 2). */
+  /** Within one term and replication session, matchIndex must never decrease (Raft Figure 2). */
   #checkRises(node: RaftView, peer: NodeId, matchIndex: number, session: number): void {
     const known = ((this.#counted[node.id] ??= [])[peer] ??= { term: 0, session: 0, index: 0 });
     if (known.term !== node.currentTerm || known.session !== session) {
@@ -173,18 +181,20 @@ export class Promises {
       known.index = 0;
     }
     if (matchIndex < known.index)
-      this.#unsound(node, peer, matchIndex, `it counted ${known.index} for it before`);
+      this.#unsound(node, peer, matchIndex, `the match index was previously ${known.index}`);
     known.index = matchIndex;
   }
 
-  /** What is known to match is never sent again (Raft Figure 2: nextIndex > matchIndex). */
+  /**
+   * Checks that nextIndex > matchIndex, so that matched entries are never resent (Raft Figure 2).
+   */
   backtracked(node: RaftView, peer: NodeId, nextIndex: number, matchIndex: number): void {
     if (nextIndex > matchIndex) return;
     this.#judge.violated(
       'progress-is-sound',
       [node.id, peer],
-      fact`${this.#judge.name(node.id)} goes back to index ${nextIndex} for ${this.#judge.name(peer)}, which is known to match up to ${matchIndex}.`,
-      [fact`a late rejection was taken for a new one`],
+      fact`${this.#judge.name(node.id)} moved nextIndex for ${this.#judge.name(peer)} back to ${nextIndex}, although matchIndex is ${matchIndex}.`,
+      [fact`a delayed rejection was treated as a new one`],
     );
   }
 
@@ -197,13 +207,13 @@ export class Promises {
     this.#judge.violated(
       'progress-is-sound',
       [node.id, peer],
-      fact`${this.#judge.name(node.id)} counts ${this.#judge.name(peer)} as holding index ${matchIndex} of term ${node.currentTerm}, which it never promised.`,
+      fact`${this.#judge.name(node.id)} recorded an invalid match index ${matchIndex} for ${this.#judge.name(peer)} in term ${node.currentTerm}.`,
       [reason],
     );
   }
 }
 
-/** Terms and stretches of membership are small numbers. */
+/** Packs a term and a session number into one key. Session numbers stay below 2^16. */
 function promiseKey(term: number, session: number): number {
   return term * 0x1_0000 + session;
 }

@@ -12,7 +12,10 @@ import { Disturbance } from './disturbance.ts';
 import { quorum } from './elections.ts';
 import type { Judge } from './judge.ts';
 
-/** So often a follower may refuse the same place of a leader's log, or the same chunk, on a healed network. */
+/**
+ * Maximum number of times in a row that a follower may reject the same index or chunk on a healed
+ * network.
+ */
 const REPEATS = 40;
 
 const MEANT_TO_REST = ['leader-within-bound', 'logs-converge', 'terms-settle', 'liveness'];
@@ -23,8 +26,8 @@ interface Repetition {
 }
 
 /**
- * What must become true once all faults are healed, and stay so: a leader within a bound, all logs equal, no rejection
- * or snapshot again and again, and when nothing is asked any more, no change of terms.
+ * Liveness checks after all faults are healed: a leader is elected within a bound, the logs
+ * converge, replication makes progress, and the term stays stable while the cluster is idle.
  */
 export class Recovery {
   readonly cluster: Cluster;
@@ -56,12 +59,12 @@ export class Recovery {
     }
   }
 
-  /** What has not converged since the heal. */
+  /** Returns the conditions that have not converged since the faults were healed. */
   unfinished(): readonly InvariantViolation[] {
     return this.#healedUs === null ? [] : this.#convergence.unfinished();
   }
 
-  /** Whoever disturbs a cluster that nothing protects keeps it from coming to rest. */
+  /** Exempts the stability properties while a removed server disrupts an unprotected cluster. */
   excuse(property: string): string | null {
     return MEANT_TO_REST.includes(property) ? this.#disturbance.reason() : null;
   }
@@ -97,13 +100,13 @@ export class Recovery {
     const boundUs = electionBoundUs(this.#config);
     if (this.#nowUs() - healedUs <= boundUs) return;
     const membership = this.cluster.mostCommitted()?.membership;
-    // Without a quorum of servers that may take part nobody can lead.
+    // A leader cannot be elected unless a quorum can participate.
     if (membership === undefined || !quorum(membership, (id) => this.cluster.ready(id))) return;
     this.#leaderSeen = true;
     this.#judge.violated(
       'leader-within-bound',
       membership.voters,
-      fact`${boundUs / 1_000} ms after all faults were healed no server leads.`,
+      fact`No leader was elected within ${boundUs / 1_000} ms after all faults were healed.`,
       this.cluster.states(),
     );
   }
@@ -119,7 +122,7 @@ export class Recovery {
     return repetition.count > REPEATS;
   }
 
-  /** A leader that is refused goes back, so that no place is refused for ever (Raft §5.3). */
+  /** A leader must backtrack after a rejection, so no index is rejected forever (Raft §5.3). */
   #checkRefusal(node: RaftView, to: NodeId, reply: AppendEntriesReply): void {
     const { success, term, rejectedIndex } = reply;
     if (success || !this.#leads(to, term)) {
@@ -130,12 +133,15 @@ export class Recovery {
     this.#judge.violated(
       'replication-progresses',
       [to, node.id],
-      fact`${this.#judge.name(node.id)} has refused index ${rejectedIndex} of ${this.#judge.name(to)}, leader of term ${term}, ${REPEATS} times: the leader does not go back.`,
+      fact`${this.#judge.name(node.id)} rejected index ${rejectedIndex} from ${this.#judge.name(to)}, leader of term ${term}, ${REPEATS} times: the leader does not backtrack.`,
       this.cluster.states(),
     );
   }
 
-  /** What a deposed leader sent is refused for its term, however much of it there is. */
+  /**
+   * Only the current leader counts, because every message from a deposed leader is rejected for its
+   * term.
+   */
   #leads(id: NodeId, term: number): boolean {
     const node = this.cluster.running[id];
     return node?.role === 'leader' && node.currentTerm === term;
@@ -149,7 +155,7 @@ export class Recovery {
     this.#judge.violated(
       'replication-progresses',
       [to, node.id],
-      fact`${this.#judge.name(node.id)} has answered ${this.#judge.name(to)} ${REPEATS} times that it has ${installed ? 'all' : received} records of the snapshot at index ${lastIncludedIndex}: the leader does not go on.`,
+      fact`${this.#judge.name(node.id)} replied to ${this.#judge.name(to)} ${REPEATS} times that it has ${installed ? 'all' : received} records of the snapshot at index ${lastIncludedIndex}: the transfer makes no progress.`,
       this.cluster.states(),
     );
   }

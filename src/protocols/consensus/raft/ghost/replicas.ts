@@ -14,20 +14,23 @@ import type { RaftView } from '../observer.ts';
 import type { Snapshot } from '../storage.ts';
 import type { Judge } from './judge.ts';
 
-/** Applied once, in order, by a state machine of our own: what every replica's state is measured against. */
+/**
+ * Applies each entry once, in order, to a reference state machine and compares every replica with
+ * it.
+ */
 export class Replicas {
   readonly #judge: Judge;
   readonly #reference: StateMachine;
   readonly #witness: Witness;
-  /** By index, from 1. */
+  /** Applied entries, indexed by log index starting at 1. */
   readonly #entries: Entry[] = [];
   readonly #results: ApplyResult[] = [];
   readonly #hashes: number[];
-  /** Indexes whose command repeats one that took effect before. */
+  /** Indexes whose command is a duplicate of one that already took effect. */
   readonly #repeats = new Set<number>();
-  /** Highest sequence applied, by session. */
+  /** Highest applied sequence number of each session. */
   readonly #sequences = new Map<number, number>();
-  /** Committed memberships, by index. */
+  /** Committed memberships and their log indexes. */
   readonly #memberships: { readonly index: number; readonly membership: Membership }[] = [];
   readonly #lastApplied: number[] = [];
 
@@ -43,7 +46,10 @@ export class Replicas {
     this.#memberships.push({ index: 0, membership: initial });
   }
 
-  /** State Machine Safety (Raft Figure 3): the same entry, the same answer and the same state at each index. */
+  /**
+   * State Machine Safety (Raft Figure 3): every server has the same entry, result and state at each
+   * index.
+   */
   applied(node: RaftView, entry: Entry, result: ApplyResult, stateHash: number): void {
     this.#checkOrder(node, entry);
     const index = entry.index;
@@ -63,14 +69,14 @@ export class Replicas {
         'apply-in-order',
         [node.id],
         fact`${this.#judge.name(node.id)} applied index ${entry.index} right after index ${before}.`,
-        [fact`each index is applied once, one after the other`],
+        [fact`each index must be applied once, in order`],
       );
     if (entry.index > node.commitIndex)
       this.#judge.violated(
         'state-ordering',
         [node.id],
-        fact`${this.#judge.name(node.id)} applied index ${entry.index}, but only ${node.commitIndex} is committed.`,
-        [fact`an entry that is not committed can still be replaced`],
+        fact`${this.#judge.name(node.id)} applied index ${entry.index}, but its commit index is only ${node.commitIndex}.`,
+        [fact`an uncommitted entry can still be overwritten`],
       );
   }
 
@@ -99,32 +105,35 @@ export class Replicas {
       'state-machine-safety',
       [node.id],
       fact`${this.#judge.name(node.id)} applied "${this.#judge.text(entry)}" (term ${entry.term}) at index ${entry.index}, where "${this.#judge.text(known)}" (term ${known.term}) was applied before.`,
-      [fact`two servers applied different commands at one index`],
+      [fact`two servers applied different commands at the same index`],
     );
   }
 
   #otherState(node: RaftView, entry: Entry, result: ApplyResult): void {
     const name = this.#judge.name(node.id);
     const answers = [
-      `${name} answered ${JSON.stringify(result)}, the reference ${JSON.stringify(this.#results[entry.index])}`,
+      `${name} returned ${JSON.stringify(result)}; the reference returned ${JSON.stringify(this.#results[entry.index])}`,
     ];
     if (this.#repeats.has(entry.index))
       this.#judge.violated(
         'exactly-once',
         [node.id],
         fact`${name} applied "${this.#judge.text(entry)}" of session ${(entry.command as Command).session} a second time, at index ${entry.index}.`,
-        [...answers, fact`the command is a retry of one that took effect before`],
+        [...answers, fact`the command is a retry of one that had already taken effect`],
       );
     else
       this.#judge.violated(
         'deterministic-apply',
         [node.id],
-        fact`${name} reached another state than the reference by applying "${this.#judge.text(entry)}" at index ${entry.index}.`,
+        fact`${name} diverged from the reference state machine when it applied "${this.#judge.text(entry)}" at index ${entry.index}.`,
         answers,
       );
   }
 
-  /** A server restarted, or had a snapshot installed: its state must be the one at that index. */
+  /**
+   * Checks that a server's state after a restart or snapshot installation matches the reference at
+   * that index.
+   */
   resumed(node: RaftView, stateHash: number, how: string): void {
     this.#lastApplied[node.id] = node.lastApplied;
     const expected = this.#hashes[node.lastApplied];
@@ -132,8 +141,8 @@ export class Replicas {
     this.#judge.violated(
       'snapshot-is-prefix',
       [node.id],
-      fact`${this.#judge.name(node.id)} ${how} at index ${node.lastApplied}, but its state is not the one at that index.`,
-      [fact`a snapshot must hold what the entries up to its index produce, sessions included`],
+      fact`${this.#judge.name(node.id)} ${how} at index ${node.lastApplied}, but its state differs from the reference state at that index.`,
+      [fact`a snapshot must contain the result of all entries up to its index, including sessions`],
     );
   }
 
@@ -143,13 +152,14 @@ export class Replicas {
       this.#judge.violated(
         'snapshot-is-prefix',
         [node.id],
-        fact`${this.#judge.name(node.id)} took a snapshot that says it ends at index ${index} with ${what}.`,
-        [fact`applied so far: ${node.lastApplied}`],
+        fact`${this.#judge.name(node.id)} took a snapshot for index ${index} with ${what}.`,
+        [fact`last applied index: ${node.lastApplied}`],
       );
     };
-    if (index !== node.lastApplied) wrong('another index than the state in it');
-    if (this.#entries[index]?.term !== snapshot.lastIncludedTerm) wrong('a wrong term');
-    if (!this.#sameMembership(index, snapshot.membership)) wrong('a membership not in force there');
+    if (index !== node.lastApplied) wrong('the state of a different index');
+    if (this.#entries[index]?.term !== snapshot.lastIncludedTerm) wrong('the wrong term');
+    if (!this.#sameMembership(index, snapshot.membership))
+      wrong('a membership that was not in effect at that index');
   }
 
   #sameMembership(index: number, membership: Membership): boolean {
@@ -159,8 +169,8 @@ export class Replicas {
   }
 
   /**
-   * An install must move the state forward, and keep the entries that follow the snapshot's last (Raft Figure 13, rule 6).
-   * `suffixUpTo` is the last of them that was durable, 0 when there was none.
+   * Checks that an installed snapshot moves the state forward and keeps the entries that follow it
+   * (Raft Figure 13, rule 6). `suffixUpTo` is the last such durable entry, or 0 if there is none.
    */
   snapshotInstalled(
     node: RaftView,
@@ -173,15 +183,15 @@ export class Replicas {
       this.#judge.violated(
         'snapshot-moves-forward',
         [node.id],
-        fact`${this.#judge.name(node.id)} installed a snapshot of index ${index} although it had committed ${commitBefore}.`,
-        [fact`its state machine went back in time`],
+        fact`${this.#judge.name(node.id)} installed a snapshot for index ${index} although it had committed index ${commitBefore}.`,
+        [fact`its state machine was rolled back`],
       );
     else if (suffixUpTo > 0)
       this.#judge.violated(
         'snapshot-moves-forward',
         [node.id],
-        fact`${this.#judge.name(node.id)} dropped the entries ${index + 1}..${suffixUpTo} when it installed a snapshot that ends at index ${index}, although its log agreed with it.`,
-        [fact`it may have acknowledged them, and a leader may have counted that`],
+        fact`${this.#judge.name(node.id)} discarded entries ${index + 1}..${suffixUpTo} when it installed a snapshot for index ${index}, although its log matched the snapshot.`,
+        [fact`it may have acknowledged those entries, and a leader may have counted them`],
       );
   }
 }

@@ -7,14 +7,17 @@ import type { AppendEntries } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
 import type { Judge } from './judge.ts';
 
-/** Beyond what the configuration allows: entries that no limit stops (no-ops, memberships). */
+/** Allowance above the configured limit for entries that bypass it (no-ops and memberships). */
 const SLACK_ENTRIES = 8;
 
-/** What a server may pile up is bounded by its configuration (etcd: MaxUncommittedEntriesSize, MaxInflightMsgs). */
+/**
+ * Checks that a server's backlogs stay within their configured limits (etcd:
+ * MaxUncommittedEntriesSize, MaxInflightMsgs).
+ */
 export class Resources {
   readonly #judge: Judge;
   readonly #config: RaftConfig;
-  /** By server: the index of its last snapshot. */
+  /** Index of each server's last snapshot. */
   readonly #snapshots: number[] = [];
 
   [INNER_STATE](): unknown {
@@ -26,18 +29,18 @@ export class Resources {
     this.#config = config;
   }
 
-  /** A leader takes no commands beyond its limit of uncommitted ones. */
+  /** Checks that a leader accepts no command beyond its limit of uncommitted entries. */
   appended(node: RaftView, entry: Entry): void {
     if (entry.command === null || node.role !== 'leader') return;
     const uncommitted = entry.index - node.commitIndex;
     if (uncommitted <= this.#config.uncommittedEntries + SLACK_ENTRIES) return;
     this.#exceeded(
       node,
-      `has taken a command as its ${uncommitted}th uncommitted entry; the limit is ${this.#config.uncommittedEntries}`,
+      `accepted a command and now has ${uncommitted} uncommitted entries; the limit is ${this.#config.uncommittedEntries}`,
     );
   }
 
-  /** A leader that pipelines sends no more ahead of the acknowledgements than its limit. */
+  /** Checks that a pipelining leader stays within its limit of unacknowledged entries. */
   appendSent(node: RaftView, to: NodeId, { prevLogIndex, entries }: AppendEntries): void {
     const progress = node.progress[to];
     if (entries.length === 0 || progress?.mode !== 'replicate') return;
@@ -45,11 +48,11 @@ export class Resources {
     if (inflight <= this.#config.inflightEntries) return;
     this.#exceeded(
       node,
-      `has ${inflight} entries under way to ${this.#judge.name(to)}; the limit is ${this.#config.inflightEntries}`,
+      `has ${inflight} entries in flight to ${this.#judge.name(to)}; the limit is ${this.#config.inflightEntries}`,
     );
   }
 
-  /** A server starts: what it had not made durable of its snapshots is gone. */
+  /** Resets the snapshot index on start, because a snapshot that was not durable is lost. */
   started(node: RaftView): void {
     this.#snapshots[node.id] = node.log.compactedIndex;
   }
@@ -59,8 +62,9 @@ export class Resources {
   }
 
   /**
-   * More is about to be applied: a snapshot that was due then has been taken. Its entries stay until it is durable, which a
-   * stalled disk may put off for ever, and one advance may apply a whole log after a restart: neither is judged.
+   * Checks, before more entries are applied, that any snapshot that was due has been taken. Log
+   * size is not checked: entries stay until the snapshot is durable, which a stalled disk can delay
+   * forever, and one commit may apply a whole log after a restart.
    */
   advanced(node: RaftView): void {
     const { snapshotEvery } = this.#config;
@@ -79,7 +83,7 @@ export class Resources {
       'resources-are-bounded',
       [node.id],
       fact`${this.#judge.name(node.id)}, ${node.role} of term ${node.currentTerm}, ${what}.`,
-      [fact`what is not bounded grows until the process dies`],
+      [fact`unbounded growth eventually crashes the process`],
     );
   }
 }

@@ -15,19 +15,25 @@ interface SnapshotWrite {
   readonly keepsSuffix: boolean;
 }
 
-/** An entry is its own append, a number truncates from there, null ends what one sync covers. */
+/**
+ * A pending write: an entry is an append, a number is a truncation index, and null marks the end of
+ * one fsync.
+ */
 type Write = Entry | number | HardStateWrite | SnapshotWrite | null;
 
-/** What of one server's writes is surely on its disk: the ghost that promises are measured against. */
+/**
+ * Ghost state with the writes of one server that are guaranteed durable. Votes and acknowledgements
+ * are checked against it.
+ */
 export class ShadowDisk {
   term = 0;
   votedFor: NodeId | null = null;
-  /** Last durable index; entries up to `covered` are in a snapshot. */
+  /** Last durable index. Entries up to `covered` are in a snapshot. */
   lastIndex = 0;
   covered = 0;
-  /** The disk was lost by a fault: nothing is known of it any more. */
+  /** True if a fault destroyed the disk, so its content is unknown. */
   lost = false;
-  /** By index. */
+  /** Indexed by log index. */
   readonly #entries: (Entry | undefined)[] = [];
   #pending: Write[] = [];
 
@@ -64,31 +70,35 @@ export class ShadowDisk {
       this.#perform(write);
     }
     if (at + 1 < pending.length) this.#pending = pending.slice(at + 1);
-    // One by one: to cut them all off gives memory back that the next write asks for again.
+    // Pop one at a time, because setting the length to 0 frees memory that the next write would
+    // reallocate.
     else while (pending.length > 0) pending.pop();
   }
 
-  /** True when this disk surely holds what `log` has at `index`. */
+  /** Returns true if the entry that `log` has at `index` is durable. */
   holds(index: number, log: RaftLog): boolean {
     if (index <= this.covered || index <= log.compactedIndex) return index <= this.lastIndex;
     return index <= this.lastIndex && this.#entries[index]?.term === log.termAt(index);
   }
 
-  /** True when this disk surely holds this entry. */
+  /** Returns true if this entry is durable. */
   holdsEntry(entry: Entry): boolean {
     if (entry.index <= this.covered) return true;
     return entry.index <= this.lastIndex && this.#entries[entry.index]?.term === entry.term;
   }
 
-  /** The last durable index, when this disk has an entry of `term` at `index` and others after it; else 0. */
+  /**
+   * Returns the last durable index if the disk has an entry of `term` at `index` and more after it,
+   * otherwise 0.
+   */
   suffixAfter(index: number, term: number): number {
     const holds = index <= this.lastIndex && this.#entries[index]?.term === term;
     return holds && index > this.covered && this.lastIndex > index ? this.lastIndex : 0;
   }
 
   /**
-   * The last index that a restart must find again: later ones were being cut, or replaced by a snapshot, when the server
-   * ended, and what was not synced may stand on the disk all the same.
+   * Returns the last index that a restart must recover. Later entries were being truncated or
+   * replaced by a snapshot at the crash, and those unsynced writes may have reached the disk.
    */
   mustRecover(): number {
     let least = this.lastIndex;
@@ -99,7 +109,9 @@ export class ShadowDisk {
     return least;
   }
 
-  /** A restart found `log` on the disk: what goes beyond the durable part still awaits a sync. */
+  /**
+   * Records that a restart recovered `log`. Anything beyond the durable part still needs an fsync.
+   */
   restarted(log: RaftLog): void {
     this.#pending = [];
     let index = Math.max(this.covered, log.compactedIndex) + 1;
@@ -111,7 +123,7 @@ export class ShadowDisk {
     for (; index <= log.lastIndex; index += 1) this.wroteEntry(log.at(index)!);
   }
 
-  /** The fault took everything. */
+  /** Records that a fault destroyed the disk. */
   wipe(): void {
     this.lost = true;
     this.#pending = [];

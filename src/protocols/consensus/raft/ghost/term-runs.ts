@@ -1,11 +1,11 @@
 import { INNER_STATE } from '../../../../sim/engine/inner-state.ts';
 import type { RaftLog } from '../log.ts';
 
-/** A log's terms as runs, kept when a leader is elected: few numbers, however long the log. */
+/** Run-length encoding of a log's terms, which records a new leader's log in little space. */
 export class TermRuns {
   readonly lastIndex: number;
   readonly #compactedIndex: number;
-  /** First index and term of each run, ascending. */
+  /** First index and term of each run, in ascending order. */
   readonly #runs: { readonly from: number; readonly term: number }[] = [];
 
   [INNER_STATE](): unknown {
@@ -23,7 +23,9 @@ export class TermRuns {
     }
   }
 
-  /** True when the log held an entry of `term` at `index`, or had it compacted, that is: committed and applied. */
+  /**
+   * Returns true if the log had an entry of `term` at `index`, or had already compacted that index.
+   */
   holds(index: number, term: number): boolean {
     if (index <= this.#compactedIndex) return true;
     if (index > this.lastIndex) return false;
