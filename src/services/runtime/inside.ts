@@ -1,4 +1,11 @@
-/** What the scenario room loads when a simulation has services: people who have none do not pay for it. */
+/**
+ * Overview: runs unmodified Node.js programs inside the simulation. `service-process.ts` assembles
+ * one process: `modules/` loads its code with simulated globals (`globals/`) and built-in modules
+ * (`built-ins/`), and `isolation/` separates it from the host and from other processes in the same
+ * realm. `service-client.ts` runs test clients the same way, and `kept-processes.ts` reuses
+ * processes across seeds. This entry point is loaded lazily, so that simulations without services
+ * do not pay for it.
+ */
 
 export { KeptProcesses } from './kept-processes.ts';
 export { keepProcesses, machinesOf } from './machines.ts';

@@ -3,7 +3,10 @@ import type { Machines } from './machines.ts';
 import { SharedRealm } from './shared-realm.ts';
 import { ServiceProcess, type ServiceStart } from './service-process.ts';
 
-/** Packages collect what each start registers with them, so memory stays flat only with a limit. */
+/**
+ * Packages accumulate whatever each run registers with them, so reuse is limited to keep memory
+ * usage flat.
+ */
 const MAX_STARTS = 20;
 
 interface Kept {
@@ -12,19 +15,20 @@ interface Kept {
 }
 
 /**
- * Starts processes for many runs of one thread, one after the other: who was started in an earlier run in the same way starts again with
- * the packages that it has loaded, since most of a short run's time is their loading. A package may keep something from run to run that
- * makes the next one another, so such runs only search: what is told of a seed comes from processes that load everything anew.
+ * A pool of processes that are reused across the runs of one thread. A process with the same start
+ * configuration restarts with its packages already loaded, because loading them takes most of a
+ * short run's time. A package may carry state between runs and change the result, so pooled runs
+ * are used only for searching. Reported results always come from fresh processes.
  */
 export class KeptProcesses {
-  /** It knows which globals the packages have assigned. */
+  /** The realm is reused too, because it tracks the globals that packages have assigned. */
   realm: SharedRealm = new SharedRealm();
   readonly #idle = new Map<string, Kept>();
   #running = new Map<string, Kept>();
-  /** Whether a process of the run under way has been in an earlier one. */
+  /** True if the current run uses a process from an earlier run. */
   isReused = false;
 
-  /** The next run begins; what the last one left is free. */
+  /** Starts the next run and returns the previous run's processes to the pool. */
   beginRun(): void {
     for (const [key, kept] of this.#running)
       if (kept.starts < MAX_STARTS && kept.process.isReusable) this.#idle.set(key, kept);
@@ -32,7 +36,7 @@ export class KeptProcesses {
     this.isReused = false;
   }
 
-  /** From now on as if there had been no run. */
+  /** Discards all pooled processes. */
   forget(): void {
     this.realm = new SharedRealm();
     this.#idle.clear();

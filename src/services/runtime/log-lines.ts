@@ -1,4 +1,4 @@
-/** What a process prints, by lines. */
+/** Splits a process's stdout and stderr into lines. */
 export class LogLines {
   readonly #tell: (line: string) => void;
   readonly #open: Record<number, string> = {};
@@ -13,7 +13,7 @@ export class LogLines {
     for (const line of lines) this.#tell(line);
   };
 
-  /** The process is over: what has no end of line is told as it is. */
+  /** Flushes unterminated lines when the process exits. */
   end(): void {
     for (const [descriptor, line] of Object.entries(this.#open)) {
       this.#open[Number(descriptor)] = '';

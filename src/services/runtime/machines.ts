@@ -11,37 +11,41 @@ import { PortableStacks } from './portable-stacks.ts';
 import { SharedRealm } from './shared-realm.ts';
 import type { KeptProcesses } from './kept-processes.ts';
 
-/** The kernels of all machines. */
+/** The simulated TCP stack and file systems that all processes of a run share. */
 export interface Machines {
   readonly tcp: SimulatedTcp;
   readonly files: SimulatedFiles;
-  /** Where processes come from that other runs have left; null: each loads everything anew. */
+  /** The pool of reusable processes. If null, every process loads its modules from scratch. */
   readonly kept: KeptProcesses | null;
-  /** Null: nobody will be told of this run. */
+  /** Null unless the run is recorded with a full trace. */
   readonly lines?: AskingLines | null;
 }
 
 const machines = new WeakMap<Simulation, Machines>();
 const keepers = new WeakMap<Simulation, KeptProcesses>();
 
-/** To be called before the first process of the simulation boots. */
+/** Attaches a process pool. Call it before the first process of the simulation boots. */
 export function keepProcesses(simulation: Simulation, kept: KeptProcesses): void {
   kept.beginRun();
   keepers.set(simulation, kept);
 }
 
-/** Its processes were broken off: none of them can start again. */
+/** Discards the pool after an aborted run, whose processes cannot be reused. */
 export function forgetProcesses(simulation: Simulation): void {
   keepers.get(simulation)?.forget();
 }
 
-/** Those of the simulation that this process is in: made when its first process boots, before anything can be under way. */
+/**
+ * Returns the `Machines` of the node's simulation. They are created when the first process boots,
+ * before any I/O is in flight.
+ */
 export function machinesOf(env: NodeEnv): Machines {
   const { simulation } = IncarnationEnv.hostOf(env);
   const known = machines.get(simulation);
   if (known !== undefined) return known;
   const { disks } = simulation;
-  if (!(disks instanceof DiskArray)) throw new Error('services need disks: new DiskArray(...)');
+  if (!(disks instanceof DiskArray))
+    throw new Error('services require a simulation with `disks: new DiskArray(...)`');
   const made = {
     tcp: new SimulatedTcp(simulation),
     files: new SimulatedFiles(simulation, disks, { project: hostProject([process.cwd()]) }),

@@ -4,10 +4,10 @@ import { LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
 import { ConnectionReader } from '../wire/exchanges/connection-reader.ts';
 import type { Exchange } from '../wire/exchanges/exchange.ts';
 
-/** How long a client waits on a dead connection before its first TCP keep-alive probe. */
+/** Time for which a client waits on a dead connection before its first TCP keep-alive probe. */
 const PROBE_DELAY_US = 1_000_000;
 
-/** A process that ended by itself, not because a fault killed or stopped it. */
+/** A process exit that was not caused by an injected kill or stop. */
 export interface ProcessExitRecord {
   readonly incarnation: number;
   readonly code: number;
@@ -70,7 +70,7 @@ export class NodeActivity {
   readonly unsent: (Exchange & { readonly peer: number })[] = [];
   /** Connections whose request timed out after the service had read it. */
   readonly hung: TcpEnd[] = [];
-  /** Names and addresses that it tried and that are not part of the simulation. */
+  /** Host names and addresses outside the simulation that the node tried to reach. */
   readonly unknownHosts = new Set<string>();
   readonly exits: ProcessExitRecord[] = [];
   /** The client's function has returned or thrown. */
@@ -94,7 +94,10 @@ export class NodeActivity {
     this.#isStopping = true;
   }
 
-  /** The lines of a stack trace or an inspected object say less than the line that introduces them. */
+  /**
+   * Skips the continuation lines of a stack trace or an inspected object, which are less
+   * informative than the first line.
+   */
   recordLogLine(line: string): void {
     const isContinuation = /^\s/.test(line) || !/[\p{L}\p{N}]/u.test(line);
     if (line.trim() !== '' && (!isContinuation || this.lastLogLine === null))
@@ -108,7 +111,10 @@ export class NodeActivity {
     this.exits.push({ incarnation, code, atUs, event: simulation.trace.events, lastLogLine });
   }
 
-  /** Records the node's connections from now on, and with `readsRequests` what they carry. */
+  /**
+   * Records the node's outbound connections and, if `readsRequests` is set, the requests sent on
+   * them.
+   */
   observe(role: 'client' | 'service', readsRequests: boolean): void {
     this.machine.createObserver = (end) => {
       const connection = new OutboundConnection(end, role === 'client', readsRequests);

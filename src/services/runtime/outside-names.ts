@@ -1,4 +1,4 @@
-/** What can stand in the place of something real, by the scheme of its URL. */
+/** The simulated server to suggest for each URL scheme. */
 const SERVERS: Readonly<Record<string, string>> = {
   postgres: 'postgres({ schema })',
   postgresql: 'postgres({ schema })',
@@ -8,7 +8,10 @@ const SERVERS: Readonly<Record<string, string>> = {
   https: 'http({ ... })',
 };
 
-/** What to do about a name or an address that is none of the simulation's, where an environment variable led there; null: none did. */
+/**
+ * Returns advice for a host outside the simulation that an environment variable points to, or null
+ * if no variable mentions the host.
+ */
 export function adviceOnOutside(
   service: string,
   host: string,
@@ -20,7 +23,7 @@ export function adviceOnOutside(
     if (named?.replace(/:\d+$/, '').toLowerCase() !== host.toLowerCase()) continue;
     const server = SERVERS[scheme.toLowerCase()];
     const which = server === undefined ? '' : `, such as ${server}`;
-    return `${service} wants ${host}, by its variable ${variable}: nothing real is reached from here. Put a server of splitbrain/services beside it${which}, and write its name there`;
+    return `${service} tried to connect to ${host} (from the environment variable ${variable}), but real hosts are unreachable in a simulation. Add a simulated server from splitbrain/services${which}, and set ${variable} to use its name`;
   }
   return null;
 }

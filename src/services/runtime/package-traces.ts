@@ -2,28 +2,32 @@ import type { Chance } from './globals/chance.ts';
 import type { PackageLoads } from './modules/loader-parts.ts';
 import { isInstalled } from './modules/resolver.ts';
 
-/** `/app/node_modules/@scope/name/` */
+/** Matches the root of a package, such as `/app/node_modules/@scope/name/`. */
 const OWN_PACKAGE = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+[\\/]/;
 
 type Listener = (...given: unknown[]) => void;
 
 /**
- * What installed packages do to their process while they are loaded, beside what they export: they listen to `process`, add globals,
- * and draw numbers. A process that starts again with them has that, too, and nothing else of what was.
+ * Records the side effects that installed packages have while they load: `process` listeners, new
+ * globals and random numbers consumed. A reused process replays these effects and retains nothing
+ * else from earlier runs.
  */
 export class PackageTraces implements PackageLoads {
-  /** Where the program itself is installed, as a command is; null: it is the project's. */
+  /**
+   * Root of the program's own package if it is installed under `node_modules`, as a CLI is. Null
+   * for project code.
+   */
   readonly #program: string | null;
   readonly #process: NodeJS.Process;
   readonly #globals: object;
   readonly #chance: Chance;
-  /** The globals before any program. */
+  /** The globals before any code was loaded. */
   readonly #first: PropertyDescriptorMap;
   readonly #added: PropertyDescriptorMap = {};
   readonly #listeners: (readonly [name: string, listener: Listener])[] = [];
-  /** How many numbers each package drew. */
+  /** Number of random values that each package consumed while loading. */
   readonly #draws = new Map<string, number>();
-  /** Those of them that this start of the process has asked for. */
+  /** The packages that have been required since the process last started. */
   readonly #asked = new Set<string>();
 
   constructor(entry: string, process: NodeJS.Process, globals: object, chance: Chance) {
@@ -60,7 +64,7 @@ export class PackageTraces implements PackageLoads {
       this.#chance.stream.below(1);
   }
 
-  /** The process starts again. */
+  /** Restores the globals and listeners when the process is reused. */
   start(): void {
     this.#asked.clear();
     const kept = { ...this.#first, ...this.#added };

@@ -20,12 +20,12 @@ const formatted = new WeakMap<object, { readonly portable: string; readonly full
 export class PortableStacks {
   #hostFormatter: Formatter | undefined;
 
-  /** Applies to the process that has this global object. */
+  /** Enables portable stacks for the process that has this global object. */
   static register(globals: object, entry: string): void {
     entryDirectories.set(globals, dirname(realPath(entry)));
   }
 
-  /** Gives an uncaught error its full stack back, for the failure report. */
+  /** Restores the full stack of an uncaught error, for the failure report. */
   static restore(error: unknown): void {
     if (!(error instanceof Error) || typeof error.stack !== 'string') return;
     const frames = formatted.get(error);
@@ -101,12 +101,12 @@ function isServiceFile(file: string | null): boolean {
   return file !== null && isAbsolute(file) && !isInternalFile(file);
 }
 
-/** `base`: the directory that paths are relative to; null keeps them absolute. */
+/** Makes paths relative to `base`, or leaves them absolute if `base` is null. */
 function formatSite(site: NodeJS.CallSite, base: string | null): string {
   const text = (site as { toString(): string }).toString();
   const file = fileOf(site);
   if (base === null) return text;
-  // The origin of evaluated code holds a path too.
+  // The origin of evaluated code also contains a path.
   if (file === null) return text.replace(/eval at .*, (?=<anonymous>)/, '');
   // The location of a package depends on the package manager.
   const packageAt = file.lastIndexOf(`${sep}node_modules${sep}`);

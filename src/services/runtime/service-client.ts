@@ -16,16 +16,19 @@ import { serviceProcess } from './service-process.ts';
 export interface HttpAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** As JSON where its `content-type` says so, or is missing and the text is JSON; else as text. */
+  /**
+   * The parsed body if `content-type` is JSON, or if it is missing and the body is valid JSON.
+   * Otherwise the body as text.
+   */
   readonly body: unknown;
 }
 
 type Ask = (service: string, path: string, body?: unknown) => Promise<HttpAnswer>;
 
 /**
- * Sends HTTP requests to a service by name, such as `web` or `web:8080`. It rotates through the
- * replicas, and uses the first listening port by default. A request rejects if no response arrives,
- * at the latest after 30 simulated seconds.
+ * Sends HTTP requests to a service by name, such as `web` or `web:8080`. Each request goes to a
+ * random replica and, by default, to its first listening port. A request rejects if no response
+ * arrives within 30 simulated seconds.
  */
 export interface HttpClient {
   readonly get: Ask;
@@ -55,7 +58,10 @@ interface ClientContext {
   readonly abandon: (port: number | undefined) => void;
 }
 
-/** Runs a function of people's own as a client: a process that asks services. `open`: what a file exports to this process. */
+/**
+ * Runs a user-defined function as a client process. `open` loads a file in that process and returns
+ * its exports.
+ */
 export function clientProcess<Doors>(
   machines: Machines,
   env: NodeEnv,
@@ -96,7 +102,7 @@ function abandonRequest({ tcp }: Machines, activity: NodeActivity, port: number 
   if (tcp.machineOf(end.peer).isSilentOn(end)) activity.hung.push(end);
 }
 
-/** Where a service listens that runs, and refused. */
+/** After ECONNREFUSED from a running service, returns a hint that lists the ports it listens on. */
 function portAdvice({ tcp }: Machines, url: string): string {
   const { hostname, port } = new URL(url);
   const host = tcp.simulation.hosts.find(({ name }) => name.toLowerCase() === hostname);
@@ -108,7 +114,7 @@ function portAdvice({ tcp }: Machines, url: string): string {
   return `: ${host.name} listens ${where}, not on ${asked}`;
 }
 
-/** The node of this name, or one of those with this name and a number. */
+/** Returns the node with this name, or a random one of its numbered replicas. */
 function replicaOf(
   { tcp }: Machines,
   service: string,
@@ -122,11 +128,13 @@ function replicaOf(
   if (replicas.length > 0) return choice.pick(replicas);
   activity.unknownHosts.add(service);
   throw new Error(
-    `there is no service '${service}': there are ${hosts.map(({ name }) => name).join(', ')}`,
+    `unknown service '${service}'. Available names: ${hosts.map(({ name }) => name).join(', ')}`,
   );
 }
 
-/** As whoever did not catch it reads it: what was asked for, and the line that asked, which Node's own stack has not. */
+/**
+ * Adds the request to the error's message, and replaces Node's internal stack with the caller's.
+ */
 function told(error: Error, asked: string, line: { readonly stack?: string }): Error {
   error.message = `${asked}: ${error.message}`;
   error.stack = `${error.name}: ${error.message}\n${(line.stack ?? '').replace(/^.*\n/, '')}`;
@@ -134,7 +142,8 @@ function told(error: Error, asked: string, line: { readonly stack?: string }): E
 }
 
 /**
- * On Node's `http`, a connection for each request: its `fetch`, and what it does with idle connections, differ from one version to the next.
+ * Uses `node:http` with one connection per request, because `fetch` and the handling of idle
+ * connections differ between Node.js releases.
  */
 function httpClient({
   load,
@@ -188,7 +197,7 @@ function httpClient({
           asked.destroy(error);
           return;
         }
-        // The connection stays open, so that `requests-end` still sees a request that hangs.
+        // The connection stays open, so that `no-hung-requests` can still detect the hung request.
         abandon(asked.socket?.localPort);
         fail(error);
       }, TIMEOUT_MS);
@@ -219,7 +228,10 @@ function createTimeoutError(): Error {
   return Object.assign(new Error(message), { code: 'ETIMEDOUT' });
 }
 
-/** Ends the run. The promise never settles: a `catch` would take an error for a failed request. */
+/**
+ * Ends the run. The promise never settles, because a `catch` would mistake a rejection for a failed
+ * request.
+ */
 function rejectMisuse(
   { machine: { host } }: NodeActivity,
   method: string,
@@ -235,7 +247,7 @@ function rejectMisuse(
   return new Promise(() => undefined);
 }
 
-/** How bodies are packed, by the word of their header. */
+/** The zlib function for each `content-encoding`. */
 const UNPACK = {
   gzip: 'gunzipSync',
   deflate: 'inflateSync',
@@ -258,7 +270,9 @@ function answerOf(
   };
 }
 
-/** Many small services send JSON and do not say so. */
+/**
+ * Also parses bodies without a `content-type`, because many small services send JSON without one.
+ */
 function bodyOf(text: string, type: string | undefined): unknown {
   if (text === '' || (type !== undefined && !/\bjson\b/.test(type))) return text;
   try {

@@ -28,15 +28,18 @@ import { rejectFeature } from './built-ins/refusals.ts';
 import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
 import { Site } from './site.ts';
 
-/** A program of Node's and how it is started. */
+/** A Node.js program and its start configuration. */
 export interface ServiceStart extends Partial<ProcessStart> {
-  /** The file that `node` is given. */
+  /** The script that would be passed to `node`. */
   readonly entry: string;
-  /** In place of loading the entry. `load`: gives the built-in modules of the process; `open`: what a file exports. */
+  /**
+   * Runs instead of the entry file. `load` returns a built-in module of the process, and `open`
+   * returns a file's exports.
+   */
   readonly main?: (load: (name: string) => unknown, open: (file: string) => unknown) => unknown;
 }
 
-/** Runs an unmodified program of Node's as the program of a node. */
+/** Runs an unmodified Node.js program on a simulated node. */
 export class ServiceProcess implements NodeProgram {
   readonly process: NodeJS.Process;
   readonly #site: Site;
@@ -49,7 +52,7 @@ export class ServiceProcess implements NodeProgram {
   readonly #graph: ModuleGraph;
   readonly #lines: LogLines;
   readonly #isolation: ProcessIsolation;
-  /** By the names and addresses that it wanted in vain. */
+  /** Advice for each external host that the process tried to reach. */
   readonly #advice = new Map<string, string>();
   #main: ServiceStart['main'];
   #life!: ProcessLife;
@@ -148,12 +151,15 @@ export class ServiceProcess implements NodeProgram {
     this.#moveIn();
   }
 
-  /** False if what this start has left behind would run in, or leak into, the next one. */
+  /** Returns false if state from this run would leak into the next one. */
   get isReusable(): boolean {
     return this.#isolation.isReusable && !this.#builtIns.hasSubscribers();
   }
 
-  /** Starts once more, in another run: the installed packages stay loaded, all else is as it was before the first start. */
+  /**
+   * Restarts the process in another run. Installed packages stay loaded, and everything else is
+   * reset.
+   */
   startAgain(machines: Machines, env: NodeEnv, main: ServiceStart['main']): this {
     this.#site.moveTo(machines, env);
     this.#main = main;
@@ -164,7 +170,7 @@ export class ServiceProcess implements NodeProgram {
     return this;
   }
 
-  /** Its machine hears from now on what it does. */
+  /** Attaches the process to its node for the current run. */
   #moveIn(): void {
     const { host } = this.#site;
     const { loop, timers } = this.#builtIns;
@@ -174,14 +180,14 @@ export class ServiceProcess implements NodeProgram {
       host,
       process: this.process,
       capture: this.#capture,
-      // Who has a function in place of a program is done when the run is.
+      // A client function keeps its process alive until the run ends.
       isBusy: () => this.#main !== undefined || loop.isAlive || timers.isWanted,
       later: (name, tell) => {
         loop.later(name, tell);
       },
       onEnd: () => {
         this.#lines.end();
-        // Codes above 128 stand for signals.
+        // Exit codes above 128 indicate signals.
         const code = life.exitCode ?? 0;
         if (code > 0 && code <= 128) checkRuntimeAfterFailure(host);
         activity.recordExit(life.exitCode ?? 1);
@@ -212,7 +218,7 @@ export class ServiceProcess implements NodeProgram {
     this.#print(advice);
   }
 
-  /** What ended it may come from there. */
+  /** Appends the advice to an uncaught error that mentions an external host. */
   #explain(error: unknown): void {
     if (!(error instanceof Error)) return;
     for (const [host, advice] of this.#advice)
@@ -268,7 +274,7 @@ export class ServiceProcess implements NodeProgram {
     }
   }
 
-  /** Null: it goes on, or was killed. */
+  /** Null while the process is running, or if it was killed. */
   get exitCode(): number | null {
     return this.#life.exitCode;
   }
@@ -279,7 +285,7 @@ export class ServiceProcess implements NodeProgram {
     });
   }
 
-  /** SIGTERM. */
+  /** Delivers SIGTERM. */
   onStop(): void {
     getActivity(this.#site.tcp).recordStopRequest();
     this.#run(() => {
@@ -287,13 +293,13 @@ export class ServiceProcess implements NodeProgram {
     });
   }
 
-  /** What reports show of it. */
+  /** Returns the state shown in reports. */
   describe(): string {
     const { ports } = this.#site.tcp;
     return ports.length === 0 ? '' : `listens on ${ports.join(', ')}`;
   }
 
-  /** What the program does in ticks and promise jobs comes before the next event. */
+  /** Runs the action and drains its ticks and promise jobs before the next event. */
   #run(action: () => void): void {
     this.#site.host.act(action);
     if (settle(this.#site.host)) this.#life.quiet();
@@ -313,7 +319,7 @@ export class ServiceProcess implements NodeProgram {
   }
 }
 
-/** Starts a program, with the packages that an earlier run has loaded where that is wanted. */
+/** Starts a program, reusing a pooled process if the simulation has a pool. */
 export function serviceProcess(
   machines: Machines,
   env: NodeEnv,
@@ -327,5 +333,5 @@ export function serviceProcess(
   }
 }
 
-// Reports say of a node what class its program is of.
+// Reports label each node with the class name of its program.
 Object.defineProperty(ServiceProcess, 'name', { value: 'Service' });

@@ -12,14 +12,14 @@ import { keepChangesReversible } from './isolation/reversible-changes.ts';
 import { serviceGlobal } from './isolation/service-global.ts';
 import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
 
-/** The realm as one run sees it. */
+/** Switches the shared realm between processes during a run. */
 export class SharedRealm implements Realm {
   /** Null between runs. */
   static current: SharedRealm | null = null;
   readonly #replacements = new Replacements();
   readonly #patchesByGlobals = new WeakMap<object, RealmPatches>();
   readonly #assignedNames = new Set<string>();
-  /** Changes made by servers and by functions written in a test. They stay after the run. */
+  /** Changes made by simulated servers and by test code. They persist after the run. */
   #host = new RealmPatches();
   #active = this.#host;
 
@@ -34,7 +34,7 @@ export class SharedRealm implements Realm {
     keepChangesReversible(replacements, (api) => {
       this.#active.owner.onLock?.(api);
     });
-    // The accessors of the redirects are new.
+    // The redirects install new accessors, which the quick check would miss.
     for (const object of [serviceGlobal, serviceGlobal.Event.prototype])
       SHARED_OBJECTS.get(object)!.isSuspect = true;
     RealmPatches.resetBaseline();
@@ -49,7 +49,7 @@ export class SharedRealm implements Realm {
     SharedRealm.current = null;
   }
 
-  /** From now on `patches` are in place whenever the process with these globals runs. */
+  /** Applies `patches` whenever the process with these globals is active. */
   register(globals: object, patches: RealmPatches): void {
     this.#patchesByGlobals.set(globals, patches);
     const own = globals as typeof globalThis;
@@ -68,7 +68,7 @@ export class SharedRealm implements Realm {
     next.putOn();
   }
 
-  /** Makes the bare name lead to the global object of whichever process is active. */
+  /** Makes the bare identifier resolve to the active process's global of that name. */
   exposeGlobal(name: string): void {
     if (this.#assignedNames.has(name)) return;
     this.#assignedNames.add(name);

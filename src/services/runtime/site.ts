@@ -9,8 +9,8 @@ import { findCaller } from './caller.ts';
 import type { Machines } from './machines.ts';
 
 /**
- * Where a process runs: one machine of one simulation. Its parts ask here each time, since a process can start again in another run with
- * what it has loaded.
+ * The simulation and machine that a process currently runs on. Components look them up here on
+ * every use, because a pooled process can be moved to another run.
  */
 export class Site {
   env!: NodeEnv;
@@ -18,9 +18,9 @@ export class Site {
   network!: SimulatedTcp;
   tcp!: TcpMachine;
   files!: MachineFiles;
-  /** Null: nobody will be told which line asked for what. */
+  /** Null if call sites are not tracked in this run. */
   lines!: AskingLines | null;
-  /** Called with a name or an address that nobody here has. */
+  /** Called with a host name or address that does not exist in the simulation. */
   onUnknown: (host: string) => void = () => undefined;
   readonly #parts: (() => void)[] = [];
 
@@ -38,7 +38,7 @@ export class Site {
     for (const startAnew of this.#parts) startAnew();
   }
 
-  /** What a part of the process does when that starts again elsewhere: it forgets what was. */
+  /** Registers a callback that resets a component when the process is reused in another run. */
   onMove(startAnew: () => void): void {
     this.#parts.push(startAnew);
   }
@@ -47,7 +47,7 @@ export class Site {
     return this.lines?.now() ?? findCaller().line;
   }
 
-  /** The process has ended: what is left of it has no effect. */
+  /** True once the process has ended. Code that still runs after that has no effect. */
   get isLeft(): boolean {
     return this.host.env !== this.env;
   }

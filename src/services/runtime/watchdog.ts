@@ -11,25 +11,25 @@ import { leaveContexts } from '../../sim/engine/settle.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { forgetProcesses } from './machines.ts';
 
-/** Real time, as all here. A part of a run ends by itself after this long. */
+/** Length of one time slice of a run. All times in this file are real time. */
 const PART_MS = 1_000;
 const DEFAULT_LIMIT_MS = 30_000;
-/** As many as a timer of the host can wait. */
+/** The longest timeout that a host timer supports. */
 const MOST_MS = 2 ** 31 - 1 - PART_MS;
 const LIMIT = 'SPLITBRAIN_EVENT_SECONDS';
 
-/** Where the script below finds what it is to call. */
+/** The global key under which the script below finds the function to call. */
 const WORK = Symbol.for('splitbrain/watched-work');
 const script = new Script(`globalThis[Symbol.for(${JSON.stringify(WORK.description)})]()`);
-/** Its `globalThis`: a test runner such as jest gives this module another one. */
+/** The script's `globalThis`, which differs from this module's under a test runner such as Jest. */
 const scriptGlobal = new Script('globalThis').runInThisContext() as typeof globalThis;
 const TIMED_OUT = 'ERR_SCRIPT_EXECUTION_TIMEOUT';
 const now = performance.now.bind(performance);
 
 /**
- * Breaks off a program that does not come to the end of an event, as `for (;;);` never does. Starting to watch costs as much as many
- * events, so a whole part of the run is watched, and ends by itself long before that is too long. Real time decides only about runs that
- * would not end.
+ * Aborts a service that never returns to the event loop, as in `for (;;);`. Arming a timeout costs
+ * as much as many events, so one timeout covers a whole time slice, which normally ends long before
+ * the limit. Real time therefore affects only runs that would never finish.
  */
 class ServiceWatchdog implements Watchdog {
   readonly #limitMs: number;
@@ -51,7 +51,7 @@ class ServiceWatchdog implements Watchdog {
     const done = within(this.#limitMs + partMs, part);
     if (done !== null) return done.value;
     const error = new EndlessEventError(sentenceOf(simulation, this.#limitMs));
-    // No `finally` of what was broken off has run.
+    // The aborted code did not run its `finally` blocks, so clean up here.
     leaveContexts(outside);
     dropJobs(simulation, outside);
     putBack();
@@ -60,18 +60,18 @@ class ServiceWatchdog implements Watchdog {
   }
 }
 
-/** Null where nothing would break a program off. */
+/** Returns null on Bun, where a timeout cannot interrupt a script. */
 export function serviceWatchdog(): Watchdog | null {
   if ('bun' in process.versions) return null;
   const asked = Number(process.env[LIMIT]) * 1_000;
   return new ServiceWatchdog(asked >= 1 ? Math.min(Math.ceil(asked), MOST_MS) : DEFAULT_LIMIT_MS);
 }
 
-/** Null: it took longer, and was broken off. */
+/** Returns null if `work` exceeded the limit and was aborted. */
 function within<T>(limitMs: number, work: () => T): { readonly value: T } | null {
   const state = { hasEnded: false };
   const value = (): T => {
-    // A simulated program must not find it.
+    // Hide the function from simulated programs.
     Reflect.deleteProperty(scriptGlobal, WORK);
     try {
       return work();
@@ -88,7 +88,10 @@ function within<T>(limitMs: number, work: () => T): { readonly value: T } | null
   }
 }
 
-/** Ticks that still wait would run in the host's next turn, and those that ask for another one for ever. */
+/**
+ * Drains pending ticks, which would otherwise run on the host's event loop, forever if they
+ * reschedule themselves.
+ */
 function dropJobs({ hosts }: Simulation, outside: number): void {
   for (const host of hosts) host.onUncaught = () => true;
   withoutNewTicks(() => {
@@ -96,7 +99,7 @@ function dropJobs({ hosts }: Simulation, outside: number): void {
       try {
         areDone = within(PART_MS, runPromiseJobs) !== null;
       } catch {
-        // Its run is over: nobody is told.
+        // The run has already been aborted, so the error is ignored.
       }
       leaveContexts(outside);
     }
@@ -110,13 +113,13 @@ function sentenceOf(simulation: Simulation, limitMs: number): string {
   const name = acting?.name ?? hosts[lastEvent.node]?.name ?? 'a node';
   const seconds = limitMs / 1_000;
   return (
-    `${name} does not come to the end of ${wordsOf(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: it has run for ${seconds} s of real time without waiting. ` +
-    `Look there for a loop without an end; if it only computes for long, allow it more with ${LIMIT}=${Math.ceil(seconds * 4)}.`
+    `${name} timed out during ${wordsOf(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: it ran for ${seconds} s of real time without returning to the event loop. ` +
+    `Check for an infinite loop. If the computation is just slow, raise the limit with ${LIMIT}=${Math.ceil(seconds * 4)}.`
   );
 }
 
 function wordsOf({ kind, name }: Simulation['lastEvent']): string {
-  if (kind === START) return 'its start';
-  if (kind === TIMER) return 'a timer';
+  if (kind === START) return 'startup';
+  if (kind === TIMER) return 'a timer callback';
   return name === null ? 'an event' : `the event "${name}"`;
 }

@@ -11,7 +11,7 @@ const EXPECTED: Readonly<
   >
 > = {
   text: ['a string', (value) => typeof value === 'string'],
-  count: ['a number of 0 or more', isAmount],
+  count: ['a non-negative number', isAmount],
   share: ['a number from 0 to 1', (value) => isAmount(value) && (value as number) <= 1],
   times: [
     'milliseconds, or a range such as [5, 50]',
@@ -20,7 +20,7 @@ const EXPECTED: Readonly<
   ],
   sql: ['SQL, a path or a URL', (value) => typeof value === 'string' || value instanceof URL],
   installed: [
-    'true, or a folder of programs',
+    "true, or the directory of the server's binaries",
     (value) => ['boolean', 'string'].includes(typeof value),
   ],
 };
@@ -54,7 +54,7 @@ export function checkServerOptions(server: string, options: object): void {
 }
 
 /**
- * Rejects routes that no request can match, and answers with unknown keys.
+ * Rejects routes that no request can match, and responses with unknown keys.
  * @throws TypeError
  */
 export function checkRoutes(routes: HttpRoutes): void {

@@ -3,11 +3,13 @@ import { rejectUse, TLS_ADVICE } from './unsupported.ts';
 
 export interface ConnectionEvents {
   received(bytes: Buffer): void;
-  /** The other end is gone, or will say no more. */
+  /** Called when the connection is closed or reset, or the client has sent FIN. */
   closed(): void;
 }
 
-/** One client's connection, as a server holds it: whatever is written waits until there is room. */
+/**
+ * The server side of a client connection. Writes are buffered until the TCP send buffer has room.
+ */
 export class Connection implements EndOwner {
   readonly #end: TcpEnd;
   readonly #events: ConnectionEvents;
@@ -23,7 +25,7 @@ export class Connection implements EndOwner {
     end.read(true);
   }
 
-  /** `address:port` of the other end. */
+  /** The client's `address:port`. */
   get from(): string {
     return `10.0.${(this.#end.peer + 1) >> 8}.${(this.#end.peer + 1) & 0xff}:${this.#end.route.toPort}`;
   }
@@ -39,13 +41,13 @@ export class Connection implements EndOwner {
     rejectUse(this.#end, feature, advice);
   }
 
-  /** Closes when everything is written. */
+  /** Closes the connection once all buffered data is written. */
   end(): void {
     this.#isEnding = true;
     if (this.#unsent.length === 0) this.#close();
   }
 
-  /** Breaks off: the other end sees a reset. */
+  /** Aborts the connection with a TCP reset. */
   reset(): void {
     if (this.#isOver) return;
     this.#end.reset();
@@ -53,7 +55,7 @@ export class Connection implements EndOwner {
   }
 
   connected(): void {
-    // It was, before the server heard of it.
+    // An accepted connection is already established.
   }
 
   received(bytes: Uint8Array): void {

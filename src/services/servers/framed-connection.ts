@@ -5,16 +5,19 @@ import { Connection } from './connection.ts';
 const LENGTH_BYTES = 4;
 
 export interface FramedEvents {
-  /** The bytes of one request. */
+  /** Receives one complete request. */
   request(bytes: Buffer): void;
-  /** Its length cannot be right. */
+  /** Called when the length prefix is negative or exceeds the limit. */
   tooLong(bytes: number): void;
-  /** `request` has thrown {@link MalformedMessage}. */
+  /** Called when `request` throws {@link MalformedMessage}. */
   unreadable(why: string): void;
   closed(): void;
 }
 
-/** A client's connection in a protocol that puts the length before each request. They are taken up one after the other. */
+/**
+ * A client connection for a protocol with length-prefixed requests, which are processed one at a
+ * time.
+ */
 export class FramedConnection {
   readonly #events: FramedEvents;
   readonly #longest: number;
@@ -53,12 +56,12 @@ export class FramedConnection {
     this.#socket.end();
   }
 
-  /** The next request stays where it is until {@link goOn}. */
+  /** Pauses the processing of requests until {@link resume} is called. */
   wait(): void {
     this.#isWaiting = true;
   }
 
-  /** `answer` belongs to the request that was waited for. */
+  /** Calls `respond` to finish the pending request, and then processes the following ones. */
   goOn(answer: () => void): void {
     this.#isWaiting = false;
     answer();
@@ -72,7 +75,7 @@ export class FramedConnection {
     this.#isServing = false;
   }
 
-  /** Takes up the next request; false: there is none yet. */
+  /** Processes the next request. Returns false if it has not fully arrived. */
   #next(): boolean {
     if (this.#rest.length < LENGTH_BYTES) return false;
     const length = this.#rest.readInt32BE();

@@ -17,16 +17,19 @@ interface PairOptions {
   readonly privateKeyEncoding?: hostCrypto.KeyExportOptions<'pem'>;
 }
 
-/** Also at once, by names that end in `Sync`. */
+/** Asynchronous functions that have a synchronous variant whose name ends in `Sync`. */
 const DERIVING = ['scrypt', 'pbkdf2', 'hkdf', 'argon2', 'checkPrime'];
-/** OpenSSL's names for curves, and those of the standard. */
+/** Maps OpenSSL curve names to their NIST names. */
 const CURVE_NAMES: Readonly<Record<string, string>> = {
   prime256v1: 'P-256',
   secp384r1: 'P-384',
   secp521r1: 'P-521',
 };
 
-/** What `crypto` does with keys: where Node would do it in a thread, it is done at once and told later. */
+/**
+ * Creates the key-related `crypto` functions. Work that Node.js does in its thread pool runs
+ * synchronously here, and the callback fires in a later event.
+ */
 export function keyCalls(seeded: SeededOperations, later: Later): Record<string, Work> {
   const { random } = seeded;
   const toldLater =
@@ -43,7 +46,7 @@ export function keyCalls(seeded: SeededOperations, later: Later): Record<string,
   const host = hostCrypto as unknown as Readonly<Record<string, Work>>;
   const onHost = (name: string, given: readonly unknown[]): unknown =>
     AmbientGuard.asTool(() => host[name]!(...given));
-  // The host's own finds what is wrong with the arguments.
+  // Calling the host's function validates the arguments.
   const generateKeySync: Work = (...given) => {
     const { symmetricKeySize = 0 } = onHost('generateKeySync', given) as hostCrypto.KeyObject;
     return hostCrypto.createSecretKey(random(symmetricKeySize));

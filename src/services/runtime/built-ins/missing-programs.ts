@@ -21,11 +21,14 @@ function toArguments(given: unknown): readonly unknown[] {
   return Array.isArray(given) ? given : [];
 }
 
-/** Node's `child_process` on a machine that has no program but the one that runs. */
+/**
+ * Creates a `child_process` module for a machine with no other programs installed: every spawn
+ * fails with ENOENT.
+ */
 export function childProcesses(later: Later, refusals: Refusals): typeof hostChildProcess {
   const report = (api: string, file: string, args: readonly unknown[]): Error => {
     const error = missing(api.endsWith('Sync') ? 'spawnSync' : 'spawn', file, args);
-    // Arguments are left out: they may differ in every call, and may hold secrets.
+    // The arguments are omitted because they may differ in every call and may contain secrets.
     const program = args[0] === '-c' ? String(args[1]).trim().split(/\s/)[0]! : file;
     refusals.reportProgram(api, program, error);
     return error;

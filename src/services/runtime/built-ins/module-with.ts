@@ -1,4 +1,4 @@
-/** A built-in module of the host's with some of its exports replaced. Those that the host makes when they are read stay so. */
+/** Copies a built-in module of the host and overrides some exports. Lazy getters stay lazy. */
 export function moduleWith<T extends object>(host: T, own: Readonly<Record<string, unknown>>): T {
   const inherited = Object.getOwnPropertyDescriptors(host);
   const replaced = Object.entries(own).map(([name, value]) => [

@@ -1,4 +1,4 @@
-// What is the same on all machines is the host's own.
+// Functions that do not depend on the machine come from the host's module.
 
 import hostOs from 'node:os';
 
@@ -19,7 +19,7 @@ function describeInterface(address: string, internal: boolean): hostOs.NetworkIn
   return { address, netmask: '255.0.0.0', family: 'IPv4', mac, internal, cidr: `${address}/8` };
 }
 
-/** Node's `os` on a simulated machine: a run on another host is the same run. */
+/** Creates the `os` module. It reports fixed values so that runs are identical on every host. */
 export function osOf(site: Site, clocks: Clocks): typeof hostOs {
   const user = { username: 'node', uid: 1000, gid: 1000, shell: '/bin/sh', homedir: '/root' };
   const os: typeof hostOs = {

@@ -84,7 +84,8 @@ function createPerformance(
       const entry = { name: 'node', entryType: 'node', startTime: 0, duration: now() };
       return { ...entry, ...milestones, ...loop };
     },
-    // The host's would keep an entry for each `fetch`, and use its own event loop to report an overflow.
+    // The host's versions would store an entry for each `fetch` and report an overflow on the real
+    // event loop.
     markResourceTiming: () => undefined,
     clearResourceTimings: () => undefined,
     setResourceTimingBufferSize: () => undefined,

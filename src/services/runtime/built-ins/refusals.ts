@@ -2,12 +2,12 @@ import type { ToleratedUse } from '../../../sim/engine/limits.ts';
 import { findCaller } from '../caller.ts';
 import type { Site } from '../site.ts';
 
-/** What a simulated process cannot do, and what helps instead. */
+/** Suggested alternatives for the APIs that a simulated process cannot use. */
 const ADVICE = {
-  'worker_threads.Worker': 'Do the work in the same thread, or start it as a node of its own.',
-  'child_process.fork': 'Start that file as a node of its own.',
+  'worker_threads.Worker': 'Do the work in the main thread, or run it as a separate service.',
+  'child_process.fork': 'Run that file as a separate service.',
   'cluster.fork':
-    'Start the service as several nodes, each with NODE_UNIQUE_ID in its `env`: then it is a worker.',
+    'Use `replicas` instead, and set NODE_UNIQUE_ID in `env` so that each replica acts as a worker.',
   'dgram.createSocket': 'Only TCP is simulated: use net or http.',
   'dgram.Socket': 'Only TCP is simulated: use net or http.',
 } as const;
@@ -27,10 +27,16 @@ export function rejectFeature(site: Site, feature: string, advice: string): Erro
   return createError(message);
 }
 
-/** Reports calls that one process makes to unsupported APIs for which it may have a fallback. */
+/**
+ * Reports a process's calls to unsupported APIs. The caller may have a fallback, so a call is not
+ * always fatal.
+ */
 export class Refusals {
   readonly #site: Site;
-  /** Packages stay loaded from seed to seed, so what they did while loading is reported again. */
+  /**
+   * Packages stay loaded across seeds, so the calls that they made while loading are reported again
+   * in each run.
+   */
   readonly #packageProbes = new Map<string, ToleratedUse>();
   #startUs: number;
 
@@ -46,7 +52,7 @@ export class Refusals {
   /** Returns a replacement for the API that throws, with or without `new`. */
   replace(api: Refused): () => never {
     const refuse = (): Error => {
-      // A package may only be testing for the feature. The user's own call is meant to work.
+      // A package may only be probing for the feature, whereas user code expects the call to work.
       if (findCaller().packageName === null) return rejectFeature(this.#site, api, ADVICE[api]);
       const error = createError(describeCall(this.#site.env.name, api, ADVICE[api]));
       this.#tolerate(api, error.message, error);
@@ -63,7 +69,7 @@ export class Refusals {
   reportProgram(api: string, program: string, error: Error): void {
     const feature = `child_process.${api}`;
     const advice =
-      'The call failed with ENOENT. Start the program as a node of its own, or skip the call in simulations.';
+      'The call failed with ENOENT. Run the program as a separate service, or skip the call in simulations.';
     this.#tolerate(
       feature,
       describeCall(this.#site.env.name, `${feature} (${program})`, advice),

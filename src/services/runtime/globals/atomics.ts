@@ -14,7 +14,10 @@ const locate = (cells: Cells, index: number): Omit<Waiter, 'wake'> => ({
   byteOffset: cells.byteOffset + index * cells.BYTES_PER_ELEMENT,
 });
 
-/** `Atomics` whose waits take simulated time. A process has one thread, so nothing ends a blocking wait early. */
+/**
+ * Creates an `Atomics` whose waits take simulated time. A process has one thread, so a blocking
+ * wait always times out.
+ */
 export function createAtomics(clocks: Clocks, setTimer: typeof setTimeout): Atomics {
   const waiters = new Set<Waiter>();
 

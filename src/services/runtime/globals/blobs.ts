@@ -9,7 +9,7 @@ type Method = (this: Blob) => unknown;
 
 const { slice, arrayBuffer } = Object.getOwnPropertyDescriptors(Blob.prototype);
 
-/** Reads with promise jobs alone: the bytes of a blob are in memory. */
+/** Streams a blob using only promise jobs, which is possible because its bytes are in memory. */
 function streamBlob(blob: Blob): ReadableStream<Uint8Array> {
   let offset = 0;
   return new ReadableStream({
@@ -59,7 +59,7 @@ function defineFile(clocks: Clocks): typeof HostFile {
       super(...all);
     }
 
-    /** A clone of a file has the host's class. */
+    /** A structured clone of a file is an instance of the host's class. */
     static override [Symbol.hasInstance](value: unknown): boolean {
       return Function.prototype[Symbol.hasInstance].call(this === File ? HostFile : this, value);
     }

@@ -3,7 +3,10 @@ import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
 type Handler = ((event: MessageEvent) => unknown) | null;
 type Listener = Parameters<EventTarget['addEventListener']>[1];
 
-/** `BroadcastChannel` of one process: all that have its name get a message, each in an event of its own. */
+/**
+ * Creates the `BroadcastChannel` class of one process. Each channel with the same name receives a
+ * message in a separate event.
+ */
 export function broadcastChannelOf(
   loop: EventLoop,
   onMove: (begin: () => void) => void,

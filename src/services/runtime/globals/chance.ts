@@ -1,4 +1,4 @@
-// What has no chance in it is the host's own.
+// Functions that involve no randomness come from the host's modules.
 
 import hostCrypto from 'node:crypto';
 
@@ -15,7 +15,7 @@ import { subtleOf } from '../web-crypto/subtle.ts';
 
 type Done = (error: Error | null, value?: unknown) => void;
 
-/** Later, as from a pool of threads. */
+/** Runs a callback in a later event, as if the thread pool had completed the work. */
 export type Later = (name: string, tell: () => void) => void;
 
 const UUID_GROUPS = [8, 12, 16, 20];
@@ -23,9 +23,9 @@ const MAX_RANDOM_VALUES_BYTES = 65_536;
 const BYTE = 256;
 const WORD = 0x1_0000_0000;
 
-/** A process's chance, drawn from a stream of its node's. */
+/** The seeded random number generator of a process, backed by a random stream of its node. */
 export class Chance {
-  /** Of the run that the process is in. */
+  /** The stream of the current run. It is replaced when the process is reused. */
   stream: RandomStream;
 
   constructor(site: Site) {
@@ -35,7 +35,7 @@ export class Chance {
     });
   }
 
-  /** 53 bits, as `Math.random`. */
+  /** Returns a number in [0, 1) with 53 random bits, like `Math.random`. */
   readonly fraction = (): number => {
     const high = this.stream.below(0x20_0000);
     return (high * WORD + this.stream.below(WORD)) / 2 ** 53;
@@ -45,7 +45,7 @@ export class Chance {
     for (let at = 0; at < bytes.length; at += 1) bytes[at] = this.stream.below(BYTE);
   }
 
-  /** A version 4 UUID, or one of version 7 that begins with `timeMs`. */
+  /** Returns a version 4 UUID, or a version 7 UUID if `timeMs` is given. */
   uuid(timeMs?: number): string {
     const bytes = Buffer.alloc(16);
     this.fill(bytes);
@@ -57,13 +57,13 @@ export class Chance {
     return ends.map((end, index) => digits.slice(ends[index - 1] ?? 0, end)).join('-');
   }
 
-  /** At least `from`, below `to`. */
+  /** Returns an integer in [from, to). */
   integer(from: number, to: number): number {
     return from + Math.floor(this.fraction() * (to - from));
   }
 }
 
-/** `Math` with a process's own chance. */
+/** Creates a copy of `Math` whose `random` uses the process's RNG. */
 export function mathOf({ fraction }: Chance): Math {
   const math = Object.create(Object.prototype, Object.getOwnPropertyDescriptors(Math)) as Math;
   return Object.defineProperty(math, 'random', {
@@ -78,7 +78,10 @@ function throwAsNode(call: () => unknown): void {
   AmbientGuard.asTool(call);
 }
 
-/** Node's `crypto` with a process's own chance; what the host would do in threads is done at once and told later. */
+/**
+ * Creates a `crypto` module that uses the process's RNG. Thread pool work runs synchronously, and
+ * its callback fires in a later event.
+ */
 export function cryptoOf(
   site: Site,
   chance: Chance,
@@ -87,7 +90,7 @@ export function cryptoOf(
 ): typeof hostCrypto {
   const answered = <T>(work: () => T, done: Done | undefined, name: string): T | undefined => {
     if (done === undefined) return work();
-    // What is wrong with the arguments is thrown, as the host does.
+    // As in Node.js, invalid arguments throw synchronously.
     const value = work();
     later(name, () => {
       done(null, value);
@@ -107,7 +110,7 @@ export function cryptoOf(
     const bytes = ArrayBuffer.isView(target)
       ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength)
       : new Uint8Array(target);
-    // The offset and the size count elements.
+    // The offset and the size are in elements, not bytes.
     const width = (target as { readonly BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1;
     if (offset < 0 || (offset + (size ?? 0)) * width > bytes.length)
       throwAsNode(() => hostCrypto.randomFillSync(target as never, offset, size));
@@ -137,7 +140,7 @@ export function cryptoOf(
   const seeded = new SeededOperations(bytesOf, (operation) => {
     site.host.simulation.limits.note({
       kind: 'host-randomness',
-      message: `${site.env.name} uses ${operation}, which takes randomness from the host. A run that depends on the result may not repeat.`,
+      message: `${site.env.name} uses ${operation}, which takes randomness from the host. A run that depends on the result may not be reproducible.`,
     });
   });
   const subtle = subtleOf(seeded, later);

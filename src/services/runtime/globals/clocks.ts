@@ -3,19 +3,19 @@ import { ProcessExit } from '../../../sim/engine/ports.ts';
 import { HostDate } from '../../../node-internals/host/originals.ts';
 import type { Site } from '../site.ts';
 
-/** Who looks at the clock more often than this within one event waits for the time to pass. */
+/** Code that reads the clock more often than this in one event is assumed to be busy-waiting. */
 const FREE_LOOKS = 1_000;
 const LOOK_US = 10;
 const LONGEST_EVENT_US = 600_000_000;
 const UTC_NAMES = /^:?(?:(?:Etc\/)?(?:UTC|GMT|UCT|Universal|Zulu)[+-]?0?)?$/i;
 
-/** The clocks of one machine, as JavaScript reads them. */
+/** The simulated clocks behind `Date`, `performance` and `process.hrtime` in one process. */
 export class Clocks {
   /** The wall-clock time at which the process started. */
   startedAtMs = 0;
   readonly #site: Site;
   #startedUs = 0;
-  /** The event in which they were read last, and how often. */
+  /** The event in which a clock was last read. `#reads` counts the reads in that event. */
   #event = -1;
   #looks = 0;
 
@@ -35,12 +35,12 @@ export class Clocks {
     return EPOCH_MS + Math.floor(this.#site.env.wallUs() / 1_000);
   };
 
-  /** Since the process began. */
+  /** Time since the process started. */
   get uptimeUs(): number {
     return this.monotonicUs - this.#startedUs;
   }
 
-  /** How long the process has computed, as opposed to waiting for events. */
+  /** Time that the process has spent computing, as opposed to waiting for events. */
   get busyUs(): number {
     return this.#site.host.loop?.busyUs ?? 0;
   }
@@ -51,7 +51,7 @@ export class Clocks {
     return this.busyUs;
   }
 
-  /** Since the machine began. */
+  /** Time since the machine booted. */
   get monotonicUs(): number {
     this.#look();
     return this.#site.env.monotonicUs();
@@ -65,7 +65,10 @@ export class Clocks {
     simulation.limits.tolerate({ node, feature: 'TZ', message });
   }
 
-  /** Lets a busy loop come to its end: time passes for it alone, and its process is busy for so long. */
+  /**
+   * Counts a clock read. In a busy-wait loop each read advances this process's time, so that the
+   * loop terminates.
+   */
   #look(): void {
     const { events } = this.#site.host.simulation.trace;
     if (events !== this.#event) {
@@ -76,24 +79,27 @@ export class Clocks {
     if (this.#looks > FREE_LOOKS) this.wait(LOOK_US);
   }
 
-  /** The process does nothing else for so long. */
+  /** Blocks the process for `us` microseconds of simulated time. */
   wait(us: number): void {
     const { host, isLeft } = this.#site;
     if (isLeft) throw new ProcessExit('the process has ended');
     host.compute(us);
     if (host.aheadUs > LONGEST_EVENT_US)
       throw new Error(
-        `${host.name} has blocked its event loop for 10 minutes: a loop or a wait in it has no end`,
+        `${host.name} blocked its event loop for 10 minutes of simulated time. Check for an infinite loop or a wait without a timeout.`,
       );
   }
 }
 
-/** `Date` that reads the machine's clock. Dates are the host's, whoever made them. */
+/**
+ * Creates a `Date` constructor that reads the simulated clock. Its instances are ordinary host
+ * dates.
+ */
 export function dateOf({ nowMs }: Clocks): DateConstructor {
   const construct = (date: DateConstructor, parts: unknown[], target: unknown): object =>
     Reflect.construct(date, parts.length === 0 ? [nowMs()] : parts, target as () => void) as object;
   const apply = (date: DateConstructor): string => new date(nowMs()).toString();
-  // Any other value is a patch that the process has made itself.
+  // If `Date.now` has any other value, the process has patched it.
   const hostNow: unknown = Reflect.get(HostDate, 'now');
   const get = (date: DateConstructor, key: string | symbol): unknown => {
     const value: unknown = Reflect.get(date, key);

@@ -18,7 +18,7 @@ const DECOMPRESS: Readonly<Record<string, Make>> = {
   brotli: (zlib) => zlib.createBrotliDecompress(),
 };
 
-/** `CompressionStream` and `DecompressionStream` on the `zlib` of one process. */
+/** Defines `CompressionStream` and `DecompressionStream` on top of the process's `zlib` module. */
 export function compressionStreams(zlib: () => Zlib): Readonly<Record<string, unknown>> {
   const streamsOf = (formats: Readonly<Record<string, Make>>, format: string): object => {
     const make = formats[format];

@@ -1,8 +1,8 @@
 type Class = (new (...given: unknown[]) => object) & { readonly prototype: object };
 
 /**
- * Stands in for a class that is expensive to load, until it is first used. Files receive their globals
- * when they are loaded, so the stand-in stays, and becomes the `constructor` of the class's instances.
+ * Returns a proxy that loads an expensive class on first use. Modules capture their globals when
+ * they load, so the proxy is permanent and becomes the `constructor` of the class's instances.
  */
 export function createLazyClass(loadClass: () => unknown): unknown {
   let loaded: Class | undefined;
@@ -12,7 +12,8 @@ export function createLazyClass(loadClass: () => unknown): unknown {
     Object.defineProperty(loaded.prototype, 'constructor', { value: standIn });
     return loaded;
   };
-  // A bound function is a constructor without fixed properties, which a proxy would have to report.
+  // The target is a bound function because it is constructible and has no non-configurable
+  // properties, which a proxy would have to report.
   const standIn: unknown = new Proxy(Object.bind(null), {
     construct: (_, given: unknown[], newTarget) =>
       Reflect.construct(load(), given, newTarget === standIn ? load() : newTarget) as object,

@@ -2,7 +2,7 @@ import { MessagePort as HostPort } from 'node:worker_threads';
 
 import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
 
-/** Messages wait in it until the port has started. */
+/** A message port. It queues incoming messages until it is started. */
 interface Port extends EventTarget {
   postMessage(value: unknown, transfer?: Transfer): void;
   start(): void;
@@ -20,19 +20,24 @@ interface Ports {
   readonly receiveMessageOnPort: (port: unknown) => { readonly message: unknown } | undefined;
 }
 
-/** What ports have from Node: listeners of both styles, and `onmessage`. */
+/**
+ * The base class of ports in Node.js, which supports both EventEmitter and EventTarget listeners.
+ */
 interface NodeTarget extends EventTarget {
   emit(type: string, value?: unknown): boolean;
   listenerCount(type: string): number;
 }
 const NodeEventTarget = Object.getPrototypeOf(HostPort) as new () => NodeTarget;
 
-/** `MessageChannel` within one process: each message is an event of it. */
+/**
+ * Defines `MessageChannel` for use within one process. Each message is delivered in a separate
+ * event.
+ */
 export function messagePorts(loop: EventLoop): Ports {
   const making = { isAllowed: false };
 
   class MessagePort extends NodeEventTarget implements Port {
-    /** Null: it is closed. */
+    /** The other end of the channel, or null once the port is closed. */
     #other: MessagePort | null = null;
     #waiting: unknown[] = [];
     #moves = loop.moves;
@@ -68,7 +73,7 @@ export function messagePorts(loop: EventLoop): Ports {
       if (other.#isStarted) other.#deliverOne();
     }
 
-    /** A package may keep a port from one run to the next, but no messages. */
+    /** A package may hold a port across runs, so messages from an earlier run are discarded. */
     #inbox(): unknown[] {
       if (this.#moves !== loop.moves) this.#waiting = [];
       this.#moves = loop.moves;
@@ -123,7 +128,7 @@ export function messagePorts(loop: EventLoop): Ports {
       this.#follow();
     }
 
-    /** Who listens for messages gets them, and keeps the process alive. */
+    /** As in Node.js, a `message` listener starts the port and keeps the process alive. */
     #follow(): void {
       const isListening = this.listenerCount('message') > 0;
       if (isListening === this.#isListening) return;
@@ -137,7 +142,7 @@ export function messagePorts(loop: EventLoop): Ports {
       }
     }
   }
-  // `onmessage`, and the events that listeners get.
+  // Inherits `onmessage` and the creation of event objects from the host's class.
   Object.setPrototypeOf(MessagePort.prototype, HostPort.prototype);
 
   class MessageChannel {
@@ -164,7 +169,7 @@ export function messagePorts(loop: EventLoop): Ports {
   return { MessageChannel, MessagePort, receiveMessageOnPort };
 }
 
-/** As the receiver gets it. */
+/** Returns the structured clone that the receiver gets. */
 function cloneOf(value: unknown, transfer: Transfer): unknown {
   const list = Array.isArray(transfer)
     ? (transfer as unknown[])

@@ -19,7 +19,10 @@ const ADDITIONS: object = new Proxy(
   },
 );
 
-/** `globalThis` of one process. `onAssign` makes an assigned value visible under its bare name. */
+/**
+ * Creates the `globalThis` of one process. `onAssign` must make an assigned value visible as a bare
+ * identifier.
+ */
 export function ownGlobalObject(
   names: object,
   onAssign: (name: string, value: unknown) => void,

@@ -12,7 +12,7 @@ import { ownGlobalObject } from './own-global-object.ts';
 
 type Values = Record<string, unknown>;
 
-/** What Node makes of its own `undici`. */
+/** Globals that Node.js takes from its bundled `undici`. */
 const FETCHING = [
   'Headers',
   'Request',
@@ -44,8 +44,9 @@ export interface GlobalParts {
 }
 
 /**
- * What a process's files see under the names of globals that lead to time, chance and I/O. `globalThis` is an object of its own: what
- * others left on the host's would reach real sockets.
+ * Creates the process's replacements for the globals that expose time, randomness or I/O.
+ * `globalThis` is a separate object, because values that other code has put on the host's could
+ * reach real sockets.
  */
 export function processGlobals(parts: GlobalParts): Values {
   const { clocks, process, timers, undici } = parts;
@@ -111,7 +112,7 @@ function abortSignalWith(wait: typeof setTimeout): typeof AbortSignal {
   return new Proxy(AbortSignal, { get });
 }
 
-/** When memory is cleared nobody can see: a run would not repeat. */
+/** Replaces `WeakRef`. Observable garbage collection would make runs nondeterministic. */
 class StrongRef<T> {
   readonly #value: T;
 
@@ -126,7 +127,7 @@ class StrongRef<T> {
 
 class QuietRegistry {
   register(): void {
-    // Nothing is ever found to be gone.
+    // Finalizers never run, because garbage collection is nondeterministic.
   }
 
   unregister(): boolean {

@@ -4,11 +4,14 @@ interface Types {
   compile: unknown;
 }
 
-/** `WebAssembly` whose work is over when it is asked for: the host's threads take real time. */
+/**
+ * Creates a `WebAssembly` namespace that compiles synchronously, because the host's background
+ * threads take real time.
+ */
 export function webAssembly(): object {
   const host = (globalThis as unknown as { readonly WebAssembly: Types }).WebAssembly;
   const { Module, Instance } = host;
-  // Errors come as rejections, as from the host.
+  // These functions are async so that errors become rejections, as on the host.
   const compile = async (bytes: unknown): Promise<object> => Promise.resolve(new Module(bytes));
   const instantiate = async (source: unknown, imports?: unknown): Promise<object> => {
     if (source instanceof Module) return Promise.resolve(new Instance(source, imports));

@@ -1,5 +1,5 @@
-// Node.js keeps one list of async hooks and one of AsyncLocalStorage instances per thread. A process
-// must hear only of its own work, and must leave nothing in those lists.
+// Node.js keeps one list of async hooks and one of AsyncLocalStorage instances per thread. A
+// process must observe only its own work, and must leave nothing behind in those lists.
 
 import asyncHooks from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
@@ -13,7 +13,7 @@ type Callbacks = Readonly<Record<string, Callback | undefined>>;
 /** Installs a hook in the thread, and returns the function that removes it. */
 type Install = () => () => void;
 
-/** The hooks of one process. They are installed only while it is the active one. */
+/** The async hooks of one process. They are installed only while that process is active. */
 export class ProcessHooks {
   readonly #isRunning: () => boolean;
   readonly #enabled = new Map<Install, (() => void) | null>();
@@ -71,7 +71,7 @@ export class ProcessHooks {
     return moduleWith(asyncHooks, { createHook, AsyncLocalStorage });
   }
 
-  /** `v8.promiseHooks`. */
+  /** Creates `v8.promiseHooks`. */
   createPromiseHooks(): object {
     const createHook = (callbacks: Callbacks): (() => void) => {
       const install: Install = () => promiseHooks.createHook(this.#scope(callbacks)) as () => void;

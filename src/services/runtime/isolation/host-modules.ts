@@ -1,5 +1,5 @@
 // Built-in modules that the simulation does not replace. Each process gets a copy, so that its
-// patches stay its own, and whatever would reach the real machine is rejected by name.
+// patches do not leak. Functions that would reach the real machine throw an error that names them.
 
 import { createRequire } from 'node:module';
 import type util from 'node:util';
@@ -12,7 +12,9 @@ type Exports = Record<string, unknown>;
 
 const hostRequire = createRequire(import.meta.url);
 
-/** Modules without time, randomness or I/O of their own. Any other one is rejected when used. */
+/**
+ * Modules that involve no time, randomness or I/O. Any other module is rejected when it is used.
+ */
 const PURE =
   /^(?:assert|constants|events|path|punycode|querystring|readline|stream|string_decoder|url|util|zlib)(?:\/|$)|^_(?:stream|tls)_/;
 
@@ -26,7 +28,10 @@ const V8_PROFILING: readonly string[] = [
   'startCpuProfile',
   'startHeapProfile',
 ];
-/** They only arrange for output that a simulated process never produces. */
+/**
+ * These functions only configure output that a simulated process never produces, so they are
+ * no-ops.
+ */
 const V8_WITHOUT_EFFECT: readonly string[] = [
   'takeCoverage',
   'stopCoverage',
@@ -169,7 +174,7 @@ export class HostModules {
     const { boundary, load } = this.#parts;
     const connect = (): never =>
       boundary.reject('inspector.Session', `It would inspect the simulator itself. ${REMOVE}`);
-    // Packages create a session early, and connect it only when a profile is wanted.
+    // Packages create a session early and connect it only when profiling is requested.
     class Session extends (loadHost(name)['Session'] as new () => object) {
       connect = connect;
       connectToMainThread = connect;
@@ -195,7 +200,10 @@ export class HostModules {
     return { ...streams, isatty: () => false };
   }
 
-  /** For `node:wasi`, `node:test`, `node:trace_events`, and whatever later releases add. */
+  /**
+   * Stubs out `node:wasi`, `node:test`, `node:trace_events` and any module that a later release
+   * adds.
+   */
   #createRejected(name: string): unknown {
     const host = loadHost(name);
     const advice = `It would use the real machine. ${REMOVE}`;
@@ -220,7 +228,10 @@ function loadHost(name: string): Exports {
   return hostRequire(`node:${name}`) as Exports;
 }
 
-/** A module that is a class, as `events`, cannot be copied. The realm isolates its patches. */
+/**
+ * A module that is a class, such as `events`, cannot be copied. `SharedRealm` isolates patches to
+ * it instead.
+ */
 function copyOf(name: string, replaced: Exports): Exports {
   const host = loadHost(name);
   return typeof host === 'function' ? host : moduleWith(host, replaced);

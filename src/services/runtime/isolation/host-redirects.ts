@@ -1,6 +1,7 @@
 // Service files receive their globals from the loader. `Function`, indirect `eval`,
 // `vm.runInThisContext` and `this` in a sloppy function still reach the host's global object, and
-// Node.js modules read the host's `process`. During a run both lead to the active process.
+// Node.js modules read the host's `process`. During a run, both are redirected to the active
+// process.
 
 import { framesAbove, type Callee } from '../../../sim/guard/callers.ts';
 import { AmbientGuard } from '../../../sim/guard/guard.ts';
@@ -11,7 +12,7 @@ import { serviceGlobal } from './service-global.ts';
 type Values = Record<string, unknown>;
 type IsCaller = (frame: NodeJS.CallSite) => boolean;
 
-/** Globals of the host that lead to its time, randomness, environment or I/O. */
+/** Host globals that expose real time, randomness, environment or I/O. */
 const REDIRECTED: readonly string[] = [
   'globalThis',
   'global',
@@ -51,8 +52,8 @@ const REDIRECTED: readonly string[] = [
   'BroadcastChannel',
   'CloseEvent',
   'ErrorEvent',
-  // The simulator reads these too often for an accessor. Where it shares their global object, the
-  // run's guard redirects `Date.now` and the like.
+  // The simulator reads these too often to afford an accessor. If it shares a global object with
+  // the services, `AmbientGuard` redirects `Date.now` and similar functions instead.
   ...(serviceGlobal === globalThis ? [] : ['Math', 'Date', 'Atomics']),
 ].filter((name) => name in serviceGlobal);
 /** Node.js prints these once per host process, so only the first simulated process would get them. */
@@ -96,7 +97,7 @@ function redirect(
   replacements.define(owner, key, { get, set });
 }
 
-/** Makes a global that some process has assigned readable under its bare name. */
+/** Makes a global that a process has assigned readable as a bare identifier. */
 export function redirectAssigned(replacements: Replacements, name: string): void {
   if (REDIRECTED.includes(name)) return;
   redirect(replacements, serviceGlobal, name, (_, isWrite) => {
@@ -121,7 +122,10 @@ export function redirectHost(replacements: Replacements): void {
 
 const hostProcess = serviceGlobal.process;
 
-/** For `path.resolve`, `util.parseArgs`, color detection and warnings about listeners. */
+/**
+ * Redirects the properties that `path.resolve`, `util.parseArgs`, color detection and listener
+ * warnings read.
+ */
 function redirectHostProcess(replacements: Replacements): void {
   const findProcess = (callee: Callee): Values | null =>
     (findGlobals(callee, isNodeModule)?.['process'] as Values | undefined) ?? null;

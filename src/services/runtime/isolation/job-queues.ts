@@ -18,7 +18,10 @@ export function createNextTick(site: Site): typeof process.nextTick {
   };
 }
 
-/** `queueMicrotask`. The host would report what a callback throws to its own listeners. */
+/**
+ * Creates `queueMicrotask`. It catches errors, which would otherwise reach the host's
+ * `uncaughtException` listeners.
+ */
 export function createQueueMicrotask(site: Site): typeof queueMicrotask {
   return (callback) => {
     if (typeof callback !== 'function') hostQueueMicrotask(callback);

@@ -10,10 +10,10 @@ type Exports = Record<string, unknown>;
 /** An add-on whose purpose is to open real files. */
 interface StorageDriver {
   readonly name: string;
-  /** Matches the path of the add-on from its package's name on. */
+  /** Matches the add-on's path, starting at its package name. */
   readonly path: RegExp;
   readonly advice: string;
-  /** The exports that open a database. Default: every function. */
+  /** Matches the exports that open a database. Defaults to every function. */
   readonly openers?: RegExp;
 }
 
@@ -93,7 +93,10 @@ export class NativeAddOns implements AddOnLoader {
     module.exports = restrictToMemory(exported, { ...driver, open }, this.#boundary);
   }
 
-  /** An import alone is harmless. If the add-on does not even load, a rebuild would not help. */
+  /**
+   * Loads a driver that is rejected on use, since importing it is harmless. If loading fails, the
+   * driver is rejected at once, because a rebuild would not help.
+   */
   #loadUnusable(file: string, driver: StorageDriver): object {
     try {
       return this.#restrict(loadOnHost(file) as Exports, driver);
@@ -134,7 +137,7 @@ function loadOnHost(file: string): unknown {
     return createRequire(file)(file);
   } catch (error) {
     if (error instanceof Error)
-      error.message += `\nThe native add-on ${file} does not load in Node ${process.version}. 'npm rebuild' builds it for this Node.`;
+      error.message += `\nThe native add-on ${file} failed to load in Node.js ${process.version}. Run 'npm rebuild' to build it for this version.`;
     throw error;
   }
 }

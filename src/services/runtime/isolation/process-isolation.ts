@@ -27,7 +27,7 @@ export class ProcessIsolation implements Boundary {
   readonly #patches: RealmPatches;
   readonly #hooks: ProcessHooks;
   readonly #hostModules: HostModules;
-  /** Kinds by message. */
+  /** Maps each note's message to its kind. */
   readonly #notes = new Map<string, string>();
   #usesDomains = false;
 
@@ -60,7 +60,8 @@ export class ProcessIsolation implements Boundary {
     site.onMove(() => {
       for (const [message, kind] of this.#notes) this.note(kind, message);
     });
-    // The process copies `Math` and other objects, which must not hold another's patches.
+    // The process is about to copy `Math` and other objects, which must not contain another
+    // process's patches.
     SharedRealm.current?.activate(this.#patches);
   }
 
@@ -68,7 +69,7 @@ export class ProcessIsolation implements Boundary {
     return this.#site.env.name;
   }
 
-  /** False if code or state of this start would take part in a later one. */
+  /** Returns false if patches or hooks from this run would leak into a later one. */
   get isReusable(): boolean {
     return this.#patches.isEmpty && this.#hooks.isEmpty;
   }
@@ -82,7 +83,10 @@ export class ProcessIsolation implements Boundary {
     this.#site.host.simulation.limits.note({ kind, message });
   }
 
-  /** Called before code of a file runs. Until then, a client function of a test counts as host code. */
+  /**
+   * Called before a file's code runs. Until the first call, a test's client function counts as host
+   * code.
+   */
   readonly beforeLoad = (): void => {
     SharedRealm.current?.register(this.#parts.globals(), this.#patches);
     this.#patches.needsThoroughCheck = true;
@@ -107,7 +111,7 @@ export class ProcessIsolation implements Boundary {
     }
   }
 
-  /** Records a limit if real Node.js might not have crashed with this uncaught error. */
+  /** Makes the run inconclusive if real Node.js might not have crashed with this uncaught error. */
   explainCrash(error: unknown): void {
     const { code } = Object(error) as { readonly code?: unknown };
     if (typeof code === 'string' && code.startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING'))

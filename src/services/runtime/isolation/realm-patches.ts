@@ -7,7 +7,7 @@ const WATCHED = [...SHARED_OBJECTS.values()];
 export interface PatchOwner {
   readonly onActivate?: () => void;
   readonly onDeactivate?: () => void;
-  /** It has tried to freeze a shared object. */
+  /** Called when the process tries to freeze or seal a shared object. */
   readonly onLock?: (api: string) => void;
 }
 
@@ -19,24 +19,24 @@ export interface StandIn {
 export class RealmPatches {
   static #baselineSettings: readonly unknown[] = [];
   readonly owner: PatchOwner;
-  /** Polyfills run while files load, and they also use symbols as keys. */
+  /** Set after files load, because polyfills may add symbol keys, which the quick check misses. */
   needsThoroughCheck = false;
   /**
-   * The process's own stand-ins for shared classes, such as its `Date`. While it is active, each is the
-   * `constructor` of its instances.
+   * The process's proxies for shared classes, such as its `Date`. While the process is active, each
+   * proxy is the `constructor` of that class's instances.
    */
   standIns: readonly StandIn[] = [];
   #replacedConstructors: readonly (readonly [prototype: object, constructor: unknown])[] = [];
   /** Up to date whenever the process is not active. */
   #patches: readonly Patch[] = [];
-  /** By position in SHARED_SETTINGS. Null: those of the baseline. */
+  /** Values in the order of SHARED_SETTINGS, or null if they equal the baseline. */
   #settings: readonly unknown[] | null = null;
 
   constructor(owner: PatchOwner = {}) {
     this.owner = owner;
   }
 
-  /** Accepts the present state as that of a fresh process. */
+  /** Records the current state as the baseline that a fresh process sees. */
   static resetBaseline(): void {
     for (const watched of WATCHED) watched.resetBaseline();
     RealmPatches.#baselineSettings = readSettings();

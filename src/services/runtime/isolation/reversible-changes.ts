@@ -5,10 +5,16 @@ import { serviceGlobal } from './service-global.ts';
 const { create, getOwnPropertyDescriptor } = Object;
 const { ownKeys } = Reflect;
 
-/** Called instead of `Object.freeze` and its kind when the argument is a shared object. */
+/**
+ * Called instead of `Object.freeze`, `seal` or `preventExtensions` when the argument is a shared
+ * object.
+ */
 let onLock: (api: string) => void = () => undefined;
 
-/** Returns the descriptor to use, so that a property of a shared object can be removed again. */
+/**
+ * Returns a configurable version of the descriptor if `owner` is shared, so that the property can
+ * be removed later.
+ */
 function makeReversible(owner: unknown, key: PropertyKey, property: PropertyDescriptor): object {
   const watched = SHARED_OBJECTS.get(owner);
   if (watched === undefined) return property;
@@ -48,7 +54,7 @@ const lock: Wrap = (original, api) => (owner) => {
 
 const { Object: ServiceObject, Reflect: ServiceReflect } = serviceGlobal;
 
-/** Made once, because packages keep these functions from run to run. */
+/** Created once, because packages hold references to these functions across runs. */
 const WRAPPERS = (
   [
     ['Object', ServiceObject, ['defineProperty'], defineOne],
@@ -66,7 +72,7 @@ const WRAPPERS = (
   })),
 );
 
-/** Wraps the functions by which a process could change a shared object for good. */
+/** Wraps the functions with which a process could change a shared object irreversibly. */
 export function keepChangesReversible(
   replacements: Replacements,
   listener: (api: string) => void,

@@ -1,6 +1,6 @@
 import { createContext, runInContext } from 'node:vm';
 
-/** Names that every realm of JavaScript has. */
+/** The standard globals of every JavaScript realm. */
 const LANGUAGE: readonly string[] = runInContext(
   'Object.getOwnPropertyNames(globalThis)',
   createContext(),

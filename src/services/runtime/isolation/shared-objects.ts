@@ -14,10 +14,10 @@ import { serviceGlobal } from './service-global.ts';
 import { SHARED_GLOBALS } from './shared-globals.ts';
 import { WatchedObject } from './watched-object.ts';
 
-/** The run's guard wraps `Date`; the others belong to the host alone. */
+/** `AmbientGuard` wraps `Date`, and processes never see the host's `console` or `globalThis`. */
 const NOT_WATCHED: readonly string[] = ['Date', 'console', 'globalThis'];
 
-/** Prototypes that no global names. */
+/** Intrinsic prototypes that are not exposed as globals. */
 const HIDDEN_PROTOTYPES: readonly unknown[] = [
   Object.getPrototypeOf(Uint8Array),
   Object.getPrototypeOf([].values()),
@@ -69,12 +69,15 @@ function isObject(value: unknown): value is object {
   return (typeof value === 'object' && value !== null) || typeof value === 'function';
 }
 
-/** The objects of which this thread has one copy for all processes. */
+/** The objects that all processes in this thread share. */
 export const SHARED_OBJECTS: ReadonlyMap<unknown, WatchedObject> = new Map(
   listSharedObjects().map((object) => [object, new WatchedObject(object)]),
 );
 
-/** Process-wide state that Node.js keeps in a closure, where no property shows it. */
+/**
+ * Process-wide state that Node.js keeps in a closure, where comparing properties cannot detect
+ * changes.
+ */
 export interface SharedSetting {
   read(): unknown;
   write(value: unknown): void;

@@ -1,4 +1,4 @@
-// SQLite is native code that opens real files. Until it runs on the simulated disk, only in-memory
+// SQLite is native code that opens real files and bypasses the simulated disk, so only in-memory
 // databases are allowed.
 
 import { moduleWith } from '../built-ins/module-with.ts';
@@ -19,7 +19,7 @@ const OPENS_FILE = /(?:^|;)\s*(attach\b(?!(?:\s+database)?\s*':memory:')|vacuum\
 const READS_HOST =
   /\b(?:random(?:blob)?\s*\(|current_(?:date|time|timestamp)\b|(?:date|time|datetime|julianday|unixepoch)\s*\(\s*\))|'now'/i;
 
-/** Removes comments, and empties all strings and quoted names except those that matter here. */
+/** Removes comments and blanks all strings and quoted names, except 'now' and ':memory:'. */
 function stripLiterals(sql: string): string {
   return sql.replace(LITERALS, (literal) => {
     if (/^'(?:now|:memory:)'$/i.test(literal)) return literal;
@@ -29,7 +29,10 @@ function stripLiterals(sql: string): string {
 
 export interface SqliteDriver {
   readonly name: string;
-  /** False: the driver cannot register SQL functions, so time and randomness are rejected. */
+  /**
+   * If false, the driver cannot register SQL functions, so SQL that reads the time or randomness is
+   * rejected.
+   */
   readonly hasFunctions: boolean;
   /** Wraps each call of the real constructor. */
   readonly open?: (construct: () => Connection) => Connection;
@@ -119,7 +122,7 @@ function wrapMethod(
   Object.defineProperty(object, name, { value, writable: true, configurable: true });
 }
 
-/** `node:sqlite` for one process. */
+/** Creates the `node:sqlite` module of one process. */
 export function createSqliteModule(host: Record<string, unknown>, boundary: Boundary): object {
   const driver = { name: 'node:sqlite', hasFunctions: true };
   // Newer releases export the class under a second name.

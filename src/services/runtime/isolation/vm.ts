@@ -11,7 +11,10 @@ import { parseProgram } from '../modules/syntax/es-module.ts';
 
 type Options = (vm.RunningCodeInNewContextOptions & vm.CreateContextOptions) | string | undefined;
 
-/** Runs in each new context. Its own `Date` stays, so that `instanceof` works there. */
+/**
+ * Runs in each new context. It wraps the context's `Date` instead of replacing it, so that
+ * `instanceof` still works there.
+ */
 const PRELUDE = new vm.Script(
   `(own) => {
     const define = (owner, name, value) =>
@@ -58,7 +61,7 @@ export interface VmParts {
   readonly onLoad: () => void;
 }
 
-/** `node:vm` for one process: new contexts get its clock and seed. */
+/** Creates the `node:vm` module of one process. New contexts use the process's clock and RNG. */
 export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmParts): object {
   const createContext = (sandbox: vm.Context = {}, options?: vm.CreateContextOptions): object => {
     if (typeof sandbox === 'object' && vm.isContext(sandbox)) return sandbox;

@@ -7,11 +7,13 @@ export interface Patch {
   readonly property: PropertyDescriptor | undefined;
 }
 
-// This code runs while a process's patches are in place, so it keeps the original functions.
+// This code runs while a process's patches are in place, so it captures the original functions.
 const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
 const { is, keys } = Object;
 
-/** An object that all processes share, with the properties that it has in a fresh process. */
+/**
+ * Tracks changes to a shared object, relative to the baseline properties that a fresh process sees.
+ */
 export class WatchedObject {
   /** Forces a comparison of descriptors, because the quick check sees only plain assignments. */
   isSuspect = false;
@@ -29,7 +31,7 @@ export class WatchedObject {
     return this.#baseline.has(key);
   }
 
-  /** Accepts the present properties as those of a fresh process. */
+  /** Records the current properties as the baseline. */
   resetBaseline(): void {
     if (this.#baseline.size > 0 && !this.#hasChanged(true)) return;
     this.isSuspect = false;
@@ -59,7 +61,10 @@ export class WatchedObject {
     this.#put(key, property);
   }
 
-  /** Runs at every switch between processes. Only a thorough check sees symbol keys come and go. */
+  /**
+   * Runs at every switch between processes. Only a thorough check detects added or removed symbol
+   * keys.
+   */
   #hasChanged(isThorough: boolean): boolean {
     const object = this.#object;
     if (this.isSuspect || keys(object).length !== this.#enumerableCount) return true;

@@ -1,9 +1,11 @@
-/** The steps of a `for await` at a module's top level; each `yield` is awaited by the loader. */
+/**
+ * Implements a top-level `for await` loop as generator steps. The loader awaits each yielded value.
+ */
 export class AwaitedLoop<T> {
   value: T | undefined;
   readonly #iterator: AsyncIterator<T> | Iterator<T>;
   readonly #isAsync: boolean;
-  /** Whether the iterator still has to hear that nobody goes on. */
+  /** True if the iterator's `return` must be called when the loop exits early. */
   #isOpen = false;
 
   constructor(values: AsyncIterable<T> | Iterable<T | Promise<T>>) {
@@ -28,7 +30,7 @@ export class AwaitedLoop<T> {
     try {
       yield* this.end();
     } catch {
-      // The loop's own error counts.
+      // The loop body's error takes precedence over an error from `return`.
     }
     throw error;
   }

@@ -13,8 +13,8 @@ const lexed = new ContentCache<Lexed>();
 let isReady = false;
 
 /**
- * The names that `import { … }` finds in a CommonJS file. They must be known before it runs, so Node reads them
- * from its text; the same lexer answers here.
+ * Returns the named exports that `import` can see in a CommonJS file. They must be known before the
+ * file runs, so Node.js extracts them from the source, and this uses the same lexer.
  */
 export function commonJsNames(
   path: string,
@@ -34,7 +34,7 @@ export function commonJsNames(
       other = resolve(specifier, path);
       if (files.kind(other) !== 'file') continue;
     } catch {
-      continue; // told when the file itself asks for it
+      continue; // The error surfaces when the file requires the module.
     }
     for (const name of commonJsNames(other, files, unitOf, resolve, seen)) names.add(name);
   }

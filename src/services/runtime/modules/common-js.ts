@@ -30,7 +30,6 @@ interface Require {
   cache: Record<string, CommonJsModule | undefined>;
 }
 
-/** What the loader is built on. */
 export interface CommonJsNeeds {
   readonly files: ModuleFiles;
   readonly resolver: Resolver;
@@ -44,16 +43,19 @@ export interface CommonJsNeeds {
 }
 
 export interface CommonJs extends CommonJsSide {
-  /** `require('node:module')`, which packages patch: every `require` goes through its methods, as in Node. */
+  /**
+   * The value of `require('node:module')`. As in Node.js, every `require` goes through its methods,
+   * which packages may patch.
+   */
   readonly Module: object;
   readonly main: CommonJsModule | undefined;
   start(path: string): CommonJsModule;
   requireFrom(path: string): Require;
-  /** Keeps the modules of installed packages alone, as if the program had loaded nothing else. */
+  /** Evicts all modules except those of installed packages from the cache. */
   forgetOwn(isPackage: (path: string) => boolean): void;
 }
 
-/** The loader of CommonJS for one process. */
+/** Creates the CommonJS loader of one process. */
 export function commonJs(needs: CommonJsNeeds): CommonJs {
   const { files, resolver, esModules } = needs;
   let main: CommonJsModule | undefined;
@@ -257,11 +259,12 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
     });
   }
 
-  // `import { createRequire } from 'node:module'` finds what is enumerable.
+  // Named imports such as `import { createRequire } from 'node:module'` see only enumerable
+  // properties.
   for (const name of Object.getOwnPropertyNames(Module))
     if (!['length', 'name', 'prototype'].includes(name))
       Object.defineProperty(Module, name, { enumerable: true });
-  // What else Node's own has, and what depends on no process.
+  // These exports do not depend on the process, so they come from the host's module.
   for (const name of ['SourceMap', 'findSourceMap', 'wrap', 'constants', 'stripTypeScriptTypes']) {
     const value = (hostModule as unknown as Record<string, unknown>)[name];
     if (value !== undefined)
@@ -280,7 +283,7 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
     load(path) {
       const known = Module._cache[path];
       if (known !== undefined) return known;
-      // Kept by hand: a module may take itself out of the cache.
+      // Hold on to the exports, because a module may delete itself from the cache.
       const exports = Module._load(path, undefined, false);
       return Module._cache[path] ?? Object.assign(new Module(path), { exports, loaded: true });
     },

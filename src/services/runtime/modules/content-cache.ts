@@ -1,6 +1,7 @@
 /**
- * What was made of files, kept for all processes of this thread. An entry holds as long as the file's text is the
- * same; a file that changed replaces its entry, so that the cache does not grow with every edit.
+ * Caches values derived from file contents, for all processes in this thread. An entry is valid
+ * while the file's text is unchanged. A changed file replaces its entry, so the cache does not grow
+ * with every edit.
  */
 export class ContentCache<T> {
   readonly #entries = new Map<string, { readonly text: string; readonly made: T }>();

@@ -21,10 +21,13 @@ export interface EsModuleNeeds {
   unitOf(path: string): SourceUnit;
 }
 
-/** Since Node 23, `import` also finds what CommonJS exports under the name `module.exports`. */
+/**
+ * Since Node.js 23, `import` also exposes a CommonJS module's exports under the name
+ * `module.exports`.
+ */
 const NAMES_WHOLE = Number.parseInt(process.versions.node) >= 23;
 
-/** The loader of ES modules for one process. */
+/** The ES module loader of one process. */
 export class EsModules implements EsModuleSide {
   readonly #needs: EsModuleNeeds;
   readonly #records = new Map<string, ModuleRecord>();
@@ -34,9 +37,9 @@ export class EsModules implements EsModuleSide {
     this.#needs = needs;
   }
 
-  /** `import()`: never runs anything before the caller goes on. */
+  /** Implements `import()`. It never evaluates a module synchronously. */
   async import(specifier: string, from: string, options?: unknown): Promise<unknown> {
-    const name = specifier; // as the language does with any value
+    const name = specifier;
     const type = (options as { with?: { type?: unknown } } | undefined)?.with?.type;
     await Promise.resolve();
     const url = this.#needs.resolver.import(name, from);
@@ -46,7 +49,10 @@ export class EsModules implements EsModuleSide {
     return record.namespace;
   }
 
-  /** Runs the entry: its namespace, or a promise of it where something awaits at top level. */
+  /**
+   * Runs the entry module and returns its namespace, or a promise for it if the graph uses
+   * top-level await.
+   */
   start(path: string): unknown {
     const record = this.#link(pathToFileURL(path).href, undefined, path);
     const waiting = this.#evaluator.evaluate(record);
@@ -76,13 +82,13 @@ export class EsModules implements EsModuleSide {
     return markedAsModule(namespace);
   }
 
-  /** `module.syncBuiltinESMExports()` */
+  /** Implements `module.syncBuiltinESMExports()`. */
   syncBuiltins(): void {
     for (const record of this.#records.values())
       if (record instanceof ValueRecord && record.url.startsWith('node:')) record.refresh();
   }
 
-  /** Keeps the modules of installed packages alone, and Node's. */
+  /** Evicts all modules except built-in ones and those of installed packages. */
   forgetOwn(isPackage: (path: string) => boolean): void {
     for (const [key, record] of this.#records) {
       const isDone =
@@ -92,7 +98,7 @@ export class EsModules implements EsModuleSide {
     }
   }
 
-  /** Finds and reads a module and all that it imports, and ties their names together. Nothing runs yet. */
+  /** Resolves, reads and links a module and its transitive imports, without evaluating anything. */
   #link(url: string, type: string | undefined, from: string): ModuleRecord {
     const fresh: SourceRecord[] = [];
     const made: string[] = [];
@@ -103,7 +109,7 @@ export class EsModules implements EsModuleSide {
       for (const key of made) this.#records.get(key)!.show();
       return record;
     } catch (error) {
-      // Half a graph is no use to anybody: the next import looks again.
+      // Discard the partial graph, so that the next import starts from scratch.
       for (const key of made) this.#records.delete(key);
       throw error;
     }
@@ -164,7 +170,7 @@ export class EsModules implements EsModuleSide {
       try {
         return this.#needs.resolver.import(specifier, path);
       } catch (error) {
-        // Node names the place of a file that is not there.
+        // Node.js returns the URL even if the file does not exist.
         const { code, url: missing } = error as { code?: unknown; url?: unknown };
         if (code === 'ERR_MODULE_NOT_FOUND' && typeof missing === 'string') return missing;
         throw error;
@@ -186,7 +192,8 @@ export class EsModules implements EsModuleSide {
     const names = new Set([...Object.keys(exports), 'default']);
     return new ValueRecord(url, names, () => {
       const values: Record<string, unknown> = { default: exports };
-      // Node makes some when they are first read: of `http`, its `WebSocket` with all of `fetch` behind it.
+      // Some exports are lazy getters, such as `http.WebSocket`, which loads all of `fetch`. Keep
+      // them lazy.
       for (const name of names)
         if (name !== 'default')
           Object.defineProperty(values, name, {
@@ -236,7 +243,7 @@ export class EsModules implements EsModuleSide {
           try {
             values[name] = exports[name];
           } catch {
-            // A getter that throws is no reason not to load, says Node.
+            // Node.js ignores a getter that throws.
           }
         }
       return values;
@@ -259,14 +266,17 @@ function checkImports({ syntax, requested, url }: SourceRecord): void {
   for (const { request, imported } of syntax.forwarded) check(request, imported, 1);
 }
 
-/** Whether a module or one that it imports awaits at top level. */
+/** Returns true if the module or any of its imports uses top-level await. */
 function waits(record: ModuleRecord, seen = new Set<ModuleRecord>()): boolean {
   if (!(record instanceof SourceRecord) || seen.has(record)) return false;
   seen.add(record);
   return record.syntax.hasTopLevelAwait || record.requested.some((other) => waits(other, seen));
 }
 
-/** `require` of an ES module with a default export: compiled code asks for `__esModule`. */
+/**
+ * Adds `__esModule` to a required ES module that has a default export, because transpiled code
+ * checks for it.
+ */
 function markedAsModule(namespace: object): object {
   const marked = Object.create(null) as object;
   const names = [...Object.keys(namespace), '__esModule'].sort((a, b) => (a < b ? -1 : 1));

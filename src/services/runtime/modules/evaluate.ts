@@ -2,13 +2,16 @@ import type { ModuleRecord } from './module-record.ts';
 import { type Completion, SourceRecord } from './source-record.ts';
 
 /**
- * Runs modules in the order of the language's specification (ECMA-262, Evaluate of Cyclic Module Records): those
- * that a module imports go first, and it waits for those of them that use top-level `await`.
+ * Evaluates modules in the order that ECMA-262 specifies (Evaluate of Cyclic Module Records). A
+ * module runs after its imports, and waits for those that use top-level await.
  */
 export class Evaluator {
   #asyncCount = 0;
 
-  /** Runs a linked module. Throws what it throws; a promise if it has to wait. */
+  /**
+   * Evaluates a linked module and rethrows its error. Returns a promise if evaluation is
+   * asynchronous, and null otherwise.
+   */
   evaluate(record: ModuleRecord): Promise<void> | null {
     if (!(record instanceof SourceRecord)) {
       record.run();
@@ -134,7 +137,7 @@ function reject(record: SourceRecord, value: unknown): void {
   record.completion?.reject(value);
 }
 
-/** Goes on with a module at each settled `await`, which is a `yield` in its body. */
+/** Drives a module body, in which each top-level `await` was rewritten to `yield`. */
 async function drive(body: Generator<unknown, void>): Promise<void> {
   let step = body.next();
   while (step.done !== true) {
@@ -149,7 +152,7 @@ async function drive(body: Generator<unknown, void>): Promise<void> {
   }
 }
 
-/** `Promise.withResolvers`, which Node 20 lacks. */
+/** Replaces `Promise.withResolvers`, which Node.js 20 lacks. */
 function withResolvers(): Completion {
   let resolve!: () => void;
   let reject!: (reason: unknown) => void;

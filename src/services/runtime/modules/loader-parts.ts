@@ -1,4 +1,4 @@
-/** A CommonJS module as its code sees it. */
+/** The `module` object that CommonJS code sees. */
 export interface CommonJsModule {
   id: string;
   path: string;
@@ -11,9 +11,9 @@ export interface CommonJsModule {
   require(specifier: string): unknown;
 }
 
-/** What the loader of CommonJS offers to that of ES modules. */
+/** The interface that the CommonJS loader exposes to the ES module loader. */
 export interface CommonJsSide {
-  /** Runs a file as `require` does, or gives what it exported before. */
+  /** Loads a file as `require` does, or returns the cached module. */
   load(path: string): CommonJsModule;
   loaded(path: string): CommonJsModule | undefined;
   resolve(specifier: string, from: string): string;
@@ -21,24 +21,25 @@ export interface CommonJsSide {
 }
 
 /**
- * Hears of installed packages: what they do to their process while they are loaded is done again for one that starts with them.
- * `request`: a file of somebody else's asks for this one.
+ * Observes the loading of installed packages, so that their load-time side effects can be replayed
+ * in a reused process. `request` is called when user code requires a package that is already
+ * loaded.
  */
 export interface PackageLoads {
-  /** Whether a file is of an installed package, and not of the program itself. */
+  /** Returns true if the file belongs to an installed package and not to the program itself. */
   has(path: string): boolean;
   load(path: string, work: () => void): void;
   request(path: string): void;
 }
 
-/** What the loader of ES modules offers to that of CommonJS. */
+/** The interface that the ES module loader exposes to the CommonJS loader. */
 export interface EsModuleSide {
   import(specifier: string, from: string, options?: unknown): Promise<unknown>;
-  /** `require` of an ES module: what it exports, at once. */
+  /** Implements `require` of an ES module, which returns its exports synchronously. */
   require(path: string): unknown;
 }
 
-/** Decides what a process gets of native code. */
+/** Loads native add-ons and restricts what a process can do with them. */
 export interface AddOnLoader {
   /** Returns the exports of a `.node` file. */
   load(file: string): unknown;

@@ -1,4 +1,4 @@
-/** An error as Node's loader throws it: packages ask for its `code`, people read its message. */
+/** Creates an error in the format of Node's loader, with the `code` that packages check. */
 export function moduleError(
   code: string,
   message: string,
@@ -6,17 +6,19 @@ export function moduleError(
   more: Readonly<Record<string, unknown>> = {},
 ): Error {
   const error = new kind(message);
-  // Like Node, the code stands in the first line of the stack, though not in the name.
+  // As in Node.js, the code appears in the first line of the stack but not in `name`.
   const name = error.name;
   Object.defineProperty(error, 'name', { value: `${name} [${code}]`, configurable: true });
   Error.captureStackTrace(error, moduleError);
-  const { stack } = error; // made at the first look
+  const { stack } = error; // V8 formats the stack on first access.
   Reflect.deleteProperty(error, 'name');
   error.stack = stack ?? '';
   return Object.assign(error, { code, ...more });
 }
 
-/** The name of the package in `express/lib/router` or `@scope/name/file`. */
+/**
+ * Extracts the package name from a specifier such as `express/lib/router` or `@scope/name/file`.
+ */
 export function packageNameOf(specifier: string): string {
   return specifier
     .split('/')
@@ -24,14 +26,17 @@ export function packageNameOf(specifier: string): string {
     .join('/');
 }
 
-/** What to do about a module that is not there. */
+/** Returns a hint for a module that was not found. */
 export function adviceFor(specifier: string): string {
   if (/^(?:\.{0,2}\/|\.{1,2}$|file:)/.test(specifier)) return 'Check the path and its spelling.';
   if (specifier.startsWith('#')) return 'Check "imports" in package.json.';
   return `Is it installed? 'npm install ${packageNameOf(specifier)}' adds it to the project.`;
 }
 
-/** A syntax error that shows its place as Node does: file and line, the line itself, and a caret. */
+/**
+ * Creates a syntax error that shows its location as Node.js does: file and line number, source
+ * line, and a caret.
+ */
 export function syntaxErrorAt(
   message: string,
   file: string,

@@ -2,20 +2,20 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 
 import { recordInput } from '../../../sim/guard/host-inputs.ts';
 
-/** Where the sources of modules are read from. Paths are absolute. */
+/** The file system that module sources are read from. All paths are absolute. */
 export interface ModuleFiles {
-  /** What is there, links followed; null: nothing. */
+  /** Returns the type of the entry, following symlinks, or null if it does not exist. */
   kind(path: string): 'file' | 'folder' | null;
-  /** The text of a file, as UTF-8. Throws what `readFileSync` would. */
+  /** Reads a file as UTF-8. Throws the same errors as `readFileSync`. */
   read(path: string): string;
   realPath(path: string): string;
-  /** Which files specifiers mean, kept for as long as the same files are there; undefined: they may change. */
+  /** Cache of resolved specifiers. Undefined if the set of files can change. */
   readonly found: Map<string, string | null> | undefined;
 }
 
 /**
- * The host's disk, each answer remembered: whoever shares one instance among processes and runs reads a file once,
- * and all of them see the same text, even while somebody edits it.
+ * Reads from the host's disk and caches every result. Processes and runs that share an instance
+ * read each file once, and see the same text even if the file is edited in the meantime.
  */
 export class HostFiles implements ModuleFiles {
   readonly #kinds = new Map<string, 'file' | 'folder' | null>();
@@ -48,7 +48,7 @@ export class HostFiles implements ModuleFiles {
     let real = this.#realPaths.get(path);
     if (real === undefined) {
       real = realpathSync(path);
-      // A link may later point to another file, while its old target stays as it was.
+      // A symlink may later be retargeted while its old target stays unchanged.
       if (real !== path) recordInput('content', path);
       this.#realPaths.set(path, real);
     }

@@ -8,21 +8,27 @@ import { HostFiles, type ModuleFiles } from './module-files.ts';
 import { Resolver } from './resolver.ts';
 import { Compiler, type SetGlobal, type SourceUnit, formatOf } from './source-unit.ts';
 
-/** What a process gives to the code of its modules. */
+/** The environment that a process provides to its modules. */
 export interface ModuleWorld {
-  /** What its files see under the names of globals, in place of the host's: `Date`, `process`, `globalThis`, … */
+  /**
+   * Values that replace the host's globals in module code, such as `Date`, `process` and
+   * `globalThis`.
+   */
   readonly globals: Readonly<Record<string, unknown>>;
   /**
-   * Node's built-ins as this process sees them, by name without `node:`; throws for what it must not have.
-   * The graph answers for `module` itself.
+   * Returns the process's version of a built-in module, named without `node:`. Throws if the module
+   * is not allowed. The graph provides `module` itself.
    */
   builtin(name: string): unknown;
-  /** Where sources are read from. Default: the host's disk; share one `HostFiles` to read each file once. */
+  /**
+   * Source of module files. Defaults to the host's disk. Share one `HostFiles` to read each file
+   * only once.
+   */
   readonly files?: ModuleFiles;
   readonly packages?: PackageLoads;
-  /** Default: native add-ons cannot be loaded. */
+  /** If omitted, native add-ons cannot be loaded. */
   readonly addOns?: AddOnLoader;
-  /** More exports of `node:module`. */
+  /** Additional exports of `node:module`. */
   readonly moduleFunctions?: Readonly<Record<string, unknown>>;
   /** Called before the code of a file runs. */
   readonly onLoad?: () => void;
@@ -36,10 +42,13 @@ const NO_ADD_ONS: AddOnLoader = {
 };
 
 const IDENTIFIER = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u;
-/** Names that no function can have as a parameter, or that would change what the code means. */
+/**
+ * Names that are invalid as function parameters, or that would change the meaning of the code if
+ * shadowed.
+ */
 const NO_PARAMETERS = new Set(['undefined', 'NaN', 'Infinity', 'eval', 'arguments']);
 
-/** The modules of one process. Their code is compiled once for all processes of this thread. */
+/** The module graph of one process. Compiled code is shared by all processes in this thread. */
 export class ModuleGraph {
   readonly #files: ModuleFiles;
   readonly #resolver: Resolver;
@@ -48,7 +57,7 @@ export class ModuleGraph {
   readonly #esModules: EsModules;
   readonly #packages: PackageLoads | undefined;
   readonly #names: readonly string[];
-  /** What files are given for {@link #names}. */
+  /** The current values of the globals in {@link #names}. */
   readonly #globals: unknown[];
   #setters: { readonly path: string; readonly set: SetGlobal }[] = [];
 
@@ -100,12 +109,15 @@ export class ModuleGraph {
     });
   }
 
-  /** `require.main`: the entry, if it is CommonJS. */
+  /** The value of `require.main`: the entry module, if it is CommonJS. */
   get main(): unknown {
     return this.#commonJs.main;
   }
 
-  /** Loads the entry as `node entry.js` would: what it exports, or a promise of it where top-level `await` is used. */
+  /**
+   * Loads the entry as `node entry.js` would. Returns its exports, or a promise for them if it uses
+   * top-level await.
+   */
   start(entry: string): unknown {
     const path = this.#entryPath(resolve(entry));
     return this.#isEsModule(path)
@@ -113,7 +125,7 @@ export class ModuleGraph {
       : this.#commonJs.start(path).exports;
   }
 
-  /** Whether the entry is an ES module: Node runs such a one as a promise job. */
+  /** Returns true if the entry is an ES module, which Node.js runs in a promise job. */
   isEsModule(entry: string): boolean {
     return this.#isEsModule(this.#entryPath(resolve(entry)));
   }
@@ -122,7 +134,10 @@ export class ModuleGraph {
     return !/\.(?:json|node)$/.test(path) && this.#unitOf(path).format === 'module';
   }
 
-  /** From now on files see another value under the name of a global. False: it is none that the loader gives them. */
+  /**
+   * Changes the value of an injected global in all loaded files. Returns false if the loader does
+   * not inject that name.
+   */
   assign(name: string, value: unknown): boolean {
     const at = this.#names.indexOf(name);
     if (at < 0) return false;
@@ -132,7 +147,7 @@ export class ModuleGraph {
     return true;
   }
 
-  /** Keeps the modules of installed packages alone: the program can be started once more. */
+  /** Unloads all modules except installed packages, so that the program can be started again. */
   forgetOwn(): void {
     const isPackage = (path: string): boolean => this.#packages?.has(path) === true;
     this.#setters = this.#setters.filter(({ path }) => isPackage(path));
@@ -140,12 +155,12 @@ export class ModuleGraph {
     this.#esModules.forgetOwn(isPackage);
   }
 
-  /** `require(specifier)` in the file `from`. */
+  /** Calls `require(specifier)` as if from the file `from`. */
   require(specifier: string, from: string): unknown {
     return this.#commonJs.requireFrom(from)(specifier);
   }
 
-  /** `import(specifier)` in the file `from`. */
+  /** Calls `import(specifier)` as if from the file `from`. */
   import(specifier: string, from: string): Promise<unknown> {
     return this.#esModules.import(specifier, from);
   }
@@ -156,7 +171,9 @@ export class ModuleGraph {
     if (found !== null) return found;
     const folder = dirname(path);
     const where =
-      this.#files.kind(folder) === 'folder' ? '' : ` There is no folder ${folder} either.`;
+      this.#files.kind(folder) === 'folder'
+        ? ''
+        : ` The directory ${folder} does not exist either.`;
     throw moduleError(
       'MODULE_NOT_FOUND',
       `Cannot find module '${path}': the entry file does not exist.${where} ${adviceFor(path)}`,

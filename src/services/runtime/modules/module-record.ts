@@ -1,13 +1,19 @@
-/** Reads an exported value where it lives. One getter for each: whoever has the same one has the same binding. */
+/**
+ * A getter for a live export. Each export has exactly one getter, so two bindings are the same if
+ * their getters are.
+ */
 export type Binding = () => unknown;
 type Found = Binding | 'ambiguous' | null;
 
-/** A module as others import it: its names, and the namespace that shows them. */
+/** A module as its importers see it: its exported names and its namespace object. */
 export abstract class ModuleRecord {
   readonly url: string;
-  /** `import * as namespace` */
+  /** The object that `import * as namespace` returns. */
   readonly namespace = Object.create(null) as Readonly<Record<string, unknown>>;
-  /** What importing code reads from: the exports, and `*`, which no export is called by this loader's code. */
+  /**
+   * The object that rewritten imports read from. It has all exports, plus the namespace under the
+   * key `*`.
+   */
   readonly view: object = Object.create(this.namespace, {
     '*': { value: this.namespace },
   }) as object;
@@ -19,13 +25,21 @@ export abstract class ModuleRecord {
     this.url = url;
   }
 
-  /** The exported names; `seen`: modules of a ring of `export *` that were asked before. */
+  /**
+   * Returns the exported names. `seen` holds the modules already visited, to break `export *`
+   * cycles.
+   */
   abstract names(seen?: Set<ModuleRecord>): string[];
-  /** Runs what is no ES module, at the first call. ES modules are run by the evaluator. */
+  /**
+   * Runs a module that is not an ES module, on the first call only. `Evaluator` runs ES modules.
+   */
   run(): void {}
   protected abstract find(name: string, seen: Set<string>): Found;
 
-  /** The binding behind a name: `null` if there is none, `ambiguous` if two `export *` give different ones. */
+  /**
+   * Resolves an exported name. Returns null if it does not exist, and `ambiguous` if two `export *`
+   * provide different bindings.
+   */
   resolve(name: string, seen = new Set<string>()): Found {
     const known = this.#found.get(name);
     if (known !== undefined) return known;
@@ -33,12 +47,12 @@ export abstract class ModuleRecord {
     if (seen.has(place)) return null;
     const isWhole = seen.size === 0;
     const found = this.find(name, seen.add(place));
-    // Within a ring an answer may be that of a part only.
+    // A nested result may be incomplete inside a cycle, so only top-level results are cached.
     if (isWhole) this.#found.set(name, found);
     return found;
   }
 
-  /** Fills the namespace. All modules of the graph must have their bindings by now. */
+  /** Populates the namespace object. All modules in the graph must already be instantiated. */
   show(): void {
     if (this.#isShown) return;
     this.#isShown = true;
@@ -54,7 +68,7 @@ export abstract class ModuleRecord {
 
 const byCodeUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** What is no ES module: CommonJS, JSON, Node's built-ins. Its values are copied when it has run. */
+/** A CommonJS, JSON or built-in module. Its exported values are copied once it has run. */
 export class ValueRecord extends ModuleRecord {
   readonly #values: Record<string, unknown> = Object.create(null) as Record<string, unknown>;
   readonly #bindings = new Map<string, Binding>();
@@ -80,7 +94,7 @@ export class ValueRecord extends ModuleRecord {
     this.#isLoaded = true;
   }
 
-  /** Copies the values again: `syncBuiltinESMExports`. */
+  /** Copies the values again, for `syncBuiltinESMExports`. */
   refresh(): void {
     Object.defineProperties(this.#values, Object.getOwnPropertyDescriptors(this.#load()));
   }

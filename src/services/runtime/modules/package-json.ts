@@ -4,9 +4,9 @@ import { ContentCache } from './content-cache.ts';
 import { moduleError } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 
-/** What finding modules needs of a `package.json`. */
+/** The fields of a `package.json` that module resolution uses. */
 export interface PackageJson {
-  /** The folder it lies in. */
+  /** The directory that contains the file. */
   readonly folder: string;
   readonly name: string | undefined;
   readonly main: string | undefined;
@@ -17,7 +17,7 @@ export interface PackageJson {
 
 const parsed = new ContentCache<PackageJson>();
 
-/** The packages of one process. */
+/** Finds and caches the `package.json` files for one process. */
 export class Packages {
   readonly #files: ModuleFiles;
   readonly #scopes = new Map<string, PackageJson | null>();
@@ -26,7 +26,7 @@ export class Packages {
     this.#files = files;
   }
 
-  /** The `package.json` in a folder, if there is one. */
+  /** Returns the `package.json` in a directory, or null. */
   in(folder: string): PackageJson | null {
     const path = join(folder, 'package.json');
     if (this.#files.kind(path) !== 'file') return null;
@@ -34,7 +34,10 @@ export class Packages {
     return parsed.get(path, text, () => parse(path, text));
   }
 
-  /** The package that a file or folder belongs to: the nearest `package.json` above it, within the same `node_modules`. */
+  /**
+   * Returns the nearest `package.json` at or above a directory, without crossing a `node_modules`
+   * boundary.
+   */
   around(folder: string): PackageJson | null {
     const known = this.#scopes.get(folder);
     if (known !== undefined) return known;

@@ -3,22 +3,25 @@ import { join, sep } from 'node:path';
 import { moduleError } from './module-error.ts';
 import type { PackageJson } from './package-json.ts';
 
-/** Where an entry of "exports" or "imports" leads: a file of this package, or (from "imports" alone) another package. */
+/**
+ * The target of an "exports" or "imports" entry: a file of this package or, for "imports" only,
+ * another package.
+ */
 export type Target = { readonly path: string } | { readonly specifier: string };
 
 interface Question {
   readonly from: PackageJson;
-  /** The key as asked for: `./lib/a.js`, `#db`. */
+  /** The requested key, such as `./lib/a.js` or `#db`. */
   readonly asked: string;
   readonly conditions: ReadonlySet<string>;
   readonly section: 'exports' | 'imports';
-  /** Who asked, for messages. */
+  /** The importing file, for error messages. */
   readonly by: string;
 }
 
 const FORBIDDEN_SEGMENT = /(?:^|[\\/])(?:\.{1,2}|node_modules)(?:[\\/]|$)/i;
 
-/** The file that a package's "exports" give for `subpath` (`.` or `./…`). */
+/** Resolves `subpath` (`.` or `./…`) to a file through a package's "exports". */
 export function exportsTarget(
   from: PackageJson,
   subpath: string,
@@ -38,7 +41,7 @@ export function exportsTarget(
   );
 }
 
-/** Where a package's own "imports" lead for a specifier like `#db`. */
+/** Resolves a specifier such as `#db` through a package's "imports". */
 export function importsTarget(
   from: PackageJson | null,
   specifier: string,
@@ -64,7 +67,9 @@ export function importsTarget(
   );
 }
 
-/** "exports" as a table of subpaths: a package with one entry may leave the table out. */
+/**
+ * Normalizes "exports" to a map of subpaths. A package with a single entry point may omit the map.
+ */
 function entriesOf(from: PackageJson): Readonly<Record<string, unknown>> {
   const { exports } = from;
   if (!isObject(exports)) return { '.': exports };
@@ -92,14 +97,14 @@ function lookUp(
     const tail = key.slice(star + 1);
     if (asked.length < key.length || !asked.startsWith(key.slice(0, star)) || !asked.endsWith(tail))
       continue;
-    // The longest part before the star wins, then the longest key.
+    // The pattern with the longest prefix before `*` wins, and then the longest key.
     if (best === null || star > best.star || (star === best.star && key.length > best.key.length))
       best = { key, star, match: asked.slice(star, asked.length - tail.length) };
   }
   return best === null ? undefined : targetOf(entries[best.key], best.match, question);
 }
 
-/** `null`: refused by the package; `undefined`: no condition held. */
+/** Returns null if the package blocks the path, and undefined if no condition matched. */
 function targetOf(
   target: unknown,
   match: string | null,

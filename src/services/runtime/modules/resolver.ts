@@ -1,4 +1,5 @@
-// Not import-meta-resolve: it reads the real file system, and this resolver reads `ModuleFiles`.
+// The import-meta-resolve package is not used because it reads the real file system, and this
+// resolver must read `ModuleFiles`.
 import { builtinModules } from 'node:module';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -22,24 +23,30 @@ const IMPORT_CONDITIONS: ReadonlySet<string> = new Set([
 ]);
 
 const TYPED = /\.[cm]?tsx?$/;
-/** What `./queue` may mean in TypeScript, besides what Node would take. */
+/**
+ * Extensions that TypeScript files may omit from a specifier, in addition to those that Node.js
+ * tries.
+ */
 const TYPED_ENDINGS = ['.ts', '.tsx', '.mts', '.cts'];
 const RELATIVE = /^\.{1,2}(?:[\\/]|$)/;
 
 const builtins = new Set(builtinModules);
 
-/** The name, without `node:`, if a specifier means one of Node's own modules. */
+/** Returns the name of a built-in module without `node:`, or null if the specifier is not one. */
 export function builtinName(specifier: string): string | null {
   if (specifier.startsWith('node:')) return specifier.slice(5);
   return builtins.has(specifier) ? specifier : null;
 }
 
-/** TypeScript is the project's own language: below `node_modules` Node's rules alone hold. */
+/**
+ * Returns true for paths under `node_modules`, where only Node's resolution rules apply and not
+ * TypeScript's.
+ */
 export const isInstalled = (path: string): boolean =>
   path.includes(`${sep}node_modules${sep}`) || path.endsWith(`${sep}node_modules`);
 export const isTyped = (path: string): boolean => TYPED.test(path);
 
-/** Finds the file that a specifier means: by the rules of `require`, and by those of `import`. */
+/** Resolves specifiers to files, by the rules of `require` or `import`. */
 export class Resolver {
   readonly packages: Packages;
   readonly #files: ModuleFiles;
@@ -50,8 +57,8 @@ export class Resolver {
   }
 
   /**
-   * `import`: the URL of a file, or `node:name`. `from` is the path of the file that asks.
-   * A query stays: it makes a module of its own.
+   * Resolves an `import` in the file `from` to a file URL or `node:name`. A query string is
+   * preserved, because it creates a separate module instance.
    */
   import(specifier: string, from: string): string {
     const builtin = builtinName(specifier);
@@ -81,7 +88,10 @@ export class Resolver {
     return this.#urlOf(fileURLToPath(url), url.search + url.hash, from);
   }
 
-  /** `require`: a path, or the name of a built-in. `lookIn`: the folders `node_modules` of this place. */
+  /**
+   * Resolves a `require` to a path or a built-in name. `lookIn` lists the `node_modules`
+   * directories to search.
+   */
   require(
     specifier: string,
     from: string,
@@ -124,7 +134,7 @@ export class Resolver {
     throw moduleError('MODULE_NOT_FOUND', `Cannot find module '${found}'`, Error, { path: found });
   }
 
-  /** The folders in which a file's packages may lie, the nearest first. */
+  /** Returns the `node_modules` directories to search from this directory, nearest first. */
   packageFolders(from: string): string[] {
     const folders: string[] = [];
     for (let folder = resolve(from); ; folder = dirname(folder)) {
@@ -133,7 +143,10 @@ export class Resolver {
     }
   }
 
-  /** A package's file by "imports", its own name, or its place; `entry` finds the file of a package without "exports". */
+  /**
+   * Resolves a bare specifier through "imports", a self-reference or `node_modules`. `entry` finds
+   * the file in a package without "exports".
+   */
   #bare(
     specifier: string,
     from: string,
@@ -165,7 +178,7 @@ export class Resolver {
       if (found?.exports !== undefined && found.exports !== null)
         return exportsTarget(found, subpath, conditions, from);
       if (conditions === IMPORT_CONDITIONS && subpath !== '.') {
-        // `import` takes a file's name as it is.
+        // `import` does not try extensions.
         if (this.#files.kind(place) === 'folder') return join(folder, specifier);
         continue;
       }
@@ -185,7 +198,7 @@ export class Resolver {
     return kind === 'folder' ? this.#mainOf(path, endings) : null;
   }
 
-  /** What a folder stands for: "main" of its `package.json`, or its index. */
+  /** Resolves a directory to the "main" of its `package.json`, or to its index file. */
   #mainOf(folder: string, endings: readonly string[]): string | null {
     const main = this.packages.in(folder)?.main;
     const index = endings.map((ending) => `${sep}index${ending}`);
@@ -197,7 +210,7 @@ export class Resolver {
     return candidates.find((path) => this.#files.kind(path) === 'file') ?? null;
   }
 
-  /** `./queue.js` where only `./queue.ts` exists: TypeScript names the file that will be built. */
+  /** Resolves `./queue.js` to `./queue.ts`, because TypeScript imports name the output file. */
   #typedTwin(path: string, from: string): string | null {
     if (isInstalled(path) || isInstalled(from)) return null;
     const twin = path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');

@@ -3,7 +3,7 @@ import type { EsModuleSyntax } from './syntax/es-module.ts';
 
 type Body = Generator<unknown, void>;
 export type BodyFunction = (...views: object[]) => Body;
-/** The promise of who waits for a module, with the means to settle it. */
+/** A promise for the completion of a module's evaluation, with its resolvers. */
 export interface Completion {
   readonly promise: Promise<void>;
   readonly resolve: () => void;
@@ -11,21 +11,24 @@ export interface Completion {
 }
 export type Status = 'new' | 'evaluating' | 'evaluating-async' | 'evaluated';
 
-/** An ES module: linked to what it imports, and run by `evaluate`, whose notes on it are kept here. */
+/** An ES module, with its linked imports and the state that `Evaluator` keeps for it. */
 export class SourceRecord extends ModuleRecord {
   readonly syntax: EsModuleSyntax;
-  /** What it asks for, in the order of `syntax.requests`. */
+  /** The imported modules, in the order of `syntax.requests`. */
   requested: readonly ModuleRecord[] = [];
   body: Body | null = null;
   #own: Readonly<Record<string, Binding>> = {};
 
-  // The names of the language's own specification (Cyclic Module Records).
+  // These fields are named as in ECMA-262 (Cyclic Module Records).
   status: Status = 'new';
   error: { readonly value: unknown } | null = null;
   dfsIndex = 0;
   dfsAncestorIndex = 0;
   cycleRoot: SourceRecord = this;
-  /** Its place among modules that wait; null: it never waited, or is done. */
+  /**
+   * Position in the order of asynchronous evaluation. Null if the module is synchronous or has
+   * finished.
+   */
   asyncOrder: number | null = null;
   pendingAsyncDependencies = 0;
   readonly asyncParents: SourceRecord[] = [];
@@ -36,7 +39,10 @@ export class SourceRecord extends ModuleRecord {
     this.syntax = syntax;
   }
 
-  /** Makes its variables and functions, so that others can be linked to them; nothing of it runs yet. */
+  /**
+   * Creates the module's variables and hoisted functions, so that importers can link to them. No
+   * statement runs yet.
+   */
   instantiate(create: BodyFunction): void {
     this.body = create(...this.requested.map(({ view }) => view));
     this.#own = this.body.next().value as Readonly<Record<string, Binding>>;

@@ -16,32 +16,37 @@ import {
   rewriteEsModule,
 } from './syntax/es-module.ts';
 
-/** What a file is written in: by its name, its package, or (`detect`) by what it says. */
+/**
+ * The module format, from the file extension or `package.json`. `detect` infers it from the syntax.
+ */
 export type SourceFormat = 'commonjs' | 'module' | 'detect';
 
-/** A file as functions. One serves all processes: what is theirs comes in as arguments. */
+/** A file compiled to a function. All processes share it and pass their own state as arguments. */
 export interface SourceUnit {
   /**
-   * `typed`: TypeScript with `import` and `export` in a package of CommonJS. Compilers make `require` of it, so
-   * Node's rules for ES modules do not hold there.
+   * `typed` is TypeScript that uses `import` and `export` in a CommonJS package. Compilers turn
+   * those into `require`, so Node's rules for ES modules do not apply.
    */
   readonly format: 'commonjs' | 'module' | 'typed';
   readonly syntax: EsModuleSyntax | null;
   /**
-   * Takes the values of the process's globals and who is told how to change them, then `import()`, `import.meta` and the loop of
-   * `for await`.
+   * Takes the process's globals, a callback that receives the file's `SetGlobal`, and then the
+   * implementations of `import()`, `import.meta` and `for await`.
    */
   readonly bind: (...values: unknown[]) => (...own: never[]) => unknown;
 }
 
-/** Gives a file another value for one of its globals. */
+/** Changes the value of one of a file's injected globals. */
 export type SetGlobal = (name: string, value: unknown) => void;
 
-/** Nobody replaces them, and code that uses them is the fastest where nobody can. */
+/**
+ * Programs do not reassign these globals, and V8 optimizes code that uses them better without a
+ * setter.
+ */
 const FIXED = new Set(['Math', 'globalThis', 'global']);
 const COMMONJS_PARAMETERS = ['exports', 'require', 'module', '__filename', '__dirname'];
 const IMPORT_CALL = /\bimport\s*(?:\(|\/[*/])/;
-/** Types in comments say `import(…)` often; without them most files need not be parsed. */
+/** JSDoc types often contain `import(…)`. Stripping comments first avoids parsing most files. */
 const COMMENTS = /^[ \t]*(?:\/\*\*[^]*?\*\/|\/\/.*)[ \t]*$/gm;
 const MODULE_SYNTAX = /\b(?:import|export|await)\b/;
 
@@ -51,7 +56,7 @@ export function formatOf(path: string, scope: PackageJson | null): SourceFormat 
   return scope?.type ?? 'detect';
 }
 
-/** Compiles files for processes that see the same names as globals. */
+/** Compiles files for all processes that inject the same set of global names. */
 export class Compiler {
   static readonly #all = new Map<string, Compiler>();
   readonly #globals: readonly string[];
@@ -76,7 +81,8 @@ export class Compiler {
       try {
         return this.#commonJs(path, source);
       } catch (error) {
-        // Like Node: a file that is no CommonJS may be an ES module, where its package does not say.
+        // As in Node.js, a file that fails to parse as CommonJS may be an ES module if its package
+        // has no "type".
         const syntax =
           format === 'detect' && MODULE_SYNTAX.test(source) ? moduleIn(source, path) : null;
         if (syntax === null) throw error;
@@ -105,7 +111,10 @@ export class Compiler {
     return { format, syntax, bind: run(code, filename, head.length + syntax.shift) };
   }
 
-  /** Who assigns `globalThis.fetch` changes what the bare name means in all files. */
+  /**
+   * Generates a setter, so that assigning `globalThis.fetch` also changes the bare `fetch` in this
+   * file.
+   */
   #setterFor(source: string, setter: string): string {
     const used = this.#globals.filter((name) => !FIXED.has(name) && source.includes(name));
     if (used.length === 0) return '';
@@ -126,7 +135,7 @@ export class Compiler {
         bind: run(`${head}${body}\n})})`, path, head.length),
       };
     } catch (error) {
-      // The same mistake without our words around it: V8 then tells it as Node would.
+      // Recompile without the wrapper, so that V8 reports the syntax error as it would in Node.js.
       compileFunction(source, COMMONJS_PARAMETERS, { filename: path });
       throw error;
     }
@@ -150,7 +159,7 @@ function run(code: string, filename: string, shift: number): SourceUnit['bind'] 
   return script.runInThisContext() as SourceUnit['bind'];
 }
 
-/** `import()` in CommonJS leads to the process's own loader. */
+/** Rewrites `import()` in CommonJS code to call the process's loader. */
 function withImportCalls(source: string, path: string): string {
   const edits = new Edits(source);
   try {
@@ -158,7 +167,7 @@ function withImportCalls(source: string, path: string): string {
     const rewriter = new BodyRewriter(edits, doorsFor(source), new Map());
     for (const node of program.body) rewriter.visit(node);
   } catch {
-    return source; // V8 will say what is wrong with it
+    return source; // V8 reports the syntax error when it compiles the source.
   }
   return edits.toString();
 }

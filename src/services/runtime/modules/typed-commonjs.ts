@@ -4,8 +4,9 @@ import type { EsModuleSyntax } from './syntax/es-module.ts';
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * TypeScript with `import` in a package of CommonJS: each import is a `require`, as compilers make it (with
- * `esModuleInterop`), and exports are properties of `module.exports`.
+ * Links a TypeScript file that uses `import` in a CommonJS package. As with a compiler that has
+ * `esModuleInterop` enabled, each import becomes a `require` and each export a property of
+ * `module.exports`.
  */
 export function linkTyped(
   syntax: EsModuleSyntax,
@@ -36,7 +37,10 @@ export function linkTyped(
   body.next();
 }
 
-/** What importing code reads from: `default` and `*` mean what compilers make of them. */
+/**
+ * Creates the object that rewritten imports read from. `default` and `*` follow the
+ * `esModuleInterop` rules.
+ */
 function viewOf(loaded: () => unknown): object {
   return new Proxy(Object.create(null) as object, {
     get(_, name) {

@@ -13,7 +13,10 @@ interface WarningOptions {
 
 type Warned = Pick<NodeJS.Process, 'emit' | 'pid'> & { readonly noDeprecation?: boolean };
 
-/** `process.emitWarning` of one process: its listeners hear of it, and it is printed to its own standard error. */
+/**
+ * Creates `process.emitWarning`, which prints to the simulated process's stderr and notifies its
+ * listeners.
+ */
 export function emitWarningOf(
   process: Warned,
   print: (text: string) => void,

@@ -1,6 +1,6 @@
 type Capture = (error: unknown) => unknown;
 
-/** The callbacks that take an uncaught exception before the `uncaughtException` event does. */
+/** The callbacks that receive an uncaught exception instead of the `uncaughtException` event. */
 export class ExceptionCapture {
   #main: Capture | null = null;
   #added: Capture[] = [];

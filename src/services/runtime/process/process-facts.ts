@@ -1,4 +1,4 @@
-// What programs ask about their machine and their Node: a run on another host is the same run.
+// Fixed values for the machine information on `process`, so that runs are identical on every host.
 
 import type { Clocks } from '../globals/clocks.ts';
 
@@ -27,7 +27,10 @@ const RESOURCE_COUNTERS = [
 const USER = 1000;
 const AVAILABLE_BYTES = 4_000_000_000;
 
-/** Facts that are Node's, and not the host's: a program may choose its ways by them. */
+/**
+ * Properties that describe the Node.js release. They are copied from the host, because programs use
+ * them for feature detection.
+ */
 export const OF_NODE = ['version', 'versions', 'release', 'features'] as const;
 
 /** The process does not run as root, so it can only keep its user and group. */

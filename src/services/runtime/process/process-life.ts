@@ -6,12 +6,12 @@ import { settle } from '../../../sim/engine/settle.ts';
 import type { ExceptionCapture } from './exception-capture.ts';
 import { codeOf } from './process-object.ts';
 
-/** Signals that a process takes no notice of, unless it listens. */
+/** Signals that are ignored unless the process has a listener. */
 const IGNORED = ['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH'];
 const SIGNAL_CODE = 128;
-/** Of a process that ends while its entry still waits at top level. */
+/** Exit code when the entry module's top-level await never settles. */
 const UNSETTLED = 13;
-/** Of one whose listener for exceptions has thrown one. */
+/** Exit code when an `uncaughtException` listener throws. */
 const FAILED_LISTENER = 7;
 
 type Emit = (name: string, ...given: unknown[]) => boolean;
@@ -20,19 +20,22 @@ export interface LifeParts {
   readonly host: NodeHost;
   readonly process: NodeJS.Process;
   readonly capture: ExceptionCapture;
-  /** Whether anything is under way for which the process goes on. */
+  /** Returns true if pending work keeps the event loop alive. */
   readonly isBusy: () => boolean;
-  /** As an event of its own. */
+  /** Runs a callback in a separate event. */
   readonly later: (name: string, tell: () => void) => void;
-  /** What it has printed is complete. */
+  /** Called when the process ends, after its last output. */
   readonly onEnd: () => void;
 }
 
-/** How a process comes to its end: by itself, by a signal, by what nobody caught, or because nothing is left to do. */
+/**
+ * Implements the ways in which a process ends: `process.exit`, a signal, an uncaught exception, or
+ * an empty event loop.
+ */
 export class ProcessLife {
-  /** The entry has begun to wait at top level, and has not gone on to its end. */
+  /** True while the entry module is suspended at a top-level await. */
   isLoading = false;
-  /** Null: it goes on, or was killed. */
+  /** Null while the process is running, or if it was killed. */
   exitCode: number | null = null;
   readonly #parts: LifeParts;
   readonly #incarnation: number;
@@ -50,7 +53,10 @@ export class ProcessLife {
     return host.status === 'down' || host.incarnation !== this.#incarnation;
   }
 
-  /** `process.exit`: from here on the doors of the process lead nowhere, also if it swallows the exception by which it leaves. */
+  /**
+   * Implements `process.exit`. The process can do no further I/O, even if it catches the exception
+   * that unwinds its stack.
+   */
   exit(code?: number): never {
     const { process } = this.#parts;
     if (code !== undefined) process.exitCode = code;
@@ -59,7 +65,7 @@ export class ProcessLife {
     throw new ProcessExit('the process has ended');
   }
 
-  /** Once; a listener may still change the code. */
+  /** Emits `exit` at most once. A listener may still change the exit code. */
   #sayGoodbye(code: number): void {
     if (this.#isExiting || this.#isOver) return;
     this.#isExiting = true;
@@ -73,7 +79,7 @@ export class ProcessLife {
     this.#parts.host.crash('exit', `${signal}exit code ${code}`);
   }
 
-  /** A signal that reaches the process. */
+  /** Delivers a signal to the process. */
   signal(name: string): void {
     const { process, later } = this.#parts;
     const number = constants.signals[name as NodeJS.Signals];
@@ -84,7 +90,10 @@ export class ProcessLife {
     else if (!IGNORED.includes(name)) this.#end(SIGNAL_CODE + number, `${name}: `);
   }
 
-  /** After each event, when its ticks and promise jobs have run. */
+  /**
+   * Called after each event, once ticks and promise jobs have run. Exits if the event loop is
+   * empty.
+   */
   quiet(): void {
     const { host, process, isBusy } = this.#parts;
     if (this.#isOver) return;
@@ -100,7 +109,10 @@ export class ProcessLife {
     });
   }
 
-  /** Whether the program listens for what nobody caught. If it does not, that is its end. */
+  /**
+   * Dispatches an uncaught error. Returns false if no listener handles it, in which case the
+   * process ends.
+   */
   uncaught(error: unknown, origin: UncaughtOrigin, promise: unknown): boolean {
     const { host, process, onEnd } = this.#parts;
     if (this.#isOver) return true;
@@ -114,7 +126,7 @@ export class ProcessLife {
       this.exitCode = codeOf(process.exitCode);
     } catch (thrown) {
       if (thrown instanceof ProcessExit) return true;
-      // Who fails while it handles a failure is asked no more.
+      // An error thrown by a handler is fatal and is not dispatched again.
       this.exitCode = FAILED_LISTENER;
       host.onUncaught = undefined;
       onEnd();

@@ -11,7 +11,6 @@ import { emitWarningOf } from './emit-warning.ts';
 import { ExceptionCapture } from './exception-capture.ts';
 import { OF_NODE, processFacts } from './process-facts.ts';
 
-/** How the process was started. */
 export interface ProcessStart {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -24,13 +23,13 @@ export interface ProcessDoors {
   readonly nextTick: typeof process.nextTick;
   readonly loadAddOn: (file: string) => unknown;
   readonly print: (descriptor: number, bytes: Uint8Array) => void;
-  /** Ends the process; does not return. */
+  /** Ends the process. */
   exit(code?: number): never;
   signal(name: string): void;
   /** Records an unsupported feature, and returns the error to throw. */
   reject(feature: string, advice: string): Error;
   builtIn(name: string): unknown;
-  /** What Node lets programs have of its inside. */
+  /** Implements `process.binding`. */
   binding(name: string): unknown;
 }
 
@@ -49,10 +48,15 @@ const NEWER = [
 ];
 
 export interface ProcessObject {
-  /** What a program of Node's has by this name: of the host's only what all processes of this Node have in common. */
+  /**
+   * The simulated `process` global. It takes from the host only what is common to all processes of
+   * this Node.js release.
+   */
   readonly process: NodeJS.Process;
   readonly capture: ExceptionCapture;
-  /** Puts it back to how it was at first: who has kept it sees a process that has just started. */
+  /**
+   * Restores the initial state, so that packages that hold a reference see a newly started process.
+   */
   readonly reset: () => void;
 }
 
@@ -166,7 +170,7 @@ function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, u
   };
 }
 
-/** As Node has it: all that is put in becomes text. */
+/** Creates `process.env`, which converts assigned values to strings, as in Node.js. */
 function environmentOf(given: Record<string, string>, clocks: Clocks): Record<string, string> {
   const set = (target: object, name: string, value: unknown): boolean => {
     if (name === 'TZ') clocks.requestTimeZone(String(value));
@@ -178,7 +182,7 @@ function environmentOf(given: Record<string, string>, clocks: Clocks): Record<st
   });
 }
 
-/** As Node has it: whole numbers, also as text. */
+/** As in Node.js, `exitCode` accepts integers and strings that contain an integer. */
 function defineExitCode(self: object): void {
   const state: { code: unknown } = { code: undefined };
   const set = (code: unknown): void => {
@@ -195,7 +199,7 @@ function defineExitCode(self: object): void {
   Object.defineProperty(self, 'exitCode', { get: () => state.code, set, enumerable: true });
 }
 
-/** Of a process that ends. */
+/** Converts `process.exitCode` to the 8-bit exit status. */
 export function codeOf(code: unknown): number {
   return Number(code ?? 0) & 0xff;
 }
@@ -212,12 +216,12 @@ function lazily<T>(make: () => T): () => T {
   return () => (made.value ??= make());
 }
 
-/** Nobody types. */
+/** Creates an empty stdin. */
 function noInput(): Readable {
   return Object.assign(Readable.from([]), { fd: 0 });
 }
 
-/** Like a pipe whose reader is never slow. */
+/** Creates a stream that behaves like a pipe without backpressure. */
 function outputStream(descriptor: number, { print }: ProcessDoors): Writable {
   const stream = new Writable({
     decodeStrings: true,

@@ -5,10 +5,13 @@ import { systemError } from '../../../node-internals/fs/system-error.ts';
 import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
 import type { Site } from '../site.ts';
 
-/** Sources of all processes of this thread: each is read once. */
+/** Shared by all processes in this thread, so that each source file is read once. */
 const project = new HostFiles();
 
-/** Where a process finds its modules: the project's, as the host has them, and what processes of its machine have written. */
+/**
+ * The files that a process can load modules from: the project's files on the host, and files
+ * written to its simulated disk.
+ */
 export class ProcessSources implements ModuleFiles {
   readonly #site: Site;
 
@@ -16,7 +19,10 @@ export class ProcessSources implements ModuleFiles {
     this.#site = site;
   }
 
-  /** What is found among the project's files alone holds for every process. */
+  /**
+   * The resolution cache is shared by all processes, so it is used only while this machine has no
+   * files of its own.
+   */
   get found(): Map<string, string | null> | undefined {
     return this.#site.files.system.hasOwnNames ? undefined : project.found;
   }

@@ -12,7 +12,10 @@ const ORDERS: Readonly<Record<string, bigint>> = {
     0x1fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffa51868783bf2f966b7fcc0148f709a5d03bb5c9b8899c47aebb6fb71e91386409n,
 };
 
-/** SEC 1, section 4.1.3. `isRaw`: r and s side by side, not in DER. Null for other curves. */
+/**
+ * Signs as in SEC 1, section 4.1.3. With `isRaw`, r and s are concatenated instead of DER-encoded.
+ * Returns null for an unsupported curve.
+ */
 export function signEcdsa(
   key: KeyObject,
   digest: Buffer,
@@ -26,7 +29,7 @@ export function signEcdsa(
   const secret = toInteger(Buffer.from(key.export({ format: 'jwk' }).d!, 'base64url'));
   const message = toInteger(digest) >> BigInt(Math.max(0, digest.length * 8 - bitLength(order)));
   const nonce = (toInteger(random(size + 8)) % (order - 1n)) + 1n;
-  // The public key of the nonce is its multiple of the base point.
+  // The nonce times the base point equals the nonce's public key, which ECDH computes.
   const point = createECDH(curve);
   point.setPrivateKey(toBytes(nonce, size));
   const r = toInteger(point.getPublicKey().subarray(1, 1 + size)) % order;
@@ -35,7 +38,7 @@ export function signEcdsa(
   return encodeDer(0x30, Buffer.concat([encodeInteger(r), encodeInteger(s)]));
 }
 
-/** With room for the sign bit. */
+/** Encodes a DER integer, leaving room for the sign bit. */
 function encodeInteger(value: bigint): Buffer {
   return encodeDer(0x02, toBytes(value, Math.floor(bitLength(value) / 8) + 1));
 }

@@ -6,14 +6,17 @@ import type { SeededOperations } from './seeded-operations.ts';
 
 type Encoding = hostCrypto.BinaryToTextEncoding;
 
-/** Functions whose randomness comes from inside OpenSSL, where no seed reaches. */
+/** Functions whose randomness comes from inside OpenSSL and cannot be seeded. */
 const UNSEEDED: Readonly<Record<string, string>> = {
   generatePrime: 'Use a fixed prime in the simulation.',
   generatePrimeSync: 'Use a fixed prime in the simulation.',
   encapsulate: 'Use X25519 with crypto.diffieHellman() in the simulation.',
 };
 
-/** The parts of `crypto` for key agreement: ECDH keys follow the seed, and what cannot is rejected. */
+/**
+ * Creates the key agreement functions of `crypto`. ECDH keys are derived from the seed, and
+ * functions that cannot be seeded are rejected or reported.
+ */
 export function createKeyAgreement(
   site: Site,
   { random, onUnseeded }: SeededOperations,
@@ -21,7 +24,7 @@ export function createKeyAgreement(
   const createECDH = (curve: string): hostCrypto.ECDH => {
     const ecdh = hostCrypto.createECDH(curve);
     const generateKeys = (encoding?: Encoding, format?: hostCrypto.ECDHKeyFormat): unknown => {
-      // Any public key shows the size of the curve.
+      // The length of any public key gives the size of the curve.
       ecdh.setPrivateKey(Buffer.of(1));
       const key = random((ecdh.getPublicKey().length - 1) / 2);
       // Callers expect a key of full length where the curve's order allows one.

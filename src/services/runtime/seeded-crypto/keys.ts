@@ -1,10 +1,10 @@
-// Not node:crypto: OpenSSL generates keys from the host's randomness, which no seed can replace.
+// The key generation of node:crypto is not used because OpenSSL takes its randomness from the host.
 import { createECDH, createPrivateKey, createPublicKey, type JsonWebKey } from 'node:crypto';
 
 import { toInteger, type RandomBytes } from './integers.ts';
 import { generateRsaKey } from './rsa.ts';
 
-/** How a key is imported whose bytes the process has drawn: one call of `importKey` for each key. */
+/** The `importKey` arguments for a key or key pair that was generated from the seed. */
 export type Imports =
   | { readonly secret: readonly unknown[] }
   | { readonly privateKey: readonly unknown[]; readonly publicKey: readonly unknown[] };
@@ -20,7 +20,7 @@ interface KeyAlgorithm {
 
 const PUBLIC_USAGES: readonly unknown[] = ['verify', 'encrypt', 'wrapKey'];
 const AES_BITS = [128, 192, 256];
-/** A block of the hash, as the standard has it for HMAC. */
+/** The default HMAC key length, which Web Crypto defines as the hash's block size. */
 const HMAC_BITS: Readonly<Record<string, number>> = {
   'SHA-1': 512,
   'SHA-256': 512,
@@ -32,13 +32,16 @@ const CURVES: Readonly<Record<string, { readonly openssl: string; readonly bytes
   'P-384': { openssl: 'secp384r1', bytes: 48 },
   'P-521': { openssl: 'secp521r1', bytes: 66 },
 };
-/** PKCS #8 up to the key's 32 bytes. */
+/** The PKCS #8 prefix that precedes the 32 key bytes. */
 const PKCS8: Readonly<Record<string, string>> = {
   ED25519: '302e020100300506032b657004220420',
   X25519: '302e020100300506032b656e04220420',
 };
 
-/** `generateKey` from the process's seed. Null for other algorithms, and for invalid arguments. */
+/**
+ * Implements `generateKey` with the process's RNG. Returns null for unsupported algorithms and
+ * invalid arguments.
+ */
 export function seededKey(given: readonly unknown[], random: RandomBytes): Imports | null {
   const [wanted, extractable, usages] = given;
   const algorithm = (typeof wanted === 'string' ? { name: wanted } : wanted) as KeyAlgorithm | null;
@@ -64,7 +67,7 @@ function secretBits({ name, length, hash }: KeyAlgorithm): number | null {
   return bits > 0 && bits % 8 === 0 ? bits : null;
 }
 
-/** Null: for other kinds of keys. */
+/** Generates a private RSA, EC, Ed25519 or X25519 key. Returns null for other key types. */
 export function privateJwk(
   { name, namedCurve = '', modulusLength = 0, publicExponent = 0 }: KeyAlgorithm,
   random: RandomBytes,
@@ -83,7 +86,7 @@ export function privateJwk(
   if (curve === undefined) return null;
   const { openssl, bytes } = curve;
   const secret = random(bytes);
-  // Below the order of every curve, and not 0.
+  // Keep the secret nonzero and below the order of every curve.
   secret[0] = 0;
   secret[bytes - 1]! |= 1;
   const pair = createECDH(openssl);

@@ -1,4 +1,4 @@
-// Sections refer to RFC 8017.
+// Section numbers refer to RFC 8017.
 
 import hostCrypto, { type JsonWebKey, type KeyObject } from 'node:crypto';
 
@@ -6,10 +6,10 @@ import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import { invert, toBytes, toInteger, type RandomBytes } from './integers.ts';
 
 const { RSA_NO_PADDING, RSA_PSS_SALTLEN_DIGEST } = hostCrypto.constants;
-/** OpenSSL refuses smaller keys. */
+/** OpenSSL rejects smaller keys. */
 const MIN_KEY_BITS = 512;
 
-/** Section 3. Null if OpenSSL would refuse the parameters. */
+/** Generates a key as in section 3. Returns null if OpenSSL would reject the parameters. */
 export function generateRsaKey(
   bits: number,
   exponent: bigint,
@@ -39,11 +39,11 @@ function drawPrime(bits: number, exponent: bigint, random: RandomBytes): bigint 
 
 export interface PssOptions {
   readonly hash: string;
-  /** Default: as long as possible. */
+  /** Defaults to the maximum length. */
   readonly saltLength?: number | undefined;
 }
 
-/** Section 9.1.1. */
+/** Signs with EMSA-PSS encoding (section 9.1.1). */
 export function signPss(
   key: KeyObject,
   digest: Buffer,
@@ -61,7 +61,7 @@ export function signPss(
   return hostCrypto.privateEncrypt({ key, padding: RSA_NO_PADDING }, padded);
 }
 
-/** Section 7.1.1. */
+/** Encrypts with RSAES-OAEP (section 7.1.1). */
 export function encryptOaep(
   key: KeyObject,
   message: Buffer,
@@ -75,7 +75,7 @@ export function encryptOaep(
   return encryptPadded(key, [Buffer.of(0), mask(seed, block, hash), block]);
 }
 
-/** Section 7.2.1. */
+/** Encrypts with RSAES-PKCS1-v1_5 (section 7.2.1). */
 export function encryptPkcs1(key: KeyObject, message: Buffer, random: RandomBytes): Buffer {
   const filler = random(sizeOf(key) - message.length - 3).map((byte) => byte || 1);
   return encryptPadded(key, [Buffer.of(0, 2), filler, Buffer.of(0), message]);

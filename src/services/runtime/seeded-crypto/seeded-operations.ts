@@ -6,7 +6,7 @@ import { encryptOaep, encryptPkcs1, signPss } from './rsa.ts';
 
 type Data = string | ArrayBufferView | ArrayBufferLike;
 
-/** The options that `crypto.sign` and `crypto.publicEncrypt` take beside a key. */
+/** The options that `crypto.sign` and `crypto.publicEncrypt` accept together with a key. */
 interface KeyOptions {
   readonly key?: unknown;
   readonly padding?: number;
@@ -28,12 +28,13 @@ const { RSA_NO_PADDING, RSA_PKCS1_PADDING, RSA_PKCS1_PSS_PADDING } = hostCrypto.
 const DETERMINISTIC_KEYS: readonly unknown[] = ['rsa', 'ed25519', 'ed448'];
 
 /**
- * Repeats an operation of OpenSSL with the process's seed. The host runs it first, so that invalid
- * arguments fail as in Node.js. Each method returns null where the host's result is to be used.
+ * Recomputes a randomized OpenSSL operation with the process's RNG. The host runs it first, so that
+ * invalid arguments fail as in Node.js. Each method returns null if the host's result should be
+ * used.
  */
 export class SeededOperations {
   readonly random: RandomBytes;
-  /** Reports that a result holds randomness of the host. */
+  /** Reports that a result contains randomness from the host. */
   readonly onUnseeded: (operation: string) => void;
 
   constructor(random: RandomBytes, onUnseeded: (operation: string) => void) {
@@ -66,7 +67,7 @@ export class SeededOperations {
     return encryptOaep(key, message, { hash: oaepHash, label }, this.random);
   }
 
-  /** For a method of `crypto.subtle` that has succeeded on the host. */
+  /** Recomputes a `crypto.subtle` call that has succeeded on the host. */
   repeatSubtle(method: string, args: readonly unknown[]): ArrayBuffer | null {
     const bytes = this.#repeatSubtle(method, args);
     return bytes === null ? null : new Uint8Array(bytes).buffer;
@@ -101,7 +102,7 @@ export function toBuffer(data: Data, encoding?: BufferEncoding): Buffer {
     : Buffer.from(data);
 }
 
-/** `given`: a key in any form, alone or as the `key` of its options. */
+/** `input` is a key in any format, or an options object with a `key` property. */
 function toKeyObject(given: unknown, parse: (encoded: never) => KeyObject): KeyObject {
   const key = (Object(given) as KeyOptions).key ?? given;
   if (key instanceof KeyObject) return key;

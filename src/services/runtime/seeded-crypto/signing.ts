@@ -4,7 +4,7 @@ import { toBuffer, type SeededOperations } from './seeded-operations.ts';
 
 /** The exports of `crypto` that sign a stream or encrypt with a public key. */
 export function createSigningExports(seeded: SeededOperations): Record<string, unknown> {
-  /** Keeps the data, because the host's digest cannot be read. */
+  /** Buffers the signed data, because the host's `Sign` object does not expose its digest. */
   function createSign(algorithm: string, options?: object): hostCrypto.Sign {
     const host = hostCrypto.createSign(algorithm, options);
     const chunks: Buffer[] = [];

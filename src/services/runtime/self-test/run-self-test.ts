@@ -5,7 +5,7 @@ import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import type { NodeHost } from '../../../sim/engine/node-host.ts';
 import { workerPath } from '../../../util/package-paths.ts';
 
-/** Below the watchdog's limit for one event. */
+/** Must be below the watchdog's limit for one event. */
 const TIMEOUT_MS = 25_000;
 const PRELOAD_FLAG = /^(?:-r|--require|--import)(?:=|$)/;
 // Read before any run: simulated code sees other values.
@@ -31,16 +31,20 @@ export function runSelfTest(): string | null {
   );
   if (error !== undefined) knownFailure = `it did not finish: ${error.message}`;
   else if (status === 0) knownFailure = null;
-  else knownFailure = stdout.trim() || `its process ended with ${signal ?? `exit code ${status}`}`;
+  else
+    knownFailure =
+      stdout.trim() || `its process terminated with ${signal ?? `exit code ${status}`}`;
   return knownFailure;
 }
 
-/** For the self-test's own process, whose failure must not start another self-test. */
+/**
+ * Disables the self-test inside its own child process, so that a failure there does not start
+ * another one.
+ */
 export function skipSelfTest(): void {
   knownFailure = null;
 }
 
-/** Explains a failed self-test. */
 export function describeSelfTestFailure(failure: string): string {
   return (
     `splitbrain cannot run services on Node.js ${version}: its own self-test fails (${failure}). ` +

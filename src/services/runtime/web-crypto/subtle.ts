@@ -8,12 +8,13 @@ import type { SubtleAnswer, SubtleCall, SubtleFailure } from './thread.ts';
 
 type Later = (name: string, tell: () => void) => void;
 
-/** All processes of all runs use one: it keeps nothing from one call to the next. */
+/** The worker thread is stateless, so all processes and runs share it. */
 const shared: { thread: HostThread | null } = { thread: null };
 
 /**
- * `crypto.subtle` of one process. The host has only a version that works in threads: the run waits for these, and the process hears of
- * it in an event of its own, however long it took.
+ * Creates `crypto.subtle` for one process. The host implements it only asynchronously, so the
+ * simulation blocks on a worker thread and delivers the result in a later event, regardless of the
+ * real time taken.
  */
 export function subtleOf(seeded: SeededOperations, later: Later): webcrypto.SubtleCrypto {
   const host = Object.getPrototypeOf(hostCrypto.webcrypto.subtle) as object;
@@ -64,7 +65,7 @@ function inThread(method: string, given: readonly unknown[]): unknown {
 }
 
 function errorOf({ name, message, code }: SubtleFailure): Error {
-  // Those of the standard have numbers.
+  // Only a DOMException has a numeric code.
   if (typeof code === 'number') return new DOMException(message, name);
   const error = name === 'TypeError' ? new TypeError(message) : new Error(message);
   return code === undefined ? error : Object.assign(error, { code });

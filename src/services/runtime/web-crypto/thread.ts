@@ -6,7 +6,7 @@ export interface SubtleCall {
   readonly method: string;
   readonly given: readonly unknown[];
 }
-/** What was wrong, as far as it can be sent to another thread. */
+/** The fields of an error that can be sent between threads. */
 export interface SubtleFailure {
   readonly name: string;
   readonly message: string;

@@ -20,9 +20,12 @@ import { Watches } from './watches.ts';
 
 const VERSION = '3.4.23';
 const SECOND_US = 1_000_000;
-/** A server gives up on a request after five seconds and two elections (etcd 3.4, config.go, ReqTimeout). */
+/**
+ * A request times out after five seconds plus two election timeouts (etcd 3.4, config.go,
+ * ReqTimeout).
+ */
 const GIVE_UP_US = 5 * SECOND_US;
-/** Without a leader a request waits for one. */
+/** Retry interval of a request while the cluster has no leader. */
 const AGAIN_US = 50_000;
 const GIVE_UP = 'give up on request ';
 const AGAIN = 'request again ';
@@ -34,7 +37,7 @@ const FAILURES: Readonly<
   KeyNotFound: [STATUS.invalidArgument, 'etcdserver: key not found'],
 };
 
-/** What this member has asked of the cluster for a client. */
+/** A client request that this member has submitted to the cluster. */
 interface Asked {
   readonly request: EtcdMessage;
   readonly answer: (outcome: Outcome | null, status: keyof typeof FAILURES | 'ok') => void;
@@ -45,7 +48,7 @@ type Values<M> = M extends Message<infer F> ? ReturnType<Message<F>['decode']> :
 type TxnRequest = Values<typeof messages.txnRequest>;
 type RequestOp = TxnRequest['success'][number];
 
-/** A member of an etcd cluster that clients reach over gRPC. */
+/** An etcd cluster member that serves clients over gRPC. */
 export class EtcdMember extends EtcdServer {
   readonly #tcp: SimulatedTcp;
   readonly #port: number;
@@ -87,13 +90,13 @@ export class EtcdMember extends EtcdServer {
     this.#watches.tell();
   }
 
-  /** What reports show of it. */
+  /** Returns the state shown in reports. */
   describe(): string {
     const { role, currentTerm, state } = this.replica;
     return `${role} term=${currentTerm} revision=${state.revision}`;
   }
 
-  // --- between the door and the server behind it ---
+  // --- Bridge between gRPC calls and the Raft-based server ---
 
   #ask(call: Call, request: EtcdMessage, answer: Asked['answer']): void {
     this.#lastAsked += 1;
@@ -137,7 +140,10 @@ export class EtcdMember extends EtcdServer {
     asked.answer(outcome, status);
   }
 
-  /** Changes the store, or reads it as it is now. A failure ends the call. */
+  /**
+   * Proposes a write or a linearizable read through Raft. On failure, ends the call with an error
+   * status.
+   */
   #change(call: Call, change: Change, then: (outcome: Outcome) => void): void {
     this.#ask(call, { type: 'Propose', change }, (outcome, status) => {
       if (status === 'ok') then(outcome!);
@@ -145,7 +151,7 @@ export class EtcdMember extends EtcdServer {
     });
   }
 
-  // --- what clients ask ---
+  // --- gRPC methods ---
 
   #header(revision = this.replica.state.revision) {
     return {
@@ -304,14 +310,14 @@ export class EtcdMember extends EtcdServer {
   }
 }
 
-/** The protocol's last server is the resource that a lock protects: nobody, here. */
+/** The etcd protocol expects the lock-protected resource as its last server. There is none here. */
 const NOBODY = -1;
 
 function configOf(members: number): EtcdConfig {
   return etcd.parseConfig({ weakEnsemble: true }, members + 1);
 }
 
-/** A method with one request and one answer. */
+/** Defines a unary gRPC method. */
 function unary<F>(
   request: Message<F>,
   serve: (request: ReturnType<Message<F>['decode']>, call: Call) => void,
@@ -371,7 +377,7 @@ function findUnsupported({ success, failure }: TxnRequest): string | null {
     : null;
 }
 
-/** Finds the error that a real server returns for the request. */
+/** Returns the error that a real server gives for an invalid transaction, or null. */
 function refusalOf({
   success,
   failure,

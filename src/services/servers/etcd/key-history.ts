@@ -1,6 +1,9 @@
 import type { KeyEvent, KeyValue } from '../../../protocols/locks/etcd/index.ts';
 
-/** All that ever became of the keys, as a member has applied it: etcd keeps it until somebody compacts it. */
+/**
+ * All key changes that a member has applied. etcd keeps this history until compaction, which is not
+ * simulated.
+ */
 export class KeyHistory {
   readonly #events: KeyEvent[] = [];
 
@@ -12,7 +15,7 @@ export class KeyHistory {
     return this.#events.length;
   }
 
-  /** From the `at`-th on. */
+  /** Returns the events starting at this index. */
   from(at: number): readonly KeyEvent[] {
     return this.#events.slice(at);
   }
@@ -21,7 +24,7 @@ export class KeyHistory {
     return this.#events.filter((event) => event.revision >= revision);
   }
 
-  /** Keys as they were at an earlier revision. */
+  /** Returns the keys in a range as they were at an earlier revision. */
   between(revision: number, key: string, end: string | null): readonly KeyValue[] {
     const keys = new Map<string, KeyValue | null>();
     for (const event of this.#events)

@@ -5,13 +5,13 @@ type FieldsOf<M> = M extends { decode(bytes: Buffer): infer V } ? V : never;
 export type RangeRequest = FieldsOf<typeof rangeRequest>;
 
 const ALL = '\0';
-/** After every text of bytes. */
+/** Sorts after every byte string. */
 const AFTER_ALL = '\uffff';
-/** `sort_target`. */
+/** The field for each value of `sort_target`. */
 const TARGETS = ['key', 'version', 'createRevision', 'modRevision', 'value'] as const;
 const DESCENDING = 2;
 
-/** The end of a range as the store has it: null is one key alone. */
+/** Converts `range_end` to the store's format, in which null selects a single key. */
 export function endOf(rangeEnd: string): string | null {
   if (rangeEnd === '') return null;
   return rangeEnd === ALL ? AFTER_ALL : rangeEnd;
@@ -29,7 +29,7 @@ export function messageOf(one: KeyValue) {
   };
 }
 
-/** What a range request shows of the keys that were found. */
+/** Applies a range request's filters, sort order and limit to the matching keys. */
 export function rangeAnswer(request: Partial<RangeRequest>, found: readonly KeyValue[]) {
   const isWithin = (revision: number, least = 0, most = 0): boolean =>
     revision >= least && (most === 0 || revision <= most);
@@ -59,7 +59,7 @@ function shownOf<T extends { readonly value: string }>(one: T, request: Partial<
 const RELATIONS = ['=', '>', '<', '!='] as const;
 const FIELDS = ['version', 'createRevision', 'modRevision', 'value', 'lease'] as const;
 
-/** A comparison of a transaction, as the store has it. */
+/** Converts a transaction's comparison to the store's format. */
 export function compareOf(one: {
   readonly result?: number;
   readonly target?: number;

@@ -5,7 +5,7 @@ import { watchRequest, watchResponse } from './messages.ts';
 import { endOf, messageOf } from './ranges.ts';
 
 const DELETED = 1;
-/** Who asks how far the server has come is told under this number. */
+/** The watch ID of a progress notification. */
 const PROGRESS = -1;
 
 interface Watch {
@@ -17,12 +17,12 @@ interface Watch {
   readonly call: Call;
 }
 
-/** Who watches what on one member. */
+/** The watches registered on one member. */
 export class Watches {
   readonly #history: KeyHistory;
   readonly #header: () => object;
   readonly #watches = new Set<Watch>();
-  /** How much of the history has been told. */
+  /** Number of history events that have been dispatched. */
   #told = 0;
 
   constructor(history: KeyHistory, header: () => object) {
@@ -30,14 +30,14 @@ export class Watches {
     this.#header = header;
   }
 
-  /** Tells of all that has become of keys since. */
+  /** Sends the events since the previous call to the matching watches. */
   tell(): void {
     const events = this.#history.from(this.#told);
     this.#told = this.#history.length;
     if (events.length > 0) for (const watch of this.#watches) this.#show(watch, events);
   }
 
-  /** One stream carries any number of watches. */
+  /** Serves a Watch stream, which can carry any number of watches. */
   readonly serve = (call: Call): Callee => {
     const own = new Map<number, Watch>();
     const forget = (): void => {

@@ -1,4 +1,5 @@
-// The program of a gateway: an ordinary one of Node's, whose parts tell the time and draw as any program does.
+// The gateway runs as an ordinary Node.js program, so it gets time and randomness from the
+// simulated globals.
 import { Agent, createServer, request as ask } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -14,7 +15,7 @@ import type { GatewaySettings } from './settings.ts';
 
 const SECOND_US = 1_000_000;
 const PAUSE_US = 100_000;
-/** Whoever repeats another one may do its work twice. */
+/** Only safe methods are retried, because retrying any other could duplicate a side effect. */
 const REPEATABLE = ['GET', 'HEAD', 'OPTIONS'];
 
 const settings = JSON.parse(process.env['GATEWAY']!) as GatewaySettings;
@@ -44,7 +45,7 @@ const retry = new Retry(
 );
 let underWay = 0;
 
-/** An answer, or why there is none. */
+/** The upstream response, `silence` for a timeout, or `broken` for a connection error. */
 type Outcome = IncomingMessage | 'silence' | 'broken';
 
 const wentWell = (outcome: Outcome): boolean =>
@@ -120,6 +121,6 @@ async function serve(request: IncomingMessage, response: ServerResponse): Promis
 }
 
 createServer((request, response) => {
-  // Who asked may be gone meanwhile.
+  // The client may have disconnected in the meantime.
   serve(request, response).catch(() => response.destroy());
 }).listen(settings.port);

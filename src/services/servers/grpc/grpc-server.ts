@@ -5,7 +5,7 @@ import type { Header } from '../../wire/http2/header-table.ts';
 import type { Stream } from '../../wire/http2/stream.ts';
 import { Connection } from '../connection.ts';
 
-/** Codes of gRPC's (grpc.github.io/grpc/core/md_doc_statuscodes.html). */
+/** gRPC status codes (grpc.github.io/grpc/core/md_doc_statuscodes.html). */
 export const STATUS = {
   ok: 0,
   invalidArgument: 3,
@@ -18,14 +18,14 @@ export const STATUS = {
 } as const;
 
 const BACKLOG = 511;
-/** Whether it is packed, and its length. */
+/** Each message starts with a compression flag (1 byte) and its length (4 bytes). */
 const PREFIX_BYTES = 5;
 const ANSWER: readonly Header[] = [
   [':status', '200'],
   ['content-type', 'application/grpc'],
 ];
 
-/** One call as its method sees it. */
+/** The interface through which a method handler responds to one call. */
 export interface Call {
   readonly send: (message: Uint8Array) => void;
   readonly end: (status?: number, text?: string) => void;
@@ -33,19 +33,22 @@ export interface Call {
   readonly reject: (feature: string) => void;
 }
 
-/** What a method does with a call. */
+/** A method's handler for one call. */
 export interface Callee {
   message(bytes: Buffer): void;
-  /** The client has said all that it had to say. */
+  /** Called when the client has finished sending. */
   ended?(): void;
-  /** Nobody listens any more. */
+  /** Called when the stream or the connection is closed. */
   closed?(): void;
 }
 
-/** `/package.Service/Method` to what answers it; null: there is no such method. */
+/**
+ * Returns the handler for a path such as `/package.Service/Method`, or null if there is no such
+ * method.
+ */
 export type Methods = (path: string) => ((call: Call) => Callee) | null;
 
-/** A server that speaks gRPC: each client's calls share its connection. */
+/** Starts a gRPC server. A client's calls are multiplexed over one HTTP/2 connection. */
 export function listenForGrpc(machine: TcpMachine, port: number, methods: Methods): void {
   machine.listen(
     { address: ANY_ADDRESS, port },
@@ -181,7 +184,7 @@ class GrpcCall implements Call {
     this.#leave();
   }
 
-  /** A client that still has something to say need not say it. */
+  /** Resets the stream with NO_ERROR if the client is still sending. */
   #leave(): void {
     if (!this.#stream.isRemoteOver) this.#http.reset(this.#stream, 0);
   }
@@ -213,5 +216,5 @@ class GrpcCall implements Call {
 }
 
 function nothing(): void {
-  // Of no interest to a server.
+  // The server ignores these frames.
 }

@@ -12,30 +12,41 @@ import { routeOf, type HttpAnswer, type HttpRequest, type HttpRoutes } from './r
 
 /** A request that an HTTP stub received, with its outcome. */
 export interface HttpRecord extends HttpRequest {
-  /** Null: there is none for it. */
+  /** The matching route, or null if no route matched. */
   readonly route: string | null;
-  /** By the service's clock. */
+  /** Time of handling in ms since the Unix epoch, on the stub's clock. */
   readonly atMs: number;
-  /** The number of the event in which it was worked on. */
+  /** Index of the simulation event in which the request was handled. */
   readonly event: number;
   readonly status: number;
-  /** `refused`: nothing was done. `answer lost`: it was done, and the client does not know. */
+  /**
+   * `refused` means that the stub returned 503 without running the handler. `answer lost` means
+   * that the handler ran but the client received no response.
+   */
   readonly outcome: 'answered' | 'refused' | 'answer lost';
-  /** Whether the client has read the answer by now. */
+  /** Returns true if the client has read the response. */
   readonly isHeard?: () => boolean;
 }
 
 /** The latency, failure rates and port of an `http()` stub. */
 export interface HttpOptions {
-  /** Time until the work is done and answered: always so many ms, or drawn between two. Default: 5 to 50. */
+  /**
+   * Delay in ms before the handler runs and responds: a fixed value, or a range to sample from.
+   * Defaults to 5 to 50.
+   */
   readonly latencyMs?: number | readonly [least: number, greatest: number];
-  /** Share of requests that are refused with 503 before anything is done, 0 to 1. Default: 0. */
+  /**
+   * Fraction of requests (0 to 1) that fail with 503 without running the handler. Defaults to 0.
+   */
   readonly errorRate?: number;
-  /** Share of requests whose work is done and whose answer is lost: the connection breaks. 0 to 1. Default: 0. */
+  /**
+   * Fraction of requests (0 to 1) whose handler runs but whose response is lost in a connection
+   * reset. Defaults to 0.
+   */
   readonly lostResponseRate?: number;
   /** Alias of `lostResponseRate`. */
   readonly lostAnswerRate?: number;
-  /** Default: 80. */
+  /** Port to listen on. Defaults to 80. */
   readonly port?: number;
 }
 
@@ -48,7 +59,7 @@ export interface HttpSettings {
 
 const HTTPS_PORT = 443;
 const HTTP2_PREFACE = 'PRI * HTTP/2.0';
-const OWN_STUB_ADVICE = 'Write this stub as a service with an entry file of its own.';
+const OWN_STUB_ADVICE = 'Write this stub as a regular service with an `entry` file.';
 const CONTINUE = Buffer.from('HTTP/1.1 100 Continue\r\n\r\n');
 const BACKLOG = 511;
 const TIMER = 'answers ';
@@ -58,11 +69,11 @@ interface Client {
   readonly end: TcpEnd;
   readonly reader: RequestReader;
   connection: Connection | null;
-  /** Requests are answered one after the other. */
+  /** Requests on one connection are handled sequentially. */
   isBusy: boolean;
 }
 
-/** One incarnation of somebody else's HTTP service. What it did before is on record, and not forgotten with the process. */
+/** One incarnation of an HTTP stub for a third-party API. Its request records survive restarts. */
 export class HttpServer implements NodeProgram {
   readonly #tcp: SimulatedTcp;
   readonly #env: NodeEnv;
@@ -103,7 +114,7 @@ export class HttpServer implements NodeProgram {
           client.reader.push(bytes);
           this.#take(client);
         },
-        // What it asked for is done all the same.
+        // A request that was already received is still handled.
         closed: () => (client.connection = null),
       });
     });
@@ -151,7 +162,8 @@ export class HttpServer implements NodeProgram {
       body: bodyOf(raw),
     };
     const { errorRate, lostAnswerRate } = this.#settings;
-    // Both are drawn each time, so that a rate does not move what another one draws.
+    // Both random values are always sampled, so that changing one rate does not affect the other's
+    // outcomes.
     const fails = this.#random.chance(Math.round(errorRate * 1_000_000));
     const isLost = this.#random.chance(Math.round(lostAnswerRate * 1_000_000));
     const answer = fails ? CAN_NOT : this.#answer(request, found?.route ?? null);
@@ -169,7 +181,8 @@ export class HttpServer implements NodeProgram {
     };
     const asker = this.#tcp.askerOf(end);
     const readBefore = asker?.bytesRead ?? 0;
-    // No part of what a record shows.
+    // The property is not enumerable, so that it does not appear when a record is printed or
+    // compared.
     Object.defineProperty(record, 'isHeard', {
       value: () => asker !== null && asker.bytesRead > readBefore,
     });

@@ -6,17 +6,21 @@ export type { HttpOptions } from './http-server.ts';
 export type { HttpRecord } from './http-server.ts';
 export type { HttpAnswer, HttpRequest, HttpRoutes } from './routes.ts';
 
-/** Somebody else's service, and what it did in the latest run. */
+/** An HTTP stub for a third-party API, with the requests that it received in the latest run. */
 export type HttpService = Server & {
-  /** All requests, in the order in which they were worked on. */
+  /** All requests, in the order in which they were handled. */
   readonly requests: readonly HttpRecord[];
-  /** Those whose work was done, whether or not the client heard of it: `payments.done('POST /v1/charges')`. */
+  /**
+   * Returns the requests whose handler ran, even if the response was lost:
+   * `payments.done('POST /v1/charges')`.
+   */
   readonly done: (route?: string) => readonly HttpRecord[];
 };
 
 /**
- * An HTTP service of others: `http({ 'POST /v1/charges': ({ body }) => ({ status: 201, body }) })`. It does what it is asked for each
- * time that it is asked; an answer that repeats the first for the same key is the function's own affair.
+ * Creates a mock of a third-party HTTP API: `http({ 'POST /v1/charges': ({ body }) => ({ status:
+ * 201, body }) })`. The handler runs for every request, including retries. To model idempotency
+ * keys, implement them in the handler.
  */
 export function http(
   routes: HttpRoutes,
@@ -26,7 +30,7 @@ export function http(
   const settings = { latencyMs: bounds, errorRate, lostAnswerRate, port };
   const requests: HttpRecord[] = [];
   const server: Server = ({ tcp }, env) => {
-    // Another run begins.
+    // The first incarnation marks the start of a new run.
     if (env.incarnation === 1) requests.length = 0;
     return new HttpServer(tcp, env, routes, settings, requests);
   };
@@ -42,7 +46,7 @@ export function http(
   });
 }
 
-/** Routes and options in one mapping, as a scenario file has them. */
+/** Creates a stub from a scenario file's mapping, which mixes routes and options. */
 export function httpFrom(written: Readonly<Record<string, unknown>>): HttpService {
   const entries = Object.entries(written);
   const routes = entries.filter(([key]) => ROUTE.test(key));

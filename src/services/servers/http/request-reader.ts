@@ -1,19 +1,19 @@
-/** A request as it came; `body` as JSON where it says so, else as text. */
+/** An HTTP request whose body has not been decoded. */
 export interface RawRequest {
   readonly method: string;
-  /** With its query. */
+  /** The path and query string. */
   readonly target: string;
-  /** By names in small letters. */
+  /** Header names are in lower case. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;
 }
 
-/** What no HTTP client sends. */
+/** Thrown for bytes that are not a valid HTTP request. */
 export class BadRequest extends Error {}
 
 const HEAD_END = '\r\n\r\n';
 
-/** HTTP/1.1 requests out of a connection's bytes. */
+/** Parses HTTP/1.1 requests from a connection's byte stream. */
 export class RequestReader {
   #bytes: Buffer = Buffer.alloc(0);
   #continue: 'unasked' | 'due' | 'sent' = 'unasked';
@@ -29,7 +29,7 @@ export class RequestReader {
     this.#bytes = Buffer.concat([this.#bytes, bytes]);
   }
 
-  /** The next whole request; null: it has not come yet. */
+  /** Returns the next request, or null if it has not fully arrived. */
   next(): RawRequest | null {
     const headEnd = this.#bytes.indexOf(HEAD_END);
     if (headEnd < 0) return null;

@@ -1,23 +1,23 @@
 /** The response of an HTTP stub. */
 export interface HttpAnswer {
-  /** Default: 200. */
+  /** HTTP status code. Defaults to 200. */
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** A text as it is; anything else as JSON. */
+  /** A string is sent as plain text, and any other value as JSON. */
   readonly body?: unknown;
 }
 
 /** The request that a route handler of an HTTP stub receives. */
 export interface HttpRequest {
   readonly method: string;
-  /** Without its query. */
+  /** The path without the query string. */
   readonly path: string;
-  /** What stands in the places of `:name` in the route. */
+  /** Values of the route's `:name` parameters. */
   readonly params: Readonly<Record<string, string>>;
   readonly query: Readonly<Record<string, string>>;
-  /** By names in small letters. */
+  /** Request headers, with lower-case names. */
   readonly headers: Readonly<Record<string, string>>;
-  /** JSON as data where the request says that it is JSON, a form as its fields, else the text. */
+  /** Parsed JSON or form fields, depending on `content-type`. Otherwise the body as text. */
   readonly body: unknown;
 }
 
@@ -29,10 +29,10 @@ export type HttpRoutes = Readonly<
   Record<string, HttpAnswer | ((request: HttpRequest) => HttpAnswer)>
 >;
 
-/** `GET /users/:id` */
+/** Matches a route key such as `GET /users/:id`. */
 export const ROUTE: RegExp = /^[A-Z]+ \/\S*$/;
 
-/** The first route that the request fits, with what stands in its places. */
+/** Returns the first matching route and the values of its parameters, or null. */
 export function routeOf(
   routes: HttpRoutes,
   method: string,

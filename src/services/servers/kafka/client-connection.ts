@@ -3,17 +3,17 @@ import { FramedConnection } from '../framed-connection.ts';
 import { KafkaReader, KafkaWriter } from './records.ts';
 import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
 
-/** One kind of request, in the one version that this broker speaks. */
+/** A Kafka API, in the single version that this broker supports. */
 export interface Api {
   readonly key: number;
   readonly version: number;
   readonly serve: (request: Request, answer: Answer) => void;
 }
 
-/** `socket.request.max.bytes` */
+/** Kafka's `socket.request.max.bytes`. */
 const LONGEST_REQUEST = 104_857_600;
 
-/** Answers a request, now or later; null: its client wants no answer. */
+/** Sends the response to a request, now or later. Pass null if the client expects no response. */
 export type Answer = (write: ((writer: KafkaWriter) => void) | null) => void;
 
 export interface Request {
@@ -26,12 +26,12 @@ export interface Request {
 }
 
 export interface Doors {
-  /** False: there is no such request. */
+  /** Returns false if the API or its version is not supported. */
   serve(request: Request, answer: Answer): boolean;
   log(text: string): void;
 }
 
-/** One client's connection: one request after the other. */
+/** A client connection, whose requests are processed sequentially. */
 export class ClientConnection {
   readonly #doors: Doors;
   readonly #requests: FramedConnection;
@@ -43,10 +43,10 @@ export class ClientConnection {
         this.#request(new KafkaReader(bytes));
       },
       tooLong: (bytes) => {
-        this.#refuse(`a request of ${bytes} bytes`);
+        this.#refuse(`closed the connection: invalid request length of ${bytes} bytes`);
       },
       unreadable: (why) => {
-        this.#refuse(`a request that cannot be read: ${why}`);
+        this.#refuse(`closed the connection: malformed request: ${why}`);
       },
       closed: () => undefined,
     });
@@ -72,7 +72,9 @@ export class ClientConnection {
     });
     if (isKnown) return;
     reject(UNSUPPORTED_APIS.get(key) ?? `version ${version} of request ${key}`);
-    this.#refuse(`the simulated Kafka has no request ${key} in version ${version}`);
+    this.#refuse(
+      `the simulated Kafka broker does not support version ${version} of request ${key}`,
+    );
   }
 
   #refuse(why: string): void {

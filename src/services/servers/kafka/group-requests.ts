@@ -8,7 +8,7 @@ export interface GroupDoors {
   readonly host: string;
   readonly port: number;
   readonly newName: (prefix: string) => string;
-  /** `onTimer` is to be called with this name. */
+  /** Schedules a call of `onTimer` with this name. A null delay cancels it. */
   readonly setTimer: (name: string, delayUs: number | null) => void;
 }
 
@@ -17,7 +17,7 @@ const LONGEST_SESSION_MS = 1_800_000;
 const SHORTEST_SESSION_MS = 6_000;
 const BROKER = 0;
 
-/** Requests about consumer groups. */
+/** Handles the consumer group and offset APIs. */
 export class GroupRequests {
   readonly #doors: GroupDoors;
   readonly #groups = new Map<string, Group>();
@@ -26,7 +26,7 @@ export class GroupRequests {
     this.#doors = doors;
   }
 
-  /** Its name: what of the group is due, and the group. */
+  /** The timer name encodes the group and the name of that group's timer. */
   onTimer(name: string): void {
     const [group, what] = JSON.parse(name) as [string, string];
     this.#groups.get(group)?.onTimer(what);
@@ -170,7 +170,7 @@ export class GroupRequests {
   }
 }
 
-/** Partitions by their topics, as most requests list them. */
+/** Reads a list of topics with their partitions, the layout that most requests use. */
 export function topicsIn<T>(
   reader: KafkaReader,
   read: () => T,

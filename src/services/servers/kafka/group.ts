@@ -5,7 +5,7 @@ export interface Joining {
   readonly sessionTimeoutUs: number;
   readonly rebalanceTimeoutUs: number;
   readonly type: string;
-  /** Ways to share partitions out, the favourite first, with what each is told of this member. */
+  /** The member's assignment protocols in order of preference, each with its metadata. */
   readonly protocols: readonly (readonly [name: string, metadata: string])[];
 }
 
@@ -15,7 +15,7 @@ interface Joined {
   readonly protocol: string;
   readonly leader: string;
   readonly member: string;
-  /** For the leader alone. */
+  /** Empty except in the response to the leader. */
   readonly members: readonly (readonly [member: string, metadata: string])[];
 }
 
@@ -29,17 +29,19 @@ interface Member {
   onSynced: OnSynced | null;
 }
 
-/** Timers of the group: for the end of a rebalance, or for a member's session. null takes it back. */
+/** Sets the group's rebalance timer or a member's session timer. A null delay cancels it. */
 export type SetTimer = (name: 'rebalance' | `session ${string}`, delayUs: number | null) => void;
 
-/** `group.initial.rebalance.delay.ms`, as it is installed: a new group waits for more members. */
+/**
+ * Kafka's default `group.initial.rebalance.delay.ms`, for which a new group waits for more members.
+ */
 const FIRST_REBALANCE_US = 3_000_000;
 
-/** A consumer group: who is in it, and who reads what (GroupCoordinator). */
+/** A consumer group's membership and partition assignment, following Kafka's GroupCoordinator. */
 export class Group {
   #state: 'empty' | 'joining' | 'syncing' | 'stable' = 'empty';
   #generation = 0;
-  /** The first members wait a while for others. */
+  /** True during the initial rebalance delay. */
   #isGathering = false;
   #protocol = '';
   #leader = '';
@@ -102,13 +104,13 @@ export class Group {
     return this.#state === 'joining' ? ERROR.rebalanceInProgress : ERROR.none;
   }
 
-  /** Whether it may speak for the group: in a generation that is over it may not. */
+  /** Returns an error code if the member is unknown or belongs to another generation. */
   errorOf(id: string, generation: number): ErrorCode {
     if (!this.#members.has(id)) return ERROR.unknownMember;
     return generation === this.#generation ? ERROR.none : ERROR.illegalGeneration;
   }
 
-  /** Offsets of who reads without a group are taken while nobody is in it. */
+  /** A consumer outside the group may commit offsets only while the group is empty. */
   mayCommit(id: string, generation: number): ErrorCode {
     if (generation < 0 && this.#members.size === 0) return ERROR.none;
     const error = this.errorOf(id, generation);
@@ -146,7 +148,9 @@ export class Group {
     this.#setTimer(`session ${id}`, this.#members.get(id)!.joining.sessionTimeoutUs);
   }
 
-  /** Everybody has to join again, in the time that the most patient member allows. */
+  /**
+   * Starts a rebalance. All members must rejoin within the longest rebalance timeout among them.
+   */
   #rebalance(): void {
     this.#state = 'joining';
     this.#answerSyncs(ERROR.rebalanceInProgress);

@@ -20,12 +20,12 @@ const API_VERSIONS = 18;
 const UNSUPPORTED_VERSION = 35;
 const NEWEST_API_VERSIONS = 2;
 const WRITEBACK = 'writeback';
-/** Linux writes to the disk by itself what is as old as this (vm.dirty_expire_centisecs). */
+/** Linux writes back dirty pages of this age (vm.dirty_expire_centisecs). */
 const WRITEBACK_US = 30_000_000;
 const GROUP = 'group ';
 const FETCH = 'fetch ';
 
-/** One incarnation of a Kafka broker, the only one of its cluster. */
+/** One incarnation of a Kafka broker, which is the only broker in its cluster. */
 export class KafkaBroker implements NodeProgram, Doors {
   readonly #env: NodeEnv;
   readonly #tcp: SimulatedTcp;
@@ -101,12 +101,12 @@ export class KafkaBroker implements NodeProgram, Doors {
     act?.();
   }
 
-  /** It flushes its logs before it ends. */
+  /** Flushes the logs before exiting. */
   onStop(): void {
     this.#whenSynced(() => this.#env.exit('asked to end'));
   }
 
-  /** What reports show of it. */
+  /** Returns the state shown in reports. */
   describe(): string {
     return `topics=${this.#topics.names.length}`;
   }

@@ -7,21 +7,24 @@ export interface LogDoors {
   readonly topics: Topics;
   readonly host: string;
   readonly port: number;
-  /** Whether answers to producers wait for the disk. */
+  /** Whether responses to producers wait for fsync. */
   readonly flushesAlways: boolean;
   readonly whenSynced: (act: () => void) => void;
   readonly newProducer: () => number;
   readonly log: (text: string) => void;
-  /** `onTimer` is to be called with this name. */
+  /** Schedules a call of `onTimer` with this name. A null delay cancels it. */
   readonly setTimer: (name: string, delayUs: number | null) => void;
 }
 
 interface Fetch {
-  /** Answers if there is enough, or in any case. */
+  /**
+   * Responds if enough data is available, or unconditionally if `isLate`. Returns true if it
+   * responded.
+   */
   readonly tryAnswer: (isLate: boolean) => boolean;
 }
 
-/** A topic as its creator wants it. */
+/** One topic of a CreateTopics request. */
 interface Wanted {
   readonly name: string;
   readonly partitions: number;
@@ -39,10 +42,10 @@ const BROKER = 0;
 const LATEST = -1;
 const EARLIEST = -2;
 
-/** Requests about topics and what is in them. */
+/** Handles the produce, fetch, metadata and topic administration APIs. */
 export class LogRequests {
   readonly #doors: LogDoors;
-  /** Those that wait for more records, by the names of their timers. */
+  /** Fetches that are waiting for more records, by timer name. */
   readonly #fetches = new Map<string, Fetch>();
   #lastFetch = 0;
 
@@ -224,7 +227,7 @@ export class LogRequests {
     }
   }
 
-  /** Answers when there are as many bytes as wanted, or something is wrong. */
+  /** Responds and returns true if at least `minBytes` are available or a partition has an error. */
   #fetch(
     topics: ReturnType<
       typeof topicsIn<{
@@ -278,7 +281,7 @@ export class LogRequests {
     }
   }
 
-  /** A topic that is not there is made, but has no leader yet when its client hears of it. */
+  /** A missing topic is auto-created, but the first response reports that it has no leader yet. */
   #metadataOf(
     name: string,
     creates: boolean,
@@ -297,7 +300,7 @@ export class LogRequests {
     return { error: this.#doors.topics.create(name, count), text: null };
   }
 
-  /** kafkajs tells the code alone; the text is in the log, too. */
+  /** KafkaJS reports only the error code, so the text is also logged. */
   #refusalOf({ replicas, assigned, settings }: Wanted, reject: Request['reject']): Refusal | null {
     const [setting] = settings;
     const [error, what] =

@@ -11,7 +11,7 @@ export interface Committed {
 const FILE = '__consumer_offsets';
 const LEAST_TO_COMPACT = 1_000;
 
-/** How far groups have read, by their own word. */
+/** The committed offsets of consumer groups. */
 export class Offsets {
   readonly #disk: Disk;
   readonly #latest = new Map<string, Committed>();

@@ -2,23 +2,25 @@ import { TORN_RECORD, type Disk } from '../../../sim/engine/env.ts';
 import { MalformedMessage } from '../../wire/bytes.ts';
 import { ERROR, KafkaReader, type ErrorCode } from './records.ts';
 
-/** A batch of records as its producer made it: what is in it, compressed or not, is its consumers' affair. */
+/**
+ * A record batch as the producer sent it. The broker does not decode or decompress its contents.
+ */
 interface Batch {
   readonly firstOffset: number;
   readonly nextOffset: number;
   readonly maxTimestamp: number;
-  /** -1: of a producer that does not number its batches. */
+  /** The producer ID, or -1 for a producer that is not idempotent. */
   readonly producer: number;
   readonly firstSequence: number;
   readonly nextSequence: number;
-  /** Without its first offset and its leader's epoch. */
+  /** The batch without the header fields that the broker writes. */
   readonly bytes: string;
 }
 
 const FORMAT = 2;
-/** First offset, length and epoch, which the broker writes. */
+/** Size of the base offset, length and leader epoch, which the broker writes. */
 const HEAD_BYTES = 16;
-/** How many of a producer's latest batches are known again (ProducerStateEntry). */
+/** Number of a producer's latest batches that are checked for duplicates (ProducerStateEntry). */
 const KNOWN_BATCHES = 5;
 
 export interface Appended {
@@ -26,7 +28,7 @@ export interface Appended {
   readonly firstOffset: number;
 }
 
-/** One partition's log. */
+/** The log of one partition. */
 export class Partition {
   readonly #disk: Disk;
   readonly #file: string;
@@ -45,7 +47,7 @@ export class Partition {
     return this.#batches.at(-1)?.nextOffset ?? 0;
   }
 
-  /** All of the batches, or none. */
+  /** Appends all batches or none. */
   append(bytes: string): Appended {
     const firstOffset = this.nextOffset;
     const batches: Batch[] = [];
@@ -66,7 +68,10 @@ export class Partition {
     return { error: ERROR.none, firstOffset };
   }
 
-  /** What a producer sends again, having heard no answer, is not kept again. */
+  /**
+   * Deduplicates the retries of an idempotent producer. Returns false if the batch is new and in
+   * sequence.
+   */
   #known({ producer, firstSequence }: Batch): Appended | false {
     if (producer === -1) return false;
     const earlier = this.#batches.filter((batch) => batch.producer === producer);
@@ -77,7 +82,10 @@ export class Partition {
     return { error: ERROR.outOfOrderSequence, firstOffset: -1 };
   }
 
-  /** Whole batches from the one that holds the offset, the first of them however large. */
+  /**
+   * Reads whole batches, starting with the one that contains `offset`. The first is returned even
+   * if it exceeds `maxBytes`.
+   */
   read(offset: number, maxBytes: number): Buffer {
     const pieces: Buffer[] = [];
     let length = 0;
@@ -93,7 +101,7 @@ export class Partition {
     return Buffer.concat(pieces);
   }
 
-  /** Where the first batch begins that has something as late as this; null: none has. */
+  /** Returns the start of the first batch with a record at or after `timestamp`, or null. */
   at(timestamp: number): { readonly offset: number; readonly timestamp: number } | null {
     const batch = this.#batches.find(({ maxTimestamp }) => maxTimestamp >= timestamp);
     return batch === undefined
@@ -116,7 +124,7 @@ export class Partition {
   }
 }
 
-/** The first batch of these; null: it is of an earlier format. */
+/** Parses the first batch. Returns null if it uses an older message format. */
 function batchIn(bytes: string, firstOffset: number): Batch | null {
   const reader = new KafkaReader(Buffer.from(bytes.slice(0, 61), 'latin1'));
   reader.int64();

@@ -1,7 +1,8 @@
-// Not KafkaJS's codec: it is no public API, and the tests use KafkaJS as an independent client.
+// The KafkaJS codec is not used because it is not a public API, and because the tests use KafkaJS
+// as an independent client.
 import { BytesReader, BytesWriter } from '../../wire/bytes.ts';
 
-/** Kafka's fields, in the versions before its compact ones. Bytes are text of one character each. */
+/** Reads Kafka's non-compact field encodings. Byte arrays are returned as latin1 strings. */
 export class KafkaReader extends BytesReader {
   bool(): boolean {
     return this.uint8() !== 0;
@@ -24,7 +25,7 @@ export class KafkaReader extends BytesReader {
     return this.nullableList(read) ?? [];
   }
 
-  /** null often stands for all there are. */
+  /** In many requests a null list means "all". */
   nullableList<T>(read: () => T): T[] | null {
     let left = this.int32();
     if (left < 0) return null;
@@ -56,7 +57,7 @@ export class KafkaWriter extends BytesWriter {
   }
 }
 
-/** Kafka's errors by their numbers (org.apache.kafka.common.protocol.Errors). */
+/** Kafka error codes (org.apache.kafka.common.protocol.Errors). */
 export const ERROR = {
   none: 0,
   offsetOutOfRange: 1,

@@ -5,7 +5,7 @@ import { ERROR, type ErrorCode } from './records.ts';
 const FILE = 'topics';
 const GOOD_NAME = /^[\w.-]{1,249}$/;
 
-/** The broker's topics, each some logs on its disk. */
+/** The broker's topics, with one log file per partition. */
 export class Topics {
   readonly #disk: Disk;
   readonly #all = new Map<string, readonly Partition[]>();

@@ -1,6 +1,6 @@
 /**
- * Requests of a real broker that this one rejects, by API key. They are advertised anyway: otherwise
- * a client fails by itself without sending one, and the run cannot name the limit.
+ * Kafka APIs that this broker rejects, by API key. They are advertised anyway. Otherwise a client
+ * would fail without sending the request, and the run could not report which feature is missing.
  */
 export const UNSUPPORTED_APIS: ReadonlyMap<number, string> = new Map([
   [15, 'DescribeGroups'],

@@ -3,7 +3,7 @@ import { toNumber, toText } from './numbers.ts';
 import { LuaTable } from './table.ts';
 import { typeOf, type LuaFunction, type LuaValue } from './value.ts';
 
-/** What a library function was given, with Lua's own complaints. */
+/** The arguments of a library function. The accessors raise Lua's standard errors. */
 export class Arguments {
   readonly #lua: Operators;
   readonly #name: string;
@@ -15,7 +15,7 @@ export class Arguments {
     this.all = all;
   }
 
-  /** Places are counted from 1. */
+  /** Positions are 1-based. `fallback` is used for an omitted argument. */
   number(place: number, missing?: number): number {
     const value = this.all[place - 1];
     if (value === undefined && missing !== undefined) return missing;
@@ -48,7 +48,7 @@ export class Arguments {
   }
 }
 
-/** A library's function: its results, or its one result. */
+/** A library function, which returns one result or a list of results. */
 export type Native = (given: Arguments) => readonly LuaValue[] | LuaValue;
 
 export function library(lua: Operators, functions: Readonly<Record<string, Native>>): LuaTable {

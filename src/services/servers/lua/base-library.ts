@@ -4,7 +4,7 @@ import type { Operators } from './operators.ts';
 import { LuaTable } from './table.ts';
 import { LuaError, isTrue, typeOf, type LuaFunction, type LuaValue } from './value.ts';
 
-/** Lua's functions without a library's name, as Redis has them. */
+/** Creates Lua's global functions, as available in Redis. */
 export function baseFunctions(lua: Operators): Readonly<Record<string, LuaFunction>> {
   const next: LuaFunction = (table, key) => {
     if (!(table instanceof LuaTable)) return lua.fail("bad argument #1 to 'next' (table expected)");

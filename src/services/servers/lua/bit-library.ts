@@ -2,7 +2,7 @@ import { library } from './arguments.ts';
 import type { Operators } from './operators.ts';
 import type { LuaTable } from './table.ts';
 
-/** LuaJIT's `bit`: 32 bits. */
+/** Creates LuaJIT's 32-bit `bit` library. */
 export function bitLibrary(lua: Operators): LuaTable {
   const bits = (value: number): number => Number(BigInt.asIntN(32, BigInt(Math.round(value))));
   const fold =

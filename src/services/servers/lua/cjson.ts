@@ -7,7 +7,10 @@ import { LightUserdata, typeOf, type LuaValue } from './value.ts';
 
 const NULL = new LightUserdata('cjson.null');
 const DEEPEST = 1_000;
-/** An array with more holes than this for each item, and a last place beyond 10, is refused. */
+/**
+ * An array is rejected as too sparse if its highest index exceeds both 10 and this multiple of its
+ * item count.
+ */
 const SPARSE_RATIO = 2;
 const SPARSE_FROM = 10;
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -22,7 +25,10 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\x7f': '\\u007f',
 };
 
-/** `cjson` as Redis brings it: an empty table is an object, and a null a value of its own. */
+/**
+ * Creates Redis' `cjson` library. An empty table encodes as an object, and JSON null decodes to
+ * `cjson.null`.
+ */
 export function cjsonLibrary(lua: Operators): LuaTable {
   let keepsNumbers = 14;
   const encode = (value: LuaValue, depth: number): string => {
@@ -69,7 +75,7 @@ export function cjsonLibrary(lua: Operators): LuaTable {
   return table;
 }
 
-/** The last place when all keys are places; 0: it is an object. */
+/** Returns the highest index if all keys are positive integers, or 0 if the table is an object. */
 function arrayLength(lua: Operators, table: LuaTable): number {
   let last = 0;
   let count = 0;
@@ -90,7 +96,7 @@ function quoted(text: string): string {
   return `"${escaped}"`;
 }
 
-/** Reads JSON whose characters are the bytes of UTF-8. */
+/** Parses JSON from a string that holds one UTF-8 byte per character. */
 class Reader {
   readonly #text: string;
   readonly #lua: Operators;
@@ -107,7 +113,7 @@ class Reader {
     return value;
   }
 
-  /** The next character that is no space. */
+  /** Skips whitespace and returns the next character. */
   #space(): string | undefined {
     while (/[ \t\n\r]/.test(this.#text[this.#at] ?? 'x')) this.#at += 1;
     return this.#text[this.#at];
@@ -174,7 +180,7 @@ class Reader {
     this.#at = match.lastIndex;
     if (!found[1]!.includes('\\')) return found[1]!;
     try {
-      // Bytes beyond ASCII pass as they are, while an escaped character becomes its bytes.
+      // Non-ASCII bytes are left unchanged, and an escape sequence becomes its UTF-8 bytes.
       return found[1]!.replace(/(?:\\u[\da-fA-F]{4})+|\\[\s\S]/g, (escape) =>
         Buffer.from(JSON.parse(`"${escape}"`) as string).toString('latin1'),
       );

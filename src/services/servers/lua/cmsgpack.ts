@@ -3,10 +3,10 @@ import type { Operators } from './operators.ts';
 import { LuaTable } from './table.ts';
 import type { LuaValue } from './value.ts';
 
-/** Tables that lie deeper are packed as nil. */
+/** Tables that are nested deeper are packed as nil. */
 const DEEPEST = 16;
 
-/** `cmsgpack` as Redis brings it. */
+/** Creates Redis' `cmsgpack` library. */
 export function cmsgpackLibrary(lua: Operators): LuaTable {
   return library(lua, {
     pack: (given) => {
@@ -51,7 +51,10 @@ function packed(value: LuaValue, depth: number): Buffer[] {
   return [head, ...items];
 }
 
-/** `types`: for lengths of one byte, two and four; 0: there is none. */
+/**
+ * Encodes a length with the type byte for a 1-, 2- or 4-byte size. A type of 0 means that the size
+ * does not exist.
+ */
 function sized(length: number, [one, two, four]: readonly [number, number, number]): Buffer {
   if (length < 0x100 && one !== 0) return Buffer.of(one, length);
   if (length < 0x1_0000) return Buffer.of(two, length >> 8, length & 0xff);
@@ -96,7 +99,7 @@ class Unpacker {
     this.#at = from;
   }
 
-  /** Where the next value begins; -1: there is none. */
+  /** Offset of the next value, or -1 at the end of the input. */
   get place(): number {
     return this.#at >= this.#bytes.length ? -1 : this.#at;
   }
@@ -107,7 +110,7 @@ class Unpacker {
     return values;
   }
 
-  /** The place of the next `length` bytes, which are then behind it. */
+  /** Consumes `length` bytes and returns their offset. */
   #take(length: number): number {
     const at = this.#at;
     this.#at += length;

@@ -1,4 +1,5 @@
-// Not fengari or wasmoon: they implement Lua 5.3 and 5.4, and Redis scripts need 5.1's numbers.
+// Fengari and wasmoon are not used because they implement Lua 5.3 and 5.4, and Redis scripts depend
+// on the number semantics of Lua 5.1.
 import type { Compiled } from './operators.ts';
 import { parse, type Syntax } from './syntax.ts';
 
@@ -21,8 +22,8 @@ const BINARY: Readonly<Record<string, string>> = {
 const UNARY: Readonly<Record<string, string>> = { not: 'not', '-': 'negate', '#': 'lengthOf' };
 
 /**
- * Lua 5.1 as JavaScript: each function becomes one that answers the list of its results. Operations are methods of `$`, and
- * globals lie in `G`.
+ * Compiles Lua 5.1 to JavaScript. Each function returns an array of results. In the generated code,
+ * `$` holds the operators and `G` holds the globals.
  */
 export function compile(text: string): Compiled {
   const source = new Compiler(text).chunk(parse(text));
@@ -30,7 +31,7 @@ export function compile(text: string): Compiled {
   return new Function('$', 'G', source) as Compiled;
 }
 
-/** The names that a block has declared so far. */
+/** Maps the local names that a block has declared so far to their JavaScript names. */
 class Scope {
   #names: Names;
   constructor(names: Names = new Map()) {
@@ -115,7 +116,7 @@ class Compiler {
       case 'BreakStatement':
         return 'break;';
       default:
-        throw new Error(`${node.type} is no statement of Lua 5.1`);
+        throw new Error(`${node.type} is not a Lua 5.1 statement`);
     }
   }
 
@@ -139,7 +140,7 @@ class Compiler {
     const values = node['init'] as readonly Syntax[];
     if (targets.length === 1 && values.length === 1)
       return this.#assign(targets[0]!, this.#one(values[0]!, scope), scope);
-    // Places are known before anything is assigned.
+    // Lua evaluates the tables and keys of all targets before it assigns anything.
     const places = targets.map((target) => {
       if (target.type === 'Identifier') return { before: '', assign: target };
       const [table, key] = [this.#fresh(), this.#fresh()];
@@ -216,7 +217,7 @@ class Compiler {
     return `{${start}while(true){$.turn();${step}let [${variables.join(',')}]=${found};${body}}}`;
   }
 
-  /** A list of all values; only the last expression gives more than one. */
+  /** Compiles an expression list. Only the last expression can produce multiple values. */
   #list(nodes: unknown, scope: Scope): string {
     const expressions = nodes as readonly Syntax[];
     if (expressions.length === 1 && this.#isMany(expressions[0]!, 0))
@@ -224,7 +225,10 @@ class Compiler {
     return `[${this.#arguments(expressions, scope)}]`;
   }
 
-  /** `opened`: how many brackets before the first one are those of a call. */
+  /**
+   * `opened` is the number of opening parentheses before the first expression that belong to a
+   * call.
+   */
   #arguments(expressions: readonly Syntax[], scope: Scope, opened = 0): string {
     return expressions
       .map((node, at) =>
@@ -235,14 +239,17 @@ class Compiler {
       .join(',');
   }
 
-  /** In brackets of its own a call gives one value; the syntax tree does not tell of these. */
+  /**
+   * Parentheses truncate a call to one value. The syntax tree omits them, so this checks the source
+   * text.
+   */
   #isMany({ type, range }: Syntax, opened: number): boolean {
     if (type !== 'VarargLiteral' && !type.endsWith('CallExpression')) return false;
     const before = /[(\s]*$/.exec(this.#text.slice(0, range[0]))![0];
     return before.replace(/\s/g, '').length <= opened;
   }
 
-  /** All results of a call, or all variable arguments. */
+  /** Compiles a call or `...` to an array of all its values. */
   #many(node: Syntax, scope: Scope): string {
     if (node.type === 'VarargLiteral') return 'rest';
     const base = node['base'] as Syntax;
@@ -266,7 +273,7 @@ class Compiler {
       : JSON.stringify((node['identifier'] as Syntax)['name']);
   }
 
-  /** One value. */
+  /** Compiles an expression to a single value. */
   #one(node: Syntax, scope: Scope): string {
     switch (node.type) {
       case 'NilLiteral':
@@ -321,7 +328,7 @@ class Compiler {
     const places = fields.filter(({ type }) => type === 'TableValue');
     const isLast = fields.at(-1)?.type === 'TableValue';
     const values = places.map((field) => field['value'] as Syntax);
-    // A call in the midst gives one value.
+    // A call that is not the last field produces one value.
     const list = isLast
       ? this.#arguments(values, scope)
       : values.map((value) => this.#one(value, scope)).join(',');
@@ -337,7 +344,7 @@ class Compiler {
   }
 }
 
-/** An operand's name, for errors. */
+/** Returns a string literal that names an operand in error messages. */
 function what(node: Syntax, scope: Scope): string {
   const name = node['name'] as string;
   if (node.type === 'Identifier')

@@ -22,7 +22,10 @@ const PLAIN = [
 ] as const;
 const MOST = 2_147_483_647;
 
-/** Lua's `math`. Its chance is Redis' own, which begins with the server. */
+/**
+ * Lua's `math` library. `math.random` uses Redis' rand48 generator, which has a fixed seed at
+ * server start.
+ */
 export class MathLibrary {
   readonly table: LuaTable;
   #state = 0x1234_abcd_330en;
@@ -46,7 +49,7 @@ export class MathLibrary {
       pow: (given) => given.number(1) ** given.number(2),
       random: (given) => this.#random(given),
       randomseed: (given) => {
-        // `redisSrand48`
+        // Follows `redisSrand48`.
         this.#state = (BigInt.asUintN(32, BigInt(given.integer(1))) << 16n) | 0x330en;
         return [];
       },

@@ -1,7 +1,7 @@
 import { strtod } from '../../../redis/index.ts';
 import type { LuaValue } from './value.ts';
 
-/** C's `%.<digits>g`. */
+/** Formats a number like C's `%.<digits>g`. */
 export function general(value: number, digits: number, keepsZeros = false): string {
   if (Number.isNaN(value)) return 'nan';
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf';
@@ -22,14 +22,14 @@ export function numberText(value: number): string {
     : general(value, 14);
 }
 
-/** What arithmetic makes of a value; undefined: it is no number. */
+/** Coerces a value for arithmetic. Returns undefined if it is not a number or a numeric string. */
 export function toNumber(value: LuaValue): number | undefined {
   if (typeof value === 'number') return value;
   if (typeof value !== 'string') return undefined;
   return strtod(value.replace(/^[ \t-\r]+|[ \t-\r]+$/g, '')) ?? undefined;
 }
 
-/** The text of a string or a number; undefined: it has none. */
+/** Converts a string or number to text. Returns undefined for other types. */
 export function toText(value: LuaValue): string | undefined {
   return typeof value === 'number'
     ? numberText(value)

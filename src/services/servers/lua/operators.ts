@@ -2,14 +2,17 @@ import { numberText, toNumber, toText } from './numbers.ts';
 import { LuaTable } from './table.ts';
 import { LuaError, isTrue, typeOf, type LuaFunction, type LuaValue } from './value.ts';
 
-/** How often a loop may turn before a script is taken for one that never ends. */
+/** A script whose loops exceed this many iterations is assumed never to terminate. */
 const MOST_TURNS = 50_000_000;
 
-/** What compiled code does its operations with. `what` names the operand for the error: `local 'job'`. */
+/**
+ * The runtime that compiled code calls for each operation. `what` names the operand in error
+ * messages, as in `local 'job'`.
+ */
 export class Operators {
   /** The metatable of all strings. */
   readonly strings = new LuaTable();
-  /** The line that is carried out. */
+  /** The line that is currently executing. */
   line = 0;
   turns = 0;
   onUnsupported: ((feature: string) => void) | null = null;
@@ -187,7 +190,7 @@ export class Operators {
     return table;
   }
 
-  /** Bounds and step of a numeric `for`. */
+  /** Converts a bound or the step of a numeric `for` to a number. */
   bound(value: LuaValue, name: string): number {
     return toNumber(value) ?? this.fail(`'for' ${name} must be a number`);
   }

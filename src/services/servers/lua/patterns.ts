@@ -6,7 +6,7 @@ const PLACE = -2;
 
 interface Capture {
   readonly start: number;
-  /** Its length; {@link OPEN} while it lasts, {@link PLACE} for `()`. */
+  /** The length, {@link OPEN} for an unfinished capture, or {@link POSITION} for `()`. */
   length: number;
 }
 
@@ -23,7 +23,7 @@ const CLASSES: Readonly<Record<string, RegExp>> = {
   z: /\0/,
 };
 
-/** One attempt to match a pattern of Lua's, as `lstrlib.c` does. */
+/** Matches a Lua pattern, following `lstrlib.c`. */
 export class Matcher {
   readonly #text: string;
   readonly #pattern: string;
@@ -36,13 +36,13 @@ export class Matcher {
     this.#lua = lua;
   }
 
-  /** Where a match that begins at `from` ends; -1: there is none. */
+  /** Returns the end of a match that starts at `from`, or -1. */
   at(from: number, patternFrom: number): number {
     this.captures = [];
     return this.#match(from, patternFrom);
   }
 
-  /** What the captures hold; the whole match when there are none. */
+  /** Returns the captures, or the whole match if the pattern has none. */
   values(start: number, end: number): LuaValue[] {
     if (this.captures.length === 0) return [this.#text.slice(start, end)];
     return this.captures.map((capture) => {
@@ -149,7 +149,7 @@ export class Matcher {
     return -1;
   }
 
-  /** The place after a character, a class or a set. */
+  /** Returns the pattern index after a single character, class or set. */
   #itemEnd(place: number): number {
     const pattern = this.#pattern;
     if (pattern[place] === '%') {
@@ -172,7 +172,7 @@ export class Matcher {
     return item === '[' ? this.#inSet(char, place, end - 1) : item === char;
   }
 
-  /** `last`: the place of the closing bracket. */
+  /** `last` is the index of the closing bracket. */
   #inSet(char: string, place: number, last: number): boolean {
     const pattern = this.#pattern;
     const isNegated = pattern[place + 1] === '^';
@@ -189,7 +189,9 @@ export class Matcher {
   }
 }
 
-/** A class in capitals is all that is not in it; any other letter stands for itself. */
+/**
+ * An upper-case class is the complement of its lower-case form. Any other character matches itself.
+ */
 function isOfClass(char: string, name: string): boolean {
   const known = CLASSES[name.toLowerCase()];
   if (known === undefined) return char === name;

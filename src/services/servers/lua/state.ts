@@ -10,7 +10,7 @@ import { stringFunctions } from './string-library.ts';
 import { LuaTable } from './table.ts';
 import type { LuaFunction, LuaValue } from './value.ts';
 
-/** What Redis' Lua has and this one has not. */
+/** Globals that Redis' Lua has and this interpreter lacks. */
 const MISSING = [
   'coroutine',
   'loadstring',
@@ -28,7 +28,7 @@ const MISSING_FUNCTIONS = {
   table: ['foreach', 'foreachi'],
 };
 
-/** One Lua as Redis sets it up: scripts share it, and cannot make globals. */
+/** A Lua environment as Redis sets it up. All scripts share it, and none can create globals. */
 export class LuaState {
   readonly operators = new Operators();
   readonly #globals = new LuaTable();
@@ -90,7 +90,7 @@ export class LuaState {
     return this.operators.textOf(value);
   }
 
-  /** An argument of a command: Redis writes numbers with all their digits. */
+  /** Converts a value to a command argument. Redis formats numbers with full precision. */
   wordOf(value: string | number): string {
     return typeof value === 'string' ? value : general(value, 17);
   }

@@ -5,7 +5,7 @@ import { Matcher } from './patterns.ts';
 import { LuaTable } from './table.ts';
 import { isTrue, typeOf, type LuaValue } from './value.ts';
 
-/** Lua's `string`. Texts are bytes. */
+/** Creates Lua's `string` functions. Strings hold one byte per character. */
 export function stringFunctions(lua: Operators): Readonly<Record<string, Native>> {
   return {
     byte: (given) => {
@@ -43,7 +43,7 @@ export function stringFunctions(lua: Operators): Readonly<Record<string, Native>
   };
 }
 
-/** Negative places count from the end. */
+/** Negative positions count from the end. */
 function placeOf(place: number, length: number): number {
   return place < 0 ? Math.max(0, length + place + 1) : place;
 }
@@ -220,7 +220,7 @@ const QUOTED: Readonly<Record<string, string>> = {
 function floating(value: number, type: string, digits: number, flags: string): string {
   if (!Number.isFinite(value) || type === 'g') return general(value, digits, flags.includes('#'));
   if (type === 'e') return value.toExponential(digits).replace(/e([+-])(\d)$/, 'e$10$2');
-  // Beyond 1e21 `toFixed` would write an exponent.
+  // From 1e21 upwards, `toFixed` switches to exponential notation.
   if (Math.abs(value) < 1e21) return value.toFixed(digits);
   return `${BigInt(value)}${digits > 0 ? `.${'0'.repeat(digits)}` : ''}`;
 }

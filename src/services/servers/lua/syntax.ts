@@ -1,6 +1,6 @@
 import luaparse from 'luaparse';
 
-/** A node of a script's syntax tree, as luaparse makes it. */
+/** A node of luaparse's syntax tree. */
 export interface Syntax {
   readonly type: string;
   readonly range: readonly [start: number, end: number];
@@ -8,7 +8,7 @@ export interface Syntax {
   readonly [field: string]: unknown;
 }
 
-/** @throws Error with `line` when it is no Lua 5.1. */
+/** @throws Error with a `line` property if the text is not valid Lua 5.1. */
 export function parse(text: string): readonly Syntax[] {
   const chunk = luaparse.parse(text, {
     luaVersion: '5.1',

@@ -1,11 +1,13 @@
 import { LuaError, type LuaValue } from './value.ts';
 
-/** A table of Lua's: what has the keys 1 to n lies in a list, and all is told in the order in which it came. */
+/**
+ * A Lua table. Keys 1 to n are stored in an array, and other keys are iterated in insertion order.
+ */
 export class LuaTable {
   metatable: LuaTable | undefined;
   readonly #list: LuaValue[] = [];
   readonly #others = new Map<LuaValue, LuaValue>();
-  /** Where the last {@link next} was. */
+  /** The position of the last {@link next} call. */
   #walk: { key: LuaValue; readonly rest: MapIterator<[LuaValue, LuaValue]> } | null = null;
 
   static of(list: readonly LuaValue[]): LuaTable {
@@ -14,7 +16,7 @@ export class LuaTable {
     return table;
   }
 
-  /** Itself, with this entry. */
+  /** Sets an entry and returns the table, for chaining. */
   with(key: LuaValue, value: LuaValue): this {
     this.set(key, value);
     return this;
@@ -38,7 +40,7 @@ export class LuaTable {
     else this.#others.set(key, value);
   }
 
-  /** False: this key has no place in the list. */
+  /** Returns false if the key does not belong in the array part. */
   #setPlace(place: number, value: LuaValue): boolean {
     const list = this.#list;
     if (place === list.length + 1 && value !== undefined) {
@@ -56,7 +58,7 @@ export class LuaTable {
     return true;
   }
 
-  /** The entry after this key; undefined after the last. */
+  /** Returns the entry after `key`, or undefined at the end. */
   next(key: LuaValue): readonly [LuaValue, LuaValue] | undefined {
     const isPlace = typeof key === 'number' && key >= 1 && Number.isInteger(key);
     if (key === undefined || (isPlace && key <= this.#list.length))
@@ -83,7 +85,7 @@ export class LuaTable {
     yield* this.#others;
   }
 
-  /** The list itself, for functions that move its items. */
+  /** The array part, for functions that reorder it in place. */
   get items(): LuaValue[] {
     return this.#list;
   }

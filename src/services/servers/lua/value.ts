@@ -1,13 +1,13 @@
 import type { LuaTable } from './table.ts';
 
-/** Nil is undefined. A string's characters are its bytes. */
+/** A Lua value. `nil` is undefined, and strings hold one byte per character. */
 export type LuaValue =
   undefined | boolean | number | string | LuaTable | LuaFunction | LightUserdata;
 
-/** All results of a call, in a list of their own. */
+/** A Lua function, which returns all its results in a new array. */
 export type LuaFunction = (...args: LuaValue[]) => readonly LuaValue[];
 
-/** A value that is equal to itself alone, as `cjson.null`. */
+/** A value that is equal only to itself, such as `cjson.null`. */
 export class LightUserdata {
   readonly #name: string;
 
@@ -20,7 +20,7 @@ export class LightUserdata {
   }
 }
 
-/** What `error` throws, and `pcall` catches. */
+/** The exception that `error` throws and `pcall` catches. */
 export class LuaError extends Error {
   readonly value: LuaValue;
 

@@ -1,4 +1,5 @@
-// Not the bson package: it reorders integer-like keys, and a server must keep the field order.
+// The bson package is not used because it reorders integer-like keys, and a server must preserve
+// field order.
 import { notSimulated } from './errors.ts';
 import { isInt32, isDocument, isList } from './values.ts';
 import type { Document, Special, Value } from './values.ts';
@@ -7,7 +8,7 @@ const FIRST_BYTES = 256;
 
 export interface Read {
   readonly document: Document;
-  /** Where it ends. */
+  /** Offset just past the document. */
   readonly end: number;
 }
 
@@ -113,7 +114,7 @@ class Writer {
     this.#bytes.writeInt32LE(this.#length - start, start);
   }
 
-  /** Returns its type. */
+  /** Writes a value and returns its BSON type code. */
   #value(value: Value): number {
     if (value === null) return 0x0a;
     if (typeof value === 'boolean') {

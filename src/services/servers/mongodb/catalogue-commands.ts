@@ -22,7 +22,7 @@ const INDEX_OPTIONS = new Set([
 const noNamespace = (namespace: string): MongoFailure =>
   new MongoFailure(26, 'NamespaceNotFound', `ns not found ${namespace}`);
 
-/** Databases, collections and indexes. */
+/** Commands that manage databases, collections and indexes. */
 export const catalogueCommands: Readonly<Record<string, Command>> = {
   create: {
     options: [],
@@ -141,7 +141,7 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
   },
 };
 
-/** What every index has comes first. */
+/** Orders the fields as MongoDB lists them, with `v`, `key` and `name` first. */
 const asListed = (spec: Document): Document =>
   new Map([['v', 2], ['key', spec.get('key')!], ['name', spec.get('name')!], ...spec]);
 

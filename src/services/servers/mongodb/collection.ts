@@ -5,16 +5,16 @@ import { found, itemsAt, partsOf } from './paths.ts';
 import { isDocument, keyOf, shown } from './values.ts';
 import type { Document, Value } from './values.ts';
 
-/** An index: it only matters here where it is unique. */
+/** An index. Only unique indexes have an effect, because queries always scan. */
 interface Index {
   readonly spec: Document;
   readonly isUnique: boolean;
   readonly covers: Filter;
-  /** By what it has of them, the documents' `_id`s. */
+  /** Maps each indexed value to the `_id` of its document. */
   readonly taken: Map<string, string>;
 }
 
-/** One place that a write needs for itself: a document's, by the key of its `_id`, or that of a value in a unique index. */
+/** A key that a write must hold exclusively: a document's `_id`, or an entry in a unique index. */
 export interface Place {
   readonly index: string | null;
   readonly key: string;
@@ -43,12 +43,14 @@ export class Collection {
     return new Collection(this.documents, indexes);
   }
 
-  /** Who has a place now. */
+  /** Returns the document or `_id` that currently occupies the key. */
   holder({ index, key }: Place): Document | string | undefined {
     return index === null ? this.documents.get(key) : this.#indexes.get(index)?.taken.get(key);
   }
 
-  /** What writing this document touches, with what its predecessor has. */
+  /**
+   * Returns the keys that writing this document touches, including those of its previous version.
+   */
   placesOf(document: Document): readonly Place[] {
     const id = keyOf(document.get('_id'));
     const before = this.documents.get(id);
@@ -63,7 +65,7 @@ export class Collection {
     ];
   }
 
-  /** Throws where a unique index has one of its values already. */
+  /** Throws if the document would violate a unique index. */
   check(document: Document, namespace: string): void {
     const id = keyOf(document.get('_id'));
     for (const [name, index] of this.#indexes)
@@ -87,7 +89,7 @@ export class Collection {
     this.documents.delete(id);
   }
 
-  /** Throws where documents have one value twice. */
+  /** Throws if existing documents violate the new unique index. */
   addIndex(spec: Document, namespace: string): void {
     const partial = spec.get('partialFilterExpression');
     const index: Index = {
@@ -118,7 +120,10 @@ export class Collection {
   }
 }
 
-/** An entry for each item of an array; of an index that is not unique nobody asks. */
+/**
+ * Returns a document's entries in a unique index, one per array item. Other indexes need no
+ * entries.
+ */
 function entriesOf({ spec, isUnique, covers }: Index, document: Document): readonly string[] {
   if (!isUnique || !covers(document)) return [];
   const values = [...(spec.get('key') as Document).keys()].map((path) =>

@@ -5,12 +5,12 @@ import type { Store } from './store.ts';
 import { isTrue } from './values.ts';
 import type { Document, Value } from './values.ts';
 
-/** One request of a client, with what it works on. */
+/** A client's command and the state that it operates on. */
 export interface Call {
   readonly name: string;
   readonly body: Document;
   readonly database: string;
-  /** Of a transaction its own view. */
+  /** Inside a transaction, this is the transaction's snapshot. */
   readonly store: Store;
   readonly surroundings: Surroundings;
   readonly cursors: Cursors;
@@ -18,12 +18,18 @@ export interface Call {
 }
 
 export interface Command {
-  /** What it knows beside what every command may be told; anything else is refused by name. */
+  /**
+   * The command's supported options, in addition to the common ones. Any other option is reported
+   * as not simulated.
+   */
   readonly options: readonly string[];
   readonly run: (call: Call) => Document;
 }
 
-/** Of sessions, concerns and preferences the server takes care, the rest changes no result. */
+/**
+ * Options that every command accepts. The server handles sessions, concerns and preferences, and
+ * the others do not affect results.
+ */
 const ANY = new Set([
   'lsid',
   '$db',
@@ -51,6 +57,6 @@ export function refuseOptions({ name, body }: Call, known: readonly string[]): v
       throw notSimulated(`the option ${option} of ${name}`);
 }
 
-/** The collection that a command names first. */
+/** Returns the namespace of the collection named in the command's first field. */
 export const namespaceOf = ({ name, body, database }: Call): string =>
   `${database}.${body.get(name) as string}`;

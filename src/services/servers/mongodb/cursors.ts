@@ -4,17 +4,22 @@ import type { Document, Value } from './values.ts';
 
 const FIRST_BATCH = 101;
 
-/** Results that clients fetch bit by bit. */
+/** Open cursors, from which clients fetch results in batches. */
 export class Cursors {
   readonly #open = new Map<bigint, readonly Document[]>();
   #last: bigint;
 
-  /** `after`: another number in each incarnation, so that nobody goes on with a cursor of the one before. */
+  /**
+   * `after` differs in each incarnation, so that a cursor ID from before a restart is not found.
+   */
   constructor(after: number) {
     this.#last = BigInt(after);
   }
 
-  /** `options`: with a `batchSize`, as `find` and `aggregate` have it. */
+  /**
+   * Returns the first batch, and opens a cursor for the rest. `options` may contain `batchSize` and
+   * `singleBatch`.
+   */
   answer(namespace: string, documents: readonly Document[], options: Value = null): Document {
     const asked = isDocument(options) ? options.get('batchSize') : undefined;
     const size = asked === undefined ? FIRST_BATCH : Number(asked);

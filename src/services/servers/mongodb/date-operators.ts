@@ -4,7 +4,7 @@ import type { Value } from './values.ts';
 
 type Result = Value | undefined;
 
-/** In UTC: time zones are refused by name. */
+/** Dates are evaluated in UTC. A time zone is reported as not simulated. */
 const partOf =
   (part: (date: Date) => number) =>
   (value: Result): Result => {
@@ -26,7 +26,7 @@ const FORMATS = new Map<string, (date: Date) => string>([
   ['%%', () => '%'],
 ]);
 
-/** What expressions make of dates. */
+/** Date expression operators. */
 export const dateOperators = new Map<string, (value: Result) => Result>([
   ['$year', partOf((date) => date.getUTCFullYear())],
   ['$month', partOf((date) => date.getUTCMonth() + 1)],

@@ -2,13 +2,13 @@ import type { Document } from './values.ts';
 
 const NOT_IMPLEMENTED = 238;
 
-/** An error as MongoDB answers it. */
+/** An error in the format of a MongoDB response. */
 export class MongoFailure extends Error {
   readonly code: number;
   readonly codeName: string;
-  /** What drivers look at before they try again. */
+  /** Error labels, which drivers check to decide whether to retry. */
   readonly labels: readonly string[];
-  /** Of a value that is there already. */
+  /** Details of a duplicate key error. */
   readonly duplicate: { readonly keyPattern: Document; readonly keyValue: Document } | null;
 
   constructor(
@@ -25,7 +25,7 @@ export class MongoFailure extends Error {
   }
 }
 
-/** What goes wrong while a statement is carried out says so. */
+/** Runs `act` and prefixes its errors as MongoDB's plan executor does. */
 export function during<T>(what: string, act: () => T): T {
   try {
     return act();
@@ -41,7 +41,10 @@ export const badValue = (text: string): MongoFailure => new MongoFailure(2, 'Bad
 export const typeMismatch = (text: string): MongoFailure =>
   new MongoFailure(14, 'TypeMismatch', text);
 
-/** Not MongoDB's word: what a real server would have done, and this one cannot. */
+/**
+ * Error for a feature that real MongoDB has and the simulation lacks. This text is not from
+ * MongoDB.
+ */
 export const notSimulated = (what: string): MongoFailure =>
   new MongoFailure(NOT_IMPLEMENTED, 'NotImplemented', `${what} is not simulated by splitbrain`);
 

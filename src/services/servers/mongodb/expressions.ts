@@ -16,11 +16,11 @@ import {
 import type { Document, Value } from './values.ts';
 
 type Result = Value | undefined;
-/** By name, without the `$$`. `CURRENT` is where fields are looked up. */
+/** Variables by name, without the `$$`. Field paths are resolved against `CURRENT`. */
 export type Variables = ReadonlyMap<string, Result>;
 export type Expression = (variables: Variables) => Result;
 
-/** An expression of the aggregation, ready to be evaluated for many documents. */
+/** Compiles an aggregation expression, so that it can be evaluated for many documents. */
 export function expressionOf(value: Value): Expression {
   if (typeof value === 'string' && value.startsWith('$')) return pathOf(value);
   if (isList(value)) {
@@ -63,7 +63,7 @@ function operationOf(name: string, operand: Value): Expression {
   return (variables) => operator(...args.map((arg) => arg(variables)));
 }
 
-/** Named arguments: `{ $filter: { input, as, cond } }`. */
+/** Compiles a named argument, as in `{ $filter: { input, as, cond } }`. */
 const argument = (operand: Value, name: string): Expression => {
   const value = (operand as Document).get(name);
   return value === undefined ? () => undefined : expressionOf(value);
@@ -71,7 +71,7 @@ const argument = (operand: Value, name: string): Expression => {
 const nameIn = (operand: Value, name: string): string =>
   ((operand as Document).get(name) as string | undefined) ?? 'this';
 
-/** Those that do not evaluate all that they are given. */
+/** Operators that do not evaluate all their arguments eagerly. */
 const forms = new Map<string, (operand: Value) => Expression>([
   ['$literal', (operand) => () => operand],
   [
@@ -149,7 +149,7 @@ const forms = new Map<string, (operand: Value) => Expression>([
   ],
 ]);
 
-/** `null` where one of the numbers is not there, as MongoDB has it. */
+/** As in MongoDB, the result is null if any operand is null or missing. */
 const arithmetic =
   (work: (...numbers: number[]) => number) =>
   (...args: Result[]): Result => {
@@ -166,7 +166,7 @@ export function multiply(a: number | bigint, b: number | bigint): number | bigin
   return isWhole(a, b) ? BigInt(a) * BigInt(b) : Number(a) * Number(b);
 }
 
-/** One of them is an int64, and neither has a fraction. */
+/** Returns true if at least one operand is an int64 and both are integers. */
 const isWhole = (a: number | bigint, b: number | bigint): boolean =>
   typeof a !== typeof b
     ? Number.isInteger(Number(a)) && Number.isInteger(Number(b))
@@ -177,7 +177,7 @@ const compared =
   (a: Result, b: Result): boolean =>
     holds(a === undefined && b !== undefined ? -1 : compare(a, b));
 
-/** Of one array, or of all arguments. */
+/** Returns the items of a single array argument, or else all arguments. */
 const spread = (args: readonly Result[]): readonly Result[] =>
   args.length === 1 && isList(args[0]) ? args[0] : args;
 
@@ -189,7 +189,7 @@ export function average(values: readonly Result[]): Value {
   return numbers.length === 0 ? null : Number(sum(numbers)) / numbers.length;
 }
 
-/** `sign`: 1 for the least, -1 for the greatest. */
+/** `sign` is 1 for the minimum and -1 for the maximum. */
 export function extreme(values: readonly Result[], sign: number): Value {
   const there = values.filter((value) => value !== undefined && value !== null);
   return there.reduce<Value>(
@@ -225,7 +225,7 @@ const listOf = (value: Result): readonly Value[] => {
   return value;
 };
 const rounded = (value: number, places = 0): number => {
-  // Halves go to the even neighbour.
+  // Ties round to even.
   const scaled = Number(`${value}e${places}`);
   const [low, rest] = [Math.floor(scaled), scaled - Math.floor(scaled)];
   const whole = rest === 0.5 ? low + (low % 2 === 0 ? 0 : 1) : Math.round(scaled);

@@ -1,4 +1,5 @@
-// Not mingo: it does not compare BSON's number types by value, as MongoDB does.
+// The mingo package is not used because it does not compare BSON number types by value, as MongoDB
+// does.
 import { badValue, notSimulated } from './errors.ts';
 import { expressionOf } from './expressions.ts';
 import type { Variables } from './expressions.ts';
@@ -18,11 +19,11 @@ import {
 import type { Document, Value } from './values.ts';
 
 export type Filter = (document: Document) => boolean;
-/** `values`: with the items of arrays; `whole`: without them. */
+/** `values` also contains the items of arrays, and `whole` does not. */
 type Test = (values: Values, whole: Values) => boolean;
 type Values = readonly (Value | undefined)[];
 
-/** What a query asks, ready to be asked of many documents. */
+/** Compiles a query to a predicate. */
 export function filterOf(query: Document, variables: Variables = new Map()): Filter {
   const tests = [...query].map(([name, value]) => clauseOf(name, value, variables));
   return (document) => tests.every((test) => test(document));
@@ -139,7 +140,7 @@ const operators = new Map<string, (operand: Value, variables: Variables) => Test
   ],
 ]);
 
-/** What `$elemMatch` and `$pull` ask of each item. */
+/** Compiles the test that `$elemMatch` and `$pull` apply to each array item. */
 export function elementTest(
   operand: Value,
   variables: Variables = new Map(),

@@ -3,7 +3,7 @@ import { notSimulated } from './errors.ts';
 import { dateOf, documentOf, isDocument, isEqual } from './values.ts';
 import type { Document, Value } from './values.ts';
 
-/** What it is like. */
+/** The MongoDB version that the server reports. */
 const VERSION = [8, 0, 0, 0];
 const WIRE_VERSION = 25;
 
@@ -14,17 +14,22 @@ export interface Greeted {
   readonly incarnation: number;
   readonly connection: number;
   readonly nowMs: number;
-  /** It was asked by the name that the command had before `hello`. */
+  /** True if the client used the legacy `isMaster` command. */
   readonly isOld: boolean;
 }
 
-/** Of this incarnation: a driver that knows it is answered when something changes, or its time is over. */
+/**
+ * Identifies this incarnation. A `hello` that carries the current ID is answered when the topology
+ * changes or `maxAwaitTimeMS` passes.
+ */
 const processId = (incarnation: number): Value => ({
   kind: 'objectId',
   of: incarnation.toString(16).padStart(24, '0'),
 });
 
-/** How long the answer to `hello` may wait, µs; null: it may not. */
+/**
+ * Returns the delay in µs of the response to an awaitable `hello`, or null for any other request.
+ */
 export function watchUs(body: Document, incarnation: number): number | null {
   const version = body.get('topologyVersion');
   if (!isDocument(version) || !body.has('maxAwaitTimeMS')) return null;
@@ -32,7 +37,7 @@ export function watchUs(body: Document, incarnation: number): number | null {
   return isKnown ? Number(body.get('maxAwaitTimeMS')) * 1_000 : 0;
 }
 
-/** How a primary answers `hello`. */
+/** Builds a primary's response to `hello`. */
 export function greeting(greeted: Greeted): Document {
   const me = `${greeted.host}:${greeted.port}`;
   return documentOf({
@@ -45,7 +50,7 @@ export function greeting(greeted: Greeted): Document {
     hosts: [me],
     primary: me,
     me,
-    // Each election has a greater one: drivers tell by it who was elected last.
+    // The ID increases with each election, which lets drivers recognize the newest primary.
     electionId: {
       kind: 'objectId',
       of: `7fffffff${greeted.incarnation.toString(16).padStart(16, '0')}`,

@@ -8,13 +8,14 @@ const FLUSH_TIMER = 'journal-flush';
 const FLUSH_EVERY_US = 100_000;
 
 /**
- * The journal of the storage engine. Writes stay in the memory of the process until somebody waits for them (`j: true`, or the default
- * `w: 'majority'`), at most 100 ms: what was not waited for is lost with the process. A failed sync ends the server.
+ * The storage engine's journal. Writes are buffered in memory for up to 100 ms, or until a client
+ * waits for them (`j: true`, or the default `w: 'majority'`). A crash loses buffered writes. A
+ * failed fsync terminates the server.
  */
 export class Journal {
   readonly #env: NodeEnv;
   #buffer: (readonly Effect[])[] = [];
-  /** The last sync that was begun, and the last that has ended. */
+  /** Tokens of the last fsync that was started and of the last that completed. */
   #begun = 0;
   #ended = 0;
   #waiting: { readonly sync: number; readonly act: () => void }[] = [];
@@ -23,7 +24,7 @@ export class Journal {
     this.#env = env;
   }
 
-  /** Oldest first, without a torn end. */
+  /** Returns the journal's changes, oldest first, and truncates a torn tail. */
   load(): readonly Effect[] {
     const records = this.#env.disk.read(FILE);
     const torn = records.indexOf(TORN_RECORD);
@@ -33,14 +34,14 @@ export class Journal {
     ).flat();
   }
 
-  /** What one command has changed: it is there as a whole or not at all. */
+  /** Buffers one command's changes as a single atomic record. */
   write(effects: readonly Effect[]): void {
     if (effects.length === 0) return;
     if (this.#buffer.length === 0) this.#env.setTimer(FLUSH_TIMER, FLUSH_EVERY_US);
     this.#buffer.push(effects);
   }
 
-  /** Acts once all that was written so far is durable. */
+  /** Calls `act` once all earlier writes are durable. */
   whenSafe(act: () => void): void {
     this.#flush();
     if (this.#begun === this.#ended) act();

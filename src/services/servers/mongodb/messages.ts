@@ -11,18 +11,23 @@ const EXHAUST_ALLOWED = 0x1_0000;
 
 export interface Request {
   readonly id: number;
-  /** Without the collection of an OP_QUERY, which is always `$cmd`. */
+  /**
+   * The command document. The collection of an OP_QUERY is omitted, because it is always `$cmd`.
+   */
   readonly body: Document;
   readonly database: string;
-  /** Greets in the way of old: answers look otherwise. */
+  /** True for a legacy OP_QUERY handshake, which needs an OP_REPLY. */
   readonly isQuery: boolean;
-  /** Nobody waits for an answer (`w: 0`). */
+  /** True if the client expects no response (`w: 0`). */
   readonly isSilent: boolean;
-  /** Answers may go on coming: how a driver watches its server. */
+  /**
+   * True if the client allows multiple responses (`exhaustAllowed`), as a driver's server monitor
+   * does.
+   */
   readonly isWatching: boolean;
 }
 
-/** Takes messages out of a stream of bytes. */
+/** Splits a byte stream into wire protocol messages. */
 export class MessageReader {
   #bytes: Buffer = Buffer.alloc(0);
 
@@ -31,7 +36,7 @@ export class MessageReader {
       this.#bytes.length === 0 ? Buffer.from(bytes) : Buffer.concat([this.#bytes, bytes]);
   }
 
-  /** Null: not whole yet. */
+  /** Returns the next request, or null if it has not fully arrived. */
   next(): Request | null {
     if (this.#bytes.length < HEADER) return null;
     const length = this.#bytes.readInt32LE(0);
@@ -51,7 +56,7 @@ function requestOf(message: Buffer): Request {
     const { document: body } = readBson(message, nameEnd + 9);
     return { id, body, database, isQuery: true, isSilent: false, isWatching: false };
   }
-  if (code !== OP_MSG) throw new Error(`no message has the code ${code}`);
+  if (code !== OP_MSG) throw new Error(`unknown MongoDB opcode ${code}`);
   const flags = message.readUInt32LE(HEADER);
   const end = message.length - ((flags & CHECKSUM_PRESENT) === 0 ? 0 : 4);
   const body = new Map<string, Value>();
@@ -65,7 +70,7 @@ function requestOf(message: Buffer): Request {
       at = section.end;
       continue;
     }
-    // Documents of one field, such as those of an insert.
+    // A document sequence, such as the documents of an insert.
     const sectionEnd = at + message.readInt32LE(at);
     const nameEnd = message.indexOf(0, at + 4);
     const documents: Document[] = [];
@@ -87,7 +92,10 @@ function requestOf(message: Buffer): Request {
   };
 }
 
-/** `isFollowed`: another answer to the same request comes after it. */
+/**
+ * Encodes a response. `isFollowed` sets `moreToCome`, which announces another response to the same
+ * request.
+ */
 export function answerTo(
   { id, isQuery }: Pick<Request, 'id' | 'isQuery'>,
   number: number,
@@ -95,7 +103,8 @@ export function answerTo(
   isFollowed = false,
 ): Buffer {
   const document = writeBson(answer);
-  // Flags, and the kind of the only section; or flags, cursor, first and count of an OP_REPLY.
+  // OP_MSG starts with flags and the section kind. OP_REPLY starts with flags, cursor ID, start
+  // index and count.
   const before = Buffer.alloc(isQuery ? 20 : 5);
   if (isQuery) before.writeInt32LE(1, 16);
   else if (isFollowed) before.writeInt32LE(MORE_TO_COME, 0);

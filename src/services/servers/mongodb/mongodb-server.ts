@@ -24,21 +24,21 @@ import { writingCommands } from './writing-commands.ts';
 
 /** The options of `mongodb()`. */
 export interface MongodbOptions {
-  /** The name of its replica set, as `?replicaSet=` has it. Default: rs0. */
+  /** Name of the replica set, as used in `?replicaSet=`. Defaults to `rs0`. */
   readonly replicaSet?: string;
-  /** Default: 27017. */
+  /** Port to listen on. Defaults to 27017. */
   readonly port?: number;
 }
 
 export type MongodbSettings = Required<MongodbOptions>;
 
 const BACKLOG = 128;
-/** With a number behind it. */
+/** Timer name prefix, followed by a number. */
 const WATCH_TIMER = 'watch ';
 const EXPIRY_TIMER = 'ttl-monitor';
 /** MongoDB's `ttlMonitorSleepSecs`. */
 const EXPIRY_EVERY_US = 60_000_000;
-/** With the session behind it. */
+/** Timer name prefix, followed by the session ID and the transaction number. */
 const TRANSACTION_TIMER = 'transaction ';
 /** MongoDB's `transactionLifetimeLimitSeconds`. */
 const TRANSACTION_AT_MOST_US = 60_000_000;
@@ -52,7 +52,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
   }),
 );
 const ENDING = new Set(['commitTransaction', 'abortTransaction']);
-/** What the server understands. */
+/** The commands that the server supports. */
 export const MONGODB_COMMANDS: readonly string[] = ['hello', ...commands.keys(), ...ENDING].sort(
   (a, b) => (a < b ? -1 : 1),
 );
@@ -70,7 +70,7 @@ interface Waiting {
   readonly request: Request;
 }
 
-/** One incarnation of a MongoDB server: the primary of a replica set that has no other member. */
+/** One incarnation of a MongoDB server, which is the primary of a one-member replica set. */
 export class MongodbServer implements NodeProgram {
   readonly #tcp: SimulatedTcp;
   readonly #env: NodeEnv;
@@ -79,9 +79,9 @@ export class MongodbServer implements NodeProgram {
   readonly #store = new Store();
   readonly #transactions = new Transactions(this.#store);
   readonly #cursors: Cursors;
-  /** Writes that need what a transaction holds. */
+  /** Writes that are blocked by an open transaction. */
   #waiting: Waiting[] = [];
-  /** Drivers that watch the server, by their timers. */
+  /** Pending awaitable `hello` requests, by timer name. */
   readonly #watching = new Map<string, Waiting>();
   #connections = 0;
   #answers = 0;
@@ -126,7 +126,7 @@ export class MongodbServer implements NodeProgram {
     this.#journal.onSynced(token, failure);
   }
 
-  /** SIGTERM: what was written is kept. */
+  /** Flushes the journal before exiting on SIGTERM. */
   onStop(): void {
     this.#journal.whenSafe(() => this.#env.exit('asked to end'));
   }
@@ -145,7 +145,7 @@ export class MongodbServer implements NodeProgram {
           for (let one = reader.next(); one !== null; one = reader.next())
             this.#serve({ connection, request: one });
         } catch (error) {
-          // The request could not be decoded, so it cannot be answered either.
+          // The request could not be decoded, so the connection is closed without a response.
           if (!(error instanceof MongoFailure)) throw error;
           reportUnsupported(connection, failureOf(error));
           connection.end();
@@ -195,7 +195,10 @@ export class MongodbServer implements NodeProgram {
     this.#env.setTimer(timer, afterUs);
   }
 
-  /** Nothing has changed: that the answer comes tells the driver that the server is there. */
+  /**
+   * Responds to an awaitable `hello` whose wait is over. The response serves as the driver's
+   * heartbeat.
+   */
   #greetAgain({ connection, request }: Waiting): void {
     this.#answers += 1;
     const answer = this.#run(request, this.#store);
@@ -205,14 +208,14 @@ export class MongodbServer implements NodeProgram {
     this.#watch(next, Number(request.body.get('maxAwaitTimeMS')) * 1_000);
   }
 
-  /** A transaction is over. */
+  /** Retries the blocked writes after a transaction has ended. */
   #goOn(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const one of waiting) this.#serve(one);
   }
 
-  /** Null: it must wait for a transaction. */
+  /** Returns the response, or null if the request must wait for a transaction. */
   #answer(request: Request): Document | null {
     const { body } = request;
     const session = sessionOf(body);
@@ -232,7 +235,7 @@ export class MongodbServer implements NodeProgram {
     } catch (error) {
       if (error instanceof Held) return null;
       if (!(error instanceof MongoFailure)) throw error;
-      // Whatever fails in a transaction ends it.
+      // Any error aborts the transaction.
       if (isInTransaction && this.#transactions.isOpen(session, number))
         this.#transactions.abort(session, number);
       return failureOf(error);
@@ -309,7 +312,7 @@ export class MongodbServer implements NodeProgram {
     return WRITING.has(name) ? withConcern(body, answer) : answer;
   }
 
-  /** Documents whose time is over, by the indexes that say so. */
+  /** Deletes the documents that TTL indexes have expired. */
   #expire(): void {
     this.#transactions.outside((store) => {
       for (const namespace of store.namespaces)
@@ -327,7 +330,7 @@ export class MongodbServer implements NodeProgram {
   }
 }
 
-/** Rejects what the answer says that only a real server or a real replica set can do. */
+/** Reports errors in the response that stem from a feature that is not simulated. */
 function reportUnsupported(connection: Connection, answer: Document): void {
   const writeErrors = (answer.get('writeErrors') ?? []) as readonly Document[];
   for (const error of [answer, ...writeErrors]) {
@@ -343,13 +346,16 @@ function reportUnsupported(connection: Connection, answer: Document): void {
 
 const commandOf = (body: Document): string => [...body.keys()][0] ?? '';
 
-/** Without blanks. */
+/** Returns a session ID that contains no spaces, so that it can be part of a timer name. */
 function sessionOf(body: Document): string {
   const session = body.get('lsid');
   return isDocument(session) ? keyOf(session.get('id')) : '';
 }
 
-/** Whether the answer may only come once all is durable: by default for writes, and for those who read what a majority has. */
+/**
+ * Returns true if the response must wait for the journal. This is the default for writes, and also
+ * applies to `majority` and `linearizable` reads.
+ */
 function isAwaitingDisk(body: Document): boolean {
   const name = commandOf(body);
   if (!WRITING.has(name) && !ENDING.has(name)) {
@@ -366,7 +372,7 @@ function isAwaitingDisk(body: Document): boolean {
     : journaled === true;
 }
 
-/** Nobody else is there to have it. */
+/** Adds a write concern error if `w` requires more than the single member. */
 function withConcern(body: Document, answer: Document): Document {
   const concern = body.get('writeConcern');
   const members = isDocument(concern) ? concern.get('w') : undefined;

@@ -6,7 +6,7 @@ const INDEX = /^\d+$/;
 
 export const partsOf = (path: string): readonly string[] => path.split('.');
 
-/** All that a query finds at a path: it goes into the documents of arrays. */
+/** Returns all values that a query finds at a path, descending into the documents of arrays. */
 export function found(
   value: Value | undefined,
   parts: readonly string[],
@@ -20,7 +20,10 @@ export function found(
   return item === undefined ? within : [...found(item, rest), ...within];
 }
 
-/** With the items of arrays that lie at the path: a comparison holds for an array if it holds for one of them. */
+/**
+ * Also includes the items of arrays at the path, because a comparison matches an array if it
+ * matches any item.
+ */
 export function candidates(document: Document, parts: readonly string[]): (Value | undefined)[] {
   return found(document, parts).flatMap((value) => (isList(value) ? [...value, value] : [value]));
 }
@@ -28,14 +31,14 @@ export function candidates(document: Document, parts: readonly string[]): (Value
 /** An empty array sorts below null. */
 const EMPTY: Value = { kind: 'minKey', of: '' };
 
-/** What counts for sorting and for indexes: of an array its items. */
+/** Returns the values that sorting and indexes use. An array is replaced by its items. */
 export function itemsAt(value: Value, parts: readonly string[]): readonly (Value | undefined)[] {
   return found(value, parts).flatMap<Value | undefined>((one) =>
     isList(one) ? (one.length > 0 ? one : [EMPTY]) : [one],
   );
 }
 
-/** The value at a path as expressions see it: of an array's documents the values of each. */
+/** Resolves a field path as expressions do. A path through an array yields an array of values. */
 export function valueAt(value: Value | undefined, parts: readonly string[]): Value | undefined {
   const [part, ...rest] = parts;
   if (part === undefined) return value;
@@ -44,7 +47,10 @@ export function valueAt(value: Value | undefined, parts: readonly string[]): Val
   return value.map((one) => valueAt(one, parts)).filter((one) => one !== undefined);
 }
 
-/** A copy with another value at the path; `undefined` takes the field away. Documents on the way are made where there are none. */
+/**
+ * Returns a copy with the value at the path changed. `undefined` removes the field. Missing
+ * intermediate documents are created.
+ */
 function withChange(
   value: Value | undefined,
   parts: readonly string[],
@@ -78,7 +84,7 @@ function withChange(
   return fields;
 }
 
-/** A document stays one, whatever changes within it. */
+/** Like {@link withChange}, for a top-level document and a dotted path. */
 export function changed(
   document: Document,
   path: string,

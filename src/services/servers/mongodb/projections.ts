@@ -8,7 +8,7 @@ import type { Document, Value } from './values.ts';
 
 export type Projection = (document: Document, variables: Variables) => Document;
 
-/** What `find` and `$project` leave of a document. */
+/** Compiles a projection for `find` or `$project`. */
 export function projectionOf(fields: Document): Projection {
   const flat = flatten(fields);
   const asked = flat.filter(([path]) => path !== '_id');
@@ -48,14 +48,17 @@ const operatorOf = (value: Value | undefined): string =>
   isDocument(value) ? ([...value.keys()][0] ?? '') : '';
 const isSlice = (value: Value): boolean =>
   operatorOf(value) === '$slice' && !isExpressionSlice(value as Document);
-/** `{ $slice: ['$items', 1] }` computes, `{ $slice: [1, 2] }` cuts. */
+/**
+ * `{ $slice: ['$items', 1] }` is an aggregation expression, whereas `{ $slice: [1, 2] }` is the
+ * projection operator.
+ */
 const isExpressionSlice = (value: Document): boolean => {
   const operand = value.get('$slice');
   return isList(operand) && !isNumber(operand[0]);
 };
 const isFind = (value: Value): boolean => operatorOf(value) === '$elemMatch';
 
-/** `{ a: { b: 1 } }` is `{ 'a.b': 1 }`. */
+/** Flattens `{ a: { b: 1 } }` to `{ 'a.b': 1 }`. */
 function flatten(fields: Document, before = ''): readonly (readonly [path: string, Value])[] {
   return [...fields].flatMap(([name, value]) => {
     if (name.endsWith('.$') || name === '$') throw notSimulated('$ in a projection');
@@ -65,7 +68,7 @@ function flatten(fields: Document, before = ''): readonly (readonly [path: strin
   });
 }
 
-/** Null: the whole value. */
+/** A tree of included fields, in which null includes the whole value. */
 type Tree = ReadonlyMap<string, Tree | null>;
 
 function tree(paths: readonly string[]): Tree {

@@ -10,7 +10,7 @@ import { pipelineOf } from './stages.ts';
 import { documentOf, isDocument, isList } from './values.ts';
 import type { Document, Value } from './values.ts';
 
-/** What a query finds, sorted, from `skip` to `limit`. */
+/** Returns the documents that match a query, after sorting, `skip` and `limit`. */
 export function select(
   { store, surroundings, ...call }: Call,
   {

@@ -1,4 +1,5 @@
-// Names that MongoDB 8 knows. An unknown name in these lists is a limit of the simulator; any other is a typo.
+// Names that MongoDB 8 supports. If the simulator does not implement a listed name, it reports a
+// limitation. An unlisted name is treated as the user's typo.
 
 const toSet = (names: string, prefix = ''): ReadonlySet<string> =>
   new Set(names.split(' ').map((name) => prefix + name));

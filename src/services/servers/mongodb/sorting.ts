@@ -3,7 +3,10 @@ import { itemsAt, partsOf } from './paths.ts';
 import { compare, isNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
-/** The order of documents that a `sort` asks for: of an array the least item counts, or the greatest. */
+/**
+ * Compiles a `sort` to a comparator. An array sorts by its smallest item when ascending, and by its
+ * largest when descending.
+ */
 export function orderOf(sort: Document): (a: Value, b: Value) => number {
   const keys = [...sort].map(([path, direction]) => {
     if (!isNumber(direction)) throw notSimulated('sorting by $meta');

@@ -10,11 +10,11 @@ import { orderOf } from './sorting.ts';
 import { documentOf, isDocument, isList, keyOf } from './values.ts';
 import type { Document, Value } from './values.ts';
 
-/** What stages see beside the documents that come to them. */
+/** The context that pipeline stages need besides their input documents. */
 export interface Surroundings {
   readonly variables: Variables;
   readonly random: RandomStream;
-  /** The documents of another collection of the database. */
+  /** Returns the documents of another collection in the same database. */
   readonly from: (collection: string) => readonly Document[];
 }
 
@@ -62,7 +62,7 @@ const addFields: Maker = (operand, { variables }) => {
     });
 };
 
-/** A document for each item of an array. */
+/** Outputs one document for each item of an array. */
 const unwind: Maker = (operand) => {
   const options: Document = isDocument(operand) ? operand : documentOf({ path: operand });
   const path = (options.get('path') as string).slice(1);
@@ -114,7 +114,7 @@ const lookup: Maker = (operand, surroundings) => {
     });
 };
 
-/** What `$group` makes of all the values that one field has in a group. */
+/** The accumulators of `$group`, which reduce a field's values within a group. */
 const accumulators = new Map<string, (values: readonly (Value | undefined)[]) => Value>([
   ['$sum', sum],
   ['$avg', average],

@@ -3,7 +3,7 @@ import type { Place } from './collection.ts';
 import { documentOf, keyOf } from './values.ts';
 import type { Document } from './values.ts';
 
-/** What one command changes, as the journal keeps it. A namespace is `<database>.<collection>`. */
+/** One change, as stored in the journal. A namespace is `<database>.<collection>`. */
 export type Effect =
   | { readonly op: 'create' | 'drop'; readonly namespace: string }
   | { readonly op: 'put'; readonly namespace: string; readonly document: Document }
@@ -12,13 +12,16 @@ export type Effect =
   | { readonly op: 'drop-index'; readonly namespace: string; readonly name: string }
   | ({ readonly op: 'answered'; readonly session: string } & Answered);
 
-/** The last write of a session: who asks for it again, since its answer got lost, hears the same and nothing is done twice. */
+/**
+ * The last retryable write of a session. A retry after a lost response gets the same response and
+ * is not executed again.
+ */
 export interface Answered {
   readonly number: string;
   readonly answer: Document;
 }
 
-/** Called before a write, with the places it needs. */
+/** Called before a write, with the keys that it touches. */
 export type Guard = (namespace: string, places: readonly Place[]) => void;
 
 const ID_INDEX = documentOf({ v: 2, key: documentOf({ _id: 1 }), name: '_id_' });
@@ -49,7 +52,7 @@ export class Store {
     return new Store(collections, this.#answered, guard);
   }
 
-  /** What has changed since it was last asked. */
+  /** Returns and clears the changes made since the previous call. */
   takeEffects(): readonly Effect[] {
     const effects = this.#effects;
     this.#effects = [];
@@ -97,7 +100,7 @@ export class Store {
     this.run({ op: 'remove', namespace, id: keyOf(document.get('_id')) });
   }
 
-  /** Carries it out and keeps it for the journal. */
+  /** Applies a change and records it for the journal. */
   run(effect: Effect): void {
     this.apply(effect);
     this.#effects.push(effect);

@@ -4,13 +4,13 @@ import type { Guard } from './store.ts';
 
 interface Transaction {
   readonly number: string;
-  /** What it sees: all as it was when it began, with its own writes. */
+  /** A snapshot from the start of the transaction, plus its own writes. */
   readonly store: Store;
-  /** What it has written: others wait for that, or fail. */
+  /** The keys that the transaction has written. Other writers of these keys wait or fail. */
   readonly held: Set<string>;
 }
 
-/** A write must wait until a transaction is over. */
+/** Thrown when a write must wait for a transaction to end. */
 export class Held extends Error {}
 
 const noTransaction = (number: string): MongoFailure =>
@@ -21,7 +21,10 @@ const noTransaction = (number: string): MongoFailure =>
     { labels: ['TransientTransactionError'] },
   );
 
-/** Transactions that are under way, by their sessions: snapshots that end in a write conflict where another one was first. */
+/**
+ * The open transactions, by session. They use snapshot isolation, in which the second writer of a
+ * key gets a write conflict.
+ */
 export class Transactions {
   readonly #store: Store;
   readonly #open = new Map<string, Transaction>();
@@ -53,7 +56,7 @@ export class Transactions {
     return store;
   }
 
-  /** The view of one that has begun. */
+  /** Returns the snapshot of an open transaction. */
   storeOf(session: string, number: string): Store {
     return this.#of(session, number).store;
   }
@@ -74,8 +77,8 @@ export class Transactions {
   }
 
   /**
-   * Carries out a write outside of transactions. Where a transaction holds what it needs nothing of it is done, and `Held` is thrown: it is
-   * to be tried again when one is over.
+   * Executes a write outside any transaction. If it needs a key that a transaction holds, it
+   * changes nothing and throws `WriteBlocked`. The caller retries when a transaction ends.
    */
   outside<T>(write: (store: Store) => T): T {
     if ([...this.#open.values()].every(({ held }) => held.size === 0)) return write(this.#store);

@@ -12,17 +12,17 @@ import type { Document, Value } from './values.ts';
 
 export interface Change {
   readonly query: Document;
-  /** Operators, a whole document, or stages. */
+  /** Update operators, a replacement document, or a pipeline. */
   readonly update: Document | readonly Value[];
   readonly arrayFilters: readonly Document[];
   readonly surroundings: Surroundings;
 }
 
-/** `isNew`: the document is made by an upsert. */
+/** `isNew` is true if an upsert is creating the document. */
 export type Update = (document: Document, isNew: boolean) => Document;
 
 type Old = Value | undefined;
-/** `place`: as errors tell it. */
+/** `location` identifies the field in error messages. */
 type Operator = (before: Old, operand: Value, variables: Variables, place: Place) => Old;
 interface Place {
   readonly id: Old;
@@ -59,7 +59,7 @@ export function updateOf({ query, update, arrayFilters, surroundings }: Change):
     });
   });
   refuseTwice(steps.map(({ path }) => path));
-  // New fields come in the order of their names, whoever makes them.
+  // MongoDB adds new fields in the order of their names, regardless of the operator.
   steps.sort((a, b) => comparePaths(a.target, b.target));
   return (before, isNew) => {
     let document = before;
@@ -112,7 +112,10 @@ function comparePaths(a: readonly string[], b: readonly string[]): number {
   return a.length - b.length;
 }
 
-/** `items.$.count`, `items.$[].count` and `items.$[one].count` as the paths of the items that are meant. */
+/**
+ * Expands the positional operators in `items.$.count`, `items.$[].count` and `items.$[one].count`
+ * to concrete paths.
+ */
 function placesOf(
   document: Document,
   path: string,
@@ -130,7 +133,7 @@ function placesOf(
   );
 }
 
-/** With numbers for the items of arrays. */
+/** Reads a path in which numbers are array indexes. */
 const valueAtPlace = (document: Document, parts: readonly string[]): Old =>
   found(document, parts)[0];
 
@@ -166,14 +169,14 @@ function chosen(
   return all.filter((at) => holds(new Map([[name, items[at]!]])));
 }
 
-/** What must hold whatever else does: fields of the query, also within `$and`. */
+/** Returns the query's top-level conditions, including those nested in `$and`. */
 function conditions(query: Document): readonly (readonly [name: string, Value])[] {
   return [...query].flatMap(([name, value]) =>
     name === '$and' ? (value as readonly Document[]).flatMap(conditions) : [[name, value] as const],
   );
 }
 
-/** What an upsert knows of its document from the query. */
+/** Builds an upsert's initial document from the query's equality conditions. */
 export function fromQuery(query: Document): Document {
   let document: Document = new Map();
   for (const [name, value] of conditions(query)) {

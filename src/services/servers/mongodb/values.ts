@@ -1,11 +1,11 @@
 /**
- * What BSON can say. Whole numbers below 2^31 go out as int32 and other numbers as doubles, as the drivers for JavaScript send them;
- * int64 is a bigint.
+ * A BSON value. Integers that fit in 32 bits are encoded as int32 and other numbers as doubles, as
+ * the JavaScript drivers do. An int64 is a bigint.
  */
 export type Value =
   null | boolean | number | bigint | string | Special | Document | readonly Value[];
 
-/** Its fields in their order. Never changed once it is made. */
+/** An immutable document with ordered fields. */
 export type Document = ReadonlyMap<string, Value>;
 
 export interface Special {
@@ -26,7 +26,7 @@ export interface Special {
   readonly of: string | number;
 }
 
-/** The order of types, as sorting has it, and their names for `$type`. */
+/** BSON types in sort order, with their names and numbers for `$type`. */
 const TYPES = [
   ['minKey', -1],
   ['null', 10],
@@ -81,7 +81,7 @@ export function isNumber(value: Value | undefined): value is number | bigint {
 
 export const dateOf = (ms: number): Special => ({ kind: 'date', of: ms });
 
-/** As sorting has it: a Decimal128 is a number. */
+/** Returns the type for sorting purposes, for which a Decimal128 is a number. */
 export function typeOf(value: Value | undefined): TypeName {
   if (value === undefined || value === null) return 'null';
   if (isNumber(value)) return 'number';
@@ -92,7 +92,7 @@ export function typeOf(value: Value | undefined): TypeName {
   return value.kind === 'decimal' ? 'number' : value.kind;
 }
 
-/** `type`: a name or a number, as `$type` has it. */
+/** `type` is a name or a number, as `$type` accepts. */
 export function isOfType(value: Value, type: Value): boolean {
   if (typeof type !== 'string' && typeof type !== 'number') return false;
   const narrower = NUMBERS.get(type);
@@ -101,7 +101,7 @@ export function isOfType(value: Value, type: Value): boolean {
   return type === name || type === number;
 }
 
-/** Below 0: `a` sorts before `b`. */
+/** Compares in BSON sort order. The result is negative if `a` sorts first. */
 export function compare(a: Value | undefined, b: Value | undefined): number {
   const [left, right] = [typeOf(a), typeOf(b)];
   if (left !== right) return RANKS.get(left)! - RANKS.get(right)!;
@@ -141,7 +141,7 @@ function compareFields(a: Fields, b: Fields): number {
   return a.length - b.length;
 }
 
-/** The same text for equal values, and for no others. */
+/** Returns a canonical string that is equal exactly for equal values. */
 export function keyOf(value: Value | undefined): string {
   if (value === undefined || value === null) return 'null';
   if (isNumber(value)) return Object.is(value, -0) ? '0' : String(value);
@@ -156,7 +156,7 @@ export function keyOf(value: Value | undefined): string {
 export const isEqual = (a: Value | undefined, b: Value | undefined): boolean =>
   keyOf(a) === keyOf(b);
 
-/** As errors of MongoDB show it. */
+/** Formats a value as in MongoDB's error messages. */
 export function shown(value: Value | undefined): string {
   if (isDocument(value))
     return `{ ${[...value].map(([name, one]) => `${name}: ${shown(one)}`).join(', ')} }`;

@@ -10,7 +10,10 @@ import type { Document, Value } from './values.ts';
 
 const WRITE_CONFLICT = 112;
 
-/** Carries out one statement after the other. One that fails stops the later ones, unless the command is `ordered: false`. */
+/**
+ * Executes the statements in order. A failure stops the remaining ones unless the command has
+ * `ordered: false`.
+ */
 function statements(
   { name, body }: Call,
   all: readonly Document[],
@@ -38,7 +41,7 @@ function updateFor({ surroundings }: Call, statement: Document, query: Document)
   return updateOf({ query, update, arrayFilters, surroundings });
 }
 
-/** Inserts what an upsert makes. */
+/** Inserts the document for an upsert that matched nothing. */
 function upsert({ store, newId, ...call }: Call, query: Document, update: Update): Document {
   const made = update(fromQuery(query), true);
   const document = new Map([['_id', made.get('_id') ?? newId()], ...made]);

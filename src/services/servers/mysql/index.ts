@@ -7,17 +7,23 @@ import { findPrograms, startServer } from './steps/start.ts';
 
 /** The options of `mysql()`. */
 export interface MysqlOptions {
-  /** What the database has when a run begins: SQL, or a file of it (a path that ends with `.sql`, or a URL). */
+  /**
+   * Initial contents of the database in each run: SQL text, a path that ends in `.sql`, or a file
+   * URL.
+   */
   readonly schema?: string | URL;
-  /** The name of the database that the schema is for. Default: `test`. */
+  /** Name of the database in which the schema is created. Defaults to `test`. */
   readonly database?: string;
-  /** Default: 3306. */
+  /** Port to listen on. Defaults to 3306. */
   readonly port?: number;
 }
 
 const engines = new Engines<SimulatedTcp>();
 
-/** The MariaDB server that is installed, for the services of a simulation, at `mysql://<node>:3306/test`. */
+/**
+ * Connects the simulation to the locally installed MariaDB server, reachable at
+ * `mysql://<node>:3306/test`.
+ */
 export function mysql({ schema = '', database = 'test', port = 3306 }: MysqlOptions = {}): Server {
   const programs = findPrograms();
   const sql = textOf(schema);

@@ -10,19 +10,22 @@ import {
 
 const AUTOCOMMIT = 2;
 const UTF8MB4 = 45;
-/** Passwords are not looked at, so nothing has to be secret. */
+/** Passwords are not checked, so the salt can be fixed. */
 const SALT = Buffer.alloc(20, 'splitbrain');
-/** Where the user's name begins: behind the header, capabilities, a size, the character set and 23 bytes of nothing. */
+/**
+ * Offset of the user name, after the header, capabilities, maximum packet size, character set and
+ * 23 reserved bytes.
+ */
 const USER_AT = 36;
 
-/** What a client wants of its connection. */
+/** The connection settings that a client requests. */
 export interface Login {
   readonly capabilities: number;
   readonly charset: number;
   readonly database: string | null;
 }
 
-/** The server speaks first. */
+/** Builds the initial handshake packet, which the server sends first. */
 export function greeting(version: string, connection: number): Buffer {
   return packet(
     0,
@@ -57,7 +60,7 @@ export function readLogin(one: Buffer): Login {
   return { capabilities, charset: one[12]!, database: database === '' ? null : database };
 }
 
-/** The same wishes, of a user who may do everything. */
+/** Builds a login packet with the client's settings, but for the root user. */
 export function loginPacket({ capabilities, charset, database }: Login): Buffer {
   const { protocol41, secureConnection, pluginAuth, withDatabase } = CAPABILITIES;
   const wanted =

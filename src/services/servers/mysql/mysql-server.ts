@@ -10,7 +10,7 @@ import { greeting } from './login.ts';
 import { COMMANDS, errorPacket, kindOf, PacketReader, TLS_CAPABILITY } from './packets.ts';
 
 const BACKLOG = 200;
-/** Nobody answers these. */
+/** Commands that have no response. */
 const SILENT: readonly number[] = [COMMANDS.sendLongData, COMMANDS.closeStatement];
 const REPLICATION: readonly number[] = [
   COMMANDS.binlogDump,
@@ -21,13 +21,16 @@ const LOAD_LOCAL = /^\s*load\s+(?:data|xml)\s+(?:\w+\s+)?local\s/i;
 
 interface Client extends Asker {
   readonly reader: PacketReader;
-  /** It has said who it is. */
+  /** True once the client has sent its login packet. */
   isKnown: boolean;
-  /** Since the last one that asked for an answer. */
+  /** Packets received since the last command that expects a response. */
   packets: Buffer[];
 }
 
-/** One incarnation of a MySQL server: its connections. What they ask, `engine` answers. */
+/**
+ * One incarnation of a MySQL server. It handles the connections and forwards their commands to
+ * `engine`.
+ */
 export class MysqlServer implements NodeProgram {
   readonly #tcp: SimulatedTcp;
   readonly #env: NodeEnv;
@@ -58,7 +61,6 @@ export class MysqlServer implements NodeProgram {
     this.#turns.onTimer(name);
   }
 
-  /** SIGTERM */
   onStop(): void {
     this.#env.exit('asked to end');
   }

@@ -1,10 +1,13 @@
-/** https://mariadb.com/kb/en/clientserver-protocol/ */
+/** The MySQL client/server protocol: https://mariadb.com/kb/en/clientserver-protocol/ */
 
-/** A packet of this length goes on in the next. */
+/** A packet of this length is continued in the next packet. */
 const FULL = 0xff_ffff;
 const HEADER = 4;
 
-/** What a client may ask of a connection; no TLS, compression, files of the client, or answers that end in the newer way. */
+/**
+ * The capabilities offered to clients. They exclude TLS, compression, local files and
+ * CLIENT_DEPRECATE_EOF.
+ */
 export const CAPABILITIES = {
   longPassword: 0x1,
   foundRows: 0x2,
@@ -21,11 +24,14 @@ export const CAPABILITIES = {
   pluginAuth: 0x8_0000,
 } as const;
 export const OFFERED = Object.values(CAPABILITIES).reduce((all, one) => all | one, 0);
-/** The greeting offers TLS so that a client that needs it asks for it, and the run can name the limit. */
+/**
+ * The handshake offers TLS so that a client that requires it requests it, which lets the run report
+ * the limitation.
+ */
 export const TLS_CAPABILITY = 0x800;
 export const PLUGIN = 'mysql_native_password';
 
-/** First bytes of what clients send. */
+/** The first payload byte of each client command. */
 export const COMMANDS = {
   quit: 0x01,
   query: 0x03,
@@ -64,10 +70,13 @@ export function errorPacket(sequence: number, code: number, state: string, text:
   );
 }
 
-/** The first byte behind the header: a client's command, or the kind of an answer. */
+/** Returns the first payload byte, which is the command or the response type. */
 export const kindOf = (one: Buffer): number => one[HEADER] ?? 0;
 
-/** The number that begins at `at`, and where it ends; null: there is none, but NULL. */
+/**
+ * Reads a length-encoded integer and returns it with its end offset. The value is null for SQL
+ * NULL.
+ */
 export function lengthAt(
   one: Buffer,
   at: number,
@@ -79,7 +88,7 @@ export function lengthAt(
   return { value: one.readUIntLE(at + 1, size), end: at + 1 + (first === 0xfe ? 8 : size) };
 }
 
-/** Takes packets out of a stream; those that belong together stay so. */
+/** Splits a byte stream into packets. A packet and its continuations are returned together. */
 export class PacketReader {
   #rest: Buffer = Buffer.alloc(0);
 

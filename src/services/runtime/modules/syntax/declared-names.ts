@@ -1,6 +1,6 @@
 import type { AnyNode, Pattern, Statement } from 'acorn';
 
-/** The names that a pattern such as `{ a, b: [c = 1] }` declares. */
+/** Returns the names that a pattern such as `{ a, b: [c = 1] }` declares. */
 export function namesOf(pattern: Pattern | null, names: string[] = []): string[] {
   // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- the other kinds of nodes need nothing
   switch (pattern?.type) {
@@ -20,12 +20,15 @@ export function namesOf(pattern: Pattern | null, names: string[] = []): string[]
     case 'RestElement':
       namesOf(pattern.argument, names);
       break;
-    default: // nothing, or a place to assign to
+    default: // An array hole or a member expression declares nothing.
   }
   return names;
 }
 
-/** What the statements of one block declare for that block: `let`, `const`, classes and functions. */
+/**
+ * Returns the block-scoped names that these statements declare: `let`, `const`, classes and
+ * functions.
+ */
 export function blockNames(statements: readonly AnyNode[]): string[] {
   return statements.flatMap((statement) => {
     if (statement.type === 'VariableDeclaration')
@@ -38,7 +41,7 @@ export function blockNames(statements: readonly AnyNode[]): string[] {
   });
 }
 
-/** What `var` declares for the whole function, however deep it stands in its blocks. */
+/** Returns the function-scoped names that `var` declares, at any depth of nested blocks. */
 export function variableNames(node: AnyNode | null | undefined, names: string[] = []): string[] {
   const all = (nodes: readonly (Statement | null | undefined)[]): void => {
     for (const inner of nodes) variableNames(inner, names);
@@ -75,7 +78,7 @@ export function variableNames(node: AnyNode | null | undefined, names: string[] 
     case 'TryStatement':
       all([node.block, node.handler?.body, node.finalizer]);
       break;
-    default: // has no statements within
+    default: // Other nodes contain no statements.
   }
   return names;
 }

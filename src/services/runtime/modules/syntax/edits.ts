@@ -4,7 +4,10 @@ interface Edit {
   readonly text: string;
 }
 
-/** Changes to a text, by places in the original. At one place they stand in the order in which they were made. */
+/**
+ * Collects edits to a text, by offsets in the original. Edits at the same offset apply in the order
+ * in which they were made.
+ */
 export class Edits {
   readonly #source: string;
   #edits: Edit[] = [];
@@ -21,7 +24,10 @@ export class Edits {
     this.#edits.push({ start, end, text });
   }
 
-  /** Takes text out and leaves blanks: lines and columns stay. `;` keeps the statements around it apart. */
+  /**
+   * Replaces a range with spaces, which preserves lines and columns. A leading `;` keeps the
+   * surrounding statements separate.
+   */
   blank(start: number, end: number, first: '' | ';' = ''): void {
     const blanks = this.#source
       .slice(start + first.length, end)
@@ -29,7 +35,10 @@ export class Edits {
     this.replace(start, end, first + blanks);
   }
 
-  /** Cuts a part out, with its changes: the caller puts it elsewhere. */
+  /**
+   * Returns a range with its edits applied and forgets those edits, so that the caller can move the
+   * text.
+   */
   take(start: number, end: number): string {
     const inside = this.#edits.filter((edit) => edit.start >= start && edit.end <= end);
     this.#edits = this.#edits.filter((edit) => !inside.includes(edit));

@@ -14,47 +14,53 @@ import { namesOf } from './declared-names.ts';
 import { Edits } from './edits.ts';
 import { BodyRewriter, type Doors } from './rewrite-body.ts';
 
-/** One module that another asks for. */
+/** A module that this module imports. */
 interface ModuleRequest {
   readonly specifier: string;
-  /** `with { type: 'json' }` */
+  /** The import attribute in `with { type: 'json' }`. */
   readonly type: string | undefined;
 }
 
-/** An exported name that comes from another module; `*` is its whole namespace. */
+/** A re-export from another module. An `imported` of `*` means the whole namespace. */
 interface ForwardedExport {
   readonly name: string;
   readonly request: number;
   readonly imported: string;
 }
 
-/** An ES module as a generator function's parameters and body, and what the loader must know to link it. */
+/**
+ * An ES module rewritten as a generator function, with the metadata that the loader needs to link
+ * it.
+ */
 export interface EsModuleSyntax {
-  /** A generator: its first step yields a getter for each own export, its second runs the module. Lines are kept. */
+  /**
+   * Source of the generator. Its first step yields a getter for each local export, and its second
+   * runs the module. Line numbers are preserved.
+   */
   readonly code: string;
-  /** How much stands before the first column of the file. */
+  /** Number of generated characters before the file's first column. */
   readonly shift: number;
-  /** In the order of the file; the generator takes a namespace for each. */
+  /** In source order. The generator takes one namespace for each. */
   readonly requests: readonly ModuleRequest[];
-  /** Names that must exist, so that a wrong one is told before anything runs. */
+  /** Imported names, which are checked before anything runs. */
   readonly imports: readonly {
     readonly request: number;
     readonly name: string;
     readonly line: number;
   }[];
-  /** Own exports. */
+  /** Names of the local exports. */
   readonly exports: readonly string[];
   readonly forwarded: readonly ForwardedExport[];
-  /** `export * from` */
+  /** Indexes into `requests` of the `export * from` declarations. */
   readonly stars: readonly number[];
   readonly hasTopLevelAwait: boolean;
   readonly usesImportMeta: boolean;
-  /** `export default function () {}`: its name is `default`. */
+  /** True for `export default function () {}`, whose `name` must be `default`. */
   readonly hasUnnamedDefault: boolean;
   readonly doors: Doors;
 }
 
-/** Whether the file says anything that only an ES module may say. */
+/** Returns true if the file uses syntax that is valid only in an ES module. */
 export const isModuleSyntax = (syntax: EsModuleSyntax): boolean =>
   syntax.requests.length + syntax.exports.length + syntax.stars.length > 0 ||
   syntax.hasTopLevelAwait ||
@@ -81,7 +87,7 @@ export function parseProgram(
   }
 }
 
-/** Names for what the rewritten code is given: none of them stands in the file. */
+/** Picks names for the injected helpers that do not occur in the source. */
 export function doorsFor(source: string): Doors {
   const free = (name: string): string => {
     let candidate = name;
@@ -107,9 +113,9 @@ class ModuleRewriter {
   readonly #doors: Doors;
   readonly #requests: (ModuleRequest & { readonly variable: string })[] = [];
   readonly #imports: { request: number; name: string; line: number }[] = [];
-  /** Local names of imports: where each comes from. */
+  /** Maps the local name of each import to its origin. */
   readonly #origins = new Map<string, { readonly request: number; readonly name: string }>();
-  /** Own exports, and the local name behind each. */
+  /** Maps each exported name to its local name. */
   readonly #exports = new Map<string, string>();
   readonly #forwarded: ForwardedExport[] = [];
   readonly #stars: number[] = [];
@@ -124,10 +130,10 @@ class ModuleRewriter {
 
   result(): EsModuleSyntax {
     const { body } = this.#program;
-    // Imports hold for the whole file, so they are known before anything else is read.
+    // Imports are hoisted, so collect them first.
     for (const node of body) {
       if (node.type === 'ImportDeclaration') this.#import(node);
-      // What is exported from elsewhere runs in its turn among the imports.
+      // Re-exported modules are evaluated in source order together with the imports.
       else if (node.type === 'ExportAllDeclaration' || node.type === 'ExportNamedDeclaration')
         if (node.source != null) this.#request(node.source, node.attributes);
     }
@@ -192,7 +198,8 @@ class ModuleRewriter {
       (request) => request.specifier === specifier && request.type === wanted,
     );
     if (known !== -1) return known;
-    // Named after the file, as TypeScript does: an error says `(0 , stock_1.take) is not a function`.
+    // The variable is named after the file, as TypeScript does, so that errors read
+    // `(0 , stock_1.take) is not a function`.
     const base = specifier.replace(/\.\w+$/, '').replace(/^.*\//, '');
     let variable = `${base.replace(/\W+/g, '_').replace(/^(?=\d|$)/, '_')}_${this.#requests.length + 1}`;
     while (this.#source.includes(variable)) variable += '_';
@@ -253,14 +260,15 @@ class ModuleRewriter {
     while (this.#source.includes(local)) local += '_';
     this.#exports.set('default', local);
     if (isFunction) {
-      // Like any function declaration it can be called before its line is reached.
+      // The function is hoisted like any other declaration.
       this.#hasUnnamedDefault = true;
       this.#edits.blank(node.start, declaration.start);
       this.#edits.insert(this.#source.indexOf('(', declaration.start), ` ${local}`);
       visit();
       return;
     }
-    // As a property's value, an unnamed function or class is called `default`, as it should be.
+    // Wrapping it in an object literal gives an anonymous function or class the name `default`, as
+    // the specification requires.
     const keyword = /^export(?:\s|\/\*[^]*?\*\/|\/\/.*\n)*default/.exec(
       this.#source.slice(node.start),
     )!;

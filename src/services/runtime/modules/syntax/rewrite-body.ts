@@ -12,7 +12,7 @@ import type {
 import { blockNames, namesOf, variableNames } from './declared-names.ts';
 import type { Edits } from './edits.ts';
 
-/** What stands in a rewritten body for what only a module may say. */
+/** Names of the injected helpers that replace module syntax in rewritten code. */
 export interface Doors {
   readonly setter: string;
   readonly importCall: string;
@@ -23,20 +23,24 @@ export interface Doors {
 type Children = Readonly<Record<string, unknown>>;
 
 /**
- * Rewrites all that the inside of a module has of module syntax: uses of imported names, `import()`, `import.meta`
- * and top-level `await`, which becomes `yield` (the whole module is a generator, which the loader drives).
+ * Rewrites the module syntax in a module's body: references to imported names, `import()`,
+ * `import.meta` and top-level `await`. The last becomes `yield`, because the module is compiled to
+ * a generator that the loader drives.
  */
 export class BodyRewriter {
   hasTopLevelAwait = false;
   usesImportMeta = false;
   readonly #edits: Edits;
   readonly #doors: Doors;
-  /** Imported names, and the expression that reads each. */
+  /** Maps each imported name to the expression that reads it. */
   readonly #imported: ReadonlyMap<string, string>;
-  /** How many scopes around the current place declare an imported name themselves. */
+  /** Number of enclosing scopes that shadow each imported name. */
   readonly #hidden = new Map<string, number>();
   #functionDepth = 0;
-  /** Where the current expression statement begins: a parenthesis there would continue a line without semicolon. */
+  /**
+   * Offset of the current expression statement. A parenthesis inserted there could continue a
+   * previous line that has no semicolon.
+   */
   #statementStart = -1;
   #loops = 0;
 
@@ -153,7 +157,7 @@ export class BodyRewriter {
     }
   }
 
-  /** Visits a scope that declares `names`: there they mean no import. */
+  /** Visits a scope that declares `names`, which shadow any imports. */
   #within(names: readonly string[], visit: () => void): void {
     const hiding = names.filter((name) => this.#imported.has(name));
     for (const name of hiding) this.#hidden.set(name, (this.#hidden.get(name) ?? 0) + 1);
@@ -193,7 +197,7 @@ export class BodyRewriter {
     for (const argument of node.arguments) this.visit(argument);
   }
 
-  /** An imported function is called without `this`, as any plain function. */
+  /** Calls an imported function without `this`, like any plain function. */
   #callee(node: Identifier): void {
     const reader = this.#readerOf(node);
     if (reader === undefined) return;
@@ -225,7 +229,7 @@ export class BodyRewriter {
     this.#awaitedLoop(body, node.label.name);
   }
 
-  /** `for await` at top level: its steps are awaited by the loader, too, so the loop is written out. */
+  /** Expands a top-level `for await` into explicit steps, which the loader awaits. */
   #awaitedLoop(node: ForOfStatement, label: string | null): void {
     this.hasTopLevelAwait = true;
     const { left, right, body } = node;

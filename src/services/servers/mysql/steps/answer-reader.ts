@@ -3,15 +3,15 @@ import { COMMANDS, kindOf, lengthAt } from '../packets.ts';
 const OK = 0x00;
 const END = 0xfe;
 const ERROR = 0xff;
-/** Longer ones that begin with `END` are rows. */
+/** A longer packet that starts with `END` is a row. */
 const LONGEST_END = 12;
-/** Flags of the server's status. */
+/** Server status flags. */
 const MORE_RESULTS = 0x08;
 const CURSOR = 0x40;
 const IN_TRANSACTION = 0x01;
 const AUTOCOMMIT = 0x02;
 
-/** Commands that are answered with rows: how many ends these have. */
+/** The number of EOF packets in the result of each command that returns rows. */
 const ENDS: Readonly<Record<number, number>> = {
   [COMMANDS.query]: 2,
   [COMMANDS.execute]: 2,
@@ -22,12 +22,12 @@ const ENDS: Readonly<Record<number, number>> = {
 export const isError = (one: Buffer): boolean => kindOf(one) === ERROR;
 export const isEnd = (one: Buffer): boolean => kindOf(one) === END && one.length <= LONGEST_END;
 
-/** Knows which packet is the last of the answer to a command. */
+/** Detects the last packet of the response to a command. */
 export class AnswerReader {
   readonly #command: number;
-  /** Of the result that is under way; null: none is. */
+  /** EOF packets remaining in the current result set, or null between result sets. */
   #endsLeft: number | null = null;
-  /** As far as the answer has told; null: not at all. */
+  /** Whether a transaction is open, or null if the response has not reported it. */
   isInTransaction: boolean | null = null;
 
   constructor(command: number) {
@@ -46,7 +46,7 @@ export class AnswerReader {
     return isPrepared || this.#endsAll(status);
   }
 
-  /** The first packet of a result. */
+  /** Handles the first packet of a result, and returns true if it completes the response. */
   #isWhole(one: Buffer): boolean {
     if (this.#command === COMMANDS.prepare) {
       this.#endsLeft = [9, 11].filter((at) => one.readUInt16LE(at) > 0).length;
@@ -57,7 +57,7 @@ export class AnswerReader {
     if (kindOf(one) === OK && ends === 2)
       return this.#endsAll(one.readUInt16LE(lengthAt(one, lengthAt(one, 5).end).end));
     this.#endsLeft = ends;
-    // The first row, or even the end.
+    // This packet is already the first row, or even the EOF.
     return ends === 1 && this.isLast(one);
   }
 

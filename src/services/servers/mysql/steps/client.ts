@@ -1,25 +1,28 @@
 import { COMMANDS, kindOf } from '../packets.ts';
 import type { RealSession } from './real-session.ts';
 
-/** These tell of the statement before, and so nothing may come between. */
+/**
+ * These read the result of the previous statement, so no other statement may be inserted before
+ * them.
+ */
 const LOOKS_BACK =
   /\b(?:row_count|found_rows)\s*\(|\bshow\s+(?:count|warnings|errors)|\bdiagnostics\b/i;
-/** One statement, which leaves nothing behind when it is broken off. */
+/** A single statement that has no lasting effect if it is cancelled. */
 const REPEATABLE = /^[\s(]*(?:select|insert|update|delete|replace|with)\b[^;]*;?\s*$/i;
-/** After others a transaction may have ended, even if one is open. */
+/** Any other statement may have ended a transaction, even if one is open afterwards. */
 const STAYS_IN_TRANSACTION = /^[\s(]*(?:select|insert|update|delete|replace|with|set|show)\b/i;
 
-/** One client's connection to a real server, and what it has asked for last. */
+/** A simulated client's connection to the real server, with its latest request. */
 export class Client {
   readonly session: RealSession;
   readonly #prepared = new Map<number, string>();
   #request: Uint8Array = Buffer.alloc(0);
   #command = 0;
   #sql = '';
-  /** An answer is to come, or has come and was not told. */
+  /** True from sending a request until its response is taken. */
   isAsking = false;
   isInTransaction = false;
-  /** How many of its transactions have ended. */
+  /** Number of transactions that have ended on this connection. */
   ended = 0;
 
   constructor(session: RealSession) {
@@ -30,13 +33,13 @@ export class Client {
     return REPEATABLE.test(this.#sql);
   }
 
-  /** Time may be told before it. */
+  /** True if the session's simulated time should be set before this request. */
   get needsTime(): boolean {
     const runs = this.#command === COMMANDS.query || this.#command === COMMANDS.execute;
     return runs && !LOOKS_BACK.test(this.#sql);
   }
 
-  /** `bytes`: whole packets, of which `last` asks for an answer. */
+  /** Stores a request. `bytes` holds complete packets, of which `last` expects a response. */
   take(bytes: Uint8Array, last: Buffer): void {
     this.#request = bytes;
     this.#command = kindOf(last);
@@ -46,7 +49,7 @@ export class Client {
         : last.toString('utf8', 5);
   }
 
-  /** What was taken; again, if it was broken off. */
+  /** Sends the stored request, or resends it after it was cancelled. */
   send(): void {
     this.session.send(this.#request, this.#command);
     this.isAsking = true;

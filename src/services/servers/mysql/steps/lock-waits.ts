@@ -5,20 +5,22 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { RealSession } from './real-session.ts';
 import { holdersIn } from './row-locks.ts';
 
-/** What a thread does that waits for a lock which is not of a row. */
+/** Thread states that indicate a wait for a lock other than a row lock. */
 const WAITS = /^(?:User lock|Waiting for)/;
 const TRANSACTION = /^---TRANSACTION /m;
 const WAITS_FOR_ROW = /^LOCK WAIT /m;
 const THREAD = /^(?:MariaDB|MySQL) thread id (\d+),/m;
 
-/** InnoDB's tables of `information_schema` are made anew only if nobody has read them for 100 ms. */
+/**
+ * InnoDB refreshes its `information_schema` tables only after they have not been read for 100 ms.
+ */
 const FRESH_MS = 102;
 const HOLDERS = `select distinct holder.trx_mysql_thread_id from information_schema.innodb_lock_waits
   join information_schema.innodb_trx holder on holder.trx_id = blocking_trx_id
   join information_schema.innodb_trx asker on asker.trx_id = requesting_trx_id
   where asker.trx_mysql_thread_id = `;
 
-/** Who waits for whom in a MariaDB server. */
+/** Queries the lock waits of a MariaDB server. */
 export class LockWaits {
   readonly #monitor: RealSession;
   #readMs = 0;
@@ -27,7 +29,7 @@ export class LockWaits {
     this.#monitor = monitor;
   }
 
-  /** Each of these connections sleeps until somebody gives a lock back. */
+  /** Returns true if all these connections are blocked on locks. */
   async areWaiting(threads: readonly number[]): Promise<boolean> {
     const forRows = await this.forRows();
     const others = await this.#monitor.rows(
@@ -41,13 +43,13 @@ export class LockWaits {
     );
   }
 
-  /** Connections that wait for a lock of a row. */
+  /** Returns the connections that are waiting for a row lock. */
   async forRows(): Promise<ReadonlySet<number>> {
     const transactions = await this.#transactions();
     return new Set(transactions.filter((one) => WAITS_FOR_ROW.test(one)).map(threadOf));
   }
 
-  /** Connections whose locks this one waits for. */
+  /** Returns the connections that hold the locks this one is waiting for. */
   async holders(thread: number): Promise<readonly number[]> {
     const transactions = await this.#transactions();
     const others = transactions.filter((one) => threadOf(one) !== thread);
@@ -71,10 +73,10 @@ export class LockWaits {
     return status.split(TRANSACTION);
   }
 
-  /** Ends a connection; returns when nothing is left of it. */
+  /** Kills a connection and waits until the server has removed it. */
   async end(thread: number): Promise<void> {
     const isThere = `select 1 from information_schema.processlist where id = ${thread}`;
-    // It may have ended by itself meanwhile.
+    // The connection may already have closed.
     await this.#monitor.query(`kill ${thread}`).catch(() => undefined);
     while ((await this.#monitor.rows(isThere)).length > 0);
   }
@@ -82,7 +84,10 @@ export class LockWaits {
 
 const threadOf = (transaction: string): number => Number(THREAD.exec(transaction)?.[1]);
 
-/** As Linux tells of a thread; elsewhere it is taken for granted. */
+/**
+ * Reads the thread's state from /proc on Linux. On other systems the thread is assumed to be
+ * sleeping.
+ */
 function sleeps(tid: string): boolean {
   const file = `/proc/${tid}/stat`;
   return !existsSync(file) || /\) S /.test(readFileSync(file, 'utf8'));

@@ -8,7 +8,10 @@ import { WatchedProgram } from '../../steps/watched-program.ts';
 import { RealSession } from './real-session.ts';
 import type { MariadbPrograms } from './start.ts';
 
-/** Small files, nothing that is measured in the background, and no end to waits but the run's. */
+/**
+ * These settings keep files small, disable background statistics, and effectively disable the lock
+ * wait timeout.
+ */
 const SETTINGS = [
   '--skip-networking',
   '--skip-log-bin',
@@ -26,19 +29,19 @@ const SETTINGS = [
 ];
 const READY = 'ready for connections';
 
-/** A MariaDB server of our own, reached by a Unix socket alone. */
+/** A private MariaDB server that listens only on a Unix socket. */
 export class OwnServer {
   readonly #programs: MariadbPrograms;
   readonly #folder = mkdtempSync(join(tmpdir(), 'splitbrain-mysql-'));
   readonly #program = new WatchedProgram();
-  /** MariaDB does not start as root unless told to. */
+  /** MariaDB does not run as root without this flag. */
   readonly #user = process.getuid?.() === 0 ? ['--user=root'] : [];
 
   constructor(programs: MariadbPrograms) {
     this.#programs = programs;
   }
 
-  /** Makes the database that every run begins with; returns the server's version. */
+  /** Creates the database that every run starts from, and returns the server's version. */
   async prepare(database: string, schema: string): Promise<string> {
     const data = join(this.#folder, 'first');
     execFileSync(
@@ -65,7 +68,10 @@ export class OwnServer {
     return version;
   }
 
-  /** As it was prepared, to the last number that it will give; returns its socket. */
+  /**
+   * Restarts from a copy of the prepared data, including its auto-increment counters. Returns the
+   * socket path.
+   */
   async restart(): Promise<string> {
     await this.#program.stop('KILL');
     const data = join(this.#folder, 'data');

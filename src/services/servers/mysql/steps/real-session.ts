@@ -7,18 +7,18 @@ import { AnswerReader, isEnd, isError } from './answer-reader.ts';
 const UTF8MB4 = 45;
 const OURS: Login = { capabilities: OFFERED, charset: UTF8MB4, database: null };
 
-/** A connection to a real server, by which one command is under way at a time. */
+/** A connection to the real server, with at most one command in flight. */
 export class RealSession {
   readonly #socket: Socket;
   readonly #packets = new PacketReader();
-  /** The server greets. */
+  /** The first response is the server's handshake. */
   #reader = new AnswerReader(0);
   #answer: Buffer[] = [];
   #onAnswer: () => void = () => undefined;
-  /** Settles when the answer is whole. */
+  /** Resolves when the response is complete. */
   answered: Promise<void>;
   isAnswered = false;
-  /** The server's number of this connection. */
+  /** The server's ID for this connection. */
   thread = 0;
 
   private constructor(socket: Socket) {
@@ -27,7 +27,7 @@ export class RealSession {
     socket.on('data', (chunk) => {
       for (const one of this.#packets.take(chunk)) this.#take(one);
     });
-    // The server ends it with the run.
+    // The server closes the connection when the run ends.
     socket.on('error', () => undefined);
   }
 
@@ -37,7 +37,7 @@ export class RealSession {
     return session;
   }
 
-  /** Nobody has logged in yet. */
+  /** Connects and reads the handshake, without logging in. */
   static async greeted(socket: string): Promise<RealSession> {
     const session = new RealSession(connect(socket));
     await session.answered;
@@ -46,7 +46,7 @@ export class RealSession {
     return session;
   }
 
-  /** Whole packets, of which the last asks for the answer to `command`. */
+  /** Sends complete packets, of which the last is `command` and expects a response. */
   send(bytes: Uint8Array, command: number): void {
     this.#reader = new AnswerReader(command);
     this.#answer = [];
@@ -55,7 +55,7 @@ export class RealSession {
     this.#socket.write(bytes);
   }
 
-  /** Whether the latest answer leaves a transaction open; null: it does not say. */
+  /** Whether the latest response leaves a transaction open, or null if it does not report that. */
   get isInTransaction(): boolean | null {
     return this.#reader.isInTransaction;
   }
@@ -72,7 +72,7 @@ export class RealSession {
     return this.takeAnswer();
   }
 
-  /** @throws Error with what the server says. */
+  /** @throws Error with the server's error message. */
   async query(sql: string): Promise<Buffer[]> {
     const command = Buffer.from([COMMANDS.query]);
     const answer = await this.ask(packet(0, command, Buffer.from(sql)), COMMANDS.query);
@@ -81,7 +81,7 @@ export class RealSession {
     return answer;
   }
 
-  /** Their columns as texts; NULL is an empty one. */
+  /** Returns each row's columns as strings. NULL becomes an empty string. */
   async rows(sql: string): Promise<string[][]> {
     const answer = await this.query(sql);
     return answer.slice(answer.findIndex(isEnd) + 1, -1).map(textsOf);
