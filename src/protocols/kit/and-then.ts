@@ -1,8 +1,8 @@
 import type { Task } from '../../sim/engine/env.ts';
 
 /**
- * Does something with what a task comes to. In place of a `function*` within a function: the engine makes much of each new one,
- * and takes longer for that than for all that it does.
+ * Runs `task` and passes its result to `act`. Use this instead of a nested `function*`: V8 takes
+ * longer to create each new generator function than to run it.
  */
 export function* andThen<T>(task: Task<T>, act: (result: T) => void): Task {
   act(yield* task);

@@ -1,14 +1,14 @@
 import type { CallResult, Message, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 
-/** How long a client waits, µs: for one attempt, and altogether. */
+/** A client's timeouts in µs: for one attempt and for the whole operation. */
 export interface Patience {
   readonly attemptTimeoutUs: number;
   readonly operationTimeoutUs: number;
 }
 
 /**
- * Asks, and asks again whenever an attempt's time is over, until there is an answer or the operation's time is over. For what
- * may be asked twice: reads, and requests that carry an id.
+ * Sends a request and retries after each attempt timeout, until a response arrives or the operation
+ * times out. The request must be idempotent: a read, or a request with an id.
  */
 export function* askAgain<M extends Message>(
   env: NodeEnv,
@@ -23,7 +23,10 @@ export function* askAgain<M extends Message>(
   }
 }
 
-/** Asks, and asks again for as long as `goesOn`; null when it does not any more. For what may be asked twice, as above. */
+/**
+ * Sends an idempotent request and retries while `shouldRetry` returns true. Returns null if it
+ * stopped without a response.
+ */
 export function* askWhile<M extends Message>(
   env: NodeEnv,
   to: NodeId,

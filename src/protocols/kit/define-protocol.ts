@@ -1,3 +1,9 @@
+// Overview: The kit is the public API for writing a protocol. `defineProtocol` validates the
+// grouped options in `definition/` and flattens them for the simulator, and `config/` parses a
+// scenario's `config:` section from a table of typed rows. The other files are shared building
+// blocks: a write-ahead log (`stable-log.ts`, `logged-node.ts`), retries, violation reporting and
+// report views.
+
 import { readConfig, type ConfigOf, type ConfigTable } from './config/config-table.ts';
 import { DEFAULT_VIEW, readDefaultLane } from './definition/default-view.ts';
 import type { ProtocolDefinition, SmallProtocol } from './definition/flat.ts';

@@ -5,7 +5,10 @@ import { ConfigError } from './protocol.ts';
 
 const DURATION = { type: 'string', pattern: DURATION_PATTERN.source };
 
-/** `[min, max]`, or one duration for the minimum and its double; whether they can work is judged with the heartbeat. */
+/**
+ * A config row for `[min, max]`. A single duration means `[min, 2 * min]`.
+ * {@link validateElectionTimeouts} checks the range against the heartbeat interval.
+ */
 export function electionTimeout(
   preset: readonly [string, string],
   sentence: string,
@@ -21,23 +24,24 @@ export function electionTimeout(
   };
   const pair = { type: 'array', items: DURATION, minItems: 2, maxItems: 2 };
   const schema = { anyOf: [DURATION, pair] };
-  const type = '[min, max], or the minimum alone';
+  const type = '[min, max], or only the minimum';
   return row({ type, unit: 'Us', schema, parse }, preset, sentence);
 }
 
-/** The parsed timeouts: they are drawn uniformly from [min, max). */
+/** The parsed range. Each timeout is sampled uniformly from [min, max). */
 export interface ElectionTimeouts {
   readonly electionTimeoutMinUs: number;
   readonly electionTimeoutMaxUs: number;
 }
 
 /**
- * Timeouts that are spread over half of the largest give each election a good chance, and then there must be a leader so
- * many of them after the last disturbance; spread less, split votes last the longer (Raft §9.3).
+ * A leader must be elected within this many maximum timeouts after the last fault. This assumes
+ * that the range covers half of the maximum. With a narrower range, split votes repeat for longer
+ * (Raft §9.3).
  */
 const BOUND_TIMEOUTS = 10;
 
-/** Virtual µs within which servers that nothing disturbs come to a leader. */
+/** Returns the virtual time in µs within which fault-free servers elect a leader. */
 export function electionBoundUs({
   electionTimeoutMinUs: minUs,
   electionTimeoutMaxUs: maxUs,
@@ -46,7 +50,9 @@ export function electionBoundUs({
   return Math.round(BOUND_TIMEOUTS * maxUs * crowding);
 }
 
-/** Timeouts with which no leader could be found, or stay. @throws ConfigError */
+/**
+ * @throws ConfigError if these timeouts prevent a leader from being elected or staying in office
+ */
 export function refuseUselessTimeouts({
   electionTimeoutMinUs: shortestUs,
   electionTimeoutMaxUs: longestUs,
@@ -56,19 +62,19 @@ export function refuseUselessTimeouts({
   if (shortestUs === 0)
     throw new ConfigError(
       'electionTimeout',
-      'an election timeout of 0 elects for ever',
+      'an election timeout of 0 causes endless elections',
       'write [150ms, 300ms]',
     );
   if (longestUs <= shortestUs)
     throw new ConfigError(
       'electionTimeout',
-      'the election timeout has no room for chance: its maximum is not above its minimum, and split votes would repeat',
+      'the election timeout is not randomized: its maximum is not above its minimum, so split votes would repeat',
       `write [${minMs}ms, ${2 * minMs}ms]`,
     );
   if (heartbeatUs === 0 || heartbeatUs >= shortestUs)
     throw new ConfigError(
       'heartbeat',
-      `a heartbeat every ${heartbeatUs / 1_000} ms cannot keep followers with an election timeout of ${minMs} ms from campaigning`,
-      `write a heartbeat well below it, for example ${Math.floor(minMs / 3)}ms`,
+      `a heartbeat every ${heartbeatUs / 1_000} ms cannot stop followers with an election timeout of ${minMs} ms from starting elections`,
+      `set heartbeat well below the election timeout, for example ${Math.floor(minMs / 3)}ms`,
     );
 }

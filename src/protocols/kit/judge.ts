@@ -8,7 +8,10 @@ import {
 } from '../../checker/verdict/fact.ts';
 import type { InvariantViolation, ReportViolation } from './protocol.ts';
 
-/** A broken invariant, as data and in words. `sentence`: what happened, plainly; `because`: one fact a line. */
+/**
+ * Creates a violation of an invariant. `message` states what happened, and `evidence` has one fact
+ * per line.
+ */
 export function broken(
   invariant: string,
   nodes: readonly NodeId[],
@@ -24,7 +27,7 @@ export function broken(
   );
 }
 
-/** Makes its words when somebody reads them: what is unfinished is mostly only counted, again and again. */
+/** Formats its text lazily, because pending work is listed often and is usually only counted. */
 class Broken implements InvariantViolation {
   readonly invariant: string;
   readonly nodes: readonly NodeId[];
@@ -52,7 +55,7 @@ class Broken implements InvariantViolation {
   }
 }
 
-/** Passes violations on, each invariant's first only: what follows a broken rule is rarely news. */
+/** Reports only the first violation of each invariant. Later ones are usually its consequences. */
 export class Judge {
   readonly #report: ReportViolation;
   readonly #nameOf: (id: NodeId) => string;
@@ -67,7 +70,7 @@ export class Judge {
     return this.#nameOf(id);
   }
 
-  /** As {@link broken}. */
+  /** Reports a violation. Takes the same arguments as {@link createViolation}. */
   violated(
     invariant: string,
     nodes: readonly NodeId[],

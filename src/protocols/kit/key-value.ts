@@ -1,4 +1,4 @@
-/** What an operation makes of the value that its key has: the new one, or `null` for a compare-and-set that found another. */
+/** Returns the value of a key after an operation, or null if a compare-and-set did not match. */
 export function changeOf(
   f: string,
   held: unknown,
@@ -18,11 +18,11 @@ export function changeOf(
       return sameValue(held, from) ? { value: to } : null;
     }
     default:
-      throw new Error(`a store of keys and values knows no operation ${f}`);
+      throw new Error(`the key-value store has no operation ${f}`);
   }
 }
 
-/** Appending to anything but a string starts a new one, as in the `kv` model of the checker. */
+/** Treats a non-string value as empty, like the checker's `kv` model. */
 function asText(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
@@ -35,7 +35,9 @@ function sameValue(a: unknown, b: unknown): boolean {
   return JSON.stringify(left) === JSON.stringify(right);
 }
 
-/** As the `kv` model counts: text that spells a number is that number, and any other value is 0. */
+/**
+ * Converts a value like the `kv` model: a numeric string is parsed, and any other non-number is 0.
+ */
 function toCount(held: unknown): number {
   if (typeof held === 'number') return held;
   return typeof held === 'string' && /^-?\d+(?:\.\d+)?$/.test(held) ? Number(held) : 0;
@@ -43,7 +45,7 @@ function toCount(held: unknown): number {
 
 const KEY_NAMES = 'xyzabcdefghijklmnopqrstuvw';
 
-/** Keys are x, y, z, a, ...; then k26, k27, ... */
+/** Returns the name of the key with this index: x, y, z, a, b, ..., then k26, k27, ... */
 export function keyName(index: number): string {
   return KEY_NAMES[index] ?? `k${index}`;
 }

@@ -1,50 +1,59 @@
 import type { NodeProgram } from '../../sim/engine/env.ts';
 
 /**
- * What a picture makes of a node's state, whatever the protocol: `lead` decides for others (leader, lock holder,
- * coordinator with a decision to make), `bid` wants to (candidate, waiter), `bound` has promised and must not go back
- * (prepared participant), `rest` follows, `off` takes no part.
+ * The style in which the report draws a node's state, for any protocol:
+ * - `lead`: decides for others (a leader, a lock holder, a coordinator before its decision).
+ * - `bid`: wants to lead (a candidate, a waiter).
+ * - `bound`: has made a promise that it cannot withdraw (a prepared participant).
+ * - `rest`: follows.
+ * - `off`: does not participate.
  */
 export type LaneTone = 'lead' | 'bid' | 'bound' | 'rest' | 'off';
 
-/** Plain data: what JSON can say. */
+/** A JSON value. */
 export type LaneValue =
   null | boolean | number | string | readonly LaneValue[] | { readonly [name: string]: LaneValue };
 
 /**
- * A node's state as a report draws and lists it. Fields are compared after every event of the node and kept as
- * differences; of lists only the changed end is kept. The list {@link LOG_FIELD} and the fields {@link LOG_FIRST_FIELD}
- * and {@link COMMIT_FIELD} together draw a replicated log.
+ * A node's state as the report draws and lists it. The fields are compared after each of the node's
+ * events and stored as diffs; for a list, only the changed tail is stored. Set {@link LOG_FIELD},
+ * {@link LOG_FIRST_FIELD} and {@link COMMIT_FIELD} to draw a replicated log.
  */
 export interface LaneState {
   readonly tone: LaneTone;
-  /** `leader`, `participant`: one word for the legend. */
+  /** One word for the legend, such as `leader` or `participant`. */
   readonly role: string;
-  /** A few characters drawn into the lane: `t3`, `x #7`. */
+  /** A few characters to draw in the lane, such as `t3` or `x #7`. */
   readonly label: string;
   readonly fields: Readonly<Record<string, LaneValue>>;
-  /** Further fields, too long to be read whole after every event. */
+  /** Fields that are too long to read in full after every event. */
   readonly lists?: Readonly<Record<string, LaneList>>;
 }
 
-/** A list of a node's state, read where it may have changed. */
+/** A list in a node's state. The report reads only the items that may have changed. */
 export interface LaneList {
   readonly length: number;
-  /** As long as this is the same object, the list has only grown at its end. */
+  /** An identity token. While it stays the same object, the list has only been appended to. */
   readonly lineage: object;
   readonly at: (index: number) => LaneValue;
-  /** What an item is told of: the same object says the same. For lists that are compared whole after a restart. */
+  /**
+   * Returns the object that an item is derived from; the same object must yield the same item. This
+   * speeds up the full comparison after a restart.
+   */
   readonly sourceAt?: (index: number) => object;
 }
 
-/** The held entries as texts that begin with their term: `3 write x 2`. */
+/** The list of log entries, each a string that starts with its term, such as `3 write x 2`. */
 export const LOG_FIELD = 'log';
-/** The index of the first of them. */
+/** The field with the log index of the first entry in {@link LOG_FIELD}. */
 export const LOG_FIRST_FIELD = 'logFirst';
-/** The last index known to be committed. */
+/** The field with the last log index that is known to be committed. */
 export const COMMIT_FIELD = 'commitIndex';
 
-/** Reads the state of a running program, server or client; null when there is nothing to show. Must not change it. */
+/**
+ * Reads the state of a running server or client without modifying it. Returns null if there is
+ * nothing to show.
+ */
 export type LaneReader = (
   program: NodeProgram,
   nameOf: (node: number) => string,

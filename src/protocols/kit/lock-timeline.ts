@@ -1,14 +1,17 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 
-/** One lock as it was held, in true virtual µs; null: to the end of the run. */
+/**
+ * One period in which a client held a lock. Times are true virtual µs, and a null end time means
+ * the end of the run.
+ */
 export interface HeldLockSpan {
   readonly client: NodeId;
   readonly key: string;
   readonly token: number | null;
   readonly fromUs: number;
-  /** Until when its client believed to hold it. */
+  /** The time at which the client stopped believing that it held the lock. */
   beliefEndUs: number | null;
-  /** Until when the service stood behind it; at most known to the end of the belief. */
+  /** The time at which the service ended the grant. It is tracked only up to `beliefEndUs`. */
   grantEndUs: number | null;
 }
 
@@ -17,11 +20,14 @@ export interface ArrivedWrite {
   readonly client: NodeId;
   readonly key: string;
   readonly atUs: number;
-  /** `harmful`: applied in the middle of another's critical section, or over another's later write. */
+  /**
+   * A `harmful` write was applied during another client's critical section, or overwrote the write
+   * of a later holder.
+   */
   readonly outcome: 'applied' | 'harmful' | 'refused';
 }
 
-/** Grant, belief and effect of every lock of a run, in the order in which they began. */
+/** The lock holds and the resource writes of a run, in order of their start times. */
 export interface LockTimeline {
   readonly holds: readonly HeldLockSpan[];
   readonly writes: readonly ArrivedWrite[];

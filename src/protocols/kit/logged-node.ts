@@ -2,13 +2,13 @@ import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../sim
 import { StableLog, type LogObserver } from './stable-log.ts';
 
 /**
- * A server that lives from a write-ahead log: it acts once its log is read and durable, and after a failed sync it
- * begins again from the disk, as after a crash.
+ * A server whose state comes from a write-ahead log. It starts serving once the log has been read
+ * and is durable. After a failed fsync it recovers from the disk, as it does after a crash.
  */
 export abstract class LoggedNode<R> implements NodeProgram {
   readonly env: NodeEnv;
   protected readonly log: StableLog<R>;
-  /** False while the log is being read: messages and timers are then ignored, as by a server that is still starting. */
+  /** False during recovery, when the node ignores messages and timers. */
   protected ready = false;
 
   constructor(env: NodeEnv, observer: LogObserver<R> | null) {
@@ -33,17 +33,20 @@ export abstract class LoggedNode<R> implements NodeProgram {
     if (this.log.synced(token, error)) this.#restart();
   }
 
-  /** What stands in a log that does not exist yet, from its first sync on. */
+  /** Returns the initial records of a new log. */
   protected firstRecords(): readonly R[] {
     return [];
   }
 
-  /** Forgets everything volatile and rebuilds the state from the log; sends nothing yet. */
+  /** Discards all volatile state and rebuilds it from the log. Must not send messages. */
   protected abstract replay(records: readonly R[]): void;
-  /** The node is up: take up what was under way. */
+  /** Called after recovery to resume the work that was in progress. */
   protected abstract resume(): void;
   protected abstract receive(from: NodeId, message: Message, replyTo: number): void;
-  /** The timer `purpose:subject` (or `purpose` alone) fired. It may be one of an earlier life. */
+  /**
+   * Handles the timer `purpose:subject` or `purpose`. It may have been set before the last
+   * recovery.
+   */
   protected abstract timeout(purpose: string, subject: string): void;
 
   #restart(): void {
@@ -56,7 +59,7 @@ export abstract class LoggedNode<R> implements NodeProgram {
   }
 }
 
-/** A timer's name `purpose:subject` in its two parts; the subject of `purpose` alone is empty. */
+/** Splits a timer name `purpose:subject`. The subject is empty if the name has no colon. */
 export function partsOf(name: string): readonly [purpose: string, subject: string] {
   const colon = name.indexOf(':');
   return colon < 0 ? [name, ''] : [name.slice(0, colon), name.slice(colon + 1)];

@@ -1,14 +1,14 @@
-/** What a program was given, not what it has become. */
+/** Names of fields that hold a program's dependencies rather than its state. */
 const GIVEN: ReadonlySet<string> = new Set(['env', 'port', 'config', 'observer', 'monitor']);
 const MAX_DEPTH = 8;
 
-/** Plain data: what JSON holds. */
+/** A JSON value. */
 export type PlainData =
   null | boolean | number | string | readonly PlainData[] | { readonly [name: string]: PlainData };
 
 /**
- * The state of a program as plain data: its public fields, maps and sets included, without what it was given (its env, its
- * configuration, its observer). Private fields stay private: a protocol's `view` tells of those.
+ * Returns a program's public fields as plain data, including maps and sets, but without its env,
+ * configuration and observer. To expose private fields, a protocol defines a `view`.
  */
 export function programData(program: object | null): PlainData {
   return program === null ? null : plain(program, new Set(), 0);
@@ -49,7 +49,7 @@ function container(value: object, inner: (value: unknown) => PlainData): PlainDa
           ([name, field]) => !GIVEN.has(name) && typeof field !== 'function',
         );
   const fields = entries.map(([name, field]) => [name, inner(field)] as const);
-  // An object all of whose state is private says nothing.
+  // Omit objects that have only private state.
   return Object.fromEntries(fields.filter(([, field]) => !isSilent(field)));
 }
 

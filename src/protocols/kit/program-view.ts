@@ -2,21 +2,24 @@ import type { NodeProgram } from '../../sim/engine/env.ts';
 import type { LaneReader, LaneState } from './lane.ts';
 import type { ServerView } from './protocol.ts';
 
-/** How running programs of one class are told: to selectors, in lines of text and in pictures. */
+/** Describes the running programs of one class for fault targets, text output and the report. */
 export interface ProgramView<Program> {
-  /** The state as a report draws and lists it. */
+  /** Returns the state that the report draws and lists. */
   readonly lane: (program: Program, nameOf: (node: number) => string) => LaneState;
-  /** What selectors and triggers call it; absent: as its lane does. */
+  /** The role that fault targets and triggers match. Defaults to the role of the lane. */
   readonly role?: string | ((program: Program) => string);
-  /** Among several that claim a role, the highest rank is meant; absent: 0. */
+  /** If several programs claim a role, the highest rank is selected. Defaults to 0. */
   readonly rank?: (program: Program) => number;
-  /** One line of state; scenario files compare its beginning (`require: states`). Absent: role and label of its lane. */
+  /**
+   * Returns one line of state. `require: states` in a scenario matches its prefix. Defaults to the
+   * role and the label of the lane.
+   */
   readonly line?: (program: Program) => string;
 }
 
 type ProgramClass<Program> = abstract new (...parameters: never[]) => Program;
 
-/** A class with how its programs are told. */
+/** A program class and its view. */
 export interface ToldClass {
   readonly of: ProgramClass<NodeProgram>;
   readonly view: ProgramView<NodeProgram>;
@@ -26,11 +29,14 @@ export function told<Program extends NodeProgram>(
   of: ProgramClass<Program>,
   view: ProgramView<Program>,
 ): ToldClass {
-  // Only instances of the class are handed to its view.
+  // The cast is safe because the view only receives instances of this class.
   return { of, view: view as ProgramView<NodeProgram> };
 }
 
-/** What a protocol registers for its programs, whatever their class; the first class that fits a program tells it. */
+/**
+ * Builds a protocol's `view` and lane reader from per-class views. Each program uses the first
+ * class that it is an instance of.
+ */
 export function tellPrograms(classes: readonly ToldClass[]): {
   readonly view: ServerView;
   readonly lane: () => LaneReader;

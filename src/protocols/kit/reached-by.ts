@@ -1,4 +1,7 @@
-/** The highest number that `count` of `values` reach. Nothing is sorted: leaders ask at every answer, of few servers. */
+/**
+ * Returns the highest number that at least `count` of `values` reach. It avoids sorting, because a
+ * leader calls it for every response and there are few servers.
+ */
 export function reachedBy(count: number, values: readonly number[]): number {
   let highest = -Infinity;
   for (const value of values) {

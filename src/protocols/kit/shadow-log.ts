@@ -1,22 +1,28 @@
 import type { LogObserver } from './stable-log.ts';
 
-/** What a record is called in {@link ShadowLog.isDurable}; in two parts, since joining them would cost more than the look. */
+/**
+ * Identifies a record in {@link ShadowLog.isDurable}. It is a pair because joining the parts would
+ * cost more than the lookup.
+ */
 export type RecordName = readonly [kind: string | number, subject: string | number];
 
-/** A monitor's copy of one node's log: what is durable, told by the log itself and not by who uses it. */
+/**
+ * A monitor's copy of one node's log. It learns which records are durable from the log itself, so
+ * it does not depend on the code under test.
+ */
 export class ShadowLog<R> implements LogObserver<R> {
   readonly #nameOf: (record: R) => RecordName | null;
   readonly #onDurable: (record: R) => void;
   readonly #onAppended: (record: R) => void;
   readonly #onRecovered: (records: readonly R[]) => void;
   readonly #durable = new Map<RecordName[0], Set<RecordName[1]>>();
-  /** Records of this incarnation that are not durable yet, the oldest first. */
+  /** Records of this incarnation that are not durable yet, oldest first. */
   #unsettled: { readonly record: R; readonly position: number }[] = [];
-  /** Records written and forces asked for, recoveries not counted. */
+  /** The number of appended records and of requested fsyncs, excluding recovery. */
   records = 0;
   forces = 0;
 
-  /** `nameOf`: null for a record that nobody asks about. */
+  /** `nameOf` returns null for a record that is never looked up. */
   constructor(
     nameOf: (record: R) => RecordName | null,
     hooks: {
@@ -75,5 +81,5 @@ export class ShadowLog<R> implements LogObserver<R> {
 }
 
 function ignore(): void {
-  // Nobody asked.
+  // The default hook does nothing.
 }

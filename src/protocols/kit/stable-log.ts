@@ -1,23 +1,24 @@
 import { TORN_RECORD, type Disk, type DiskError } from '../../sim/engine/env.ts';
 
-/** What a monitor is told of a node's log. Positions count records from 1 within one incarnation. */
+/** Receives the events of a node's log. Positions count records from 1 within one incarnation. */
 export interface LogObserver<R> {
-  /** The incarnation has read its log: all of it is durable now. */
+  /** Called when the node has recovered its log. All of these records are durable. */
   logRecovered(records: readonly R[]): void;
   logAppended(record: R, position: number): void;
-  /** A force was asked for. */
+  /** Called when an fsync is requested. */
   logForced(): void;
-  /** Everything up to `position` is durable. */
+  /** Called when all records up to `position` are durable. */
   logDurable(position: number): void;
 }
 
 /**
- * A write-ahead log on the simulated disk, in one file. Records are promises only once forced.
+ * A write-ahead log in one file on the simulated disk. A record is durable only after `force`.
  *
- * Recovery reads up to the first torn record and rewrites what it found as one record (write aside, rename over), then
- * forces it: what was read may have stood in the page cache only, even after a sync had failed on it. Only then does the
- * owner act. A failed force ends in recovery too: what it covered may be lost for good (fsync's "error once" semantics),
- * so the owner must forget its volatile state and begin again from the disk.
+ * Recovery reads up to the first torn record, rewrites the result as one record (write a temporary
+ * file, then rename it) and fsyncs it before the owner acts. This is necessary because the records
+ * may exist only in the page cache, even after a failed fsync. A failed fsync also triggers
+ * recovery: it reports its error only once and the data may be lost, so the owner must discard its
+ * volatile state and restart from the disk.
  */
 export class StableLog<R> {
   readonly #disk: Disk;
@@ -25,7 +26,7 @@ export class StableLog<R> {
   readonly #observer: LogObserver<R> | null;
   #appended = 0;
   #token = 0;
-  /** The oldest first; forces of an earlier life of this log are not among them. */
+  /** Pending fsyncs, oldest first. Those from before the last rewrite are dropped. */
   #waiting: Force[] = [];
 
   constructor(disk: Disk, file: string, observer: LogObserver<R> | null) {
@@ -34,7 +35,9 @@ export class StableLog<R> {
     this.#observer = observer;
   }
 
-  /** Reads the log, `first` where there is none, and calls `ready` with its records once they are durable. */
+  /**
+   * Reads the log, or uses `first` if there is none. Calls `ready` once the records are durable.
+   */
   recover(first: readonly R[], ready: (records: readonly R[]) => void): void {
     const found = this.#disk.read(this.#file);
     const records: R[] = found.length === 0 ? [...first] : [];
@@ -48,7 +51,7 @@ export class StableLog<R> {
     });
   }
 
-  /** Replaces the whole log and calls `then` once that is durable; forces under way are forgotten. */
+  /** Replaces the whole log and calls `then` once it is durable. Pending fsyncs never call back. */
   rewrite(records: readonly R[], then: () => void): void {
     const kept = [...records];
     this.#waiting = [];
@@ -66,13 +69,13 @@ export class StableLog<R> {
     this.#observer?.logAppended(record, this.#appended);
   }
 
-  /** Makes everything appended so far durable, then calls `then`. */
+  /** Makes all appended records durable, then calls `then`. */
   force(then: () => void): void {
     this.#observer?.logForced();
     this.#sync(this.#appended, then);
   }
 
-  /** True when the log failed and its owner must recover; to be called from `onSynced`. */
+  /** Call this from `onSynced`. Returns true if the fsync failed and the owner must recover. */
   synced(token: number, error: DiskError | null): boolean {
     const forced = this.#take(token);
     if (forced === null) return false;

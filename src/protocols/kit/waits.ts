@@ -1,28 +1,29 @@
 import type { Surroundings, Wait } from './protocol.ts';
 
-/** Something that is waited out `times` times, one after the other. */
+/** Creates a delay that may occur `times` times in a row. */
 export function wait(name: string, us: number, times = 1): Wait {
   return { name, us, times };
 }
 
-/** How often all clients together ask for a key after the heal. */
+/** Returns the number of reads that all clients perform after the faults end. */
 export function readsOf({ clients, keys }: Surroundings): number {
   return Math.max(1, clients.length) * Math.max(1, keys);
 }
 
 /**
- * How often somebody's lease may have to run out, one after the other: once for what the faults left, and on links that
- * lose messages, or are so slow that an answer comes after `answerUs`, once more for each time that a key is asked for.
+ * Returns how many lease expirations recovery may have to wait for in sequence: one for the leases
+ * that the faults left behind, and one more for each read if the links lose messages or a response
+ * takes longer than `timeoutUs`.
  */
 export function leasesLost(around: Surroundings, ways: number, answerUs: number): number {
   const late = ways * around.messageUs + 2 * around.syncUs > answerUs;
   return around.mayLose || late ? 1 + readsOf(around) : 1;
 }
 
-/** On links that lose messages by themselves what is repeated after a while may be lost again, so many times in a row. */
+/** The number of consecutive losses of a retried message to allow for on lossy links. */
 const LOST_IN_A_ROW = 5;
 
-/** How often something that is repeated until it is answered may have to be waited for. */
+/** Returns how many attempts a message may need if it is retried until it gets a response. */
 export function repetitions({ mayLose }: Surroundings): number {
   return mayLose ? 1 + LOST_IN_A_ROW : 1;
 }

@@ -2,12 +2,14 @@ import type { Above, ConfigRow } from './config-table.ts';
 import { DURATION_PATTERN, durationUs, shownValue } from './durations.ts';
 import { ConfigError } from '../definition/config.ts';
 
-// The kinds of row that a table of config keys is made of.
+// Factories for the rows of a config table, one for each type of value.
 
-/** What is done more often fills a run with events of its own, and no network answers sooner. */
+/** A shorter period would flood the run with timer events, and no network responds faster. */
 const LEAST_PERIOD = '1ms';
 
-/** What a key is when a file leaves it out, where that is no value one writes, or follows from the rows above. */
+/**
+ * A default that is computed, because it depends on earlier rows or cannot be written in a file.
+ */
 class WorkedOut<Value> {
   readonly words: string;
   readonly of: (above: Above) => Value;
@@ -18,29 +20,32 @@ class WorkedOut<Value> {
   }
 }
 
-/** A preset that is computed; `words` say the same to people. */
+/** Creates a computed default. `description` describes it in the documentation. */
 export function workedOut<Value>(words: string, of: (above: Above) => Value): WorkedOut<Value> {
   return new WorkedOut(words, of);
 }
 
-/** What else there is to say of a row: see {@link ConfigRow}. */
+/** Optional members of a {@link ConfigRow}. */
 interface More {
   readonly example?: string;
   readonly needs?: string;
 }
 
-/** What a kind of row knows of its values. */
+/** The parser and the schema for one type of value. */
 interface Kind<Value, Unit extends string> {
   readonly type: string;
   readonly unit: Unit;
   readonly schema: Readonly<Record<string, unknown>>;
-  /** `model`: a value that works, as one writes it, for the fix of a complaint. @throws ConfigError */
+  /**
+   * Parses a value. `sample` is a valid value in scenario notation, which error messages suggest.
+   * @throws ConfigError
+   */
   readonly parse: (key: string, value: unknown, model: string, above: Above) => Value;
 }
 
 type Written = string | number | boolean | readonly string[] | Readonly<Record<string, never>>;
 
-/** A row of any kind: of one below, or of one that a single protocol has. */
+/** Creates a row for any type of value, including a type that only one protocol uses. */
 export function row<Value, Unit extends string, Other = never>(
   { type, unit, schema, parse }: Kind<Value, Unit>,
   preset: Written | WorkedOut<Value | Other>,
@@ -71,7 +76,7 @@ export function row<Value, Unit extends string, Other = never>(
   };
 }
 
-/** As a file has it on one line. */
+/** Formats a default value as one line of a scenario file. */
 function asWritten(value: Written): string {
   if (Array.isArray(value)) return `[${value.join(', ')}]`;
   return typeof value === 'object' ? '{}' : String(value);
@@ -80,17 +85,17 @@ function asWritten(value: Written): string {
 const DURATION = { type: 'string', pattern: DURATION_PATTERN.source };
 
 interface Bounds extends More {
-  /** Shorter ones are refused. */
+  /** The shortest allowed duration. */
   readonly least?: string;
-  /** But 0 is fine: it means never. */
+  /** Also allows 0, which means never. */
   readonly orZero?: boolean;
-  /** Longer ones are refused. */
+  /** The longest allowed duration. */
   readonly most?: string;
-  /** What is wrong with those, of so many ms. */
+  /** Explains why a duration of `ms` milliseconds is out of range. */
   readonly because?: (ms: number) => string;
 }
 
-/** A time of 0 or more. */
+/** A duration of 0 or more. */
 export function duration<Other = never>(
   preset: string | WorkedOut<number | Other>,
   sentence: string,
@@ -108,7 +113,7 @@ export function duration<Other = never>(
     throw new ConfigError(
       key,
       because?.(us / 1_000) ??
-        `${key} is ${shownValue(value)}, ${us < leastUs ? `less than the ${least} that it must be` : `more than the ${most} that it may be`}`,
+        `${key} is ${shownValue(value)}, ${us < leastUs ? `below the minimum of ${least}` : `above the maximum of ${most}`}`,
       us < leastUs ? `write ${model}, or at least ${least}` : `write at most ${most}`,
     );
   };
@@ -116,7 +121,10 @@ export function duration<Other = never>(
   return row({ type, unit: 'Us', schema: DURATION, parse }, preset, sentence, more);
 }
 
-/** How long until something is done again, or given up: a run with a shorter one would do nothing else. */
+/**
+ * An interval or a timeout. It has a minimum, because a run with a shorter one would spend all its
+ * events on timers.
+ */
 export function period<Other = never>(
   preset: string | WorkedOut<number | Other>,
   sentence: string,
@@ -125,7 +133,7 @@ export function period<Other = never>(
   return duration(preset, sentence, { least: LEAST_PERIOD, ...bounds });
 }
 
-/** A time that must pass; `why`: what is wrong with none. */
+/** A duration greater than 0. `why` explains why 0 is invalid. */
 export function delay(
   preset: string,
   sentence: string,
@@ -136,7 +144,7 @@ export function delay(
     if (us > 0) return us;
     throw new ConfigError(
       key,
-      why ?? `${key} is over before it begins`,
+      why ?? `${key} must be greater than 0`,
       `write more than 0s, for example ${model}`,
     );
   };
@@ -144,7 +152,7 @@ export function delay(
   return row({ type, unit: 'Us', schema: DURATION, parse }, preset, sentence, more);
 }
 
-/** `[shortest, longest]`, or one duration for both. */
+/** A range of durations, `[shortest, longest]`, or one duration for both. */
 export function range(
   preset: readonly [string, string],
   sentence: string,
@@ -169,7 +177,7 @@ export function range(
   );
 }
 
-/** At least one duration. */
+/** A non-empty list of durations. */
 export function durations(
   preset: readonly string[],
   sentence: string,
@@ -187,7 +195,7 @@ export function durations(
   return row({ type: 'list of durations', unit: 'Us', schema, parse }, preset, sentence);
 }
 
-/** A whole number within bounds, both included. */
+/** An integer within an inclusive range. */
 export function count(
   preset: number | WorkedOut<number>,
   sentence: string,
@@ -205,8 +213,8 @@ export function count(
       return value;
     throw new ConfigError(
       key,
-      `${key} is ${shownValue(value)}, not a whole number ${bounds}`,
-      `write a whole number, for example ${preset instanceof WorkedOut ? preset.of(above) : model}`,
+      `${key} is ${shownValue(value)}, not an integer ${bounds}`,
+      `write an integer, for example ${preset instanceof WorkedOut ? preset.of(above) : model}`,
     );
   };
   const schema = {
@@ -214,22 +222,22 @@ export function count(
     minimum: least,
     ...(most === undefined ? {} : { maximum: most }),
   };
-  const type = `whole number ${bounds}`;
+  const type = `integer ${bounds}`;
   return row({ type, unit: '', schema, parse }, preset, sentence, more);
 }
 
-/** A part of 1, less than all of it. */
+/** A fraction in the range [0, 1). */
 export function share(preset: number, sentence: string): ConfigRow<number, ''> {
   const parse = (key: string, value: unknown, model: string): number => {
     if (typeof value === 'number' && value >= 0 && value < 1) return value;
     throw new ConfigError(
       key,
-      `${key} is ${shownValue(value)}, not a share from 0 to less than 1`,
+      `${key} is ${shownValue(value)}, not a fraction from 0 to less than 1`,
       `write a number such as ${model}`,
     );
   };
   const schema = { type: 'number', minimum: 0, exclusiveMaximum: 1 };
-  return row({ type: 'share from 0 to less than 1', unit: '', schema, parse }, preset, sentence);
+  return row({ type: 'fraction from 0 to less than 1', unit: '', schema, parse }, preset, sentence);
 }
 
 export function flag(
@@ -240,7 +248,7 @@ export function flag(
     if (typeof value === 'boolean') return value;
     throw new ConfigError(
       key,
-      `${key} is ${shownValue(value)}, not a switch`,
+      `${key} is ${shownValue(value)}, not a boolean`,
       'write true or false',
     );
   };
@@ -251,7 +259,7 @@ export function flag(
   );
 }
 
-/** One of `words`; the first is the preset. */
+/** One of `values`. The first is the default. */
 export function choice<const Word extends string>(
   words: readonly [Word, ...Word[]],
   sentence: string,
@@ -270,7 +278,7 @@ export function choice<const Word extends string>(
   return row({ type, unit: '', schema: { enum: words }, parse }, words[0], sentence, more);
 }
 
-/** Lists of names by name, such as `{ x: [y, z] }`. */
+/** A map from names to lists of names, such as `{ x: [y, z] }`. */
 export function namesByName(
   sentence: string,
   example: string,
@@ -286,12 +294,12 @@ export function namesByName(
   };
   const names = { type: 'array', items: { type: 'string', minLength: 1 }, minItems: 1 };
   const schema = { type: 'object', additionalProperties: names };
-  return row({ type: 'lists of names, by name', unit: '', schema, parse }, {}, sentence, {
+  return row({ type: 'map of names to lists of names', unit: '', schema, parse }, {}, sentence, {
     example,
   });
 }
 
-/** Durations by name, such as `{ c1: 9s }`. */
+/** A map from names to durations, such as `{ c1: 9s }`. */
 export function durationsByName(
   sentence: string,
   example: string,
@@ -303,10 +311,14 @@ export function durationsByName(
     return byName(entries.map(([name, text]) => [name, durationUs(key, text, `${key}.${name}`)]));
   };
   const schema = { type: 'object', additionalProperties: DURATION };
-  return row({ type: 'durations, by name', unit: 'Us', schema, parse }, {}, sentence, { example });
+  return row({ type: 'map of names to durations', unit: 'Us', schema, parse }, {}, sentence, {
+    example,
+  });
 }
 
-/** As `inner`, or a word, which is the preset and comes to `meaning`. */
+/**
+ * Accepts the values of `inner` or a keyword. The keyword is the default and parses to `meaning`.
+ */
 export function orWord<Value, Unit extends string, Meaning>(
   word: string,
   meaning: Meaning,
@@ -324,7 +336,7 @@ export function orWord<Value, Unit extends string, Meaning>(
   };
 }
 
-/** An object that has these names and no others: one may be a word that every object has, such as `constructor`. */
+/** Creates an object without a prototype, because a name may be `constructor` or similar. */
 function byName<T>(entries: readonly (readonly [string, T])[]): Readonly<Record<string, T>> {
   return Object.assign(Object.create(null) as Record<string, T>, Object.fromEntries(entries));
 }

@@ -1,29 +1,40 @@
 import { nearestWord } from '../../../util/nearest.ts';
 import { ConfigError } from '../definition/config.ts';
 
-/** What a row may go by: what the rows above it came to, under the names of their fields, and how many servers there are. */
+/**
+ * The inputs of a computed default: the parsed values of earlier rows, and the number of servers.
+ */
 export interface Above {
   readonly config: Readonly<Record<string, unknown>>;
   readonly servers: number;
 }
 
-/** One key of a `config:` section: the parser, the schema for editors, `list --protocols` and the reference go by it. */
+/**
+ * One key of a `config:` section. The parser, the JSON schema, `list --protocols` and the reference
+ * page are all derived from it.
+ */
 export interface ConfigRow<Value = unknown, Unit extends string = string> {
-  /** What one may write, in words: `duration`. */
+  /** A description of the allowed values, such as `duration`. */
   readonly type: string;
-  /** What it is when a file leaves it out: as a file would write it, or in words. */
+  /** The default value in scenario notation, or a description of it if it is computed. */
   readonly preset: string;
-  /** What it is about, one sentence. */
+  /** A description of the key, in one sentence. */
   readonly sentence: string;
-  /** A value as one might write it, where the preset is none. */
+  /** An example value, for keys whose default is not a useful example. */
   readonly example?: string;
-  /** What it has no effect without, and is refused without: `extend: auto`, or a key that must not be 0. */
+  /**
+   * A setting that this key requires: a key and a value such as `extend: auto`, or a key that must
+   * not be 0. Using this key without that setting is an error.
+   */
   readonly needs?: string;
-  /** JSON Schema of the value. */
+  /** The JSON Schema of the value. */
   readonly schema: Readonly<Record<string, unknown>>;
-  /** Ends the name of its field in the parsed configuration: `Us` when that is a time, else nothing. */
+  /** The suffix of the field in the parsed configuration: `Us` for a duration, otherwise empty. */
   readonly unit: Unit;
-  /** `undefined`: the file leaves it out. @throws ConfigError */
+  /**
+   * Parses a value, which is `undefined` if the scenario omits the key.
+   * @throws ConfigError
+   */
   read(key: string, value: unknown, above: Above): Value;
 }
 
@@ -36,7 +47,10 @@ export type ConfigOf<Table extends ConfigTable> = {
   >;
 };
 
-/** Reads a `config:` section; what remains to be checked are rules between keys. @throws ConfigError */
+/**
+ * Parses a `config:` section. The caller checks rules that involve several keys.
+ * @throws ConfigError
+ */
 export function readConfig<Table extends ConfigTable>(
   protocol: string,
   table: Table,
@@ -47,7 +61,7 @@ export function readConfig<Table extends ConfigTable>(
   return readRows(table, input, servers);
 }
 
-/** Refuses keys that are in no row, and keys without a value. @throws ConfigError */
+/** @throws ConfigError for an unknown key or a key without a value */
 function refuseUnknown(
   protocol: string,
   table: ConfigTable,
@@ -58,10 +72,13 @@ function refuseUnknown(
       throw new ConfigError(key, `${protocol} has no config key "${key}"`, fixFor(key, table));
   for (const [key, value] of Object.entries(input))
     if (value === null)
-      throw new ConfigError(key, `${key} has no value`, 'write one, or leave the key out');
+      throw new ConfigError(key, `${key} has no value`, 'give it a value, or remove the key');
 }
 
-/** As {@link readConfig}, of a section that may have other keys besides. @throws ConfigError */
+/**
+ * Like {@link readConfig}, but ignores keys that are not in the table.
+ * @throws ConfigError
+ */
 export function readRows<Table extends ConfigTable>(
   table: Table,
   input: Readonly<Record<string, unknown>>,
@@ -75,7 +92,7 @@ export function readRows<Table extends ConfigTable>(
       throw new ConfigError(
         key,
         `${key} has no effect without ${needs}`,
-        `write ${needs}, or leave ${key} out`,
+        `set ${needs}, or remove ${key}`,
       );
   return config as ConfigOf<Table>;
 }
@@ -90,21 +107,21 @@ function isGiven(
   return word === undefined ? value !== 0 && value !== null : String(value) === word;
 }
 
-/** What there is to say of a row beside its type and its preset. */
+/** Returns the row's description, followed by its requirement and its example. */
 export function meaningOf({ sentence, needs, example }: ConfigRow): string {
   const more = [
-    ...(needs === undefined ? [] : [`Only with ${needs}.`]),
+    ...(needs === undefined ? [] : [`Requires ${needs}.`]),
     ...(example === undefined ? [] : [`Example: ${example}`]),
   ];
   return [sentence, ...more].join(' ');
 }
 
-/** The same by key, as `ProtocolDefinition.configKeys` has it. */
+/** Returns the description of each key, for `ProtocolDefinition.configKeys`. */
 export function meaningsOf(table: ConfigTable): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(table).map(([key, row]) => [key, meaningOf(row)]));
 }
 
-/** The table without some keys: for a protocol that shares the others. */
+/** Returns the table without `keys`, for a protocol that shares only the other rows. */
 export function withoutKeys(table: ConfigTable, keys: readonly string[]): ConfigTable {
   return Object.fromEntries(Object.entries(table).filter(([key]) => !keys.includes(key)));
 }

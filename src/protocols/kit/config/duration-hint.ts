@@ -1,4 +1,4 @@
-/** How people write units elsewhere, as a scenario file has them: the unit, and how many of it. */
+/** Maps common spellings of time units to a scenario unit and a multiplier. */
 const OTHER_UNITS: Readonly<Record<string, readonly [unit: string, times: number]>> = {
   µs: ['us', 1],
   μs: ['us', 1],
@@ -28,13 +28,13 @@ const NUMBER = String.raw`\d+(?:[.,]\d+)?|[.,]\d+`;
 const PART: RegExp = new RegExp(String.raw`(${NUMBER})\s*([a-z\u00b5\u03bc]*)\.?\s*`, 'g');
 const PARTS: RegExp = new RegExp(String.raw`^(?:(?:${NUMBER})\s*[a-z\u00b5\u03bc]*\.?\s*)+$`);
 const LONGEST_UNIT_FIRST = ['m', 's', 'ms', 'us'];
-/** How many of each make one of the unit before it. */
+/** The number of each unit in the next larger unit. */
 const SMALLER: Readonly<Record<string, number>> = { m: 1, s: 60, ms: 1_000, us: 1_000 };
 const VALID = /^\d+(\.\d+)?(us|ms|s|m)$/;
 
 /**
- * The duration that was probably meant, as a scenario file writes it (`100MS`: `100ms`, `1h30m`: `90m`); null when nobody
- * can tell, or when no file may write it.
+ * Guesses the intended duration and returns it in scenario notation (`100MS` gives `100ms`, `1h30m`
+ * gives `90m`). Returns null if the value is ambiguous or has no valid form.
  */
 export function meantDuration(value: unknown): string | null {
   const meant =
@@ -49,9 +49,9 @@ function meantText(written: string): string | null {
     const [hours, minutes, seconds] = clock.slice(1).map((part) => Number(part || 0));
     return `${hours! * 3_600 + minutes! * 60 + seconds!}s`;
   }
-  // Whether a comma before three digits parts thousands or decimals nobody can tell.
+  // A comma before three digits could be a thousands separator or a decimal point.
   if (/\d,\d{3}(?!\d)/.test(text)) return null;
-  // ISO 8601; its months are no minutes.
+  // ISO 8601 durations. The pattern excludes months, so that they are not read as minutes.
   const iso = /^p(\d+d)?(?:t([\d.,hms]+))?$/.exec(text);
   const plain = iso === null ? text : (iso[1] ?? '') + (iso[2] ?? '');
   if (!PARTS.test(plain)) return null;
@@ -64,7 +64,7 @@ function meantText(written: string): string | null {
 interface Part {
   readonly number: string;
   readonly unit: string;
-  /** Written without a unit. */
+  /** True if the number had no unit. */
   readonly bare: boolean;
 }
 
@@ -77,7 +77,7 @@ function meantPart(written: string, unit: string): Part | null {
   return { number: plainNumber(Number(number) * known[1]), unit: known[0], bare: false };
 }
 
-/** `1m` and `30s`: `90s`, in the smallest unit that is there. */
+/** Adds the parts in the smallest unit that occurs: `1m` and `30s` give `90s`. */
 function sumOf(parts: readonly Part[]): string {
   const rank = ({ unit }: Part): number => LONGEST_UNIT_FIRST.indexOf(unit);
   const smallest = Math.max(...parts.map(rank));
@@ -88,7 +88,7 @@ function sumOf(parts: readonly Part[]): string {
   return plainNumber(sum) + LONGEST_UNIT_FIRST[smallest]!;
 }
 
-/** Without the dust of binary fractions. */
+/** Formats a number without floating-point rounding noise. */
 function plainNumber(value: number): string {
   return String(Number(value.toPrecision(12)));
 }

@@ -1,6 +1,6 @@
 /**
  * Deliberate bugs that show that the checks can fail. A scenario selects one with `bug:`, and
- * `splitbrain zoo` searches for each of them.
+ * `splitbrain mutants` searches for each of them.
  *
  * @example
  * bugs: {

@@ -2,7 +2,7 @@ import type { NodeId, NodeProgram } from '../../../sim/engine/env.ts';
 import type { InvariantViolation } from './checks.ts';
 
 /**
- * What must eventually happen, and how long it may take.
+ * The progress that the protocol must make after faults, and the time it may take.
  *
  * @example
  * liveness: {
@@ -23,17 +23,17 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
    */
   listPending?(monitor: Monitor): readonly InvariantViolation[];
   /**
-   * Which sets of servers can serve clients on their own.
-   * @defaultValue All servers are needed, and a scenario cannot ask for a quorum core.
+   * Defines the sets of servers that can serve clients on their own.
+   * @defaultValue All servers are needed, and a scenario cannot request a quorum core.
    */
   readonly quorumCore?: CoreRule<Config>;
 }
 
-/** The cluster that recovers. */
+/** The size and the timing of the cluster that recovers. */
 export interface Surroundings {
   readonly servers: number;
   readonly clients: readonly string[];
-  /** How many keys each client reads. */
+  /** The number of keys that each client reads. */
   readonly keys: number;
   /** The maximum message latency. */
   readonly messageUs: number;

@@ -23,10 +23,7 @@ export interface MetricDefinition {
   readonly unit: Figure['unit'];
   /** The measured quantity, as a lowercase phrase. */
   readonly description: string;
-  /**
-   * Which values are better.
-   * @defaultValue Low values.
-   */
+  /** The direction in which values improve. @defaultValue Lower values are better. */
   readonly better?: 'high' | 'neither';
 }
 
@@ -49,10 +46,7 @@ export interface FigureDefinition extends Pick<Figure, 'name' | 'unit'> {
   readonly sentence: string;
   /** The precondition for the metric to have a value. Completes the phrase "it needs ...". */
   readonly needs?: string;
-  /**
-   * Which values are better.
-   * @defaultValue Low values.
-   */
+  /** The direction in which values improve. @defaultValue Lower values are better. */
   readonly better?: 'high' | 'neither';
 }
 

@@ -70,7 +70,7 @@ export interface ClientProgram extends NodeProgram {
   perform(operation: OperationRequest, token: number): void;
 }
 
-/** Stands for an undeclared list of names, which accepts any name. Compared by identity. */
+/** A placeholder for an undeclared list of names, which accepts any name. Compared by identity. */
 export const ANY_WORD: readonly string[] = [];
 
 export function isWordOf(words: readonly string[], word: string): boolean {

@@ -38,7 +38,7 @@ export interface ProtocolOptions<
   readonly metrics?: ProtocolMetrics<NoInfer<Monitor>>;
   /** Deliberate bugs that show that the checks can fail. */
   readonly bugs?: ProtocolBugs<NoInfer<Classes>>;
-  /** How reports show the nodes. By default they show the public fields. */
+  /** Controls how reports show the nodes. By default they show the public fields. */
   readonly report?: ProtocolReport<NoInfer<Monitor>>;
   /** Hints for `fuzz`, `shrink` and `explore`. */
   readonly search?: ProtocolSearch<NoInfer<Config>, NoInfer<Monitor>>;

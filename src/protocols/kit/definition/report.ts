@@ -3,7 +3,7 @@ import type { LaneReader } from '../lane.ts';
 import type { LockTimeline } from '../lock-timeline.ts';
 
 /**
- * How the command line and the HTML report show the protocol.
+ * Controls how the command line and the HTML report show the protocol.
  *
  * By default they show a node's public fields, or the result of its `describe()` method. The
  * default role is the node's `role` field, or the name of its class.

@@ -57,8 +57,8 @@ export interface CampaignHints {
     readonly kinds: readonly string[];
   }[];
   /**
-   * How long one lost message may block other nodes. A campaign with random links derives its
-   * liveness bound from this, unless the protocol defines `liveness.recovery`.
+   * The longest time that one lost message may block other nodes. A campaign with random links
+   * derives its liveness bound from this, unless the protocol defines `liveness.recovery`.
    */
   readonly stallUs?: (config: never) => number;
   /**

@@ -210,7 +210,7 @@ export function validateModelName(model: string, protocol: string): void {
   if (modelEntry(model) !== undefined) return;
   const known = MODEL_TABLE.map(({ name }) => name);
   throw new RangeError(
-    `there is no model "${model}" for what clients of ${protocol} see: ${suggest(model, known)}`,
+    `unknown model "${model}" in protocol ${protocol}: ${suggest(model, known)}`,
   );
 }
 

@@ -15,10 +15,7 @@ export interface ProtocolWorkload<Config = unknown> {
    * @defaultValue `[]`
    */
   readonly readOnlyOperations?: readonly string[];
-  /**
-   * How many operations one client can have in progress.
-   * @defaultValue 1
-   */
+  /** The maximum number of operations that one client can have in progress. @defaultValue 1 */
   readonly maxConcurrency?: number;
   /**
    * Whether the nodes start and record their own operations, so that a scenario has no workload.
@@ -60,13 +57,13 @@ export interface Outcome {
   readonly place?: number;
 }
 
-/** Why an operation or a key is invalid, and how to fix the scenario. */
+/** The reason why an operation or a key is invalid, and the fix. */
 export interface Unfit {
   readonly reason: string;
   readonly fix: string;
 }
 
-/** Why the `value:` of an operation is invalid, and how to fix the scenario. */
+/** The reason why the `value:` of an operation is invalid, and the fix. */
 export interface ValueMisfit {
   /** The location inside the value. Empty for the whole value. */
   readonly path: readonly (string | number)[];

@@ -20,10 +20,11 @@ export const lockWorkload: ProtocolWorkload = {
 };
 
 export const LOCK_METRICS = {
-  grants: { unit: 'count', description: 'how often the service gave a lock' },
+  grants: { unit: 'count', description: 'locks granted by the service' },
   'overrun-max': {
     unit: 'us',
-    description: 'the longest time that a client believed in a grant which the service had ended',
+    description:
+      'longest time that a client believed it held a lock after the service had ended the grant',
   },
 } as const;
 
@@ -45,11 +46,14 @@ export function endLocks({ judge }: LockMonitor): void {
   judge.ended();
 }
 
-/** Why a lock of this name would share its path with others, and what to do; null: it does not. Contenders lie under the lock's path. */
+/**
+ * Rejects a lock name with a slash. Contenders are stored under the lock's path, so such a lock
+ * would be mistaken for a contender of another lock.
+ */
 export function unfitSlash(key: string): Unfit | null {
   if (!key.includes('/')) return null;
   return {
-    reason: `"${key}" cannot name a lock: it would lie among the contenders for "${key.slice(0, key.lastIndexOf('/'))}"`,
-    fix: 'write a name without a slash',
+    reason: `"${key}" is not a valid lock name: it would be mistaken for a contender for "${key.slice(0, key.lastIndexOf('/'))}"`,
+    fix: 'use a name without a slash',
   };
 }

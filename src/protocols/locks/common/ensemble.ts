@@ -3,23 +3,23 @@ import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { electionTimeout } from '../../kit/election-timeout.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 
-/** Of a lock service on a replication core. */
+/** Config keys for a lock service that is replicated with Raft. */
 export const ensembleRows = {
   electionTimeout: electionTimeout(
     ['500ms', '1s'],
-    'Silence of the leader after which a server stands for election, drawn from [min, max).',
+    'Time without contact from the leader before a server starts an election, sampled from [min, max).',
   ),
-  // The core would take shorter ones, and a run would do nothing but beat.
-  heartbeat: period('100ms', 'Time between two heartbeats of the leader.', {
-    because: (ms) => `a heartbeat every ${ms} ms fills the run with heartbeats`,
+  // Raft accepts shorter intervals, but they would flood the run with heartbeats.
+  heartbeat: period('100ms', "Interval between the leader's heartbeats.", {
+    because: (ms) => `a heartbeat every ${ms} ms floods the run with heartbeats`,
   }),
   weakEnsemble: flag(
     false,
-    'Allows an ensemble of fewer than three servers, or of an even number.',
+    'Allows an ensemble with fewer than three servers or an even number of servers.',
   ),
 };
 
-/** What the `config:` section of the core says under these. */
+/** Returns the Raft `config:` section for these settings. */
 export function coreSection({
   electionTimeoutUs: [minUs, maxUs],
   heartbeatUs,
@@ -34,24 +34,24 @@ export function coreSection({
 }
 
 /**
- * An ensemble that cannot lose a server, or has one for nothing, must be declared (`weakEnsemble`). The last server of the
- * topology is the protected resource, and not among the `replicas`.
- * @throws ConfigError with the reason and the fix.
+ * Rejects an ensemble that tolerates no failure or has an even size, unless `weakEnsemble` is set.
+ * `replicas` excludes the last server of the topology, which is the protected resource.
+ * @throws ConfigError
  */
 export function refuseWeakEnsemble(service: string, replicas: number, declared: boolean): void {
   if (replicas < 1)
     throw new ConfigError(
       'weakEnsemble',
-      `the last server is the protected resource; there is no ${service} server`,
-      'add servers to the topology: three and the resource',
+      `the topology has no ${service} server, because its last server is the protected resource`,
+      'list three servers and the resource in the topology',
     );
   if (declared || (replicas >= 3 && replicas % 2 === 1)) return;
   const survives = Math.ceil(replicas / 2) - 1;
   throw new ConfigError(
     'weakEnsemble',
     replicas < 3
-      ? `${replicas} ${service} server${replicas === 1 ? '' : 's'} (the last server is the protected resource) cannot lose one and go on: a majority of ${replicas} is ${Math.floor(replicas / 2) + 1}`
-      : `${replicas} ${service} servers survive the loss of ${survives}, no more than ${replicas - 1} do: the even one only adds a server that can fail`,
-    'name three or five servers and the resource, or set weakEnsemble: true',
+      ? `${replicas} ${service} server${replicas === 1 ? '' : 's'} (the last server is the protected resource) cannot tolerate a failure: a majority of ${replicas} is ${Math.floor(replicas / 2) + 1}`
+      : `${replicas} ${service} servers tolerate the loss of ${survives}, the same as ${replicas - 1} servers: the extra server only adds one more that can fail`,
+    'list three or five servers and the resource, or set weakEnsemble: true',
   );
 }

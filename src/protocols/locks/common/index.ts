@@ -1,4 +1,9 @@
-/** What every lock protocol shares: the protected resource, and the judge of belief and effect. */
+// Overview: Code that all lock protocols share. Each client runs a `LockWorker` (worker.ts), which
+// increments a counter on the protected resource (resource.ts) while it holds a lock. `LockChecker`
+// (lock-judge.ts) checks mutual exclusion of belief (which clients believe that they hold the lock)
+// and of effect (which writes the resource applies). Each protocol checks its service's grants
+// itself.
+
 export { coreSection, ensembleRows, refuseWeakEnsemble } from './ensemble.ts';
 export { lockInvariants } from './invariants.ts';
 export { excludes, inMs, LockJudge } from './lock-judge.ts';

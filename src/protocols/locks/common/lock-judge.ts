@@ -5,21 +5,24 @@ import type { ArrivedWrite, HeldLockSpan, LockTimeline } from '../../kit/lock-ti
 import type { ReportViolation } from '../../kit/protocol.ts';
 import type { ResourceRead, ResourceWrite } from './resource-messages.ts';
 
-/** A lock as its client was told: from here on the client believes. */
+/** A lock that a client has acquired. From then on, the client believes that it holds the lock. */
 export interface Grant {
-  /** Unique: the lock's random value, or the contender's node. */
+  /** A unique id: the lock's random value, or the contender's znode or key. */
   readonly id: string;
   readonly key: string;
   readonly client: NodeId;
-  /** Fencing token, or null. */
+  /** The fencing token, or null if the lock issues none. */
   readonly token: number | null;
-  /** True: others that are shared too may hold at once. Default false. */
+  /** Whether other shared grants may be held at the same time. Defaults to false. */
   readonly shared?: boolean;
-  /** The same client's grant that this one goes on from: a writer's, by a reader. Both may be held at once. */
+  /**
+   * For a downgrade, the id of the write grant that this read grant continues. The client may hold
+   * both at once.
+   */
   readonly continues?: string | undefined;
 }
 
-/** Whether who holds by the first may not hold while another is granted the second. */
+/** Returns whether `held` and `grant` must not be held at the same time. */
 export function excludes(held: Grant, grant: Grant): boolean {
   return held.id !== grant.continues && !(held.shared === true && grant.shared === true);
 }
@@ -29,31 +32,33 @@ interface Known extends Grant {
   readonly order: number;
   readonly sinceUs: number;
   readonly span: HeldLockSpan;
-  /** How many writes the resource had applied when this grant read; null: it has not read. */
+  /** The resource's write count when this holder first read, or null if it has not read. */
   readWrites: number | null;
 }
 
 interface KeyState {
-  /** In the order of their grants. */
+  /** The grants that clients believe they hold, in grant order. */
   readonly believers: Known[];
   grants: number;
   lastToken: number;
-  /** What the resource did: writes applied, by whom last, and the greatest grant order among them. */
+  /** The number of writes that the resource has applied. */
   writes: number;
   value: number;
   lastWriter: Known | null;
 }
 
-/** What a run showed, for tables. Times in true virtual µs. */
+/** The lock metrics of a run. Times are true virtual µs. */
 export interface LockMeasures {
   grants: number;
-  /** Longest time a client believed after the service had ended its grant. */
+  /**
+   * The longest time that a client believed it held a lock after the service had ended the grant.
+   */
   overrunUs: number;
 }
 
 /**
- * Judges who believes to hold a lock and what the protected resource did about it, in true time and for any lock
- * service. The service's own view of a grant is the protocol's to supply.
+ * Checks, in true time and for any lock service, which clients believe that they hold a lock and
+ * which writes the protected resource applies. The protocol supplies the service's view of a grant.
  */
 export class LockJudge {
   readonly measures: LockMeasures = { grants: 0, overrunUs: 0 };
@@ -67,7 +72,10 @@ export class LockJudge {
   readonly #holds: HeldLockSpan[] = [];
   readonly #writes: ArrivedWrite[] = [];
 
-  /** `supportEndUs`: when the service had ended a grant, in true virtual µs; null: it still stands. */
+  /**
+   * `getGrantEndUs` returns when the service ended a grant (true virtual µs), or null if it is
+   * valid.
+   */
   constructor(
     nowUs: () => number,
     nameOf: (id: NodeId) => string,
@@ -83,8 +91,8 @@ export class LockJudge {
   }
 
   /**
-   * A client was told that it holds the lock. `stands` false: the service had ended the grant before the client heard
-   * of it; its token is then rightly smaller than the next holder's.
+   * Records that a client has acquired a lock. `isValid` is false if the service ended the grant
+   * before the client received it; its token may then be smaller than that of the next holder.
    */
   granted(grant: Grant, stands = true): void {
     const state = this.#key(grant.key);
@@ -112,10 +120,10 @@ export class LockJudge {
         broken(
           'mutual-exclusion-belief',
           [other.client, known.client],
-          fact`${this.#name(known)} was told that it holds lock ${grant.key} while ${this.#name(other)} believed to hold it.`,
+          fact`${this.#name(known)} acquired lock ${grant.key} while ${this.#name(other)} still believed it held the lock.`,
           [
-            fact`${this.#name(other)} has believed so since ${inMs(other.sinceUs)}, and nothing has told it otherwise.`,
-            fact`${this.#name(known)} was granted the lock at ${inMs(known.sinceUs)}.`,
+            fact`${this.#name(other)} acquired it at ${inMs(other.sinceUs)} and has not learned that it lost it.`,
+            fact`${this.#name(known)} acquired it at ${inMs(known.sinceUs)}.`,
           ],
         ),
       );
@@ -125,7 +133,9 @@ export class LockJudge {
           'token-monotone',
           [grant.client],
           fact`lock ${grant.key} was granted with fencing token ${grant.token} after token ${state.lastToken}.`,
-          [fact`A resource that has seen ${state.lastToken} refuses ${this.#name(known)}.`],
+          [
+            fact`A resource that has seen token ${state.lastToken} will reject ${this.#name(known)}.`,
+          ],
         ),
       );
     if (grant.token !== null) state.lastToken = Math.max(state.lastToken, grant.token);
@@ -134,7 +144,9 @@ export class LockJudge {
     this.#grants.set(grant.id, known);
   }
 
-  /** The client no longer believes: it released, its deadline passed on its own clock, or it was told. */
+  /**
+   * Records that the client released the lock, reached its local deadline or learned of the loss.
+   */
   beliefEnded(id: string): void {
     const known = this.#grants.get(id);
     if (known === undefined) return;
@@ -147,12 +159,12 @@ export class LockJudge {
     known.span.grantEndUs ??= this.#nowUs();
   }
 
-  /** What a client believed died with it. */
+  /** Ends the beliefs of a crashed client. */
   crashed(client: NodeId): void {
     for (const known of this.#believers()) if (known.client === client) this.beliefEnded(known.id);
   }
 
-  /** The run is over: what is believed now is judged as far as it went. */
+  /** Checks the beliefs that remain at the end of the run. */
   ended(): void {
     for (const known of this.#believers()) this.#checkBelief(known);
   }
@@ -171,19 +183,21 @@ export class LockJudge {
         broken(
           'belief-within-grant',
           [known.client],
-          fact`${this.#name(known)} believed to hold lock ${known.key} for ${inMs(overrunUs)} after the service had ended the grant.`,
+          fact`${this.#name(known)} believed it held lock ${known.key} for ${inMs(overrunUs)} after the service had ended the grant.`,
           [
-            fact`It was told so at ${inMs(known.sinceUs)}.`,
-            fact`The service stopped supporting it at ${inMs(supportEndUs)}.`,
+            fact`It acquired the lock at ${inMs(known.sinceUs)}.`,
+            fact`The service ended the grant at ${inMs(supportEndUs)}.`,
             ...(known.span.beliefEndUs === null
-              ? [fact`It still believes so when the run ends.`]
+              ? [fact`The client still believed it held the lock when the run ended.`]
               : []),
           ],
         ),
       );
   }
 
-  /** Who went on from a lock to write, and kept it all the time, has kept out every later writer. */
+  /**
+   * Checks that no later writer got in while a client downgraded from a write lock to a read lock.
+   */
   #checkKept(known: Known): void {
     if (known.continues === undefined) return;
     const from = this.#grants.get(known.continues);
@@ -193,21 +207,20 @@ export class LockJudge {
       broken(
         'downgrade-keeps-the-write',
         [known.client, lastWriter.client],
-        fact`${this.#name(known)} wrote ${known.key} and went on to read it; ${this.#name(lastWriter)} wrote it in between.`,
+        fact`${this.#name(known)} wrote ${known.key} and downgraded to a read lock, but ${this.#name(lastWriter)} wrote it in between.`,
         [
-          fact`${this.#name(known)} was granted the lock to write at ${inMs(from.sinceUs)}, and to read at ${inMs(known.sinceUs)}.`,
-          fact`${this.#name(lastWriter)} was granted it to write at ${inMs(lastWriter.sinceUs)}.`,
+          fact`${this.#name(known)} acquired the write lock at ${inMs(from.sinceUs)} and the read lock at ${inMs(known.sinceUs)}.`,
+          fact`${this.#name(lastWriter)} acquired the write lock at ${inMs(lastWriter.sinceUs)}.`,
         ],
       ),
     );
   }
 
-  /** The grants that anybody believes in now. */
+  /** Returns the grants that clients currently believe they hold. */
   #believers(): readonly Known[] {
     return [...this.#keys.values()].flatMap(({ believers }) => believers);
   }
 
-  /** All that was held and written so far. */
   get timeline(): LockTimeline {
     return { holds: this.#holds, writes: this.#writes };
   }
@@ -221,7 +234,7 @@ export class LockJudge {
     if (known !== undefined) known.readWrites ??= this.#key(key).writes;
   }
 
-  /** The resource refused a request as stale: is it not the newest holder's? */
+  /** Checks that a request rejected as stale did not come from the newest holder. */
   resourceRefused({ type, key, token, grant }: ResourceRead | ResourceWrite): void {
     const known = this.#grants.get(grant);
     if (known === undefined) return;
@@ -232,13 +245,15 @@ export class LockJudge {
       broken(
         'newest-token-accepted',
         [known.client],
-        fact`the resource refused ${this.#name(known)}'s token ${token} for ${key}; no greater one was ever given out.`,
-        [fact`Fencing must stop older holders, never the newest.`],
+        fact`the resource rejected ${this.#name(known)}'s token ${token} for ${key}, although no higher token was ever issued.`,
+        [fact`Fencing must reject only older holders, never the newest.`],
       ),
     );
   }
 
-  /** The resource applied a write: is it the holder's, and did anybody write in between? */
+  /**
+   * Checks that no other client wrote during the writer's critical section and no update was lost.
+   */
   resourceApplied({ key, value, token, grant }: ResourceWrite): void {
     const state = this.#key(key);
     const known = this.#grants.get(grant);
@@ -253,10 +268,10 @@ export class LockJudge {
         broken(
           'mutual-exclusion-effect',
           [known.client, lastWriter.client],
-          fact`the resource applied ${this.#name(known)}'s write to ${key} after a write of ${this.#name(lastWriter)}, in the middle of ${this.#name(known)}'s critical section.`,
+          fact`the resource applied ${this.#name(known)}'s write to ${key} after ${this.#name(lastWriter)} had written it during ${this.#name(known)}'s critical section.`,
           [
-            fact`${this.#name(known)} was granted the lock at ${inMs(known.sinceUs)}${tokenOf(token)}.`,
-            fact`${this.#name(lastWriter)} was granted it at ${inMs(lastWriter.sinceUs)}${tokenOf(lastWriter.token)}.`,
+            fact`${this.#name(known)} acquired the lock at ${inMs(known.sinceUs)}${tokenOf(token)}.`,
+            fact`${this.#name(lastWriter)} acquired it at ${inMs(lastWriter.sinceUs)}${tokenOf(lastWriter.token)}.`,
           ],
         ),
       );
@@ -265,8 +280,8 @@ export class LockJudge {
         broken(
           'no-lost-update',
           [known.client],
-          fact`${this.#name(known)} wrote ${value} to ${key} over ${state.value}: an acknowledged increment is lost.`,
-          [fact`The value it had read under the lock was ${value - 1}.`],
+          fact`${this.#name(known)} overwrote ${key} = ${state.value} with ${value}, so an acknowledged increment was lost.`,
+          [fact`It had read ${value - 1} under the lock.`],
         ),
       );
     state.value = value;
@@ -303,7 +318,7 @@ function tokenOf(token: number | null): string {
   return token === null ? '' : ` with token ${token}`;
 }
 
-/** `10204.5 ms` for 10,204,500 µs. */
+/** Formats µs as milliseconds: 10,204,500 gives `10204.5 ms`. */
 export function inMs(us: number): string {
   return `${Math.round(us / 100) / 10} ms`;
 }

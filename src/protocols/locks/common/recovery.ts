@@ -2,7 +2,10 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
 import type { WorkerConfig } from './worker.ts';
 
-/** What holders are at when the faults end: one section each, in the worst case on the same key. */
+/**
+ * Returns the delays of the critical sections that may be in progress when the faults end: one for
+ * each client, in the worst case all on the same key.
+ */
 export function sectionWaits(config: WorkerConfig, around: Surroundings): readonly Wait[] {
   const { holdUs, holdsUs, gapUs, holdReads, resourceTimeoutUs } = config;
   const sections = 1 + (holdReads === true ? around.keys : 0);
@@ -11,7 +14,7 @@ export function sectionWaits(config: WorkerConfig, around: Surroundings): readon
     ...own.map((client) => wait(`holds.${client}`, holdsUs[client]!, sections)),
     wait('hold', holdUs[1], (around.clients.length - own.length) * sections),
     wait('gap', gapUs, around.clients.length),
-    // Whose question or write was lost learns it by this; it holds its lock meanwhile.
+    // A client whose read or write was lost holds its lock until this timeout.
     wait('resourceTimeout', resourceTimeoutUs, 2),
   ];
 }

@@ -2,9 +2,11 @@
 export interface ResourceRead {
   readonly type: 'ResourceRead';
   readonly key: string;
-  /** The fencing token of the grant; null when the lock gives none. */
+  /** The fencing token of the grant, or null if the lock issues none. */
   readonly token: number | null;
-  /** Which grant asks: one write of each takes effect, however often it arrives. */
+  /**
+   * The id of the grant. The resource applies at most one write per grant, so duplicates are safe.
+   */
   readonly grant: string;
 }
 
@@ -18,7 +20,7 @@ export interface ResourceWrite {
 
 export interface ResourceReply {
   readonly type: 'ResourceReply';
-  /** `stale`: a greater token has been here before. */
+  /** `stale` means that the resource has already seen a higher token. */
   readonly status: 'ok' | 'stale';
   readonly value: number;
 }

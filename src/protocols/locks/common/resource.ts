@@ -4,7 +4,7 @@ import { Numbered } from '../../../sim/engine/numbered.ts';
 import type { LockJudge } from './lock-judge.ts';
 import type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 
-/** What one key's counter has come to. */
+/** The state of one key's counter. */
 interface Cell {
   value: number;
   maxToken: number;
@@ -13,7 +13,7 @@ interface Cell {
 
 type LogRecord = Pick<ResourceWrite, 'key' | 'value' | 'token' | 'grant'>;
 
-/** A reply that waits for a sync. */
+/** A reply that is waiting for an fsync. */
 interface Answer {
   readonly to: NodeId;
   readonly replyTo: number;
@@ -23,9 +23,10 @@ interface Answer {
 const FILE = 'resource.log';
 
 /**
- * What the lock protects: one counter a key, on a server of its own. With fencing it remembers the greatest token it
- * has seen, of reads too (a reader's write must not be undercut by an older one), and refuses smaller ones. It answers
- * only what is durable, and stops when its disk fails.
+ * The resource that the lock protects: one counter per key, on a separate server. With fencing, it
+ * stores the highest token that it has seen and rejects lower ones. Reads count too, so that an
+ * older holder cannot write between a newer holder's read and write. It replies only after an
+ * fsync, and exits if the fsync fails.
  */
 export class ResourceNode implements NodeProgram {
   readonly cells = new Map<string, Cell>();
@@ -48,7 +49,8 @@ export class ResourceNode implements NodeProgram {
     const readable = torn >= 0 ? records.slice(0, torn) : records;
     const whole = (readable as readonly (LogRecord | readonly LogRecord[])[]).flat();
     for (const record of whole) this.recover(record);
-    // What a failed sync was about is read from the page cache, and no later sync would write it: all is written anew.
+    // After a failed fsync, records can be read from the page cache although no later fsync would
+    // write them. Rewriting the file makes them durable.
     if (whole.length > 0) this.env.disk.put(FILE, whole);
     for (const [key, { value }] of this.cells) this.#judge?.resourceRecovered(key, value);
   }
@@ -84,7 +86,7 @@ export class ResourceNode implements NodeProgram {
     if (answer !== undefined) this.env.reply(answer.to, answer.replyTo, answer.reply);
   }
 
-  /** The rule of fencing: nobody comes after somebody with a greater token. */
+  /** The fencing rule: a token is stale once a higher one has been seen. */
   protected isOlder(token: number, maxToken: number): boolean {
     return token < maxToken;
   }

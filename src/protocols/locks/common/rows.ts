@@ -9,40 +9,36 @@ import {
 } from '../../kit/config/config-rows.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 
-/** What a user of locks does between taking a lock and letting go of it. */
+/** Config keys for a client's critical section. */
 export const workerRows = {
-  resourceTimeout: period(
-    '1s',
-    'How long a client waits for an answer of the protected resource.',
-    {
-      because: (ms) =>
-        `an answer takes two ways through the network, more than ${ms} ms: no operation would ever end well`,
-    },
-  ),
-  hold: range(['5ms', '20ms'], 'How long a critical section lasts.'),
-  holds: durationsByName('How long the critical sections of single clients last.', '{ c1: 9s }'),
+  resourceTimeout: period('1s', 'Timeout for a response from the protected resource.', {
+    because: (ms) =>
+      `a network round trip takes more than ${ms} ms, so every operation would time out`,
+  }),
+  hold: range(['5ms', '20ms'], 'Duration of a critical section.'),
+  holds: durationsByName('Duration of the critical section for individual clients.', '{ c1: 9s }'),
   check: choice(
     ['before-write', 'none'],
     'Whether a holder checks that it still holds the lock before it writes.',
   ),
-  gap: duration('0ms', 'Time between that check and the write.'),
+  gap: duration('0ms', 'Delay between that check and the write.'),
 };
 
-/** What the run is judged by. */
+/** Config keys for fencing and for the belief checks. */
 export const judgedRows = {
   resourceChecks: flag(
-    workedOut('true with fencing tokens', ({ config }) => config['fence'] !== 'none'),
-    'Whether the resource refuses a write with a smaller fencing token than it has seen.',
+    workedOut('true if fence is set', ({ config }) => config['fence'] !== 'none'),
+    'Whether the resource rejects a fencing token that is lower than one it has seen.',
   ),
   judgeBelief: flag(
     true,
-    'Whether it counts as a violation when two clients believe that they hold the lock; under pauses they do by nature.',
+    'Whether it is a violation when two clients believe that they hold the lock, which is unavoidable under pauses.',
   ),
 };
 
 /**
- * Refuses tokens that nobody checks, and checks of tokens that nobody gives out. `sources`: the words of `fence` that
- * give tokens out.
+ * Rejects fencing tokens without a check, and a check without tokens. `sources` lists the values of
+ * `fence` that issue tokens.
  * @throws ConfigError
  */
 export function refuseUselessFence(
@@ -52,13 +48,13 @@ export function refuseUselessFence(
   if (resourceChecks && fence === 'none')
     throw new ConfigError(
       'resourceChecks',
-      'the resource cannot check fencing tokens that nobody gives out (fence: none)',
+      'the resource cannot check fencing tokens, because none are issued (fence: none)',
       `set fence: ${sources.join(' or ')}, or resourceChecks: false`,
     );
   if (!resourceChecks && fence !== 'none')
     throw new ConfigError(
       'fence',
-      `the resource does not check the fencing tokens of fence: ${fence} (resourceChecks: false): they protect nothing`,
-      'leave resourceChecks out, or set fence: none',
+      `the tokens of fence: ${fence} protect nothing, because the resource does not check them (resourceChecks: false)`,
+      'remove resourceChecks, or set fence: none',
     );
 }

@@ -3,7 +3,7 @@ import { told, type ToldClass } from '../../kit/program-view.ts';
 import { ResourceNode } from './resource.ts';
 import type { HeldLock, LockWorker } from './worker.ts';
 
-/** The protected resource: its counters and the greatest token each has seen. */
+/** Shows each counter of the protected resource and the highest token that it has seen. */
 export const toldResource: ToldClass = told(ResourceNode, {
   role: 'resource',
   rank: () => -1,
@@ -18,12 +18,12 @@ export const toldResource: ToldClass = told(ResourceNode, {
   }),
 });
 
-/** `x=3 y=1`. */
+/** Formats the counters, such as `x=3 y=1`. */
 function countersOf(cells: ResourceNode['cells']): string {
   return [...cells].map(([key, { value }]) => `${key}=${value}`).join(' ');
 }
 
-/** A user of locks: waiting for one, or in its critical section, believing to hold it. */
+/** Shows a client as idle, waiting for a lock, or in its critical section. */
 export function workerLane({ wish }: LockWorker<HeldLock>): LaneState {
   if (wish === null) return { tone: 'rest', role: 'idle', label: '', fields: {} };
   const { key, lock } = wish;

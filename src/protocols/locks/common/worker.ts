@@ -4,55 +4,63 @@ import type { OperationRequest, Outcome } from '../../kit/protocol.ts';
 import type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 import type { workerRows } from './rows.ts';
 
-/** How often a worker that can be stopped looks up unless its configuration says so, µs. */
+/** The default interval in µs at which an interruptible holder checks whether it must stop. */
 export const LOOK_UP_US = 10_000;
 
-/** What a worker needs to know of a lock that it holds. */
+/** A lock that a worker holds. */
 export interface HeldLock {
   readonly key: string;
-  /** Unique to this grant. */
+  /** The unique id of this grant. */
   readonly grant: string;
   readonly token: number | null;
 }
 
-/** A lock service as its user sees it. */
+/** The client-side interface of a lock service. */
 export interface LockService<Lock extends HeldLock> {
-  /** `then` gets null when the lock could not be had. */
+  /** Acquires an exclusive lock. `then` receives null if that fails. */
   acquire(key: string, then: (lock: Lock | null) => void): void;
-  /** The same with others that only read; absent: the service knows nothing of sharing. */
+  /** Acquires a read lock. Services without shared locks omit this method. */
   acquireShared?(key: string, then: (lock: Lock | null) => void): void;
-  /** Whether the service's own rules let the client go on believing. */
+  /** Returns whether the client may still assume that it holds the lock. */
   isHeld(lock: Lock): boolean;
   release(lock: Lock, then: () => void): void;
   /**
-   * Takes the lock to read and lets go of `lock`, which is one to write. `then` gets null when the first could not be had;
-   * the second is given back in any case.
+   * Acquires a read lock and releases the write lock `lock`. `then` receives null if the read lock
+   * was not acquired; the write lock is released either way.
    */
   downgrade?(lock: Lock, then: (lock: Lock | null) => void): void;
-  /** Whether somebody has asked for the lock back; it stands until it is released. */
+  /**
+   * Returns whether another client has requested revocation. The lock is valid until it is
+   * released.
+   */
   isAskedBack?(lock: Lock): boolean;
 }
 
 export interface WorkerConfig extends ConfigOf<typeof workerRows> {
-  /** Whether a `read` holds its lock as long as an `increment` does. */
+  /** Whether a `read` holds its lock for as long as an `increment`. */
   readonly holdReads?: boolean;
-  /** Whether the lock is taken a second time around the write, as by a method that calls another. */
+  /** Whether the worker acquires the lock again around the write, like a nested method call. */
   readonly reenter?: boolean;
-  /** Whether a writer goes on as a reader, and only then lets go of everything. */
+  /** Whether a writer downgrades to a read lock before it releases. */
   readonly downgrade?: boolean;
-  /** How long others wait before they ask a holder to let go, µs; absent or null: nobody asks, and no holder looks up. */
+  /**
+   * Time in µs before a waiter asks the holder to release. Null or undefined disables revocation.
+   */
   readonly revokeAfterUs?: number | null;
-  /** How often a holder that can be stopped looks up, µs; absent or null: {@link LOOK_UP_US}. */
+  /**
+   * Interval in µs at which a holder checks whether it must stop. Defaults to
+   * {@link DEFAULT_POLL_US}.
+   */
   readonly lookEveryUs?: number | null;
 }
 
 /**
- * A user of locks: `increment` takes the key's lock, reads the counter, holds for a while, writes the counter plus one
- * with its token, and releases. `read` does the same without the hold and the write. Whoever is asked for its lock back
- * ends its hold, and does not begin to write.
+ * Runs the critical sections of a client. `increment` acquires the key's lock, reads the counter,
+ * waits, writes the counter plus one with its token, and releases the lock. `read` skips the wait
+ * and the write. If revocation is requested, the worker stops waiting and does not start the write.
  */
 export class LockWorker<Lock extends HeldLock> {
-  /** What it is at: the key it wants, and the lock once it has it; null between operations. */
+  /** The key of the current operation and its lock, once acquired. Null between operations. */
   wish: { readonly key: string; readonly lock: Lock | null } | null = null;
   readonly #env: NodeEnv;
   readonly #config: WorkerConfig;
@@ -100,7 +108,9 @@ export class LockWorker<Lock extends HeldLock> {
     return this.#service.isHeld(lock);
   }
 
-  /** What a writer does under the lock to read: at the end of it, its write must still be there. */
+  /**
+   * Rereads the counter under the downgraded lock, where the worker's write must still be visible.
+   */
   *#readOn(lock: Lock, end: () => void): Task {
     const { key } = lock;
     this.wish = { key, lock };
@@ -110,7 +120,7 @@ export class LockWorker<Lock extends HeldLock> {
     this.#service.release(lock, end);
   }
 
-  /** What is done under the lock; ends early when `isLost` is given and begins to say that the lock is gone. */
+  /** Runs the critical section. It ends early if `isLost` returns true. */
   *section(
     operation: OperationRequest,
     lock: Lock,
@@ -134,7 +144,7 @@ export class LockWorker<Lock extends HeldLock> {
     return this.#env.call(this.#resource, question, this.#config.resourceTimeoutUs);
   }
 
-  /** The write within a second taking of the same lock; the answer to that comes at once. */
+  /** Writes under a reentrant acquisition of the same lock, which completes synchronously. */
   *#again(lock: Lock, value: number): Task<Outcome> {
     const taken: (Lock | null)[] = [];
     this.#service.acquire(lock.key, (again) => {
@@ -170,13 +180,13 @@ export class LockWorker<Lock extends HeldLock> {
     return this.#service.isAskedBack?.(lock) === true;
   }
 
-  /** What a holder looks up for; null: nothing can stop it. */
+  /** Returns the condition that interrupts a holder, or null if it cannot be interrupted. */
   #stopper(lock: Lock, isLost: (() => boolean) | null): (() => boolean) | null {
     if ((this.#config.revokeAfterUs ?? null) === null) return isLost;
     return () => isLost?.() === true || this.#isAskedBack(lock);
   }
 
-  /** Works for as long as a section lasts; whoever can be stopped looks up every now and then. */
+  /** Sleeps for the duration of a critical section, and polls `mustStop` if it is set. */
   #hold(mustStop: (() => boolean) | null): Task {
     return mustStop === null ? this.#env.sleep(this.#holdUs()) : this.#holdUntil(mustStop);
   }

@@ -2,7 +2,7 @@ import type { BugSetup, PlantedBug } from '../../kit/protocol.ts';
 import { LeaseLock } from './lock.ts';
 import { EtcdServer } from './server.ts';
 
-/** The classes that a run is made of. */
+/** The classes that planted bugs may replace. */
 export interface EtcdClasses {
   readonly lock: typeof LeaseLock;
   readonly server: typeof EtcdServer;
@@ -59,8 +59,8 @@ class HolderMayReturn extends EtcdServer {
 }
 
 /**
- * A clock at a fifth of the speed makes a lease of 1 s seem to last for 5 s: with a lock-delay of more than 4 s no other can
- * have the lock while its holder, by that clock, may still believe.
+ * A clock at one fifth of the speed makes a 1 s lease seem to last 5 s. With a lock-delay above 4
+ * s, no other client can acquire the lock while the holder still believes that it holds it.
  */
 const slowHolder: BugSetup = {
   config: {
@@ -80,35 +80,36 @@ const slowHolder: BugSetup = {
 export const bugs: readonly PlantedBug<EtcdClasses>[] = [
   {
     id: 'lease-dies-waiting',
-    mutation: 'does not look whether its key is still there: its lease may have ended meanwhile',
+    mutation:
+      'does not check that its key still exists after waiting, although its lease may have expired',
     source: 'etcd-io/etcd#11456, #9921; Jepsen, etcd 3.4.3',
     caughtBy: ['grant-has-key', 'belief-within-grant'],
-    needs: ['keepalives lost while waiting'],
+    needs: ['keepalives that are lost while the client waits'],
     rarity: 'medium',
     classes: { lock: LeaseDiesWaiting },
   },
   {
     id: 'all-pass-after-timeout',
-    mutation: 'takes a wait that has timed out for the lock',
+    mutation: 'treats a timed-out wait as acquiring the lock',
     source: 'etcd-io/etcd#664',
     caughtBy: ['mutual-exclusion-grant', 'mutual-exclusion-belief'],
-    needs: ['a long critical section, or silence'],
+    needs: ['a long critical section, or an unresponsive server'],
     rarity: 'easy',
     classes: { lock: AllPassAfterTimeout },
   },
   {
     id: 'release-deletes-blindly',
     mutation:
-      'deletes its key by name: a late copy of the request deletes the key of the next lock of the same session',
+      "deletes its key by name, so a delayed duplicate of the request deletes the session's next lock",
     source: 'clientv3/concurrency, Mutex.Unlock: a delete without a comparison',
     caughtBy: ['grant-has-key', 'mutual-exclusion-grant', 'belief-within-grant'],
-    needs: ['a release that is delayed and sent again', 'the same client locks again at once'],
+    needs: ['a release that is delayed and retried', 'the same client locks again immediately'],
     rarity: 'hard',
     classes: { lock: ReleaseDeletesBlindly },
   },
   {
     id: 'keepalive-outlives-worker',
-    mutation: 'a release that failed is forgotten, and the lease is kept alive',
+    mutation: 'does not retry a failed release and keeps renewing the lease',
     source: 'etcd-io/etcd#17470',
     caughtBy: ['token-monotone', 'liveness', 'as-told'],
     needs: ['a lost request'],
@@ -117,16 +118,17 @@ export const bugs: readonly PlantedBug<EtcdClasses>[] = [
   },
   {
     id: 'prefix-collision',
-    mutation: 'the queue of x is whatever begins with x: that of xy too',
+    mutation: 'treats every key with the prefix x as a contender for x, including those for xy',
     source: 'etcd-io/etcd, clientv3/concurrency, NewMutex adds "/"',
     caughtBy: ['mutual-exclusion-grant', 'liveness', 'as-told'],
-    needs: ['two locks, one the beginning of the other'],
+    needs: ['two locks where one name is a prefix of the other'],
     rarity: 'easy',
     classes: { lock: PrefixCollision },
   },
   {
     id: 'leases-not-refreshed',
-    mutation: 'a new leader does not take over the leases: those of the dead never end',
+    mutation:
+      'a new leader does not take over the leases, so those of crashed clients never expire',
     source: 'etcd-io/etcd, lessor, Promote',
     caughtBy: ['liveness'],
     needs: ['leader change'],
@@ -136,10 +138,10 @@ export const bugs: readonly PlantedBug<EtcdClasses>[] = [
   {
     id: 'delay-forgotten-by-new-leader',
     mutation:
-      "a new leader frees the locks of lost holders at once: their lock-delay was in the old one's memory",
-    source: 'Burrows 2006 (Chubby), §2.4 and §2.9: what a new master rebuilds',
+      "a new leader frees expired locks immediately, because the lock-delay was only in the old leader's memory",
+    source: 'Burrows 2006 (Chubby), §2.4 and §2.9: the state that a new master rebuilds',
     caughtBy: ['lock-delay', 'mutual-exclusion-effect', 'no-lost-update'],
-    needs: ['a holder lost, and the leader within the lock-delay after it'],
+    needs: ['a holder fails, then the leader fails within the lock-delay'],
     rarity: 'medium',
     classes: { server: DelayForgotten },
     setup: { config: { lockDelay: '2s' } },
@@ -147,8 +149,8 @@ export const bugs: readonly PlantedBug<EtcdClasses>[] = [
   {
     id: 'holder-may-return',
     mutation:
-      'takes the lock-delay for a grace period: answers keepalives in it as if the lease still lived',
-    source: 'Burrows 2006 (Chubby), §2.4 lock-delay, §2.8 grace period: two things',
+      'treats the lock-delay as a grace period and accepts keepalives for the expired lease',
+    source: 'Burrows 2006 (Chubby): lock-delay (§2.4) is not the grace period (§2.8)',
     caughtBy: ['mutual-exclusion-belief', 'mutual-exclusion-effect'],
     needs: ['a holder whose clock is slow'],
     rarity: 'easy',

@@ -4,7 +4,7 @@ import type { EtcdConfig } from './config.ts';
 import type { EtcdLock, LeaseLock } from './lock.ts';
 import type { EtcdMonitor } from './monitor.ts';
 
-/** A worker whose locks are keys under a lease. */
+/** A client that runs a {@link LockWorker} on etcd's lease lock. */
 export class EtcdClient implements ClientProgram {
   readonly #context: ClientContext<EtcdConfig, EtcdMonitor>;
   readonly #locks: LeaseLock;

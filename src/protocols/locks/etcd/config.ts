@@ -7,48 +7,47 @@ import { LEASE_COUNTS } from './lease-count.ts';
 export const configTable = {
   ttl: duration(
     '10s',
-    "Time to live of a client's lease, which the client renews three times in that time; at least one and a half election timeouts.",
+    "TTL of a client's lease, which is renewed three times per TTL; at least 1.5 election timeouts.",
   ),
   leaseCounted: choice(
     LEASE_COUNTS,
-    'From when a client counts its lease: from when it sent the request, or as clientv3 does, which counts from the answer and checks once a second.',
+    'Whether a client measures its lease from the request, or from the response with one check per second as clientv3 does.',
   ),
-  expiryCheck: period('500ms', 'How often the leader looks for leases that have ended.', {
-    because: (ms) => `a check every ${ms} ms fills the run with checks`,
+  expiryCheck: period('500ms', 'Interval at which the leader checks for expired leases.', {
+    because: (ms) => `a check every ${ms} ms floods the run with checks`,
   }),
   lockDelay: duration(
     '0s',
-    'How long nobody may take the lock of a holder whose lease has ended, as in Chubby (Burrows 2006, §2.4); a release frees at once.',
+    "Time for which a lock stays unavailable after its holder's lease expires without a release (Chubby, Burrows 2006, §2.4).",
     {
       most: '60s',
       because: (ms) =>
-        `with a lock-delay of ${ms / 1_000} s one dead holder keeps its lock from everybody for longer than Chubby's bound of a minute`,
+        `a lock-delay of ${ms / 1_000} s lets one crashed holder block its lock for longer than Chubby's limit of one minute`,
     },
   ),
   ...ensembleRows,
   acquireTimeout: delay(
     '60s',
-    'How long a contender waits for the lock before it gives up and deletes its key.',
-    { why: 'with an acquire timeout of 0 every contender gives up at once' },
+    'Time that a contender waits for the lock before it gives up and deletes its key.',
+    { why: 'with an acquire timeout of 0, every contender gives up immediately' },
   ),
   requestTimeout: period(
     '500ms',
-    'How long a client waits for a server before it asks the next one; a change takes up to six ways through the network.',
+    'Timeout after which a client tries the next server; a write takes up to six network hops.',
     {
       because: (ms) =>
-        `a change takes up to six ways through the network, more than ${ms} ms: nobody would ever get a lease`,
+        `a write takes up to six network hops, which is more than ${ms} ms, so no client would ever get a lease`,
     },
   ),
   fence: choice(
     ['none', 'revision'],
-    'Where fencing tokens come from: nowhere, or the revision that created the key of the contender.',
+    "Source of fencing tokens: none, or the create revision of the contender's key.",
   ),
   ...judgedRows,
   ...workerRows,
 };
 
-/** Durations in µs. */
+/** The parsed configuration. Durations are in µs. */
 export interface EtcdConfig extends ConfigOf<typeof configTable> {
-  /** Of the replication core. */
   readonly raft: RaftConfig;
 }

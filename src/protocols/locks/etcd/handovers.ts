@@ -10,29 +10,32 @@ import type { KeyValue } from './store.ts';
 interface HolderEnd {
   readonly key: KeyValue;
   readonly atUs: number;
-  /** The store's revision then: who had a key by then was waiting. */
+  /** The store's revision at that time. Contenders with keys up to this revision were waiting. */
   readonly revision: number;
-  /** Its owner deleted the key; else its lease ended first. */
+  /** True if the owner deleted the key, false if its lease expired first. */
   readonly released: boolean;
 }
 
-/** The end of the holder that was the last to end in a folder. */
+/** The most recent end of a hold on one lock. */
 interface LastEnd {
   readonly end: HolderEnd;
-  /** What each server's clock said then; null after a release, which no lock-delay follows. */
+  /** Each server's clock reading at that time. Null after a release, which has no lock-delay. */
   readonly clocks: ReadonlyMap<NodeId, number> | null;
-  /** Nobody took the lock since. */
+  /** True until another client acquires the lock. */
   free: boolean;
 }
 
-/** How a lock passes from one holder to the next, by the order of the log and in true time. */
+/**
+ * Measures how long a lock takes to pass to the next holder, and checks the lock-delay. It follows
+ * the order of the log and uses true time.
+ */
 export class Handovers {
-  /** The longest from the end of a holder, by its release or by its lease, to the grant of one who was waiting by then, µs. */
+  /** The longest time in µs from a release or expiry to the grant of a client that was waiting. */
   longestUs = 0;
   readonly #lockDelayUs: number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
-  /** By folder. */
+  /** Keyed by the lock's key prefix. */
   readonly #ends = new Map<string, LastEnd>();
   readonly #clocks = new Map<NodeId, () => number>();
 
@@ -42,7 +45,10 @@ export class Handovers {
     this.#report = report;
   }
 
-  /** A lock-delay is as long as the leader's monotonic clock makes it: whoever may lead shows its own. */
+  /**
+   * Registers a server's monotonic clock. The leader's clock times the lock-delay, and any server
+   * may become the leader.
+   */
   showClock(server: NodeId, monotonicUs: () => number): void {
     this.#clocks.set(server, monotonicUs);
   }
@@ -54,7 +60,10 @@ export class Handovers {
     this.#ends.set(folderOf(end.key.key), { end, clocks, free: true });
   }
 
-  /** As {@link longestUs}, with those who still wait. `isWaitedFor`: somebody does, and did at this revision. */
+  /**
+   * Returns {@link longestUs}, including clients that are still waiting. `isWaitedFor` returns
+   * whether a client that was waiting at the revision is still waiting.
+   */
   longestByUs(nowUs: number, isWaitedFor: (folder: string, revision: number) => boolean): number {
     let { longestUs } = this;
     for (const [folder, { end, free }] of this.#ends)
@@ -68,7 +77,7 @@ export class Handovers {
     if (last === undefined) return;
     last.free = false;
     const { end, clocks } = last;
-    // One that takes the lock with a key that has lapsed itself is no other: `grant-has-key` speaks of it.
+    // A client that acquires the lock with its own expired key is reported by `grant-has-key`.
     if (end.key.key === path) return;
     const passedUs = nowUs - end.atUs;
     if (revision <= end.revision) this.longestUs = Math.max(this.longestUs, passedUs);
@@ -79,9 +88,9 @@ export class Handovers {
         broken(
           'lock-delay',
           [client],
-          fact`${this.#nameOf(client)} takes lock ${key} with ${path} ${inMs(passedUs)} after the lease of ${end.key.key} had ended.`,
+          fact`${this.#nameOf(client)} acquired lock ${key} with ${path} ${inMs(passedUs)} after the lease of ${end.key.key} had expired.`,
           [
-            fact`Its owner had not released it: the lock-delay of ${inMs(this.#lockDelayUs)} began at ${inMs(end.atUs)}.`,
+            fact`The previous holder had not released it, so a lock-delay of ${inMs(this.#lockDelayUs)} began at ${inMs(end.atUs)}.`,
           ],
         ),
       );

@@ -1,3 +1,8 @@
+// Overview: etcd's lease lock. The servers (server.ts) replicate a key-value store with revisions
+// and leases (store.ts) through Raft, and the leader expires the leases. Clients (lock.ts) queue by
+// creating a key under the lock's prefix, and the key with the lowest create revision holds the
+// lock. The monitor applies the same log to its own store to check every grant.
+
 import {
   endLocks,
   getLockTimeline,
@@ -24,10 +29,13 @@ import { lane, view } from './view.ts';
 
 const METRICS = {
   ...LOCK_METRICS,
-  'handover-max': { unit: 'us', description: 'the longest wait for a lock whose holder had ended' },
+  'handover-max': {
+    unit: 'us',
+    description: 'longest wait for a lock after its holder had released or lost it',
+  },
 } as const;
 
-/** etcd's lease lock on an etcd-style cluster; the last server of the topology is the protected resource. */
+/** etcd's lease lock. The last server of the topology is the protected resource. */
 export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol({
   name: 'etcd',
   config: { options: configTable, resolve: resolveConfig, clientKeys: ['holds'] },
@@ -59,9 +67,9 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
   bugs: { planted: bugs },
   report: {
     product: {
-      says: 'an etcd cluster with revisions and leases, and the lock of clientv3 on it',
+      says: 'an etcd cluster with revisions and leases, and the clientv3 lock',
       lacks:
-        'logins, compaction, changes of membership, learners; the 5 s for which clientv3 waits before its first keepalive is answered',
+        'authentication, compaction, membership changes, learners, and the 5 s timeout that clientv3 uses until its first keepalive response',
     },
     view,
     createLaneReader: lane,
@@ -73,14 +81,15 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
       focuses: [],
       stallUs: ({ ttlUs, expiryCheckUs, lockDelayUs, requestTimeoutUs }: EtcdConfig) =>
         Math.max(ttlUs + expiryCheckUs + lockDelayUs, requestTimeoutUs),
-      // Of its six ways and two syncs a change needs three times there and back: to the server, to the leader, to the quorum.
+      // A write needs three round trips (client to server, server to leader, leader to quorum) and
+      // two fsyncs.
       answersWithinUs: ({ requestTimeoutUs }: EtcdConfig) => Math.floor(requestTimeoutUs / 3),
     },
     monitorState: { ignored: ['#config'] },
   },
 });
 
-/** The server itself, for whoever puts it behind another door. */
+/** Exported for code that serves the same store through another API. */
 export { EtcdServer } from './server.ts';
 export type { Caller } from './server.ts';
 export type { EtcdConfig } from './config.ts';

@@ -1,18 +1,27 @@
-/** How a client counts its lease; the first is the default. */
+/** The ways in which a client can measure its lease. The first is the default. */
 export const LEASE_COUNTS = ['from-sending', 'as-clientv3'] as const;
 
 export type LeaseCounted = (typeof LEASE_COUNTS)[number];
 
-/** How often `deadlineLoop` looks (clientv3/lease.go of etcd 3.4: `time.After(time.Second)`), µs. */
+/**
+ * The polling interval of `deadlineLoop` in µs (etcd 3.4, clientv3/lease.go:
+ * `time.After(time.Second)`).
+ */
 export const LOOK_US = 1_000_000;
 
-/** Until when a client counts on its lease. All times by its own clock, µs. */
+/** Computes when a client considers its lease expired. Times are µs on the client's clock. */
 export interface LeaseCount {
-  /** `sentUs`: when it last asked for the lease; `answeredUs`: when it read the answer. */
+  /**
+   * `sentUs` is when the client sent its last lease request, and `receivedUs` when it got the
+   * response.
+   */
   untilUs(sentUs: number, answeredUs: number): number;
 }
 
-/** The leader cannot have heard before the request was sent: the lease lasts at least as long (Gray & Cheriton 1989, §2). */
+/**
+ * Measures from the request. This is safe because the leader cannot have started the lease before
+ * the request was sent (Gray & Cheriton 1989, §2).
+ */
 class FromSending implements LeaseCount {
   readonly #ttlUs: number;
 
@@ -26,9 +35,9 @@ class FromSending implements LeaseCount {
 }
 
 /**
- * clientv3/lease.go: `recvKeepAlive` counts from the answer, and `deadlineLoop`, which begins with the client's first lease,
- * looks once a second whether that time is over. Not here: before its first keepalive is answered, clientv3 counts 5 s,
- * or its dial timeout and a second, in place of the time to live.
+ * Models clientv3/lease.go: `recvKeepAlive` measures from the response, and `deadlineLoop`, which
+ * starts with the client's first lease, checks the deadline once per second. Not modeled: until the
+ * first keepalive response, clientv3 uses 5 s (or its dial timeout plus 1 s) instead of the TTL.
  */
 class AsClientv3 implements LeaseCount {
   readonly #ttlUs: number;
@@ -41,7 +50,7 @@ class AsClientv3 implements LeaseCount {
   untilUs(_sentUs: number, answeredUs: number): number {
     this.#beganUs ??= answeredUs;
     const deadlineUs = answeredUs + this.#ttlUs;
-    // The deadline must be before the look, not at it.
+    // A check at exactly the deadline does not detect the expiry yet.
     const looks = Math.floor((deadlineUs - this.#beganUs) / LOOK_US) + 1;
     return this.#beganUs + looks * LOOK_US;
   }

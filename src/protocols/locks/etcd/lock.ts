@@ -10,18 +10,23 @@ export interface EtcdLock extends HeldLock {
   /** The contender's key in the store. */
   readonly path: string;
   readonly lease: number;
-  /** Of the contender's key: one of the same name put later has another. */
+  /**
+   * The create revision of the contender's key. It distinguishes a later key with the same name.
+   */
   readonly ownRevision: number;
   phase: 'waiting' | 'holding' | 'over';
 }
 
-/** A watch is asked for again after so long without news: its server may have gone. */
+/**
+ * A watch is re-established after this long without an event, because its server may have failed.
+ */
 const WATCH_US = 1_000_000;
 
 /**
- * etcd's lock (clientv3/concurrency, Session and Mutex): a lease kept alive, a key `prefix/lease` put if absent, the
- * queue ordered by create revision; wait until the one right before is deleted, then look whether one's own key still
- * exists (etcd-io/etcd#11456). Each rule is a method.
+ * etcd's lock (Session and Mutex in clientv3/concurrency). The client keeps a lease alive and
+ * creates the key `prefix/lease` if it is absent. Contenders queue by create revision. Each waits
+ * until its predecessor is deleted, then checks that its own key still exists (etcd-io/etcd#11456).
+ * Each rule is a method, so that a planted bug can override it.
  */
 export class LeaseLock implements LockService<EtcdLock> {
   protected readonly env: NodeEnv;
@@ -30,9 +35,9 @@ export class LeaseLock implements LockService<EtcdLock> {
   readonly #leaseCount: LeaseCount;
   readonly #monitor: EtcdMonitor | null;
   readonly #locks = new Set<EtcdLock>();
-  /** 0: none. */
+  /** The id of the current lease, or 0 if there is none. */
   #lease = 0;
-  /** By this client's clock, it counts on the lease until then. */
+  /** The time on this client's clock at which it considers the lease expired. */
   #leaseUntilUs = 0;
 
   constructor(
@@ -65,19 +70,22 @@ export class LeaseLock implements LockService<EtcdLock> {
     this.env.spawn(this.#delete(lock, then));
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
-  /** Where the contenders for `key` stand; the slash keeps `lock/x` apart from `lock/xy`. */
+  /** Returns the key prefix of the contenders. The slash separates `lock/x` from `lock/xy`. */
   protected prefix(key: string): string {
     return `lock/${key}/`;
   }
 
-  /** The one right before one's own, by create revision. */
+  /** Returns the contender with the next lower create revision. */
   protected predecessor(queue: readonly KeyValue[], ownRevision: number): KeyValue | null {
     return queue.findLast(({ createRevision }) => createRevision < ownRevision) ?? null;
   }
 
-  /** Before the lock is taken: the lease may have ended meanwhile, and the key with it (etcd-io/etcd#11456). */
+  /**
+   * Checked before acquiring: the lease may have expired during the wait and deleted the key
+   * (etcd-io/etcd#11456).
+   */
   protected isStillOurs(lock: EtcdLock, queue: readonly KeyValue[]): boolean {
     return (
       lock.phase === 'waiting' &&
@@ -87,25 +95,25 @@ export class LeaseLock implements LockService<EtcdLock> {
     );
   }
 
-  /** A watch that brings no news says nothing about the lock. */
+  /** A watch that times out does not mean that the lock is free. */
   protected passesWithoutNews(): boolean {
     return false;
   }
 
   /**
-   * A release that was sent twice may arrive late, when the same session holds the lock again under the same name: only the
-   * key of this lock is deleted. (clientv3's Unlock deletes without looking.)
+   * Deletes only this grant's key. A duplicate release may arrive after the same session has
+   * acquired the lock again under the same name. (clientv3's Unlock deletes unconditionally.)
    */
   protected deleteWhen({ path, ownRevision }: EtcdLock): readonly Compare[] {
     return [{ key: path, createRevision: ownRevision }];
   }
 
-  /** A release is sent until it is answered. */
+  /** A release is retried until it gets a response. */
   protected retriesRelease(): boolean {
     return true;
   }
 
-  // --- the session ---
+  // --- Session ---
 
   *#session(): Task {
     for (;;) {
@@ -123,7 +131,7 @@ export class LeaseLock implements LockService<EtcdLock> {
     }
   }
 
-  /** Until the lease is over, or must be by this client's own clock. */
+  /** Renews the lease until the server reports it expired or the local deadline passes. */
   *#keepAlive(): Task {
     let pauseUs = Math.floor(this.config.ttlUs / 3);
     for (;;) {
@@ -133,7 +141,7 @@ export class LeaseLock implements LockService<EtcdLock> {
       const sentUs = this.env.monotonicUs();
       const patienceUs = Math.min(this.config.requestTimeoutUs, this.#leaseUntilUs - sentUs);
       if (patienceUs <= 0) return;
-      // No pause hidden in the question: after it the lease may be over.
+      // Unlike `propose`, `call` does not sleep after a failure, which could overrun the lease.
       const reply = yield* this.#requests.ask(
         { type: 'KeepAlive', lease: this.#lease },
         patienceUs,
@@ -145,7 +153,7 @@ export class LeaseLock implements LockService<EtcdLock> {
     }
   }
 
-  /** The lease was granted or renewed just now, by what was asked at `sentUs`. */
+  /** Updates the deadline after a grant or renewal that was requested at `sentUs`. */
   #counted(sentUs: number): void {
     this.#leaseUntilUs = this.#leaseCount.untilUs(sentUs, this.env.monotonicUs());
   }
@@ -155,12 +163,12 @@ export class LeaseLock implements LockService<EtcdLock> {
     this.#endBelief(lock);
   }
 
-  // --- the lock ---
+  // --- Lock ---
 
   *#acquire(key: string, then: (lock: EtcdLock | null) => void): Task {
     const deadlineUs = this.env.monotonicUs() + this.config.acquireTimeoutUs;
     const prefix = this.prefix(key);
-    // Asked for at least once, however short the time: `then` is never called before this returns.
+    // Runs at least once, however short the timeout, so `then` is never called synchronously.
     do {
       const lease = this.#lease;
       const path = `${prefix}${lease.toString(16)}`;
@@ -168,7 +176,7 @@ export class LeaseLock implements LockService<EtcdLock> {
         lease === 0 ? null : yield* this.#requests.propose(enqueue(prefix, path, lease));
       const queue = outcome?.status === 'ok' ? outcome.results.at(-1)! : [];
       const own = queue.find((one) => one.key === path && one.lapsed !== true);
-      // There is no lease, or it is over; or, after an answer that was lost, nobody knows: ask again.
+      // Retry: there is no lease, it has expired, or the response was lost.
       if (own === undefined) {
         yield* this.env.sleep(RETRY_US);
         continue;
@@ -198,7 +206,7 @@ export class LeaseLock implements LockService<EtcdLock> {
     return lock;
   }
 
-  /** True when nobody is before us any more and our own key is still there. */
+  /** Returns true once no contender is ahead and this client's key still exists. */
   *#wait(lock: EtcdLock, first: readonly KeyValue[], deadlineUs: number): Task<boolean> {
     let queue = first;
     for (;;) {
@@ -234,7 +242,7 @@ export class LeaseLock implements LockService<EtcdLock> {
       success: [{ op: 'delete', key: lock.path }],
       failure: [],
     };
-    // The key goes with its lease: when that is over, there is nothing to delete.
+    // The key is deleted with its lease, so stop retrying once the lease has expired.
     while (this.#lease === lock.lease) {
       const done = yield* this.#requests.propose(change);
       if (done !== null || !this.retriesRelease()) break;
@@ -243,7 +251,7 @@ export class LeaseLock implements LockService<EtcdLock> {
   }
 }
 
-/** Puts the contender's key unless it is there, and reads the queue. */
+/** Returns a transaction that creates the contender's key if it is absent and reads the queue. */
 function enqueue(prefix: string, path: string, lease: number): Change {
   const range: Operation = { op: 'range', prefix };
   return {

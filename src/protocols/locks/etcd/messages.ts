@@ -1,18 +1,18 @@
 import type { Change, Outcome } from './store.ts';
 
-/** A change or a linearizable read: both go through the log here. */
+/** A write or a linearizable read. This model sends both through the log. */
 interface Propose {
   readonly type: 'Propose';
   readonly change: Change;
 }
 
-/** Renews a lease for its whole time to live; answered by the leader alone, and in no log. */
+/** Renews a lease for its full TTL. Only the leader handles it, and it is not logged. */
 interface KeepAlive {
   readonly type: 'KeepAlive';
   readonly lease: number;
 }
 
-/** Answered when the key is not there (any more), or not at all. */
+/** Gets a response once the key does not exist, which may be never. */
 interface WatchDelete {
   readonly type: 'WatchDelete';
   readonly key: string;
@@ -20,12 +20,12 @@ interface WatchDelete {
 
 export interface EtcdReply {
   readonly type: 'EtcdReply';
-  /** `refused`: this server cannot serve now; ask another. */
+  /** `refused` means that this server cannot serve now and the client should try another. */
   readonly status: Outcome['status'] | 'refused';
   readonly outcome: Outcome | null;
 }
 
-/** Between servers: a client's change on its way to the leader. */
+/** Forwards a client's change from a follower to the leader. */
 export interface ForwardProposal {
   readonly type: 'ForwardProposal';
   readonly ticket: string;

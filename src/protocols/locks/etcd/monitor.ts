@@ -11,7 +11,10 @@ import { Handovers } from './handovers.ts';
 import { EtcdStore } from './store.ts';
 import type { KeyValue, LoggedChange, Operation } from './store.ts';
 
-/** Judges the service from the outside: a store of its own, fed by the first server that applies each change. */
+/**
+ * Checks the lock service against a reference store. It applies each log entry to that store when
+ * the first server applies it.
+ */
 export class EtcdMonitor {
   readonly judge: LockJudge;
   readonly raft: RaftMonitor;
@@ -21,11 +24,11 @@ export class EtcdMonitor {
   readonly #report: ReportViolation;
   readonly #store = new EtcdStore();
   #applied = 0;
-  /** By key: when it was deleted last, or its lease ended. */
+  /** The time at which each key was last deleted or its lease expired. */
   readonly #goneUs = new Map<string, number>();
-  /** By lease: the client that lives by it. */
+  /** The client that owns each lease. */
   readonly #owners = new Map<number, NodeId>();
-  /** By grant: its key and the revision that created it. */
+  /** The key and the create revision of each grant. */
   readonly #grants = new Map<string, { readonly path: string; readonly revision: number }>();
 
   constructor(
@@ -60,7 +63,8 @@ export class EtcdMonitor {
       const key = keys[at]!;
       if (store.get(key.key) === key) continue;
       const atUs = this.#nowUs();
-      // A key that had lapsed was nobody's any more; only its owner's release makes its lock free before its time.
+      // A lapsed key has no holder anymore. It only counts if its owner releases it, which ends the
+      // lock-delay early.
       if (key.lapsed !== true) this.#goneUs.set(key.key, atUs);
       else if (!released) continue;
       if (holders.includes(key)) this.handovers.ended({ key, atUs, revision, released });
@@ -76,7 +80,7 @@ export class EtcdMonitor {
     this.judge.crashed(node);
   }
 
-  /** The longest that a client has waited, or still waits, for a lock whose holder had ended, µs. */
+  /** Returns the longest wait in µs, finished or not, for a lock that had been released or lost. */
   handoverUs(): number {
     return this.handovers.longestByUs(this.#nowUs(), (folder, revision) =>
       this.#store
@@ -88,7 +92,7 @@ export class EtcdMonitor {
     );
   }
 
-  /** `path`: the holder's key; `revision`: the one that created it. */
+  /** Checks a grant. `path` is the holder's key and `revision` is its create revision. */
   granted(grant: Grant, path: string, revision: number): void {
     this.#grants.set(grant.id, { path, revision });
     this.handovers.granted(grant, path, revision, this.#nowUs());
@@ -100,25 +104,25 @@ export class EtcdMonitor {
         broken(
           'mutual-exclusion-grant',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} takes lock ${grant.key} with ${path} while ${before.key} stands before it.`,
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path} while ${before.key} was ahead of it in the queue.`,
           [fact`The lock belongs to the key with the lowest create revision.`],
         ),
       );
     if (!stands) {
-      const fate = this.#store.get(path)?.lapsed === true ? 'has lapsed' : 'is not there any more';
+      const fate = this.#store.get(path)?.lapsed === true ? 'has expired' : 'no longer exists';
       this.#report(
         broken(
           'grant-has-key',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} takes lock ${grant.key} with ${path}, which ${fate}.`,
-          [fact`Its lease had ended before the lock was granted.`],
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path}, which ${fate}.`,
+          [fact`Its lease had expired before the lock was granted.`],
         ),
       );
     }
     this.judge.granted(grant, stands);
   }
 
-  /** The keys that a change may delete, or let lapse. */
+  /** Returns the keys that a change may delete or mark as lapsed. */
   #endedBy(change: LoggedChange): readonly KeyValue[] {
     switch (change.op) {
       case 'grant':
@@ -141,12 +145,12 @@ export class EtcdMonitor {
     return keys;
   }
 
-  /** When the service had ended a grant; null while it stands. */
+  /** Returns when the service ended a grant, or null if it is still valid. */
   #supportEndUs(id: string): number | null {
     return this.#stands(id) ? null : (this.#goneUs.get(this.#grants.get(id)!.path) ?? 0);
   }
 
-  /** A lapsed key keeps others away, and is nobody's. */
+  /** A lapsed key still blocks other contenders, but its grant is not valid. */
   #stands(id: string): boolean {
     const { path, revision } = this.#grants.get(id)!;
     const key = this.#store.get(path);

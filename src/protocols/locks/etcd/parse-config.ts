@@ -5,7 +5,10 @@ import { raft } from '../../consensus/raft/index.ts';
 import type { RaftConfig } from '../../consensus/raft/index.ts';
 import { configTable, type EtcdConfig } from './config.ts';
 
-/** No lease may end within one election (etcd 3.4, server.go, minTTL), µs; a real server rounds it up to whole seconds. */
+/**
+ * Returns the minimum TTL in µs. A lease must outlast an election (etcd 3.4, server.go, minTTL). A
+ * real server rounds this up to whole seconds.
+ */
 export function leastTtlUs({
   electionTimeoutMinUs,
 }: Pick<RaftConfig, 'electionTimeoutMinUs'>): number {
@@ -21,7 +24,8 @@ export function resolveConfig(
   refuseWeakEnsemble('etcd', replicas, section.weakEnsemble);
   const config = { ...section, raft: raft.parseConfig(coreSection(section), replicas) };
   refuseShortLease(config);
-  // The default may be longer: whoever writes only a short acquire timeout gets it, and is answered within it all the same.
+  // Only an explicit value is checked. The default may exceed a short acquire timeout, and the
+  // client still gets a result within that timeout.
   if (input['requestTimeout'] !== undefined) refuseLongRequests(config);
   refuseUselessFence(config, ['revision']);
   return config;
@@ -32,7 +36,7 @@ function refuseShortLease({ raft: core, ttlUs }: EtcdConfig): void {
   if (ttlUs < leastUs)
     throw new ConfigError(
       'ttl',
-      `a lease of ${ttlUs / 1_000} ms can end within one election; a real server would silently make it longer`,
+      `a lease of ${ttlUs / 1_000} ms can expire during one election; a real server would silently extend it`,
       `write at least ${leastUs / 1_000}ms`,
     );
 }
@@ -42,6 +46,6 @@ function refuseLongRequests({ requestTimeoutUs, acquireTimeoutUs }: EtcdConfig):
     throw new ConfigError(
       'requestTimeout',
       `one request of ${requestTimeoutUs / 1_000} ms would outlast the acquire timeout of ${acquireTimeoutUs / 1_000} ms`,
-      `write at most ${acquireTimeoutUs / 1_000}ms, or a longer acquireTimeout`,
+      `write at most ${acquireTimeoutUs / 1_000}ms, or increase acquireTimeout`,
     );
 }

@@ -4,10 +4,13 @@ import { electionWait } from '../../consensus/raft/index.ts';
 import { leasesLost, wait } from '../../kit/waits.ts';
 import type { EtcdConfig } from './config.ts';
 
-/** Of its six ways and two syncs a change needs three times there and back. */
+/** A write needs three round trips, as well as two fsyncs. */
 const CHANGE_WAYS = 6;
 
-/** The leases of the dead end, which a new leader counts anew, and after them the delay of their locks. */
+/**
+ * Recovery waits for the leases of crashed clients, which a new leader restarts, and then for the
+ * lock-delay.
+ */
 export function recovery(config: EtcdConfig, around: Surroundings): readonly Wait[] {
   const leases = leasesLost(around, CHANGE_WAYS, config.requestTimeoutUs);
   return [

@@ -2,10 +2,10 @@ import type { CallResult, NodeEnv, NodeId, Task } from '../../../sim/engine/env.
 import type { EtcdMessage, EtcdReply } from './messages.ts';
 import type { Change, Outcome } from './store.ts';
 
-/** How long a client pauses before it tries again, µs. */
+/** The pause before a retry, in µs. */
 export const RETRY_US = 20_000;
 
-/** A client's requests: to one server as long as it answers, and then to the next. */
+/** Sends a client's requests to one server, and fails over to the next if it does not respond. */
 export class Requests {
   readonly #env: NodeEnv;
   readonly #servers: readonly NodeId[];
@@ -19,14 +19,16 @@ export class Requests {
     this.#server = env.random('server').below(servers.length);
   }
 
-  /** Null: no answer, and nobody knows whether the change was made; it has paused then. */
+  /**
+   * Proposes a change. If there is no response, it pauses and returns null: the outcome is unknown.
+   */
   *propose(change: Change): Task<Outcome | null> {
     const reply = this.#replyIn(yield* this.#send({ type: 'Propose', change }, this.#timeoutUs));
     if (reply === null) yield* this.#env.sleep(RETRY_US);
     return reply?.outcome ?? null;
   }
 
-  /** Null: no answer. */
+  /** Sends a request. Returns null if there is no response. */
   *ask(message: EtcdMessage, patienceUs: number): Task<EtcdReply | null> {
     return this.#replyIn(yield* this.#send(message, patienceUs));
   }
@@ -35,7 +37,9 @@ export class Requests {
     return this.#env.call<EtcdReply>(this.#servers[this.#server]!, message, patienceUs);
   }
 
-  /** Null: there is none; the next request goes to the next server. */
+  /**
+   * Returns the reply. On a timeout or a rejection, it selects the next server and returns null.
+   */
   #replyIn(result: CallResult<EtcdReply>): EtcdReply | null {
     if (result.ok && result.message.status !== 'refused') return result.message;
     this.#server = (this.#server + 1) % this.#servers.length;

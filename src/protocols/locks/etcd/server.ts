@@ -27,7 +27,9 @@ export interface Caller {
 
 const EXPIRY = 'lease-expiry';
 
-/** One etcd server: every change and every read goes through the log; leases are timed by the leader alone. */
+/**
+ * An etcd server. All writes and reads go through the log, and only the leader times the leases.
+ */
 export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Outcome> {
   readonly replica: Replica;
   protected readonly env: NodeEnv;
@@ -35,11 +37,14 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   readonly #monitor: EtcdMonitor | null;
   readonly #waiting = new Map<string, Caller>();
   readonly #watches = new Map<string, Caller[]>();
-  /** On the leader: when each lease ends, by its own clock. Volatile: a new leader gives each its time again, and more. */
+  /**
+   * The expiry time of each lease on the leader's clock. This is volatile: a new leader gives each
+   * lease its full TTL again, plus an extension.
+   */
   readonly #deadlines = new Map<number, number>();
-  /** On the leader: when the lock-delay of each lapsed lease is over, by its own clock. Volatile too. */
+  /** The end of each lapsed lease's lock-delay on the leader's clock. This is volatile too. */
   readonly #delays = new Map<number, number>();
-  /** What a leader takes up when its disk has answered. */
+  /** Messages and timers that the leader defers until its fsync completes. */
   readonly #nextTurns: (() => void)[] = [];
   #promotedTerm = 0;
   #tickets = 0;
@@ -80,8 +85,9 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   }
 
   /**
-   * One loop sends, saves and applies, and a sync holds it up: while the disk hangs not even heartbeats leave, and the others
-   * elect another leader (etcd 3.4, etcdserver/raft.go, raftNode.start; etcd-io/etcd#15247).
+   * etcd sends, saves and applies in one loop, which an fsync blocks. While the leader's disk hangs
+   * it sends no heartbeats, so the other servers elect a new leader (etcd 3.4, etcdserver/raft.go,
+   * raftNode.start; etcd-io/etcd#15247).
    */
   #waitsForDisk(): boolean {
     return (
@@ -116,38 +122,40 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     }
     this.env.setTimer(EXPIRY, this.config.expiryCheckUs);
     if (!this.#leads()) return;
-    // A cluster in use is never without something to write; an idle one here shall notice its disk as well.
+    // A production cluster always has something to write. Touch the disk so that an idle simulated
+    // leader also notices a hung disk.
     this.replica.touchDisk();
     this.#endOverdue(this.#deadlines, this.config.lockDelayUs > 0 ? 'expire' : 'revoke');
     this.#endOverdue(this.#delays, 'revoke');
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
-  /** Whether a leader's disk holds up all that it does. */
+  /** Returns whether a pending fsync blocks everything that the leader does. */
   protected holdsUpHeartbeats(): boolean {
     return true;
   }
 
   /**
-   * A new leader does not know when leases were last renewed: each gets its whole time again, and an election timeout
-   * for its owner to find the leader (etcd 3.4, lessor, Promote; measured in test/conformance/etcd/etcd-timing.ts).
+   * A new leader does not know when the leases were last renewed. Each gets its full TTL again,
+   * plus an election timeout for its owner to find the leader (etcd 3.4, lessor, Promote; measured
+   * in test/conformance/etcd/etcd-timing.ts).
    */
   protected refreshesLeases(): boolean {
     return true;
   }
 
-  /** Nor how much of a lock-delay has passed: each begins again. */
+  /** A new leader does not know how much of a lock-delay has passed, so it restarts the delay. */
   protected inheritedDelayUs(): number {
     return this.config.lockDelayUs;
   }
 
-  /** Once a lease's time is over nothing brings it back, though its holder's keys may still stand. */
+  /** An expired lease cannot be renewed, even if its keys still exist. */
   protected isAlive(lease: number): boolean {
     return this.#deadlines.has(lease);
   }
 
-  // --- the steps ---
+  // --- Request handling ---
 
   #endOverdue(times: Map<number, number>, op: 'expire' | 'revoke'): void {
     times.forEach((endUs, lease) => {
@@ -224,7 +232,10 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     for (let at = 0; at < callers.length; at += 1) this.answer(callers[at]!, 'ok', null);
   }
 
-  /** What an earlier leader granted and this one applies only now has been taken over too. */
+  /**
+   * A lease that an earlier leader granted, and that this leader applies only now, is taken over
+   * like the others.
+   */
   #granted({ term }: Entry, lease: number): void {
     if (term === this.replica.currentTerm) this.#renew(lease);
     else if (this.refreshesLeases()) this.#takeOver(lease);

@@ -1,29 +1,35 @@
 import type { Service } from '../../consensus/raft/index.ts';
 
-/** A key's value with etcd's numbers: all revisions are those of the whole store. */
+/** A key with its value and metadata. Revisions are global to the store. */
 export interface KeyValue {
   readonly key: string;
   readonly value: string;
   readonly createRevision: number;
   readonly modRevision: number;
-  /** Puts since the key was created, from 1. */
+  /** The number of puts since the key was created, starting at 1. */
   readonly version: number;
-  /** The lease whose end deletes the key; 0: none. */
+  /** The lease whose expiry deletes the key, or 0 if there is none. */
   readonly lease: number;
-  /** Its lease is over, and it stands in nobody's name: for the lock-delay, until the lease is revoked. */
+  /**
+   * Set if the lease has expired. The key then has no owner, and remains only for the lock-delay,
+   * until the lease is revoked.
+   */
   readonly lapsed?: true;
 }
 
-/** True when the key's create revision is this; 0: there is no such key. */
+/** Compares a key's create revision. A missing key has create revision 0. */
 export interface Compare {
   readonly key: string;
   readonly createRevision: number;
 }
 
-/** One of a key's fields held against a value, for every key from `key` up to `end`; a key that is not there has 0, and no value. */
+/**
+ * Compares a field of every key from `key` up to `end`. A missing key has no value, and its other
+ * fields are 0.
+ */
 export interface FieldCompare {
   readonly key: string;
-  /** Null: this key alone. */
+  /** The exclusive end of the range, or null for `key` only. */
   readonly end: string | null;
   readonly field: 'createRevision' | 'modRevision' | 'version' | 'lease' | 'value';
   readonly relation: '=' | '!=' | '<' | '>';
@@ -33,19 +39,21 @@ export interface FieldCompare {
 export type Operation =
   | { readonly op: 'put'; readonly key: string; readonly value: string; readonly lease: number }
   | { readonly op: 'delete'; readonly key: string }
-  /** All keys that begin with `prefix`, by create revision. */
+  /** Reads all keys that start with `prefix`, ordered by create revision. */
   | { readonly op: 'range'; readonly prefix: string }
-  /** As `put`; null keeps what is there. Finds the key as it was before. */
+  /**
+   * Like `put`, but null keeps the current value or lease. Returns the previous state of the key.
+   */
   | {
       readonly op: 'set';
       readonly key: string;
       readonly value: string | null;
       readonly lease: number | null;
     }
-  /** Keys from `key` up to `end`, in their order; null: this key alone. */
+  /** Selects the keys from `key` up to `end` in key order, or only `key` if `end` is null. */
   | { readonly op: 'select' | 'deleteRange'; readonly key: string; readonly end: string | null };
 
-/** What became of a key: `before` and `after` are null where it was not there. */
+/** A change to a key. `before` or `after` is null if the key did not exist at that point. */
 export interface KeyEvent {
   readonly key: string;
   readonly revision: number;
@@ -53,10 +61,10 @@ export interface KeyEvent {
   readonly after: KeyValue | null;
 }
 
-/** What etcd's API knows: what a client may ask for. */
+/** A change that a client can request through etcd's API. */
 export type Change =
   | { readonly op: 'grant'; readonly ttlUs: number }
-  /** Ends a lease, and deletes what it or its lapse has left. */
+  /** Ends a lease and deletes its keys, including lapsed ones. */
   | { readonly op: 'revoke'; readonly lease: number }
   | {
       readonly op: 'txn';
@@ -65,10 +73,10 @@ export type Change =
       readonly failure: readonly Operation[];
     };
 
-/** What may stand in the log; no client asks for the latter. */
+/** A log entry. Only the leader proposes `Expire`. */
 export type LoggedChange = Change | Expire;
 
-/** Ends a lease like `revoke`, but its keys that stand first in their folder stay, lapsed. */
+/** Ends a lease like `revoke`, but keys that hold a lock remain and are marked as lapsed. */
 interface Expire {
   readonly op: 'expire';
   readonly lease: number;
@@ -76,27 +84,27 @@ interface Expire {
 
 export interface Outcome {
   readonly status: 'ok' | 'LeaseNotFound' | 'KeyNotFound';
-  /** Of a txn: whether the comparisons held. */
+  /** For a transaction, whether all comparisons were true. */
   readonly succeeded: boolean;
-  /** The store's revision afterwards. */
+  /** The store's revision after the change. */
   readonly revision: number;
-  /** The lease granted. */
+  /** The id of the granted lease. */
   readonly lease: number;
-  /** What each operation found: a range's keys, what a delete took away. */
+  /** The result of each operation: the keys in a range, or the deleted keys. */
   readonly results: readonly (readonly KeyValue[])[];
   readonly deleted: readonly string[];
 }
 
 const NONE: readonly never[] = [];
 
-/** etcd's store: keys with revisions, and leases; a deterministic function of the changes applied. */
+/** etcd's store of keys with revisions and leases, as a deterministic state machine. */
 export class EtcdStore implements Service<LoggedChange, Outcome> {
-  /** As in etcd, an empty store is at revision 1; each change that writes takes the next. */
+  /** As in etcd, an empty store is at revision 1, and each change that writes increments it. */
   revision = 1;
   hash = 0;
-  /** Hears of every change of a key. */
+  /** Called for every change to a key. */
   listener: ((event: KeyEvent) => void) | null = null;
-  /** Time to live by lease, µs. */
+  /** The TTL of each lease in µs. */
   readonly leases = new Map<number, number>();
   readonly #keys = new Map<string, KeyValue>();
 
@@ -122,7 +130,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     return this.#keys.get(key) ?? null;
   }
 
-  /** By create revision. */
+  /** Returns the keys that start with `prefix`, ordered by create revision. */
   range(prefix: string): readonly KeyValue[] {
     const found: KeyValue[] = [];
     let inOrder = true;
@@ -131,11 +139,11 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
       if (found.length > 0 && found.at(-1)!.createRevision > one.createRevision) inOrder = false;
       found.push(one);
     }
-    // Keys are kept in the order of their last puts, and most are put once.
+    // The map is ordered by last put, and most keys are put only once, so sorting is rarely needed.
     return inOrder ? found : found.sort((a, b) => a.createRevision - b.createRevision);
   }
 
-  /** Keys from `key` up to `end`, in their order; null: this key alone. */
+  /** Selects the keys from `key` up to `end` in key order, or only `key` if `end` is null. */
   between(key: string, end: string | null): readonly KeyValue[] {
     if (end === null) return listOf(this.get(key));
     return [...this.#keys.values()]
@@ -147,7 +155,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     return [...this.#keys.values()].filter((one) => one.lease === lease);
   }
 
-  /** Whether no older key stands in the same folder: the queue of a lock is a folder, and its first key the holder's. */
+  /** Returns whether this is the oldest key under its prefix, which makes it the lock holder. */
   isFirst({ key, createRevision }: KeyValue): boolean {
     const folder = folderOf(key);
     for (const one of this.#keys.values())
@@ -155,13 +163,13 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     return true;
   }
 
-  /** Leases that are over and have keys that still stand. */
+  /** Returns the expired leases that still have keys. */
   lapsedLeases(): ReadonlySet<number> {
     const lapsed = [...this.#keys.values()].filter((one) => one.lapsed === true);
     return new Set(lapsed.map(({ lease }) => lease));
   }
 
-  /** `grant`, `revoke 7`, `txn`. */
+  /** Returns a short label, such as `grant`, `revoke 7` or `txn`. */
   describe(change: LoggedChange): string {
     return 'lease' in change ? `${change.op} ${change.lease}` : change.op;
   }
@@ -185,7 +193,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
       } else this.#add(first as KeyValue);
   }
 
-  /** `kept`: those of its keys that lapse instead of going with it. */
+  /** Ends a lease. The keys in `lapsing` are marked as lapsed instead of deleted. */
   #end(lease: number, kept: readonly KeyValue[]): Outcome {
     const gone = this.ownedBy(lease).filter((one) => !kept.includes(one));
     if (this.leases.delete(lease)) this.#mix(-leaseHash(lease));
@@ -215,7 +223,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     return this.#outcome('ok', succeeded, results, deleted);
   }
 
-  /** Whether all that these operations need is there; a missing lease is told before a missing key. */
+  /** Checks that the leases and keys exist. A missing lease takes precedence over a missing key. */
   #statusOf(operations: readonly Operation[]): Outcome['status'] {
     let status: Outcome['status'] = 'ok';
     for (let at = 0; at < operations.length; at += 1) {
@@ -228,7 +236,10 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     return status;
   }
 
-  /** What the operation finds. One that writes takes `revision`, and adds the keys that go to `deleted`. */
+  /**
+   * Performs an operation and returns its result. A write uses `revision` and adds deleted keys to
+   * `deleted`.
+   */
   #perform(operation: Operation, revision: number, deleted: string[]): readonly KeyValue[] {
     switch (operation.op) {
       case 'range':
@@ -263,7 +274,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     const { key, end, field, relation, than } = compare;
     const found = this.between(key, end);
     const values = found.length === 0 ? [0] : found.map((one) => one[field]);
-    // A key that is not there has no value that anything could be held against.
+    // A value comparison on a missing key is always false.
     if (field === 'value' && found.length === 0) return false;
     return values.every((value) => {
       if (relation === '=') return value === than;
@@ -288,7 +299,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     this.listener?.({ key, revision, before, after });
   }
 
-  /** As a change of the store's present revision. */
+  /** Deletes a key at the store's current revision. */
   #delete(before: KeyValue): void {
     this.#remove(before);
     this.listener?.({ key: before.key, revision: this.revision, before, after: null });
@@ -323,7 +334,7 @@ function listOf(one: KeyValue | null): readonly KeyValue[] {
   return one === null ? NONE : [one];
 }
 
-/** `lock/x/` of `lock/x/1a`: the contenders for one lock stand side by side. */
+/** Returns the prefix that all contenders for a lock share: `lock/x/1a` gives `lock/x/`. */
 export function folderOf(key: string): string {
   return key.slice(0, key.lastIndexOf('/') + 1);
 }
@@ -339,7 +350,7 @@ function keyHash({ key, createRevision, modRevision, lease, lapsed }: KeyValue):
   return lapsed === true ? mix(hash, 1) : hash;
 }
 
-/** A step of FNV-1a. */
+/** One step of FNV-1a. */
 function mix(hash: number, number: number): number {
   return Math.imul(hash ^ number, 0x01000193);
 }

@@ -4,7 +4,7 @@ import { replicaLane } from '../../consensus/raft/index.ts';
 import { EtcdClient } from './client.ts';
 import { EtcdServer } from './server.ts';
 
-/** Servers with their log, revision and leases, the resource, and clients that wait for or hold a lock. */
+/** Shows each server's log, revision and leases, the resource, and each client's lock. */
 export const { view, lane } = tellPrograms([
   toldResource,
   told(EtcdClient, { lane: ({ worker }) => workerLane(worker) }),

@@ -4,10 +4,10 @@ import type { RedLockClass } from './client/client.ts';
 import { FairLock } from './client/fair-lock.ts';
 import { RedLock } from './client/redlock.ts';
 
-/** The classes that a run is made of. */
+/** The classes that planted bugs may replace. */
 export interface RedlockClasses {
   readonly lock: RedLockClass;
-  /** With `fair: true`. */
+  /** Used instead of `lock` with `fair: true`. */
   readonly fairLock: RedLockClass;
   readonly resource: typeof ResourceNode;
   readonly redis: typeof RedisNode;

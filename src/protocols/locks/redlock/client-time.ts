@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 
-/** How long clients have been at work, by their own monotonic clocks and without their pauses, µs. */
+/** Tracks each client's running time in µs on its own monotonic clock, excluding pauses. */
 export class ClientTime {
   readonly #clocks = new Map<NodeId, () => number>();
-  /** When a pause that goes on began, and the sum of those before it. */
+  /** The start of each client's current pause. `#totalPausedUs` sums the earlier pauses. */
   readonly #pausedUs = new Map<NodeId, number>();
   readonly #awayUs = new Map<NodeId, number>();
 
@@ -16,7 +16,7 @@ export class ClientTime {
     if (clock !== undefined) this.#pausedUs.set(client, clock());
   }
 
-  /** It goes on, or its process has died while it was paused. */
+  /** Called when a client resumes, or crashes while it is paused. */
   resumed(client: NodeId): void {
     const sinceUs = this.#pausedUs.get(client);
     if (sinceUs === undefined) return;

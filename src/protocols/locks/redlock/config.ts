@@ -14,106 +14,112 @@ import type { RedisOptions } from '../../../redis/index.ts';
 import { serverRows } from './server-rows.ts';
 
 export const configTable = {
-  ttl: period('10s', 'Time to live of a lock.'),
+  ttl: period('10s', 'Time to live (TTL) of a lock.'),
   lockAtLeast: duration(
     '0s',
-    'How long a lock stays taken from when it was asked for, even when it is released sooner.',
+    'Minimum time for which a lock stays set after the attempt began, even if it is released earlier.',
   ),
-  nodeTimeout: delay('50ms', 'How long a client waits for the answer of one Redis server.', {
-    why: 'a node timeout of 0 gives every node up before it answers',
+  nodeTimeout: delay('50ms', 'Timeout for the response of one Redis server.', {
+    why: 'with a node timeout of 0, every node times out before it responds',
   }),
   contact: choice(
     ['multiplexed', 'sequential'],
-    'Whether a client asks all Redis servers at once, or one after the other.',
+    'Whether a client contacts the Redis servers in parallel or one after another.',
   ),
   driftPpm: count(
     10_000,
-    'Assumed bound of clock drift within the ttl, in parts per million; 10000 is 1 %.',
+    'Assumed maximum clock drift during the TTL, in parts per million (10000 is 1%).',
     [0, 500_000],
   ),
   driftConst: duration('2ms', 'Constant part of the drift margin.'),
-  retryCount: count(10, 'Attempts after the first; -1: for ever.', [-1]),
-  retryDelay: duration('200ms', 'Mean pause between two attempts.'),
+  retryCount: count(10, 'Number of retries after the first attempt; -1 retries forever.', [-1]),
+  retryDelay: duration('200ms', 'Mean delay between attempts.'),
   retryJitter: duration(
     '100ms',
-    'How much a pause may be shorter or longer than retryDelay, which it may not exceed.',
+    'Maximum random deviation from retryDelay; must not exceed retryDelay.',
   ),
   alsoLocks: namesByName(
-    'What a critical section on a key locks besides that key, all or nothing on every server.',
+    'Additional keys to lock together with a key, atomically on each server.',
     '{ x: [y, z] }',
   ),
   wait: choice(
     ['poll', 'notify'],
-    'How a contender waits: it asks again after each pause, or only when it hears of a release and when the lock must have run out.',
+    "Whether a contender polls after each retry delay, or waits for a release notification or the lock's expiry.",
   ),
   newsWithin: period(
-    workedOut('when the lock must have run out', () => Infinity),
-    'After how long a contender that has heard nothing listens anew and asks again.',
+    workedOut('until the lock expires', () => Infinity),
+    'Time without a notification after which a contender resubscribes and retries.',
     { example: '2s', needs: 'wait: notify' },
   ),
   extend: choice(
     ['none', 'auto', 'watchdog'],
-    'Whether a holder extends its lock: no, shortly before it ends and at most maxExtensions times, or every third of the ttl.',
+    'Lock renewal: none, shortly before expiry up to maxExtensions times, or every third of the TTL.',
   ),
-  extendThreshold: duration('500ms', 'What is left of the validity when a lock is extended.', {
+  extendThreshold: duration('500ms', 'Remaining validity at which a lock is extended.', {
     needs: 'extend: auto',
   }),
-  maxExtensions: count(10, 'How often a lock is extended at most.', [0], { needs: 'extend: auto' }),
+  maxExtensions: count(10, 'Maximum number of extensions of a lock.', [0], {
+    needs: 'extend: auto',
+  }),
   onLoss: choice(
     ['finish', 'abort'],
-    'What a holder does that is told of the loss of its lock: work on to its check, or stop at once.',
+    'Whether a holder that loses its lock continues until its next check or aborts immediately.',
   ),
   lookEvery: period(
-    workedOut('none: it is told at once', () => null),
-    'How often a holder checks whether its lock is lost; it believes in the lock until then.',
+    workedOut('none: the holder is notified immediately', () => null),
+    'Interval at which a holder checks whether it has lost its lock; until then it believes that it holds it.',
     { example: '2m', needs: 'onLoss: abort' },
   ),
   fence: choice(
     ['none', 'single-node-incr', 'quorum-max-writeback'],
-    'Where fencing tokens come from: nowhere, a counter on one server, or the highest counter of a quorum, which goes back when a majority forgets (aof).',
+    'Source of fencing tokens: none, a counter on one server, or the highest counter of a quorum, which regresses if a majority loses data (see aof).',
   ),
   ...judgedRows,
   ...workerRows,
   ...serverRows,
   fair: flag(
     false,
-    'Whether one server keeps a queue of waiters, who ask again every retryDelay, and gives the lock in its order.',
+    'Whether a single server queues the waiters, which retry every retryDelay, and grants the lock in queue order.',
   ),
   fairWait: duration(
     '5s',
-    'How long the first waiter of the queue may stay silent while the lock is free before it is dropped.',
+    'Time after which the first waiter is dropped from the queue if the lock is free and it does not retry.',
     { needs: 'fair: true' },
   ),
   replication: choice(
     ['none', 'async'],
-    'Whether the Redis servers are independent, or one primary with a replica that takes over.',
+    'Whether the Redis servers are independent, or a primary and a replica with failover.',
   ),
   replicationDelay: duration(
     '10ms',
-    'How long the primary collects changes before it sends them to its replica.',
+    'Time for which the primary batches changes before it sends them to the replica.',
     { needs: 'replication: async' },
   ),
-  failoverAfter: period('1s', 'Silence of the primary after which the replica takes over.', {
-    least: '3ms',
-    needs: 'replication: async',
-  }),
+  failoverAfter: period(
+    '1s',
+    'Time without contact from the primary after which the replica is promoted.',
+    {
+      least: '3ms',
+      needs: 'replication: async',
+    },
+  ),
   allowEven: flag(false, 'Allows an even number of Redis servers, or fewer than three.'),
 };
 
-/** Durations in µs. */
+/** The parsed configuration. Durations are in µs. */
 export interface RedlockConfig extends ConfigOf<typeof configTable> {
-  /** How many independent Redis servers; the topology has one server more, the protected resource. */
+  /** The number of independent Redis servers. The topology has one more: the protected resource. */
   readonly nodes: number;
-  /** With asynchronous replication: primary and replica stand for the one node. */
+  /** True with asynchronous replication, where the primary and the replica count as one node. */
   readonly failover: boolean;
   readonly redis: Omit<RedisOptions, 'replication'>;
-  /** Whether the scenario says what a server keeps; else it is as Redis is installed. */
+  /** Whether the scenario configures persistence. Otherwise the Redis defaults apply. */
   readonly persistenceChosen: boolean;
-  /** Infinity: for ever. */
+  /** Infinity if the client retries forever. */
   readonly retryCount: number;
 }
 
-/** Whether a server finds all that it has answered again, however it went down. */
+/** Returns whether a server recovers all acknowledged writes after any kind of crash. */
 export function remembers({ redis }: RedlockConfig): boolean {
   return redis.aof === 'always';
 }
@@ -122,7 +128,7 @@ export function quorumOf(nodes: number): number {
   return Math.floor(nodes / 2) + 1;
 }
 
-/** How far a sound node's clock may be ahead within one time to live. */
+/** Returns the drift margin: how far a correct node's clock may gain during one TTL. */
 export function driftOf({
   ttlUs,
   driftPpm,

@@ -3,25 +3,26 @@ import type { Copy } from '../../../redis/index.ts';
 
 type Peek = (key: string) => Copy | null;
 
-/** The copies of one value, by node and in true time. */
+/** The lifetime of one lock value on each node, in true time. */
 interface Lives {
-  /** When it came. */
+  /** The time at which each node stored the value. */
   readonly beginsUs: (number | undefined)[];
-  /** When it went. */
+  /** The time at which each node lost the value. */
   readonly endsUs: (number | undefined)[];
 }
 
 /**
- * Which nodes hold which value, in true time. A copy ends when its node's wall clock reaches the deadline, noticed or
- * not; an expiry that is noticed late is dated back by how long it was overdue.
+ * Tracks which nodes hold which lock value, in true time. A key ends when its node's wall clock
+ * reaches the deadline, even if the node has not noticed. A late expiry is backdated by the time it
+ * was overdue.
  */
 export class Copies {
   readonly #nowUs: () => number;
-  /** By node. */
+  /** Indexed by node. */
   readonly #peeks: (Peek | undefined)[] = [];
-  /** By value. */
+  /** Keyed by lock value. */
   readonly #lives = new Map<string, Lives>();
-  /** By node: when its wall clock was last set. */
+  /** The time at which each node's wall clock last jumped. */
   readonly #steppedUs = new Map<NodeId, number>();
 
   constructor(nowUs: () => number) {
@@ -32,7 +33,7 @@ export class Copies {
     this.#peeks[node] = peek;
   }
 
-  /** Its clock was set: what is overdue from now on was not so before. */
+  /** Records a clock jump. A key that the jump expires must not be backdated to before it. */
   clockStepped(node: NodeId): void {
     this.#steppedUs.set(node, this.#nowUs());
   }
@@ -48,20 +49,22 @@ export class Copies {
     endsUs[node] = undefined;
   }
 
-  /** The node has restarted: what it does not bring back has gone now. */
+  /** Records a restart. Keys that the node does not recover end now. */
   restarted(node: NodeId): void {
     this.#lives.forEach(({ beginsUs, endsUs }, value) => {
       if (beginsUs[node] !== undefined && endsUs[node] === undefined) this.ended(node, value, 0);
     });
   }
 
-  /** Whether this node keeps `value` for `key` now, by its own clock. */
+  /** Returns whether the node holds `value` under `key` and it is unexpired on the node's clock. */
   isThere(node: NodeId, key: string, value: string): boolean {
     const copy = this.#peeks[node]?.(key) ?? null;
     return copy?.value === value && (copy.remainingMs === null || copy.remainingMs > 0);
   }
 
-  /** When fewer than `needed` nodes held `value` for `key` from then on; null while enough do. */
+  /**
+   * Returns when the number of nodes that hold `value` fell below `needed`, or null if it has not.
+   */
   supportEndUs(
     key: string,
     value: string,
@@ -75,7 +78,7 @@ export class Copies {
     return endUs === Infinity ? null : endUs;
   }
 
-  /** The time to live, in µs of the nodes' wall clocks, that at least `needed` copies still have. */
+  /** Returns the TTL that remains on at least `needed` nodes, in µs on their wall clocks. */
   remainingUs(key: string, value: string, nodes: readonly NodeId[], needed: number): number {
     return reachedBy(
       needed,
@@ -110,7 +113,7 @@ export class Copies {
   }
 }
 
-/** The greatest of `values` that `needed` of them reach; 0 when there are fewer. */
+/** Returns the highest number that at least `needed` of `values` reach, or 0 if there is none. */
 export function reachedBy(needed: number, values: readonly (number | undefined)[]): number {
   let greatest = -Infinity;
   for (let at = 0; at < values.length; at += 1) {

@@ -5,21 +5,21 @@ import { inMs } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import type { RedlockConfig } from './config.ts';
 
-/** Deadlines are whole milliseconds, and so are the times that they are compared with, µs. */
+/** Allows for rounding: deadlines and the times they are compared with are whole milliseconds. */
 const ROUNDING_US = 2_000;
 
 /**
- * Judges how long a server stores a key whose time is over: at most from one round of the active expiry cycle to the next.
- * A server that is paused or down misses its rounds.
+ * Checks that a server removes an expired key within one active expiry cycle. A server that is
+ * paused or down misses its cycles.
  */
 export class ExpiryWindow {
-  /** Longest time that a server still stored a key whose time was over, µs. */
+  /** The longest time for which a server stored an expired key, in µs. */
   lateUs = 0;
   readonly #windowUs: number;
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
-  /** By server: since when it has run without a break. */
+  /** The time since which each server has run without interruption. */
   readonly #awakeUs = new Map<NodeId, number>();
 
   constructor(
@@ -28,14 +28,14 @@ export class ExpiryWindow {
     nameOf: (id: NodeId) => string,
     report: ReportViolation,
   ) {
-    // A replica lets no key expire; what was overdue goes some time after it has taken over.
+    // A replica does not expire keys. It removes overdue keys only some time after its promotion.
     this.#windowUs = failover ? Infinity : redis.activeExpiryUs + ROUNDING_US;
     this.#nowUs = nowUs;
     this.#nameOf = nameOf;
     this.#report = report;
   }
 
-  /** The server has started, or goes on after a pause. */
+  /** Records that the server has started or resumed after a pause. */
   awake(node: NodeId): void {
     this.#awakeUs.set(node, this.#nowUs());
   }
@@ -43,15 +43,15 @@ export class ExpiryWindow {
   expired(node: NodeId, key: string, overdueMs: number): void {
     const lateUs = overdueMs * 1_000;
     this.lateUs = Math.max(this.lateUs, lateUs);
-    // Twice the window: its own clocks, by which it counts, may be slow.
+    // Allow twice the window, because the clocks that time the server's cycle may be slow.
     const wasAwake = this.#nowUs() - 2 * this.#windowUs >= (this.#awakeUs.get(node) ?? 0);
     if (lateUs <= this.#windowUs || !wasAwake) return;
     this.#report(
       broken(
         'expires-in-time',
         [node],
-        fact`${this.#nameOf(node)} stored lock ${key} for ${inMs(lateUs)} after its time to live was over.`,
-        [fact`Every ${inMs(this.#windowUs - ROUNDING_US)} it removes all keys whose time is over.`],
+        fact`${this.#nameOf(node)} stored lock ${key} for ${inMs(lateUs)} after its TTL had expired.`,
+        [fact`It should remove all expired keys every ${inMs(this.#windowUs - ROUNDING_US)}.`],
       ),
     );
   }

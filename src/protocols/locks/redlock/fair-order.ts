@@ -7,43 +7,52 @@ import type { Reply } from '../../../redis/index.ts';
 import { remembers, type RedlockConfig } from './config.ts';
 
 interface Waiter {
-  /** Under which it asks. */
+  /** The lock value that identifies the waiter's requests. */
   readonly value: string;
   readonly key: string;
   readonly client: NodeId;
-  /** Numbers that rise with time: when its first question came, and when it was told that it is queued. */
+  /**
+   * Logical timestamps of the waiter's first request and of the reply that confirmed it was queued.
+   */
   readonly cameAt: number;
   queuedAt: number | null;
   queuedUs: number;
-  /** When the last question of its that was answered had come. */
+  /** The arrival time of the waiter's latest request that got a reply. */
   askedUs: number;
-  /** Its place may lie in the page cache alone, so that an answer proves nothing. */
+  /** True if the queue entry may exist only in the page cache, so that a reply proves nothing. */
   doubtful: boolean;
-  /** It has had the lock. */
+  /** True once the waiter has been granted the lock. */
   served: boolean;
 }
 
 /**
- * Judges, in true time and from the server's side, whether a queue is served in its order. It counts who was *told* that
- * it is queued before the other one came: what was not answered, a power loss may take back.
+ * Checks on the server side, in true time, that the queue is served in order. A waiter counts as
+ * earlier only if the server confirmed its position before the other one arrived, because a power
+ * loss may undo an unconfirmed entry.
  */
 export class FairOrder {
-  /** How often a waiter that lived was passed by one that came later. */
+  /** The number of times that a live waiter was overtaken by a later one. */
   overtakes = 0;
-  /** The longest time for which one that was gone stood in a queue, µs. */
+  /** The longest time that a departed waiter remained in a queue, in µs. */
   #deadWaiterUs = 0;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
   readonly #nowUs: () => number;
-  /** Whether the server keeps its queue: one that may be evicted cannot be kept to. */
+  /** Whether order is guaranteed. It is not if the server may evict the queue. */
   readonly #promised: boolean;
   readonly #remembers: boolean;
-  /** Who is silent for longer may be dropped. */
+  /** A waiter that does not retry within this time may be dropped. */
   readonly #silenceUs: number;
   readonly #waiters = new Map<string, Waiter>();
-  /** When the client that asks under this value gave up, released or died: perhaps before its question came. */
+  /**
+   * Returns when the client with this value gave up, released or crashed. That may be before its
+   * request arrived.
+   */
   readonly #goneUs: (value: string) => number | null;
-  /** By question, as an object: whose it is, and when it came. Its answer may wait for the disk. */
+  /**
+   * The waiter and the arrival time of each request, keyed by identity. The reply may be delayed by
+   * an fsync.
+   */
   readonly #asking = new WeakMap<readonly string[], { waiter: Waiter; atUs: number }>();
   readonly #queues = new Map<string, readonly string[]>();
   #steps = 0;
@@ -62,7 +71,7 @@ export class FairOrder {
     const { fair, redis, fairWaitUs, driftPpm, driftConstUs } = config;
     this.#promised = fair && !redis.memory.policy.startsWith('allkeys');
     this.#remembers = remembers(config);
-    // A sound server's clock may run fast by the drift margin, and it counts in whole milliseconds.
+    // A correct server's clock may be fast by the drift margin, and it counts whole milliseconds.
     this.#silenceUs = fairWaitUs * (1 - driftPpm / 1_000_000) - driftConstUs - 1_000;
   }
 
@@ -75,17 +84,17 @@ export class FairOrder {
     this.#asking.set(command, { waiter, atUs: this.#nowUs() });
   }
 
-  /** The answer to a question: a place in the queue from 1, or 0 for the lock. */
+  /** Handles the reply to a lock request: a queue position from 1, or 0 if the lock is granted. */
   answered(command: readonly string[], reply: Reply): void {
     if (this.#waiters.size === 0) return;
     const question = this.#asking.get(command);
     const place = placeIn(reply);
     if (question === undefined || place === null || place === 0) return;
     const { waiter, atUs } = question;
-    // A late answer may come after the lock was given.
+    // A late reply may arrive after the lock was granted.
     if (waiter.served) return;
     const silentUs = atUs - waiter.askedUs;
-    // One that was silent may have been dropped, and stand at the end.
+    // A waiter that did not retry in time may have been dropped and requeued at the end.
     if (waiter.queuedAt === null || silentUs >= this.#silenceUs) {
       waiter.queuedAt = this.#next();
       waiter.queuedUs = this.#nowUs();
@@ -93,7 +102,7 @@ export class FairOrder {
     waiter.askedUs = atUs;
   }
 
-  /** The server gave the lock to this value, or gave it a new time to live. */
+  /** Records that the server granted or extended the lock for this value. */
   granted(key: string, value: string): void {
     const winner = this.#waiters.get(value);
     if (winner === undefined || winner.served) return;
@@ -105,19 +114,19 @@ export class FairOrder {
       }
   }
 
-  /** The server has read its file again, whatever of it the disk has, and answers from that. */
+  /** Records that the server has restarted and loaded whatever its file contains. */
   restarted(): void {
     if (!this.#remembers) this.#queues.clear();
     for (const waiter of this.#waiters.values()) {
       waiter.doubtful ||= waiter.queuedAt === null;
-      // It may have to be queued anew.
+      // The waiter may have to be queued again.
       if (!this.#remembers) waiter.queuedAt = null;
     }
   }
 
-  /** The server's queue, by its own key. */
+  /** Records the contents of a queue on the server. `queue` is its Redis key. */
   queued(queue: string, values: readonly string[]): void {
-    // Told of every key that goes, and most never were a queue.
+    // This is called for every deleted key, and most of them are not queues.
     if (values.length === 0 && !this.#queues.has(queue)) return;
     for (const value of this.#queues.get(queue) ?? []) {
       const goneUs = this.#goneUs(value);
@@ -126,14 +135,14 @@ export class FairOrder {
     }
     for (const value of values) {
       const waiter = this.#waiters.get(value);
-      // It had the lock and lost it, or a power loss took the grant back: then it stands where it stood.
+      // The waiter lost its lock, or a power loss undid the grant. It keeps its original position.
       if (waiter?.served === true && this.#goneUs(value) === null)
         this.#waiters.set(value, newcomer(value, waiter.key, waiter.client, waiter.cameAt));
     }
     this.#queues.set(queue, values);
   }
 
-  /** The same, with those that still stand there. */
+  /** Returns the longest time that a departed waiter was in a queue, including current entries. */
   deadWaiterByUs(): number {
     const open = [...this.#queues.values()].flat().flatMap((value) => {
       const goneUs = this.#goneUs(value);
@@ -164,10 +173,10 @@ export class FairOrder {
       broken(
         'fair-order',
         [other.client, winner.client],
-        fact`the server gave lock ${winner.key} to ${this.#nameOf(winner.client)} while ${passed}, which came before it, waited and kept asking.`,
+        fact`the server granted lock ${winner.key} to ${this.#nameOf(winner.client)} while ${passed}, which arrived earlier, was still waiting and retrying.`,
         [
-          fact`${passed} stood in the queue since ${inMs(other.queuedUs)}, before ${this.#nameOf(winner.client)} asked for the first time.`,
-          fact`It last asked ${inMs(this.#nowUs() - other.askedUs)} ago; who is silent for ${inMs(this.#silenceUs)} may be dropped.`,
+          fact`${passed} had been queued since ${inMs(other.queuedUs)}, before the first request of ${this.#nameOf(winner.client)}.`,
+          fact`Its last request was ${inMs(this.#nowUs() - other.askedUs)} earlier; a waiter may be dropped only after ${inMs(this.#silenceUs)} without one.`,
         ],
       ),
     );
@@ -188,7 +197,7 @@ function newcomer(value: string, key: string, client: NodeId, cameAt: number): W
   };
 }
 
-/** The lock and the value of a request for a fair lock; null for any other command. */
+/** Returns the key and the value of a fair lock request, or null for any other command. */
 function questionOf(command: readonly string[]): { key: string; value: string } | null {
   return isFairQuestion(command[1]) ? { key: command[3]!, value: command[6]! } : null;
 }
@@ -197,7 +206,7 @@ export function isFairQuestion(script: string | undefined): boolean {
   return script === 'fair-acquire' || script === 'fair-try-acquire';
 }
 
-/** The place that the answer to a question gives, 0 for the lock; null: it is an error. */
+/** Returns the queue position in a reply (0 if the lock is granted), or null for an error. */
 export function placeIn(reply: Reply): number | null {
   const place: unknown = Array.isArray(reply) ? reply[0] : reply;
   return typeof place === 'number' ? place : null;

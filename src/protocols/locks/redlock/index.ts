@@ -1,3 +1,9 @@
+// Overview: Distributed locks on Redis: RedLock on independent servers, a single server, a primary
+// with failover, and Redisson's fair lock. The client in `client/` separates the steps (redlock.ts)
+// from the decision rules (rules.ts), which the planted bugs in `bugs/` override one at a time. The
+// monitor (monitor.ts) observes the servers in true time and checks every grant against what a
+// majority stores.
+
 import {
   endLocks,
   getLockTimeline,
@@ -20,7 +26,10 @@ import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 import { CORRECT } from './classes.ts';
 
-/** After these a server as installed has forgotten its locks, and gives them to others. Who chooses what it keeps gets them. */
+/**
+ * With the default Redis persistence, these faults make a server lose its locks and grant them
+ * again. They are injected only if the scenario configures persistence.
+ */
 const RESTARTS = [
   'kill-leader',
   'kill-one',
@@ -33,23 +42,26 @@ const METRICS = {
   ...LOCK_METRICS,
   'orphan-life-max': {
     unit: 'us',
-    description: 'the longest time that a copy of a lock lay on a server when nobody wanted it',
+    description:
+      'longest time that a lock key stayed on a server after its client had released it, given up or crashed',
   },
   'late-expiry-max': {
     unit: 'us',
-    description: 'the longest time that a server kept a lock beyond its time to live',
+    description: 'longest time that a server stored a lock after its TTL expired',
   },
   overtakes: {
     unit: 'count',
-    description: 'how often a waiter that lived was passed by one that came later',
+    description: 'times that a live waiter was overtaken by a later one',
   },
   'dead-waiter-max': {
     unit: 'us',
-    description: 'the longest time that a client which was gone stood in a queue',
+    description: 'longest time that a departed client stayed in a queue',
   },
 } as const;
 
-/** RedLock on independent Redis servers; the last server of the topology is the resource that the lock protects. */
+/**
+ * RedLock on independent Redis servers. The last server of the topology is the protected resource.
+ */
 export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = defineProtocol({
   name: 'redlock',
   config: { options: configTable, resolve: resolveConfig, clientKeys: ['holds'] },
@@ -109,9 +121,8 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   bugs: { planted: bugs },
   report: {
     product: {
-      says: 'locks on Redis: one server, one with replicas, RedLock on several; fair locks and notification as Redisson has them',
-      lacks:
-        'Redis Cluster and Sentinel; eviction by `lfu`; `maxmemory` counts keys and values alone',
+      says: "locks on Redis: a single server, a primary with a replica, and RedLock; Redisson's fair lock and release notifications",
+      lacks: 'Redis Cluster, Sentinel and `lfu` eviction; `maxmemory` counts only keys and values',
     },
     view,
     createLaneReader: lane,
@@ -121,7 +132,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     campaign: {
       variants: [],
       focuses: [],
-      // A release that was lost keeps its lock from everybody until it expires.
+      // A lost release blocks all contenders until the lock expires.
       stallUs: ({ ttlUs, redis, retryDelayUs }: RedlockConfig) =>
         ttlUs + redis.activeExpiryUs + retryDelayUs,
       answersWithinUs: ({ nodeTimeoutUs }: RedlockConfig) => nodeTimeoutUs,

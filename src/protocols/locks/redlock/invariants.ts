@@ -2,78 +2,77 @@ import { lockInvariants } from '../common/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { definitionOf, type FaultKind } from '../../../sim/faults/fault-kinds.ts';
 
-/** What `monitor.ts` judges of grants; belief and effect are judged for every lock service alike. */
+/** The RedLock invariants that `monitor.ts` checks, and those that all lock services share. */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'mutual-exclusion-grant',
     statement:
-      'A lock is not granted while a majority has promised it to another, by true time and within the drift margin.',
+      "A lock is not granted while a majority's grant to another client is valid, in true time and less the drift margin.",
     source: 'Redis documentation, Distributed Locks with Redis: safety argument',
   },
   ...lockInvariants,
   {
     name: 'owner-only-release',
-    statement: "Nobody's command removes another's lock; a lock value is used once.",
+    statement: "No client removes another client's lock, and each lock value is used only once.",
     source: 'Redis documentation, Distributed Locks with Redis: correct implementation',
   },
   {
     name: 'no-immortal-key',
-    statement: 'A lock key always has a time to live, and never one longer than was agreed.',
+    statement: 'A lock key always has a TTL, and it is never longer than the configured one.',
     source: 'Redis documentation, Distributed Locks with Redis: deadlock freedom',
   },
   {
     name: 'expires-in-time',
-    statement:
-      'A server that runs stores no lock for longer than one round of its active expiry cycle after its time to live was over.',
+    statement: 'A running server removes an expired lock within one active expiry cycle.',
     source: 'Redis documentation, EXPIRE: how Redis expires keys',
   },
   {
     name: 'validity-at-return',
     statement:
-      'A lock is returned with time left, and no more of it than a majority of nodes will keep it.',
+      'An acquired lock has a positive validity that does not exceed its remaining TTL on a majority.',
     source: 'Redis documentation, Distributed Locks with Redis: step 3',
   },
   {
     name: 'no-forgotten-orphan',
     statement:
-      'No copy of a lock that was given up or released lives until it expires because nobody released it there.',
+      'A released or abandoned lock key never survives until expiry because its client sent no release to that server.',
     source: 'Redis documentation, Distributed Locks with Redis: step 5',
   },
   {
     name: 'majority-suffices',
-    statement: 'An attempt that a majority of nodes accepted, with time left, is not given up.',
+    statement: 'An attempt succeeds if a majority of the nodes accept it and validity remains.',
     source: 'Redis documentation, Distributed Locks with Redis: step 3, liveness argument',
   },
   {
     name: 'fair-order',
     statement:
-      'With fair: true, a waiter that the server has queued and that keeps asking is never passed by one that came later.',
+      'With fair: true, a queued waiter that keeps retrying is never overtaken by a later one.',
     source: 'Redisson, RedissonFairLock: "guarantees an acquire order by threads"',
   },
   {
     name: 'all-or-nothing',
-    statement: 'Of locks that are taken at once a node keeps all or none.',
+    statement: 'A node stores either all or none of the keys that are locked together.',
     source: 'node-redlock, acquire of several resources: one script',
   },
   {
     name: 'no-missed-news',
     statement:
-      'With wait: notify, whoever waits to be told has been refused by a node that had taken its subscription before.',
-    source: 'Redisson, RedissonLock.lock: tries again after it has subscribed',
+      'With wait: notify, a client waits only if a node rejected its attempt after accepting its subscription.',
+    source: 'Redisson, RedissonLock.lock: retries after subscribing',
   },
   {
     name: 'bounded-extension',
-    statement: 'With extend: auto a holder extends its lock at most maxExtensions times.',
+    statement: 'With extend: auto, a holder extends its lock at most maxExtensions times.',
     source: 'Redis documentation, Distributed Locks with Redis: extending the lock',
   },
 ];
 
 /**
- * The time that is left of a lock is counted on the assumption that clocks keep time within the drift margin; whom a lock
- * protects is judged all the same.
+ * The validity calculation assumes that clocks stay within the drift margin, so clock faults exempt
+ * it. Mutual exclusion is still checked.
  */
 export function excuse(property: string, faults: readonly string[]): string | null {
   const wrong = faults.filter((kind) => definitionOf(kind as FaultKind).on === 'clock');
   if (wrong.length === 0 || property !== 'validity-at-return') return null;
-  return `RedLock counts on clocks that keep time within its drift margin, and here they did not (${wrong.join(', ')}; Redis documentation, Distributed Locks with Redis: safety argument)`;
+  return `RedLock assumes that clocks stay within its drift margin, and in this run they did not (${wrong.join(', ')}; Redis documentation, Distributed Locks with Redis: safety argument)`;
 }

@@ -17,21 +17,23 @@ import { Orphans } from './orphans.ts';
 
 interface Moment {
   readonly atUs: number;
-  /** What the client had worked, see {@link ClientTime}. */
+  /** The client's running time. See {@link ClientTime}. */
   readonly workUs: number;
 }
 
 interface AttemptRecord {
   readonly client: NodeId;
-  /** What it locks, all or nothing. */
+  /** The keys that the attempt locks together. */
   readonly keys: readonly string[];
   extensions: number;
   ended: Moment | null;
-  /** When its client died with it. */
+  /** The time at which the attempt's client crashed. */
   died: Moment | null;
-  /** By node: whether a release is known to be on its way there. */
+  /** For each node, whether a release is known to have been sent to it. */
   readonly releasedOn: boolean[];
-  /** By node: until when it promised to keep the key, by true time and less the drift margin. */
+  /**
+   * For each node, the true time until which it promised to keep the key, less the drift margin.
+   */
   readonly promisesUs: (number | undefined)[];
 }
 
@@ -41,20 +43,21 @@ interface Promised {
 }
 
 interface GrantRecord extends Pick<Grant, 'id' | 'key' | 'client'> {
-  /** On the nodes. */
+  /** The lock value that is stored on the nodes. */
   readonly value: string;
   readonly needed: number;
 }
 
 /**
- * Judges RedLock in true time: what the nodes promised and what they kept (grant), and through {@link LockJudge} what
- * clients believed and what the resource applied. A node that accepts SET NX PX promises the key for the time to live,
- * measured by a clock within the drift margin; a clock that jumps and a restart without memory break that promise.
+ * Checks RedLock in true time. It compares what the nodes promised with what they stored (grant),
+ * and uses {@link LockChecker} for what clients believed and what the resource applied. A node that
+ * accepts SET NX PX promises to keep the key for the TTL, within the drift margin. A clock jump or
+ * a restart without persistence breaks that promise.
  */
 export class RedlockMonitor implements RedisObserver {
   readonly judge: LockJudge;
   readonly fairOrder: FairOrder;
-  /** Null: nobody waits to be told. */
+  /** Null unless `wait: notify` is set. */
   readonly newsOrder: NewsOrder | null;
   readonly expiryWindow: ExpiryWindow;
   readonly #nowUs: () => number;
@@ -66,19 +69,20 @@ export class RedlockMonitor implements RedisObserver {
   readonly #promiseUs: number;
   readonly #ttlMs: number;
   readonly #maxExtensions: number;
-  /** How long a client may work until it has sent every node a release, µs. */
+  /** The running time that a client may need to send a release to every node, in µs. */
   readonly #releaseUs: number;
   readonly #orphans: Orphans;
   readonly #clientTime = new ClientTime();
   readonly #copies: Copies;
-  /** Null: no lock is taken with others. */
+  /** Null unless `alsoLocks` is set. */
   readonly #lockSets: LockSets | null;
   readonly #attempts = new Map<string, AttemptRecord>();
-  /** The command that a server is at. */
+  /** The command that a server is executing. */
   #command: readonly string[] = [];
   /**
-   * By command, as an object, and by node (a pair has one place): what its answer will promise. One that a power loss takes away is
-   * never given. Not a weak map, whose values outlive collections of the young.
+   * The promise that each command's reply will make, by command identity and by node (a failover
+   * pair has one slot). A reply that a power loss prevents makes no promise. This is not a WeakMap,
+   * because its values survive young-generation garbage collections.
    */
   readonly #promising = new Map<readonly string[], (Promised | undefined)[]>();
   #grants: GrantRecord[] = [];
@@ -97,7 +101,7 @@ export class RedlockMonitor implements RedisObserver {
     this.#nowUs = nowUs;
     this.#nameOf = nameOf;
     this.#report = report;
-    // With fail-over, the pair stands for one node; either may keep its promise.
+    // With failover, the pair counts as one node, and either server may keep the promise.
     this.#nodes = servers.slice(0, -1);
     this.#failover = config.failover;
     this.#quorum = config.failover ? 1 : quorumOf(config.nodes);
@@ -115,7 +119,7 @@ export class RedlockMonitor implements RedisObserver {
     this.#lockSets = sets ? new LockSets(this.#copies, keysOf, nameOf, report) : null;
   }
 
-  // --- told by clients ---
+  // --- Events from clients ---
 
   attemptBegan(
     value: string,
@@ -130,7 +134,7 @@ export class RedlockMonitor implements RedisObserver {
         broken(
           'owner-only-release',
           [client],
-          fact`${this.#nameOf(client)} locks with value ${value}, which an earlier attempt used: releasing the one releases the other.`,
+          fact`${this.#nameOf(client)} reused the lock value ${value} of an earlier attempt, so releasing one releases the other.`,
           [fact`A lock value must be unique to its attempt.`],
         ),
       );
@@ -145,7 +149,7 @@ export class RedlockMonitor implements RedisObserver {
     });
   }
 
-  /** The client has counted; `won`: it takes the lock. */
+  /** Records that the client has counted the votes. `won` is true if it takes the lock. */
   decided(value: string, votes: number, validityUs: number, won: boolean): void {
     const client = this.#attempts.get(value)?.client;
     if (won || client === undefined || votes < this.#quorum || validityUs <= 0) return;
@@ -154,12 +158,12 @@ export class RedlockMonitor implements RedisObserver {
         'majority-suffices',
         [client],
         fact`${this.#nameOf(client)} gave up with ${votes} of ${this.#nodes.length} votes and ${inMs(validityUs)} of validity left.`,
-        [fact`${this.#quorum} votes are a majority; asking for more tolerates fewer failures.`],
+        [fact`${this.#quorum} votes are a majority; requiring more tolerates fewer failures.`],
       ),
     );
   }
 
-  /** The client sends an extension to all nodes. */
+  /** Records that the client is sending an extension to all nodes. */
   extending(value: string): void {
     const attempt = this.#attempts.get(value);
     if (attempt === undefined) return;
@@ -169,13 +173,13 @@ export class RedlockMonitor implements RedisObserver {
       broken(
         'bounded-extension',
         [attempt.client],
-        fact`${this.#nameOf(attempt.client)} extends its lock for the ${attempt.extensions}th time; ${this.#maxExtensions} are allowed.`,
-        [fact`A holder that is stuck would keep the lock from everybody for ever.`],
+        fact`${this.#nameOf(attempt.client)} extended its lock ${attempt.extensions} times; maxExtensions is ${this.#maxExtensions}.`,
+        [fact`A stuck holder would block all other clients forever.`],
       ),
     );
   }
 
-  /** A grant of several locks counts as one of each. */
+  /** A multi-resource lock counts as one grant for each key. */
   granted(grant: Grant, votes: number, validityUs: number): void {
     const value = grant.id;
     const keys = this.#keysOf(value);
@@ -194,8 +198,8 @@ export class RedlockMonitor implements RedisObserver {
         broken(
           'validity-at-return',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} was given lock ${grant.key} with ${inMs(validityUs)} of validity, while a majority keeps it for ${inMs(remainingUs)}.`,
-          [fact`What is left must be above 0, and no more than the nodes will keep.`],
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${inMs(validityUs)} of validity, while a majority stores it for ${inMs(remainingUs)}.`,
+          [fact`The validity must be above 0 and must not exceed the remaining TTL on a majority.`],
         ),
       );
     this.#grants = this.#grants.filter((one) => this.#standsUntilUs(one) > this.#nowUs());
@@ -210,12 +214,12 @@ export class RedlockMonitor implements RedisObserver {
     this.#noteRelease(value, node, true);
   }
 
-  /** The client heard of a copy that it no longer wants: what it sent before does not count. */
+  /** Records a late grant for an ended attempt. Releases sent before it do not count. */
   lateVote(value: string, node: NodeId): void {
     this.#noteRelease(value, node, false);
   }
 
-  /** The client learned that the node did not carry the release out. */
+  /** Records that the client knows that the node did not execute the release. */
   releaseRefused(value: string, node: NodeId): void {
     this.#noteRelease(value, node, false);
   }
@@ -225,7 +229,7 @@ export class RedlockMonitor implements RedisObserver {
     if (attempt !== undefined) attempt.releasedOn[node] = isSent;
   }
 
-  /** The attempt failed, or its lock is being released. */
+  /** Records that the attempt failed or that its lock is being released. */
   attemptEnded(value: string): void {
     const attempt = this.#attempts.get(value);
     if (attempt !== undefined) attempt.ended ??= this.#momentOf(attempt.client);
@@ -238,7 +242,7 @@ export class RedlockMonitor implements RedisObserver {
       this.judge.beliefEnded(idOf(value, keys[at]!, at === 0));
   }
 
-  /** When the nodes had ended a grant; null while enough of them keep it. */
+  /** Returns when the nodes ended a grant, or null while enough of them store it. */
   #supportEndUs({ id, key }: Grant): number | null {
     const needed = this.#grants.find((grant) => grant.id === id)?.needed ?? this.#quorum;
     return this.#copies.supportEndUs(key, valueOf(id), this.#nodes, needed);
@@ -261,7 +265,7 @@ export class RedlockMonitor implements RedisObserver {
     this.judge.crashed(node);
   }
 
-  // --- told by nodes ---
+  // --- Events from Redis servers ---
 
   started(node: NodeId, peek: (key: string) => Copy | null): void {
     this.#orphans.started(node);
@@ -281,8 +285,8 @@ export class RedlockMonitor implements RedisObserver {
         broken(
           'no-immortal-key',
           [node, by],
-          fact`${this.#nameOf(by)} left lock ${key} on ${this.#nameOf(node)} without a time to live.`,
-          [fact`If it dies now, nobody ever gets the lock again.`],
+          fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} without a TTL.`,
+          [fact`If the client crashes now, the lock is never released.`],
         ),
       );
     else if (copy.remainingMs > this.#ttlMs)
@@ -290,8 +294,8 @@ export class RedlockMonitor implements RedisObserver {
         broken(
           'no-immortal-key',
           [node, by],
-          fact`${this.#nameOf(by)} left lock ${key} on ${this.#nameOf(node)} for ${copy.remainingMs} ms; the time to live is ${this.#ttlMs} ms.`,
-          [fact`If it dies now, everybody waits for longer than was agreed.`],
+          fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} for ${copy.remainingMs} ms; the configured TTL is ${this.#ttlMs} ms.`,
+          [fact`If the client crashes now, the other clients wait longer than the configured TTL.`],
         ),
       );
     let promises = this.#promising.get(this.#command);
@@ -322,17 +326,22 @@ export class RedlockMonitor implements RedisObserver {
     if (!this.#wasTold(attempt, node)) this.#checkForgotten(attempt, node, key);
   }
 
-  /** The longest that a copy lay on a server when nobody wanted it any more, µs. */
+  /** Returns the longest time that an orphaned key stayed on a server, in µs. */
   orphanLifeUs(): number {
     return this.#orphans.longestLifeUs(this.#attempts);
   }
 
-  /** A release to either of a pair counts: what becomes of it at a fail-over is the pair's affair. */
+  /**
+   * A release to either server of a failover pair counts, because the client cannot prevent its
+   * loss in a failover.
+   */
   #wasTold({ releasedOn }: AttemptRecord, node: NodeId): boolean {
     return this.#failover ? releasedOn.includes(true) : releasedOn[node] === true;
   }
 
-  /** Whoever is done with a lock tells every node so, unless it dies first. */
+  /**
+   * A client that is done with a lock must send a release to every node, unless it crashes first.
+   */
   #checkForgotten(attempt: AttemptRecord, node: NodeId, key: string): void {
     const { client, ended, died } = attempt;
     if (ended === null) return;
@@ -342,8 +351,8 @@ export class RedlockMonitor implements RedisObserver {
         broken(
           'no-forgotten-orphan',
           [node, client],
-          fact`a copy of lock ${key} lay on ${this.#nameOf(node)} for ${inMs(this.#nowUs() - ended.atUs)} after ${this.#nameOf(client)} was done with it, until it expired.`,
-          [fact`No release that ${this.#nameOf(node)} could carry out was ever sent there.`],
+          fact`lock ${key} stayed on ${this.#nameOf(node)} for ${inMs(this.#nowUs() - ended.atUs)} after ${this.#nameOf(client)} was done with it, until it expired.`,
+          [fact`The client never sent a release that ${this.#nameOf(node)} could execute.`],
         ),
       );
   }
@@ -368,7 +377,7 @@ export class RedlockMonitor implements RedisObserver {
     this.#lockSets?.answered(node, command);
   }
 
-  /** Until when enough nodes have promised to keep this grant. */
+  /** Returns the time until which enough nodes have promised to keep this grant. */
   #standsUntilUs({ value, needed }: GrantRecord): number {
     return reachedBy(needed, this.#attempts.get(value)?.promisesUs ?? []);
   }
@@ -377,7 +386,7 @@ export class RedlockMonitor implements RedisObserver {
     return this.#failover ? 0 : node;
   }
 
-  /** When whoever made the attempt gave it up, released its lock or died. */
+  /** Returns when the attempt's client gave up, released the lock or crashed. */
   #goneUs(value: string): number | null {
     const attempt = this.#attempts.get(value);
     return (attempt?.ended ?? attempt?.died)?.atUs ?? null;
@@ -387,7 +396,7 @@ export class RedlockMonitor implements RedisObserver {
     return { atUs: this.#nowUs(), workUs: this.#clientTime.of(client) };
   }
 
-  /** What an attempt locks, the lock that was asked for first. */
+  /** Returns the keys that an attempt locks, starting with the requested one. */
   #keysOf(value: string): readonly string[] {
     return this.#attempts.get(value)?.keys ?? [];
   }
@@ -398,10 +407,10 @@ export class RedlockMonitor implements RedisObserver {
       broken(
         'mutual-exclusion-grant',
         [other.client, grant.client],
-        fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} while the grant of ${this.#nameOf(other.client)} had ${inMs(leftUs)} to run.`,
+        fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} while the grant of ${this.#nameOf(other.client)} was valid for another ${inMs(leftUs)}.`,
         [
-          fact`${other.needed} ${other.needed === 1 ? 'node' : 'nodes'} had promised it to ${this.#nameOf(other.client)} until then, clock drift allowed for.`,
-          fact`${other.needed === 1 ? 'It' : 'At least one of them'} gave it to another within that time.`,
+          fact`${other.needed} ${other.needed === 1 ? 'node' : 'nodes'} had promised it to ${this.#nameOf(other.client)} until then, allowing for clock drift.`,
+          fact`${other.needed === 1 ? 'That node' : 'At least one of them'} granted it to another client within that time.`,
         ],
       ),
     );
@@ -412,14 +421,17 @@ export class RedlockMonitor implements RedisObserver {
       broken(
         'owner-only-release',
         [node, owner, by],
-        fact`${this.#nameOf(by)} removed lock ${key} of ${this.#nameOf(owner)} on ${this.#nameOf(node)}.`,
-        [fact`A release must compare the value it deletes with its own.`],
+        fact`${this.#nameOf(by)} removed ${this.#nameOf(owner)}'s lock ${key} on ${this.#nameOf(node)}.`,
+        [fact`A release must delete the key only if it holds the client's own value.`],
       ),
     );
   }
 }
 
-/** A grant's name: the value, and for the other locks of a set their keys as well. */
+/**
+ * Returns a grant id: the value, followed by the key for the additional keys of a multi-resource
+ * lock.
+ */
 function idOf(value: string, key: string, first: boolean): string {
   return first ? value : `${value} ${key}`;
 }

@@ -5,21 +5,21 @@ import type { ReportViolation } from '../../kit/protocol.ts';
 import { isFairQuestion } from './fair-order.ts';
 import { releaseChannel, turnChannel } from '../../../redis/index.ts';
 
-/** One client's time of listening to one channel: numbers that rise with time, by node. */
+/** Logical timestamps of one client's subscription to one channel, by node. */
 interface Listening {
   readonly since: Map<NodeId, number>;
-  /** When it last asked for the lock. */
+  /** The timestamp of the client's latest lock request on each node. */
   readonly asked: Map<NodeId, number>;
 }
 
 /**
- * Judges, from the servers' side, whether a client that waits for news could miss them: what was released between its
- * question and its subscription is told to nobody.
+ * Checks on the server side that a waiting client cannot miss a notification. A release between its
+ * last attempt and its subscription would not be delivered.
  */
 export class NewsOrder {
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
-  /** By channel, by client. */
+  /** Keyed by channel, then by client. */
   readonly #listening = new Map<string, Map<NodeId, Listening>>();
   #steps = 0;
 
@@ -28,20 +28,20 @@ export class NewsOrder {
     this.#report = report;
   }
 
-  /** The client is about to subscribe, anew if it did before. */
+  /** Records that the client is about to subscribe or resubscribe. */
   subscribing(channel: string, client: NodeId): void {
     const clients = this.#listening.get(channel) ?? new Map<NodeId, Listening>();
     const asked = clients.get(client)?.asked ?? new Map<NodeId, number>();
     this.#listening.set(channel, clients.set(client, { since: new Map(), asked }));
   }
 
-  /** A server carries a client's command out. */
+  /** Records that a server is executing a client's command. */
   carriedOut(node: NodeId, command: readonly string[], client: NodeId): void {
     this.#steps += 1;
     const [verb, word] = command;
     if (verb === 'SUBSCRIBE') {
       const since = this.#of(word!, client)?.since;
-      // A copy that comes late changes nothing.
+      // A delayed duplicate changes nothing.
       if (since?.has(node) === false) since.set(node, this.#steps);
     } else {
       const channel = channelOf(command);
@@ -50,8 +50,9 @@ export class NewsOrder {
   }
 
   /**
-   * The client waits to be told of a lock that a majority has refused it. A server that took its subscription before it
-   * refused will tell of the release; the majorities of both meet in one.
+   * Checks a client that starts to wait after a majority rejected its attempt. A server that
+   * accepted the subscription before it rejected the attempt will publish the release, and the two
+   * majorities share at least one server.
    */
   waits(channel: string, client: NodeId): void {
     const { since, asked } = this.#of(channel, client)!;
@@ -62,10 +63,10 @@ export class NewsOrder {
       broken(
         'no-missed-news',
         [client, ...nodes],
-        fact`${this.#nameOf(client)} waits to be told on ${channel}; ${nodes.map((node) => this.#nameOf(node)).join(', ')} took its subscription after its last question.`,
+        fact`${this.#nameOf(client)} waits for a notification on ${channel}, but ${nodes.map((node) => this.#nameOf(node)).join(', ')} received its subscription after its last attempt.`,
         [
-          fact`A release in between was told to nobody.`,
-          fact`It must ask once more after it has subscribed.`,
+          fact`A release in between would not be delivered to it.`,
+          fact`The client must retry once after subscribing.`,
         ],
       ),
     );
@@ -76,7 +77,10 @@ export class NewsOrder {
   }
 }
 
-/** Where the release is told that this question for a lock may have to wait for; null for any other command. */
+/**
+ * Returns the channel that announces the release for this lock request, or null for any other
+ * command.
+ */
 function channelOf([, script, , key, , , fairValue]: readonly string[]): string | null {
   if (script === 'try-acquire') return releaseChannel(key!);
   return isFairQuestion(script) ? turnChannel(fairValue!) : null;

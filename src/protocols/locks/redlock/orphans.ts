@@ -1,23 +1,23 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Copies } from './copies.ts';
 
-/** What is asked of an attempt to lock. */
+/** The fields of a lock attempt that {@link Orphans} reads. */
 interface Attempt {
   readonly keys: readonly string[];
   readonly ended: { readonly atUs: number } | null;
   readonly died: { readonly atUs: number } | null;
 }
 
-/** Copies of a lock that nobody wants any more: their attempt was given up, or its client died. */
+/** Tracks orphans: lock keys that remain after their attempt ended or their client crashed. */
 export class Orphans {
-  /** The longest life of one until it expired, µs. */
+  /** The longest lifetime of an orphan that has expired, in µs. */
   #longestUs = 0;
   readonly #nowUs: () => number;
   readonly #copies: Copies;
   readonly #servers: readonly NodeId[];
-  /** For so long a release may be under way, µs. */
+  /** The time for which a release may still be in flight, in µs. */
   readonly #releaseUs: number;
-  /** Servers that have no memory now. */
+  /** The servers that are down. */
   readonly #down = new Set<NodeId>();
 
   constructor(nowUs: () => number, copies: Copies, servers: readonly NodeId[], releaseUs: number) {
@@ -35,12 +35,15 @@ export class Orphans {
     this.#down.add(node);
   }
 
-  /** One that nobody wanted since then has expired. */
+  /** Records the expiry of a key that has been orphaned since `sinceUs`. */
   expired(sinceUs: number): void {
     this.#longestUs = Math.max(this.#longestUs, this.#nowUs() - sinceUs);
   }
 
-  /** The longest life of an orphan, with those that still lie on a server, µs. `attempts`: by the value of their copies. */
+  /**
+   * Returns the longest lifetime of an orphan in µs, including those that still exist. `attempts`
+   * is keyed by lock value.
+   */
   longestLifeUs(attempts: ReadonlyMap<string, Attempt>): number {
     let longestUs = this.#longestUs;
     for (const [value, { keys, died, ended }] of attempts) {

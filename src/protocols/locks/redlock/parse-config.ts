@@ -36,18 +36,26 @@ function refuseUnworkable(config: RedlockConfig, serverCount: number, aofChosen:
       'write topology: { servers: [primary, replica, resource], ... }',
     );
   if (serverCount < 2)
-    refuse('ttl', 'the last server is the protected resource; there is no Redis', 'add servers');
+    refuse(
+      'ttl',
+      'the topology has no Redis server, because its last server is the protected resource',
+      'add servers',
+    );
   if (!config.failover && !allowEven && (nodes < 3 || nodes % 2 === 0))
     refuse(
       'allowEven',
       nodes < 3
-        ? `topology.servers names ${nodes} Redis server${nodes === 1 ? '' : 's'} and, last, the resource: ${nodes} tolerate no failure, since a majority of them is all of them`
-        : `topology.servers names ${nodes} Redis servers and, last, the resource: an even number can split its votes in two halves that block each other, and tolerates as few failures as ${nodes - 1} servers`,
-      `write servers: ${nodes < 3 ? 4 : nodes + 2} for ${nodes < 3 ? 3 : nodes + 1} Redis servers, or set allowEven: true to show exactly this`,
+        ? `topology.servers lists ${nodes} Redis server${nodes === 1 ? '' : 's'} and the resource: ${nodes} cannot tolerate a failure, because a majority is all of them`
+        : `topology.servers lists ${nodes} Redis servers and the resource: an even number can split its votes evenly, and tolerates no more failures than ${nodes - 1} servers`,
+      `write servers: ${nodes < 3 ? 4 : nodes + 2} for ${nodes < 3 ? 3 : nodes + 1} Redis servers, or set allowEven: true if this is intended`,
     );
   for (const [key, others] of Object.entries(config.alsoLocks))
     if (new Set([key, ...others]).size <= others.length)
-      refuse('alsoLocks', `"${key}" would be locked twice with itself`, 'name each key once');
+      refuse(
+        'alsoLocks',
+        `the keys that are locked with "${key}" contain a duplicate`,
+        'list each key once',
+      );
   for (const name of Object.entries(config.alsoLocks).flat(2)) {
     const unfit = unfitKey(name);
     if (unfit !== null) refuse('alsoLocks', unfit.reason, unfit.fix);
@@ -55,32 +63,40 @@ function refuseUnworkable(config: RedlockConfig, serverCount: number, aofChosen:
   if (Object.keys(config.alsoLocks).length > 0 && (config.fair || config.wait === 'notify'))
     refuse(
       'alsoLocks',
-      `${config.fair ? 'the queue of a fair lock' : 'what wait: notify listens to'} belongs to one lock, not to several at once`,
+      `${config.fair ? 'the queue of a fair lock' : 'the channel of wait: notify'} belongs to one lock and cannot cover several`,
       'use fair: false and wait: poll',
     );
   if (config.lockAtLeastUs > 0) refuseKeeping(config, refuse);
   if (config.fair) refuseUnfair(config, refuse);
   refuseShortTtl(config, refuse);
   if (retryJitterUs > retryDelayUs)
-    refuse('retryJitter', 'the jitter is above the delay', 'write a jitter up to retryDelay');
+    refuse(
+      'retryJitter',
+      'retryJitter is greater than retryDelay',
+      'set retryJitter to at most retryDelay',
+    );
   refuseUselessFence(config, ['quorum-max-writeback', 'single-node-incr']);
   if (config.fence === 'single-node-incr' && (config.failover || aofChosen))
     refuseForgottenTokens(config, refuse);
   if (config.extend === 'auto' && config.extendThresholdUs >= config.ttlUs)
-    refuse('extendThreshold', 'every lock would be extended at once', 'write less than the ttl');
+    refuse(
+      'extendThreshold',
+      'extendThreshold is not below the ttl, so every lock would be extended immediately',
+      'write less than the ttl',
+    );
 }
 
 function refuseKeeping({ lockAtLeastUs, ttlUs, fair, wait }: RedlockConfig, refuse: Refuse): void {
   if (lockAtLeastUs > ttlUs)
     refuse(
       'lockAtLeast',
-      `a lock lives for ${ttlUs / 1_000} ms, and cannot be kept for ${lockAtLeastUs / 1_000} ms`,
+      `a lock with a ttl of ${ttlUs / 1_000} ms cannot stay set for ${lockAtLeastUs / 1_000} ms`,
       'write at most the ttl',
     );
   if (fair || wait === 'notify')
     refuse(
       'lockAtLeast',
-      'nobody is told when a lock that was kept after its release runs out',
+      'waiters are not notified when a lock expires after lockAtLeast',
       'use fair: false and wait: poll',
     );
 }
@@ -90,25 +106,29 @@ function refuseShortTtl(config: RedlockConfig, refuse: Refuse): void {
   if (ttlUs <= nodeTimeoutUs)
     refuse(
       'ttl',
-      `a ttl of ${ttlUs / 1_000} ms is over before one silent node is given up after ${nodeTimeoutUs / 1_000} ms`,
-      `write a ttl well above it, for example ${(nodeTimeoutUs / 1_000) * 20}ms`,
+      `a ttl of ${ttlUs / 1_000} ms expires before an unresponsive node times out after ${nodeTimeoutUs / 1_000} ms`,
+      `set the ttl well above nodeTimeout, for example ${(nodeTimeoutUs / 1_000) * 20}ms`,
     );
   if (ttlUs <= driftOf(config))
-    refuse('driftPpm', 'the drift margin leaves nothing of the ttl', 'lower it or raise the ttl');
+    refuse(
+      'driftPpm',
+      'the drift margin is at least as long as the ttl',
+      'lower the drift margin or raise the ttl',
+    );
 }
 
 function refuseForgottenTokens({ failover, redis }: RedlockConfig, refuse: Refuse): void {
   if (!failover && redis.aof === 'always') return;
   const lostBy = {
     off: 'a restart',
-    no: 'a power loss, with what the disk had not got',
-    everysec: 'a power loss, with its last second or more',
-    always: 'a fail-over',
+    no: 'a power loss before the write reaches the disk',
+    everysec: 'a power loss within a second or more of the write',
+    always: 'a failover',
   } as const;
   const how = failover ? lostBy.always : `${lostBy[redis.aof]} (aof: ${redis.aof})`;
   refuse(
     'fence',
-    `the counter of fence: single-node-incr is forgotten by ${how}, and tokens would go back`,
+    `the counter of fence: single-node-incr can be lost in ${how}, so tokens could decrease`,
     failover ? 'use independent servers' : 'set aof: always',
   );
 }
@@ -118,30 +138,30 @@ function refuseUnfair(config: RedlockConfig, refuse: Refuse): void {
   if (nodes !== 1 || failover)
     refuse(
       'fair',
-      `the queue of a fair lock lies on one Redis server, not on ${failover ? 'a pair' : nodes} (the last server is the resource)`,
+      `a fair lock needs exactly one Redis server for its queue, not ${failover ? 'a failover pair' : nodes} (the last server is the resource)`,
       'write topology: { servers: [redis, store], ... } with allowEven: true',
     );
   if (fairWaitUs <= retryDelayUs + retryJitterUs + nodeTimeoutUs)
     refuse(
       'fairWait',
-      `a waiter that asks again after up to ${(retryDelayUs + retryJitterUs + nodeTimeoutUs) / 1_000} ms would be dropped in between`,
-      'write well above retryDelay + retryJitter + nodeTimeout',
+      `a waiter may take up to ${(retryDelayUs + retryJitterUs + nodeTimeoutUs) / 1_000} ms to retry, so it would be dropped from the queue`,
+      'set fairWait well above retryDelay + retryJitter + nodeTimeout',
     );
 }
 
-/** What the clients keep on the servers beside the locks, by the first word of its name. */
+/** The key prefixes that clients use for data other than locks. */
 const OTHERS: Readonly<Record<string, string>> = {
-  'fence:': 'the counters of fencing tokens',
-  'queue:': 'the queues of fair locks',
-  'timeouts:': 'the timeouts of fair locks',
+  'fence:': 'fencing token counters',
+  'queue:': 'fair lock queues',
+  'timeouts:': 'fair lock timeouts',
 };
 
-/** A lock of such a name could lie on the same key as what belongs to another lock. */
+/** Rejects a lock name that could collide with the auxiliary keys of another lock. */
 export function unfitKey(key: string): Unfit | null {
   const prefix = Object.keys(OTHERS).find((word) => key.startsWith(word));
   if (prefix === undefined) return null;
   return {
-    reason: `"${key}" cannot name a lock: ${OTHERS[prefix]} are called ${prefix}...`,
-    fix: `write a name that does not begin with ${prefix}`,
+    reason: `"${key}" is not a valid lock name: the prefix ${prefix} is reserved for ${OTHERS[prefix]}`,
+    fix: `use a name that does not start with ${prefix}`,
   };
 }

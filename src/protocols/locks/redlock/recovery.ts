@@ -3,17 +3,21 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { leasesLost, readsOf, wait } from '../../kit/waits.ts';
 import type { RedlockConfig } from './config.ts';
 
-/** Of those who ask at the same time none may get a majority; then they ask again after different pauses. */
+/** Concurrent attempts may split the votes. The clients then retry after different delays. */
 const ATTEMPTS = 3;
 
-/** The locks of the dead run out, on servers that may have been silent for a while after their restart. */
+/**
+ * Recovery waits for the locks of crashed clients to expire, and for the restart delay of the
+ * servers.
+ */
 export function recovery(config: RedlockConfig, around: Surroundings): readonly Wait[] {
   const { redis, failover, fair, contact, nodes } = config;
   const locks = leasesLost(around, 2, config.nodeTimeoutUs);
   const attempts = ATTEMPTS * readsOf(around);
   return [
     wait('ttl', config.ttlUs, locks),
-    // Each who asks keeps the lock so long, as do those who hold one now; the last of all waits for the others.
+    // Each final read and each current holder keeps the lock for this long, and the last client
+    // waits for all of them.
     wait('lockAtLeast', config.lockAtLeastUs, readsOf(around) + around.clients.length),
     wait('activeExpiry', redis.activeExpiryUs, locks),
     wait('restartDelay', redis.restartDelayUs),

@@ -4,50 +4,50 @@ import { ConfigError } from '../../kit/protocol.ts';
 import { EVICTION_POLICIES } from '../../../redis/index.ts';
 import type { RedisOptions, SavePoint } from '../../../redis/index.ts';
 
-/** What of a `config:` section is about the Redis servers. The words and their presets are those of `redis.conf`. */
+/** Config keys for the Redis servers. The names and defaults follow `redis.conf`. */
 export const serverRows = {
   aof: choice(
     ['off', 'everysec', 'always', 'no'],
-    'Whether there is an append-only file, and when it is synced to the disk; as installed Redis has none, and a restart finds the last snapshot.',
+    'When the append-only file (AOF) is fsynced; with off, the Redis default, a restart loads the last snapshot.',
   ),
   save: savePoints(
     '3600 1 300 100 60 10000',
-    'When a snapshot is made (RDB): after so many seconds with so many changes; a planned stop makes one, too.',
+    'RDB save points as pairs of seconds and changes; a graceful shutdown also saves a snapshot.',
   ),
-  saveTime: duration('10ms', 'How long a snapshot takes until it is synced to the disk.', {
+  saveTime: duration('10ms', 'Time that a snapshot takes until it is fsynced.', {
     needs: 'aof: off',
   }),
   restartDelay: duration(
     '0s',
-    'How long a restarted server stays silent; safe is more than the ttl and its drift.',
+    'Time for which a restarted server does not respond; safe if it exceeds the TTL plus drift.',
   ),
-  activeExpiry: period('100ms', 'Time between two rounds of the active expiry cycle.'),
+  activeExpiry: period('100ms', 'Interval of the active expiry cycle.'),
   serverClock: choice(
     ['wall', 'monotonic'],
-    'Which clock judges the time to live of a key; Redis has only the wall clock.',
+    'Clock that keys expire by; real Redis uses only the wall clock.',
   ),
-  maxmemory: bytes('0', 'How much memory the keys of a server may take; 0: no bound.', {
+  maxmemory: bytes('0', 'Memory limit for the keys of a server; 0 means no limit.', {
     example: '100mb',
   }),
   maxmemoryPolicy: choice(
     EVICTION_POLICIES,
-    'Which keys are evicted when the memory is full; with noeviction, writes are refused.',
+    'Keys to evict when memory is full; noeviction rejects writes instead.',
     { needs: 'maxmemory' },
   ),
   neighbourWrites: duration(
     '0s',
-    'How often another application, which uses the servers as a cache, stores a new key; 0s never.',
+    'Interval at which another application stores a new cache key on the same servers; 0s disables it.',
     { least: '1ms', orZero: true, example: '10ms' },
   ),
-  neighbourValue: bytes('1kb', 'How much that application stores under each key.', {
+  neighbourValue: bytes('1kb', 'Size of each value that the other application stores.', {
     needs: 'neighbourWrites',
   }),
-  neighbourTtl: duration('0s', 'Time to live of its keys; 0s: until they are deleted.', {
+  neighbourTtl: duration('0s', "TTL of the other application's keys; 0s means no expiry.", {
     needs: 'neighbourWrites',
   }),
 };
 
-/** What a server is built from. */
+/** Converts the parsed keys to the options of a Redis server. */
 export function redisOptions(
   config: ConfigOf<typeof serverRows>,
 ): Omit<RedisOptions, 'replication'> {
@@ -69,7 +69,7 @@ export function redisOptions(
   };
 }
 
-/** As `save` in `redis.conf`; an empty text and `none` turn snapshots off. */
+/** A row in the syntax of `save` in `redis.conf`. An empty string or `none` disables snapshots. */
 function savePoints(preset: string, sentence: string): ConfigRow<readonly SavePoint[], ''> {
   const parse = (key: string, value: unknown): readonly SavePoint[] => {
     if (value === '' || value === 'none') return [];
@@ -82,7 +82,7 @@ function savePoints(preset: string, sentence: string): ConfigRow<readonly SavePo
       throw new ConfigError(
         key,
         `${key} is ${JSON.stringify(value)}, not pairs of seconds and changes`,
-        'write them as redis.conf has them, for example save: 900 1 300 10, or none',
+        'use the syntax of redis.conf, for example save: 900 1 300 10, or none',
       );
     return words.flatMap((afterS, at) =>
       at % 2 === 0 ? [{ afterS: Number(afterS), changes: Number(words[at + 1]) }] : [],
@@ -105,7 +105,7 @@ const UNIT_BYTES: Readonly<Record<string, number>> = {
   gb: 1_073_741_824,
 };
 
-/** A size as `redis.conf` has it. */
+/** A row for a size in the syntax of `redis.conf`. */
 function bytes(
   preset: string,
   sentence: string,
@@ -120,7 +120,7 @@ function bytes(
     throw new ConfigError(
       key,
       `${key} is ${JSON.stringify(value)}, not a size`,
-      'write it as redis.conf has it: 1000, 64kb, 100mb or 2gb',
+      'use the syntax of redis.conf: 1000, 64kb, 100mb or 2gb',
     );
   };
   const schema = { type: ['string', 'integer'] };

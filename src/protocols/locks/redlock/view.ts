@@ -3,7 +3,7 @@ import { tellPrograms, told } from '../../kit/program-view.ts';
 import { RedisNode, isNeighbours, shown } from '../../../redis/index.ts';
 import { RedlockClient } from './client/client.ts';
 
-/** Redis servers with the locks they hold, the resource, and clients that wait for or hold a lock. */
+/** Shows the keys on each Redis server, the resource, and each client's lock. */
 export const { view, lane } = tellPrograms([
   toldResource,
   told(RedlockClient, { lane: ({ worker }) => workerLane(worker) }),
@@ -26,12 +26,12 @@ export const { view, lane } = tellPrograms([
   }),
 ]);
 
-/** What the locks have there, not what others keep beside them. */
+/** Returns the keys that belong to locks, without those of the other application. */
 function ownEntries({ store }: RedisNode): ReturnType<RedisNode['store']['entries']> {
   return store.entries().filter(([key]) => !isNeighbours(key));
 }
 
-/** `x=ab12`: keys with the beginnings of their values. */
+/** Formats each key with the start of its value, such as `x=ab12`. */
 function keysOf(redis: RedisNode, letters: number): string[] {
   return ownEntries(redis).map(([key, { value }]) => `${key}=${shown(value, letters)}`);
 }

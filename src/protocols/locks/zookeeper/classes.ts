@@ -6,7 +6,7 @@ import { Semaphore } from './client/semaphore.ts';
 import { ZookeeperServer } from './server/server.ts';
 import { ZkSession } from './client/session.ts';
 
-/** The classes that a run is made of. */
+/** The classes that planted bugs may replace. */
 export interface ZookeeperClasses {
   readonly server: typeof ZookeeperServer;
   readonly resource: typeof ResourceNode;

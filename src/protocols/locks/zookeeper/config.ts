@@ -12,82 +12,84 @@ import { ensembleRows, judgedRows, workerRows } from '../common/index.ts';
 import type { ReplicaConfig } from './server/replica.ts';
 
 export const configTable = {
-  tick: period('2s', 'The unit of session time (tickTime).'),
+  tick: period('2s', 'Unit of session time (tickTime).'),
   sessionTimeout: duration(
     '10s',
-    'Silence of a client after which its session expires, from 2 to 20 ticks.',
+    "Time without contact after which a client's session expires; 2 to 20 ticks.",
   ),
   ...ensembleRows,
-  snapshotEvery: count(0, 'Applied log entries between two snapshots of a server; 0 takes none.'),
+  snapshotEvery: count(0, 'Number of applied log entries between snapshots; 0 disables snapshots.'),
   lock: choice(
     ['mutex', 'read-write', 'semaphore'],
-    'Which recipe clients use; with read-write, the operation `read` takes the lock to read.',
+    'Lock recipe; with read-write, the `read` operation takes the read lock.',
   ),
-  permits: count(2, 'How many clients may hold a semaphore at once.', [1], {
+  permits: count(2, 'Number of clients that may hold the semaphore at once.', [1], {
     needs: 'lock: semaphore',
   }),
   acquireTimeout: period(
     '60s',
-    'How long a contender waits for the lock before it gives up and deletes its node.',
+    'Time that a contender waits for the lock before it gives up and deletes its znode.',
   ),
   onSuspended: choice(
     ['assume-lost', 'deadline', 'keep'],
-    'What a holder does when its connection is lost: stop, go on until its own clock says that the session is over, or go on until a server says so.',
+    'On a disconnect, whether a holder stops, continues until the session timeout passes on its clock, or continues until a server reports the expiry.',
   ),
   fence: choice(
     ['none', 'czxid'],
-    "Where fencing tokens come from: nowhere, or the zxid that created the contender's node.",
+    "Source of fencing tokens: none, or the zxid that created the contender's znode.",
   ),
   watch: choice(
     ['predecessor', 'all'],
-    'Whom a contender watches: the one before it, or all others, which wakes the whole herd.',
+    'Whether a contender watches its predecessor or the whole queue, which causes a herd effect.',
   ),
   watchWith: choice(
     ['data', 'exists'],
-    'Which read sets the watch; exists leaves one behind on a node that is gone.',
+    'Read that sets the watch; exists leaves a watch behind on a deleted znode.',
     { needs: 'watch: predecessor' },
   ),
-  guid: flag(true, 'Whether a random part of the name protects a create whose answer is lost.'),
-  guaranteedDelete: flag(
+  guid: flag(
     true,
-    'Whether a delete whose answer is lost is sent again until it is answered.',
+    'Whether names have a random prefix, so that a client can find its znode after a lost response.',
   ),
+  guaranteedDelete: flag(true, 'Whether a delete is retried until it gets a response.'),
   retryWhenGone: flag(
     false,
-    'Whether a contender whose node is gone begins again by itself, until its acquire timeout.',
+    'Whether a contender whose znode has disappeared queues again, until its acquire timeout.',
   ),
   reenter: flag(
     false,
-    'Whether a holder takes its lock a second time around the write, as a method that calls another.',
+    'Whether a holder acquires its lock again around the write, like a nested method call.',
   ),
-  cleanParent: flag(false, "Whether the client that leaves a lock's folder empty deletes it."),
+  cleanParent: flag(
+    false,
+    "Whether the last client to leave a lock's queue deletes the parent znode.",
+  ),
   downgrade: flag(
     false,
-    'Whether a writer takes the lock to read before it lets go of the one to write; only with lock: read-write.',
+    'Whether a writer acquires the read lock before it releases the write lock; requires lock: read-write.',
   ),
   revokeAfter: orWord(
     'never',
     null,
     period(
       '500ms',
-      "How long a contender waits before it asks the holder to let go, by writing `__REVOKE__` into the holder's node.",
+      "Time after which a contender requests revocation by writing `__REVOKE__` into the holder's znode.",
     ),
   ),
   firstSequence: count(
     0,
-    'Where the counters of sequential names begin: near their overflow, for instance.',
+    'Initial value of the sequence counters, for example to test their overflow.',
     [0, 0x7fff_ffff],
   ),
   ...judgedRows,
   ...workerRows,
   holdReads: flag(
     workedOut('true unless lock: mutex', ({ config }) => config['lock'] !== 'mutex'),
-    'Whether a read holds its lock as long as a write does.',
+    'Whether a read holds its lock for as long as a write.',
   ),
 };
 
-/** Durations in µs. */
+/** The parsed configuration. Durations are in µs. */
 export interface ZookeeperConfig extends ConfigOf<typeof configTable> {
-  /** Of the replication core. */
   readonly raft: ReplicaConfig;
 }

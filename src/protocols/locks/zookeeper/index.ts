@@ -1,3 +1,8 @@
+// Overview: ZooKeeper locks. The servers in `server/` replicate a znode tree with sessions and
+// watches, ordered by Raft instead of ZAB. The clients in `client/` implement Apache Curator's
+// mutex, read-write lock and semaphore on ephemeral sequential znodes. The monitor (monitor.ts)
+// applies the same transactions to its own tree and checks the queues and the sessions against it.
+
 import {
   endLocks,
   getLockTimeline,
@@ -21,7 +26,7 @@ import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 import { CORRECT } from './classes.ts';
 
-/** Lock recipes on a ZooKeeper-style ensemble; the last server of the topology is the protected resource. */
+/** ZooKeeper lock recipes. The last server of the topology is the protected resource. */
 export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = defineProtocol({
   name: 'zookeeper',
   config: { options: configTable, resolve: resolveConfig, clientKeys: ['holds'] },
@@ -66,9 +71,9 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   bugs: { planted: bugs },
   report: {
     product: {
-      says: 'a ZooKeeper ensemble with sessions, nodes and watches, and the lock recipes of Apache Curator on it',
+      says: 'a ZooKeeper ensemble with sessions, znodes and watches, and the lock recipes of Apache Curator',
       lacks:
-        'ZAB itself: transactions are ordered by Raft, with a blank entry for each new leader; access lists, containers, nodes with a time to live, observers, changes of membership',
+        'ZAB (Raft orders the transactions, with a no-op entry for each new leader), ACLs, container and TTL znodes, observers, membership changes',
     },
     view,
     createLaneReader: lane,
@@ -78,8 +83,9 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     campaign: {
       variants: [],
       focuses: [],
-      // A session is made by a round trip to a server and another one among servers, before the next server is tried; a node
-      // as well, and the list is asked for, before a contender gives up.
+      // Opening a session takes two round trips (client to server, server to server) within the
+      // connect timeout. Acquiring takes those two for the create and one for the list, within the
+      // acquire timeout.
       answersWithinUs: ({ sessionTimeoutUs, acquireTimeoutUs }: ZookeeperConfig, servers) =>
         Math.min(sessionTimeoutUs / (servers - 1) / 2, acquireTimeoutUs / 3),
       stallUs: ({ sessionTimeoutUs, tickUs }: ZookeeperConfig) => sessionTimeoutUs + tickUs,
@@ -88,7 +94,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   },
 });
 
-/** The server itself, for whoever puts it behind another door. */
+/** Exported for code that serves the same tree through another API. */
 export { ZookeeperServer } from './server/server.ts';
 export type { ZookeeperConfig } from './config.ts';
 export type { Closed, WatchEvent, ZkMessage, ZkReply } from './messages.ts';

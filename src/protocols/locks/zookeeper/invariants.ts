@@ -5,62 +5,61 @@ import { raft } from '../../consensus/raft/index.ts';
 const RECIPES = 'ZooKeeper recipes, Locks';
 const GUIDE = "ZooKeeper programmer's guide";
 
-/** What the monitor judges, what every lock is judged by, and the replication core's own. */
+/** The invariants of the ZooKeeper locks, together with those of all locks and of Raft. */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'mutual-exclusion-grant',
     statement:
-      'Only the contender with the earliest committed node of those in its way takes the lock.',
+      'A contender acquires the lock only if no conflicting znode was committed before its own.',
     source: RECIPES,
   },
   {
     name: 'first-come-first-served',
-    statement:
-      'Contenders that still stand in the queue take the lock in the order of their nodes.',
+    statement: 'Queued contenders acquire the lock in the order of their znodes.',
     source: RECIPES,
   },
   ...lockInvariants,
   {
     name: 'owner-only-release',
-    statement: "A session deletes no other session's node from a queue.",
+    statement: "A session never deletes another session's znode from a queue.",
     source: RECIPES,
   },
   {
     name: 'no-herd',
     statement:
-      'A change of a lock queue wakes only those that waited for it: one, or the readers behind a writer.',
+      'A change to a queue wakes only the contenders that waited for it: one client, or the readers behind a writer.',
     source: `${RECIPES}: each removal wakes one client, no herd`,
   },
   {
     name: 'watch-chain',
-    statement: 'Each contender watches exactly the one that it waits for.',
+    statement: 'Each contender watches exactly the znode that it waits for.',
     source: `${RECIPES}, step 4`,
   },
   {
     name: 'no-lost-wakeup',
-    statement: 'A contender whose turn it is learns of it.',
+    statement: 'A contender is notified when it reaches the head of the queue.',
     source: `${RECIPES}; ${GUIDE}, watches`,
   },
   {
     name: 'no-orphan',
     statement:
-      'No node stands in a queue while its session lives and nobody wants the lock with it.',
+      'No znode stays in a queue after its client has abandoned it while the session is alive.',
     source: `${RECIPES}; apache/curator, guaranteed deletes`,
   },
   {
     name: 'read-write-exclusion',
-    statement: 'A writer holds a read-write lock alone.',
+    statement: 'A writer holds a read-write lock exclusively.',
     source: 'ZooKeeper recipes, Shared Locks',
   },
   {
     name: 'downgrade-keeps-the-write',
     statement:
-      'From the write of a writer that goes on as a reader until it lets go, no later holder writes.',
+      "No later holder writes between a downgrading client's write and its release of the read lock.",
     source: 'apache/curator, InterProcessReadWriteLock, lock downgrading; CURATOR-621',
   },
   {
     name: 'only-holders-are-asked',
-    statement: 'Nobody is asked to let go of a lock that it still waits for.',
+    statement: 'Revocation requests go only to holders, never to waiters.',
     source: 'apache/curator, Revoker',
   },
   {
@@ -70,28 +69,28 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'session-not-ended-early',
-    statement: 'The leader ends a session only after its whole timeout of silence.',
+    statement: 'The leader expires a session only after a full timeout without contact.',
     source: "ZooKeeper 3.8, ExpiryQueue: deadlines rounded up to the server's tick",
   },
   {
     name: 'session-ended-in-time',
-    statement: 'The leader ends a session at most one tick after its timeout of silence.',
+    statement: 'The leader expires a session at most one tick after its timeout.',
     source: "ZooKeeper 3.8, ExpiryQueue: deadlines rounded up to the server's tick",
   },
   {
     name: 'ephemerals-end-with-session',
-    statement: 'No ephemeral node outlives the transaction that closes its session, on any server.',
+    statement:
+      'No ephemeral znode outlives the transaction that closes its session, on any server.',
     source: `${GUIDE}, ephemeral nodes`,
   },
   {
     name: 'event-before-state',
-    statement: 'A client is told of a change before any answer shows it the changed state.',
+    statement: 'A client receives a watch event before any response that shows the changed state.',
     source: `${GUIDE}, guarantees about watches`,
   },
   {
     name: 'single-system-image',
-    statement:
-      'A client never sees an older state than one that it has seen, whatever server it moves to.',
+    statement: 'A client never sees an older state than it has already seen, on any server.',
     source: `${GUIDE}, consistency guarantees`,
   },
   ...raft.invariants,

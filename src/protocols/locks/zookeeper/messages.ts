@@ -1,21 +1,23 @@
 import type { Stat, Status, Txn, TxnOutcome } from './server/txn.ts';
 import type { EventType, WatchLists } from './server/watches.ts';
 
-/** Opens a session (`session` 0), or takes one up again on this server. */
+/** Opens a session if `session` is 0, and otherwise resumes it on this server. */
 export interface Connect {
   readonly type: 'Connect';
   readonly session: number;
   readonly timeoutUs: number;
-  /** A server that has not applied this much must not serve the client: it would go back in time. */
+  /**
+   * A server that has not applied this zxid must reject the client, which would see older state.
+   */
   readonly lastZxid: number;
-  /** Counts the client's connections: what a server says belongs to one of them. */
+  /** The client's connection number. Each message from a server belongs to one connection. */
   readonly connection: number;
 }
 
-/** What a client says on its connection. */
+/** The fields of every request on an open connection. */
 interface OnConnection {
   readonly session: number;
-  /** The last number on this connection up to which everything has arrived. */
+  /** The highest number up to which the client has received all messages on this connection. */
   readonly received: number;
 }
 
@@ -30,12 +32,15 @@ export interface Read extends OnConnection {
   readonly watch: boolean;
 }
 
-/** Also brings again what has not arrived, as TCP would. */
+/** A heartbeat. It also makes the server retransmit unacknowledged messages, as TCP would. */
 export interface Ping extends OnConnection {
   readonly type: 'Ping';
 }
 
-/** After a change of servers: register these again, and tell at once of those that changed since `relativeZxid`. */
+/**
+ * Restores watches on a new server. Those whose znode changed after `relativeZxid` fire
+ * immediately.
+ */
 export interface SetWatches extends OnConnection, WatchLists {
   readonly type: 'SetWatches';
   readonly relativeZxid: number;
@@ -43,13 +48,16 @@ export interface SetWatches extends OnConnection, WatchLists {
 
 export interface ZkReply {
   readonly type: 'ZkReply';
-  /** `refused`: this server cannot serve now (no leader, or behind the client); try another. */
+  /**
+   * `refused` means that the server has no leader or is behind the client, which should try
+   * another.
+   */
   readonly status: Status | 'refused';
   readonly value: TxnOutcome['value'] | readonly string[];
   readonly stat: Stat | null;
-  /** The last transaction this server had applied. */
+  /** The last zxid that the server had applied. */
   readonly zxid: number;
-  /** Its place on the connection, from 1; 0: outside the order. */
+  /** The message number on the connection, starting at 1. An unordered message has 0. */
   readonly number: number;
 }
 
@@ -57,28 +65,31 @@ export interface WatchEvent {
   readonly type: 'WatchEvent';
   readonly event: EventType;
   readonly path: string;
-  /** The change told of; of a watch registered again: what the server had applied. */
+  /** The zxid of the change. For a restored watch, the last zxid that the server had applied. */
   readonly zxid: number;
   readonly connection: number;
   readonly number: number;
 }
 
-/** A server closes a connection, its session being over. */
+/** Closes a connection because its session has ended. */
 export interface Closed {
   readonly type: 'Closed';
   readonly connection: number;
 }
 
-/** Between servers: a client's change on its way to the leader. */
+/** Forwards a client's write from a follower to the leader. */
 export interface Forward {
   readonly type: 'Forward';
-  /** Of the leader that it is sent to. */
+  /** The term of the leader that it is sent to. */
   readonly term: number;
   readonly ticket: string;
   readonly txn: Txn;
 }
 
-/** Between servers: a session was heard of. With a request number: is it alive? */
+/**
+ * Reports session activity to the leader. Sent as a call, it also returns whether the session is
+ * alive.
+ */
 interface Touch {
   readonly type: 'Touch';
   readonly session: number;

@@ -15,9 +15,9 @@ import { UnderWay } from './under-way.ts';
 import { ZnodeTree, zxidOf } from './server/znode-tree.ts';
 
 /**
- * Judges the service from the outside: a tree of its own, fed with every transaction when the first server applies it,
- * says who holds which lock; sessions are timed by their leaders' clocks. The replication core is judged by Raft's own
- * monitor, which also compares every server's tree with a reference at every zxid.
+ * Checks the lock service against a reference tree, which receives each transaction when the first
+ * server applies it. Sessions are timed on their leader's clock. Raft's monitor checks the
+ * replication, and compares every server's tree with a reference at every zxid.
  */
 export class ZookeeperMonitor {
   readonly judge: LockJudge;
@@ -29,11 +29,11 @@ export class ZookeeperMonitor {
   readonly #report: ReportViolation;
   readonly #tree: ZnodeTree;
   #applied = 0;
-  /** By grant: when its node was deleted. */
+  /** The time at which each grant's znode was deleted. */
   readonly #goneUs = new Map<string, number>();
-  /** By path: the transaction that made the node which stands there. */
+  /** The zxid that created the current znode at each path. */
   readonly #czxids = new Map<string, number>();
-  /** By session that was closed: the nodes that went with it. */
+  /** The ephemeral znodes of each closed session. */
   readonly #closed = new Map<number, readonly string[]>();
 
   constructor(
@@ -67,9 +67,11 @@ export class ZookeeperMonitor {
     this.queues = new QueueJudge(config, nameOf, report, this.#tree, this.sessions, this.underWay);
   }
 
-  // --- told by servers ---
+  // --- Events from servers ---
 
-  /** A server has applied this entry, and its tree is now `tree`; the first to do so moves the judge's tree. */
+  /**
+   * Called when a server has applied an entry to `tree`. The first call updates the reference tree.
+   */
   applied(entry: Entry, txn: Txn, tree: ZnodeTree): void {
     if (entry.index > this.#applied) {
       this.#applied = entry.index;
@@ -98,17 +100,18 @@ export class ZookeeperMonitor {
       broken(
         'ephemerals-end-with-session',
         [],
-        fact`${left} is still there after the transaction that closed its session.`,
-        [fact`All ephemeral nodes of a session go in one transaction, on every server.`],
+        fact`${left} still exists after the transaction that closed its session.`,
+        [fact`Every server must delete all ephemeral znodes of a session in that transaction.`],
       ),
     );
   }
 
-  // --- told by clients ---
+  // --- Events from clients ---
 
   granted(grant: Grant): void {
     const stands = !this.#goneUs.has(grant.id);
-    // A client that learns late takes a lock that the service has ended: that is belief's business.
+    // A client may learn of a grant after the service has ended it. The belief checks cover that
+    // case.
     if (stands) this.queues.granted(grant);
     this.judge.granted(grant, stands);
   }

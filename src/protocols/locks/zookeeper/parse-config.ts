@@ -30,7 +30,7 @@ function refuseUnworkable(config: ZookeeperConfig): void {
   if (sessionTimeoutUs < 2 * tickUs || sessionTimeoutUs > 20 * tickUs)
     throw new ConfigError(
       'sessionTimeout',
-      `a session timeout of ${sessionTimeoutUs / 1_000} ms is outside [2, 20] ticks of ${tickUs / 1_000} ms; a real server would silently use the nearest`,
+      `a session timeout of ${sessionTimeoutUs / 1_000} ms is outside [2, 20] ticks of ${tickUs / 1_000} ms; a real server would silently clamp it`,
       `write between ${(2 * tickUs) / 1_000}ms and ${(20 * tickUs) / 1_000}ms, or change the tick`,
     );
 }
@@ -40,59 +40,59 @@ function refuseUncheckable(config: ZookeeperConfig): void {
   if (config.resourceChecks && config.lock !== 'mutex')
     throw new ConfigError(
       'fence',
-      `the resource cannot check the tokens of a ${config.lock} lock: those who share it come in no order`,
+      `the resource cannot check the tokens of a ${config.lock} lock, because its concurrent holders arrive in any order`,
       'set lock: mutex, or fence: none',
     );
   if (config.watch === 'all' && config.lock === 'semaphore')
     throw new ConfigError(
       'watch',
-      'a semaphore has one contender that waits for leases at a time; there is no herd to show',
+      'watch: all has no effect on a semaphore, where only one contender waits for leases at a time',
       'set watch: predecessor, or lock: mutex',
     );
 }
 
-/** Options of one kind of lock, with another. */
+/** Rejects options that do not apply to the selected kind of lock. */
 function refuseForeignOptions(config: ZookeeperConfig): void {
   if (config.downgrade && config.lock !== 'read-write')
     throw new ConfigError(
       'downgrade',
-      `a ${config.lock} has no lock to read that a writer could go on with`,
-      'set lock: read-write, or leave downgrade out',
+      `a ${config.lock} has no read lock to downgrade to`,
+      'set lock: read-write, or remove downgrade',
     );
   if (config.downgrade && config.reenter)
     throw new ConfigError(
       'downgrade',
-      'the count of a lock that is taken twice knows of one lock a key, and a writer that goes on as a reader has two',
-      'leave downgrade or reenter out',
+      'a reentrant lock tracks one lock per key, but a downgrade holds two',
+      'remove downgrade or reenter',
     );
   if (config.reenter && config.lock === 'semaphore')
     throw new ConfigError(
       'reenter',
-      'a permit has no owner that could take it again: who asks a semaphore twice has two',
-      'set lock: mutex or read-write, or leave reenter out',
+      'a semaphore is not reentrant: acquiring it twice takes two permits',
+      'set lock: mutex or read-write, or remove reenter',
     );
   if (config.revokeAfterUs !== null && config.lock === 'semaphore')
     throw new ConfigError(
       'revokeAfter',
-      'who waits for a permit waits for any of its holders; there is no one to ask',
+      'a semaphore is not revocable, because a waiter waits for any holder rather than a specific one',
       'set lock: mutex or read-write, or revokeAfter: never',
     );
 }
 
-/** A semaphore lets several hold at once: what they write, they write over each other by nature. */
+/** Rejects writes under a semaphore, whose concurrent holders would overwrite each other. */
 export function unfit({ lock, permits }: ZookeeperConfig, operation: string): Unfit | null {
   if (lock !== 'semaphore' || permits === 1 || operation === 'read') return null;
   return {
-    reason: `up to ${permits} clients hold this semaphore at once, and of two that ${operation} one would be lost by nature`,
-    fix: 'let clients read, or set permits: 1 or lock: mutex',
+    reason: `up to ${permits} clients hold this semaphore at once, so concurrent ${operation} operations would lose updates`,
+    fix: 'use read operations, or set permits: 1 or lock: mutex',
   };
 }
 
-/** A lock's name is one step of a path. */
+/** A lock name must be a valid path segment. */
 export function unfitKey(key: string): Unfit | null {
   if (key !== '.' && key !== '..') return unfitSlash(key);
   return {
-    reason: `"${key}" cannot name a lock: ZooKeeper knows no relative paths`,
-    fix: 'write a name that is more than dots',
+    reason: `"${key}" is not a valid lock name: ZooKeeper has no relative paths`,
+    fix: 'use a name other than . or ..',
   };
 }

@@ -15,36 +15,39 @@ import type { UnderWay } from './under-way.ts';
 import type { ZnodeTree } from './server/znode-tree.ts';
 
 /**
- * Judges locks as queues of nodes: who is granted, who wakes whom, who watches whom, who asks whom to let go, and who
- * stands in the way with nobody behind him.
+ * Checks the lock queues: the order of grants, the targets of watches and of revocation requests,
+ * the clients that each change wakes, and orphaned znodes.
  */
 export class QueueJudge {
   readonly #config: ZookeeperConfig;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
-  /** What the log says so far. */
+  /** The reference tree, with all committed transactions applied. */
   readonly #tree: ZnodeTree;
   readonly #order = new QueueOrder();
   readonly #sessions: SessionJudge;
   readonly #underWay: UnderWay;
-  /** By zxid and folder: how many one change may wake, and who was told. */
+  /**
+   * For each zxid and queue, the number of sessions that the change may wake and those that it
+   * woke.
+   */
   readonly #wakes = new Map<string, { allowed: number; readonly told: Set<number> }>();
-  /** By folder: the grants whose nodes may still stand. */
+  /** For each queue, the grants whose znodes may still exist. */
   readonly #granted = new Map<string, Map<string, Grant>>();
-  /** By folder: the latest grant's creating transaction, of any and of exclusive ones. */
+  /** For each queue, the czxid of the latest grant and of the latest exclusive grant. */
   readonly #latest = new Map<string, { any: number; exclusive: number }>();
-  /** By path of its node: whose contender it is, until the client is done with it; `busy`: how many things it does with it. */
+  /** The client of each znode that is in use, by path. `busy` counts its operations in progress. */
   readonly #contenders = new Map<
     string,
     { readonly client: NodeId; holds: boolean; busy: number }
   >();
-  /** By path of a contender's node: which watch it has set. */
+  /** The watch that each contender has set, keyed by the contender's path. */
   readonly #watching = new Map<string, string>();
-  /** Watches of contenders that have given up: nobody takes them back. */
+  /** Watches of contenders that have given up. Clients never remove them. */
   readonly #stale = new Set<string>();
-  /** Watches of holders on their own nodes: they wait for nobody. */
+  /** Watches that holders set on their own znodes to detect revocation. */
   readonly #ownWatches = new Set<string>();
-  /** By client: prefixes of nodes that are being made. */
+  /** The prefixes of the znodes that each client is creating. */
   readonly #wishes = new Map<NodeId, Set<string>>();
 
   constructor(
@@ -63,9 +66,9 @@ export class QueueJudge {
     this.#underWay = underWay;
   }
 
-  // --- told by servers ---
+  // --- Events from servers ---
 
-  /** A transaction is about to change the judge's tree. */
+  /** Called before a transaction is applied to the reference tree. */
   applying(txn: Txn, zxid: number): void {
     if (txn.op === 'create') this.#order.creating(txn, zxid, this.#tree);
     if (txn.op === 'setData' && isQueue(parentOf(txn.path))) {
@@ -82,7 +85,7 @@ export class QueueJudge {
     }
   }
 
-  /** A change of this node may wake whoever waits for it. */
+  /** Allows a change of this znode to wake the contenders that wait for it. */
   #allowWaiters(zxid: number, path: string): void {
     const folder = parentOf(path);
     const queue = this.#queue(folder);
@@ -100,8 +103,8 @@ export class QueueJudge {
       broken(
         'only-holders-are-asked',
         [],
-        fact`${path} is asked to let go of a lock that it waits for behind ${before}.`,
-        [fact`Whoever holds the lock hears of nothing, and goes on.`],
+        fact`${path} received a revocation request while it was still waiting behind ${before}.`,
+        [fact`The actual holder is not notified and keeps the lock.`],
       ),
     );
   }
@@ -114,20 +117,20 @@ export class QueueJudge {
       broken(
         'owner-only-release',
         [],
-        fact`a session deletes ${path}, which is the node of another.`,
-        [fact`Only the session that stands in the queue may leave it.`],
+        fact`a session deleted ${path}, which belongs to another session.`,
+        [fact`Only the session that created a znode may remove it from the queue.`],
       ),
     );
   }
 
-  /** A server tells a client of a change of a node, or of the children of its folder. */
+  /** Called when a server notifies a client of a change to a znode or to its parent's children. */
   watchFired(zxid: number, path: string, session: number): void {
     const folder = parentOf(path);
     if (!isQueue(folder)) return;
     const watch = `${session} ${path}`;
     if (this.#stale.has(watch) || this.#ownWatches.has(watch)) return;
     const wake = this.#wake(zxid, folder);
-    // A watch left on the server that a client has moved away from tells nobody twice.
+    // Count each session once. It may still have a watch on a server that it has left.
     if (wake.told.has(session)) return;
     wake.told.add(session);
     if (wake.told.size !== Math.max(1, wake.allowed) + 1) return;
@@ -135,13 +138,15 @@ export class QueueJudge {
       broken(
         'no-herd',
         [],
-        fact`one change below ${folder} woke more than ${Math.max(1, wake.allowed)} contender${wake.allowed > 1 ? 's' : ''}.`,
-        [fact`Each contender watches only the one it waits for: one release wakes no other.`],
+        fact`one change under ${folder} woke more than ${Math.max(1, wake.allowed)} contender${wake.allowed > 1 ? 's' : ''}.`,
+        [
+          fact`Each contender must watch only the znode that it waits for, so that a release wakes no others.`,
+        ],
       ),
     );
   }
 
-  /** A server sets a watch; `tree` is what that server has applied. */
+  /** Called when a server sets a watch. `tree` is that server's state. */
   watchSet(session: number, path: string, list: boolean, tree: ZnodeTree): void {
     const folder = list ? path : parentOf(path);
     if (!isQueue(folder) || folder.endsWith('/leases')) return;
@@ -152,7 +157,10 @@ export class QueueJudge {
     else this.#checkWatch(session, path, own, tree);
   }
 
-  /** `own`: what the session has in the queue, as the server that sets the watch knows it. */
+  /**
+   * `sessionNodes` lists the session's znodes in the queue, as seen by the server that sets the
+   * watch.
+   */
   #checkWatch(session: number, path: string, own: readonly string[], tree: ZnodeTree): void {
     const folder = parentOf(path);
     const watch = `${session} ${path}`;
@@ -164,8 +172,8 @@ export class QueueJudge {
       const standing = `${folder}/${name}`;
       return this.#contenders.has(standing) && this.#tree.czxid(standing) !== null;
     });
-    // It has left since it asked, or what it asks has not gone through here yet; or whom it would watch has gone, which
-    // only `exists` leaves a watch for.
+    // The watch is stale if the contender has left since its request, if its create is not applied
+    // here yet, or if the target is gone (only `exists` leaves a watch then).
     if (!waits || tree.czxid(path) === null) {
       this.#stale.add(watch);
       return;
@@ -182,27 +190,27 @@ export class QueueJudge {
       broken(
         'watch-chain',
         [],
-        fact`${name} of ${folder} watches ${whom} instead of the one it waits for.`,
-        [fact`Each contender watches exactly the nearest one before it that it must wait for.`],
+        fact`${name} in ${folder} watches ${whom} instead of the znode that it waits for.`,
+        [fact`Each contender must watch the nearest earlier znode that conflicts with it.`],
       ),
     );
   }
 
-  /** Nothing takes back the watch of a contender that has left. */
+  /** Marks the watch of a departed contender as stale, because clients never remove watches. */
   #stopsWaiting(path: string): void {
     const watch = this.#watching.get(path);
     this.#watching.delete(path);
     if (watch !== undefined) this.#stale.add(watch);
   }
 
-  // --- told by clients ---
+  // --- Events from clients ---
 
   wished(client: NodeId, prefix: string): void {
     const wishes = this.#wishes.get(client) ?? new Set();
     this.#wishes.set(client, wishes.add(prefix));
   }
 
-  /** The wish ends without a node that its client knows of. */
+  /** Records that a request ended without a znode that the client knows about. */
   unwished(client: NodeId, prefix: string): void {
     this.#wishes.get(client)?.delete(prefix);
   }
@@ -212,13 +220,13 @@ export class QueueJudge {
     this.#contenders.set(path, { client, holds: false, busy: 0 });
   }
 
-  /** The client is about to look whose turn it is, or to take its node out of the queue. */
+  /** Records that the client is about to check the queue or delete its znode. */
   busy(path: string): void {
     const contender = this.#contenders.get(path);
     if (contender !== undefined) contender.busy += 1;
   }
 
-  /** It has looked, and waits to be told. */
+  /** Records that the client has checked the queue and is waiting for an event. */
   waits(path: string): void {
     const contender = this.#contenders.get(path);
     if (contender !== undefined) contender.busy -= 1;
@@ -235,7 +243,7 @@ export class QueueJudge {
       if (contender.client === client) this.#contenders.delete(path);
   }
 
-  /** A client takes the lock by a node that still stands. */
+  /** Checks a grant whose znode has not been deleted. */
   granted(grant: Grant): void {
     const { path } = nodeOf(grant.id);
     const folder = parentOf(path);
@@ -267,8 +275,10 @@ export class QueueJudge {
       broken(
         'mutual-exclusion-grant',
         [grant.client],
-        fact`${this.#nameOf(grant.client)} takes lock ${grant.key} with node ${nodeNameOf(grant)}, which is in no log but its own server's.`,
-        [fact`A node counts when the ensemble has agreed on the transaction that makes it.`],
+        fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with znode ${nodeNameOf(grant)}, which exists only in its own server's log.`,
+        [
+          fact`A znode counts only after the ensemble has committed the transaction that creates it.`,
+        ],
       ),
     );
   }
@@ -281,8 +291,8 @@ export class QueueJudge {
       broken(
         'mutual-exclusion-grant',
         [grant.client],
-        fact`${this.#nameOf(grant.client)} takes lock ${grant.key} with node ${nodeNameOf(grant)} while ${before} stands before it.`,
-        [fact`The lock belongs to the node with the lowest sequence number.`],
+        fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with znode ${nodeNameOf(grant)} while ${before} was ahead of it in the queue.`,
+        [fact`The lock belongs to the znode with the lowest sequence number.`],
       ),
     );
   }
@@ -295,8 +305,8 @@ export class QueueJudge {
       broken(
         'read-write-exclusion',
         [grant.client, other.client],
-        fact`${this.#nameOf(grant.client)} takes lock ${grant.key} to ${word(grant)} while ${this.#nameOf(other.client)} holds it to ${word(other)}.`,
-        [fact`A writer shares the lock with nobody.`],
+        fact`${this.#nameOf(grant.client)} acquired the ${word(grant)} lock on ${grant.key} while ${this.#nameOf(other.client)} held the ${word(other)} lock.`,
+        [fact`A writer must hold the lock exclusively.`],
       ),
     );
   }
@@ -307,8 +317,8 @@ export class QueueJudge {
       broken(
         'no-more-than-permits',
         [grant.client],
-        fact`${this.#nameOf(grant.client)} is holder number ${holders} of ${grant.key}, which has ${this.#config.permits} permits.`,
-        [fact`A lease counts from the transaction that made it.`],
+        fact`${this.#nameOf(grant.client)} became holder number ${holders} of ${grant.key}, which has ${this.#config.permits} permits.`,
+        [fact`A lease counts from the transaction that created it.`],
       ),
     );
   }
@@ -322,8 +332,8 @@ export class QueueJudge {
         broken(
           'first-come-first-served',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} takes lock ${grant.key} with a node of zxid ${rank} after somebody whose node is of ${bound}.`,
-          [fact`Who stands in the queue is served in the order of arrival.`],
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with a znode created at zxid ${rank}, after a client whose znode was created at zxid ${bound}.`,
+          [fact`Queued contenders must be served in order of arrival.`],
         ),
       );
     this.#latest.set(folder, {
@@ -332,9 +342,9 @@ export class QueueJudge {
     });
   }
 
-  // --- at the end ---
+  // --- End of the run ---
 
-  /** Nodes that nobody stands behind, and contenders that nobody has told that it is their turn. */
+  /** Lists orphaned znodes, and contenders at the head of a queue that have not been notified. */
   unfinished(): readonly InvariantViolation[] {
     return this.#folders().flatMap((folder) => {
       const queue = this.#queue(folder);
@@ -362,8 +372,8 @@ export class QueueJudge {
     return broken(
       'no-lost-wakeup',
       [client],
-      fact`${this.#nameOf(client)} still waits with ${path}, which is the first of its queue.`,
-      [fact`Whoever it waited for is gone, and nothing tells it so or is about to.`],
+      fact`${this.#nameOf(client)} is still waiting although ${path} is first in its queue.`,
+      [fact`Its predecessor is gone, and no watch event has arrived or is in flight.`],
     );
   }
 
@@ -390,12 +400,15 @@ function orphan(path: string): InvariantViolation {
   return broken(
     'no-orphan',
     [],
-    fact`${path} stands in the queue, its session lives, and nobody wants the lock with it.`,
-    [fact`Everybody behind it waits until the session ends.`],
+    fact`${path} is still in the queue and its session is alive, but its client has abandoned it.`,
+    [fact`All later contenders are blocked until the session ends.`],
   );
 }
 
-/** A writer that goes on as a reader is waited for by either node: who has looked before the second was made watches the first. */
+/**
+ * A downgrading client has two znodes, and watching either is correct. A contender that listed the
+ * queue before the second was created watches the first.
+ */
 function isWaitedFor(queue: readonly string[], place: number, name: string): boolean {
   const blocker = blockerOf(queue, place);
   return blocker !== null && (blocker === name || areOne(blocker, name));

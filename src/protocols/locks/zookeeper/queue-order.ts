@@ -5,20 +5,20 @@ import type { ZnodeTree } from './server/znode-tree.ts';
 
 const STANDS = /-(lock|read|writ|leas)-/;
 
-/** A lock's queue, or the list of a semaphore's leases. */
+/** Returns whether a path is a lock's queue or a semaphore's list of leases. */
 export function isQueue(folder: string): boolean {
   return /^\/lock\/[^/]+(\/locks|\/leases)?$/.test(folder);
 }
 
 /**
- * The order of queues by the transactions that created the nodes, whatever the names say; but a reader that bears the
- * number of a writer of its own session stands where that writer stands, right behind it.
+ * Orders queues by czxid, regardless of the names. The exception is a downgraded reader, which has
+ * the sequence number of its session's writer and is placed directly behind it.
  */
 export class QueueOrder {
-  /** By the transaction that created such a reader's node: the one that created the writer's. */
+  /** Maps the czxid of a downgraded reader to the czxid of its writer. */
   readonly #ranks = new Map<number, number>();
 
-  /** A create is about to change `tree`. */
+  /** Called before a create is applied to `tree`. */
   creating(txn: Txn & { readonly op: 'create' }, zxid: number, tree: ZnodeTree): void {
     if (txn.sequential) return;
     const folder = parentOf(txn.path);
@@ -31,12 +31,12 @@ export class QueueOrder {
     if (writer !== undefined) this.#ranks.set(zxid, writer.czxid);
   }
 
-  /** The transaction by which a node has its place in its queue; `czxid`: the one that created it. */
+  /** Returns the zxid that determines the queue position of the znode created at `czxid`. */
   rankOf(czxid: number): number {
     return this.#ranks.get(czxid) ?? czxid;
   }
 
-  /** The nodes below a folder that stand in its queue; of `names`, when only those are asked for. */
+  /** Returns the queue under `folder` in order, restricted to `names` if that is set. */
   of(tree: ZnodeTree, folder: string, names: readonly string[] | null = null): readonly string[] {
     const below = tree.below(folder);
     if (below === null) return [];
@@ -47,7 +47,7 @@ export class QueueOrder {
     return queue.map(({ name }) => name);
   }
 
-  /** Where a session stands in the queue of a folder. */
+  /** Returns a session's znodes in the queue, in order. */
   ofSession(tree: ZnodeTree, folder: string, session: number): readonly string[] {
     const paths = tree.ephemeralsOf(session).filter((path) => parentOf(path) === folder);
     return this.of(tree, folder, paths.map(nameOf));

@@ -4,12 +4,13 @@ import { electionWait } from '../../consensus/raft/index.ts';
 import { leasesLost, wait } from '../../kit/waits.ts';
 import type { ZookeeperConfig } from './config.ts';
 
-/** To a server, to the leader, to the quorum, and back. */
+/** A write goes to a server, to the leader and to the quorum, and back. */
 const CHANGE_WAYS = 6;
 
 /**
- * The sessions of the dead end, which a new leader counts anew; and a client that lost its server lets its read timeout
- * pass, and asks the others in turn, which together takes no longer than two session timeouts.
+ * Recovery waits for the sessions of crashed clients, whose timeouts a new leader restarts. A
+ * client that lost its server also waits for its read timeout and tries the other servers, which
+ * takes at most two session timeouts.
  */
 export function recovery(config: ZookeeperConfig, around: Surroundings): readonly Wait[] {
   const { sessionTimeoutUs, tickUs } = config;

@@ -6,14 +6,16 @@ import type { ReportViolation } from '../../kit/protocol.ts';
 import type { ZookeeperConfig } from './config.ts';
 import type { WatchEvent } from './messages.ts';
 
-/** Judges sessions: when their leader ends them, what their clients may see, and in which order. */
+/** Checks when the leader expires sessions, and the order in which clients see state and events. */
 export class SessionJudge {
   readonly #config: ZookeeperConfig;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
-  /** By leader: since when it leads, on its own clock; and when it heard of which session. */
+  /**
+   * For each leader, when it took over and its last contact with each session, on its own clock.
+   */
   readonly #leading = new Map<NodeId, { sinceUs: number; readonly heardUs: Map<number, number> }>();
-  /** Which session a client speaks for now. */
+  /** The current session of each client. */
   readonly #spoken = new Map<NodeId, number>();
 
   constructor(config: ZookeeperConfig, nameOf: (id: NodeId) => string, report: ReportViolation) {
@@ -22,7 +24,7 @@ export class SessionJudge {
     this.#report = report;
   }
 
-  // --- told by leaders; times on their own monotonic clocks ---
+  // --- Events from leaders, timed on their monotonic clocks ---
 
   leads(leader: NodeId, nowUs: number): void {
     this.#leading.set(leader, { sinceUs: nowUs, heardUs: new Map() });
@@ -32,7 +34,7 @@ export class SessionJudge {
     this.#leading.get(leader)?.heardUs.set(session, nowUs);
   }
 
-  /** The leader's clock says that this session is over. A paused leader may say so late, but never early. */
+  /** Checks a session that the leader is expiring. A paused leader may be late, but never early. */
   expiring(leader: NodeId, session: number, nowUs: number): void {
     const { sessionTimeoutUs } = this.#config;
     const silentUs = this.#silentUs(leader, session, nowUs);
@@ -41,13 +43,13 @@ export class SessionJudge {
       broken(
         'session-not-ended-early',
         [leader],
-        fact`${this.#nameOf(leader)} ends a session after ${inMs(silentUs)} of silence; its timeout is ${inMs(sessionTimeoutUs)}.`,
-        [fact`A session lasts for its whole timeout after its leader heard of it.`],
+        fact`${this.#nameOf(leader)} expired a session after ${inMs(silentUs)} without contact; its timeout is ${inMs(sessionTimeoutUs)}.`,
+        [fact`A session must last for its full timeout after its last contact with the leader.`],
       ),
     );
   }
 
-  /** A tick of the leader's, after it has put down what is expired: of those it lets live, nobody may be overdue. */
+  /** Checks that none of the sessions that remain after a leader's tick is overdue. */
   ticked(leader: NodeId, alive: Iterable<number>, nowUs: number): void {
     const { sessionTimeoutUs, tickUs } = this.#config;
     for (const session of alive) {
@@ -57,8 +59,10 @@ export class SessionJudge {
         broken(
           'session-ended-in-time',
           [leader],
-          fact`${this.#nameOf(leader)} has not heard of a session for ${inMs(silentUs)} and lets it live; its timeout is ${inMs(sessionTimeoutUs)}.`,
-          [fact`Deadlines are rounded up to whole ticks: a session ends at most one tick late.`],
+          fact`${this.#nameOf(leader)} has not expired a session after ${inMs(silentUs)} without contact; its timeout is ${inMs(sessionTimeoutUs)}.`,
+          [
+            fact`Deadlines are rounded up to whole ticks, so a session may expire at most one tick late.`,
+          ],
         ),
       );
     }
@@ -70,7 +74,7 @@ export class SessionJudge {
     return nowUs - Math.max(known.sinceUs, known.heardUs.get(session) ?? 0);
   }
 
-  // --- told by clients ---
+  // --- Events from clients ---
 
   speaks(client: NodeId, session: number): void {
     this.#spoken.set(client, session);
@@ -81,7 +85,7 @@ export class SessionJudge {
     this.#leading.delete(node);
   }
 
-  /** Whether some client still speaks for the session. */
+  /** Returns whether a client is still using the session. */
   isSpoken(session: number): boolean {
     return [...this.#spoken.values()].includes(session);
   }
@@ -92,21 +96,21 @@ export class SessionJudge {
       broken(
         'single-system-image',
         [client],
-        fact`${this.#nameOf(client)} had seen the state at zxid ${lastZxid} and was answered from the state at ${zxid}.`,
-        [fact`A server that is behind a client must not serve it.`],
+        fact`${this.#nameOf(client)} had seen zxid ${lastZxid} and then received a response from the older zxid ${zxid}.`,
+        [fact`A server that is behind a client must reject it.`],
       ),
     );
   }
 
-  /** A client learns of a change; `lastZxid`: the latest state that an answer has shown it. */
+  /** Checks a watch event. `lastZxid` is the latest zxid that the client has seen in a response. */
   eventTaken(client: NodeId, { event, path, zxid }: WatchEvent, lastZxid: number): void {
     if (zxid > lastZxid) return;
     this.#report(
       broken(
         'event-before-state',
         [client],
-        fact`${this.#nameOf(client)} was told of ${event} of ${path} at zxid ${zxid} after an answer had shown it the state at ${lastZxid}.`,
-        [fact`A client learns that something has changed before it sees what it has changed to.`],
+        fact`${this.#nameOf(client)} received ${event} for ${path} at zxid ${zxid} after a response had already shown zxid ${lastZxid}.`,
+        [fact`A client must receive the watch event before it sees the changed state.`],
       ),
     );
   }

@@ -1,23 +1,23 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 
-/** A server's end of a client's connection, as `Connection` has it. */
+/** The server's end of a client connection. `Connection` implements it. */
 interface ServerEnd {
   readonly number: number;
-  /** How many things it has said. */
+  /** The number of messages sent. */
   readonly sent: number;
 }
 
-/** A client's end of its connection, when it stands and all watches are registered over it. */
+/** The client's end of an open connection whose watches have all been restored. */
 export interface ClientEnd {
   readonly session: number;
   readonly server: NodeId;
   readonly number: number;
-  /** The number up to which everything that the server said has been taken. */
+  /** The highest number up to which all of the server's messages have been processed. */
   readonly received: number;
 }
 
 interface Server {
-  /** The last transaction that it has applied. */
+  /** The last zxid that the server has applied. */
   readonly zxid: number;
   connectionOf(session: number): ServerEnd | undefined;
 }
@@ -26,7 +26,9 @@ interface Client {
   readonly connectionEnd: ClientEnd | null;
 }
 
-/** Looks at both ends of the clients' connections, from the outside: what is still on its way when a run ends. */
+/**
+ * Inspects both ends of each client connection to find the events in flight at the end of a run.
+ */
 export class UnderWay {
   readonly #servers = new Map<NodeId, Server>();
   readonly #clients = new Map<NodeId, Client>();
@@ -45,8 +47,9 @@ export class UnderWay {
   }
 
   /**
-   * Whether a client may yet hear of the transaction `zxid` without doing anything: it connects, or will notice that its
-   * connection does not stand any more; its server has not applied so much; or what the server said has not arrived.
+   * Returns whether a client may still learn of the transaction `zxid` by waiting. That is the case
+   * if it is reconnecting or will detect a closed connection, if its server has not applied `zxid`
+   * yet, or if messages are in flight.
    */
   mayStillHear(id: NodeId, zxid: number): boolean {
     const end = this.#clients.get(id)?.connectionEnd ?? null;

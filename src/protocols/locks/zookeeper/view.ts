@@ -7,7 +7,7 @@ import { ZookeeperClient } from './client/client.ts';
 import { ZookeeperServer } from './server/server.ts';
 import type { ZnodeTree } from './server/znode-tree.ts';
 
-/** Servers with their epoch, log and lock queues, the resource, and clients that wait for or hold a lock. */
+/** Shows each server's epoch, log and lock queues, the resource, and each client's lock. */
 export const { view, lane } = tellPrograms([
   toldResource,
   told(ZookeeperClient, {
@@ -37,7 +37,7 @@ export const { view, lane } = tellPrograms([
   }),
 ]);
 
-/** What waits for every lock, the holder first. */
+/** Returns the queue of each lock, starting with the holder. */
 function queuesOf(tree: ZnodeTree): LaneValue {
   const locks = tree.children('/lock') ?? [];
   return Object.fromEntries(
@@ -50,7 +50,7 @@ function queuesOf(tree: ZnodeTree): LaneValue {
   );
 }
 
-/** `0000000003` of a contender's name, and whose it is. */
+/** Formats a contender as its sequence number and its client, such as `0000000003 c1`. */
 function sequenceOf(name: string): string {
   const owner = /^[0-9a-f]+-(.+?)-\d+-\d+-lock-/.exec(name)?.[1] ?? '';
   return `${name.slice(-10)} ${owner}`.trim();

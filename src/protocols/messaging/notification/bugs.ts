@@ -57,7 +57,9 @@ class OneAfterTheOther extends Notifier {
   }
 }
 
-/** SELECT what is due, and nothing else: the attempt is counted with its result. */
+/**
+ * Selects due rows without claiming them. The attempt is counted only when its result is written.
+ */
 class SelectsWithoutClaim extends Database {
   protected override take(row: Row): number {
     return row.attempts + 1;
@@ -99,7 +101,9 @@ class AcksBeforeCommit extends Receiver {
   }
 }
 
-/** Whatever waits for its time is due at once. */
+/**
+ * Moves the clocks forward by a day, so that everything scheduled on the wall clock is due at once.
+ */
 const TOMORROW = ['1s', '2s', '3s'].map((at, index) => ({
   id: `tomorrow${index + 1}`,
   at,
@@ -108,7 +112,7 @@ const TOMORROW = ['1s', '2s', '3s'].map((at, index) => ({
   by: '1440m',
 }));
 
-/** Now and then somebody falls asleep when a row is claimed, for longer than most leases. */
+/** Pauses a random node at some of the claims, for longer than most leases. */
 const SLEEPERS = [2, 5, 8, 11, 14, 17, 20, 23].map((nth) => ({
   id: `sleeper${nth}`,
   when: { mark: 'claimed', nth },
@@ -121,35 +125,35 @@ const SLEEPERS = [2, 5, 8, 11, 14, 17, 20, 23].map((nth) => ({
 export const ownTableBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'acks-before-persist',
-    mutation: 'The notifier acknowledges before its row is on disk.',
+    mutation: 'The notifier acknowledges before its row is durable.',
     source: 'classic',
     caughtBy: ['durable-before-talk', 'converges'],
-    needs: ['nothing; a crash makes it visible'],
+    needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { notifier: AcksBeforePersist },
   },
   {
     id: 'gives-up-silently',
-    mutation: 'The end of the schedule leaves no record and no alarm.',
+    mutation: 'The notifier gives up at the end of the schedule without a record or an alert.',
     source: 'classic',
     caughtBy: ['converges'],
-    needs: ['B away for longer than the schedule'],
+    needs: ['B is unreachable for longer than the schedule'],
     rarity: 'easy',
     classes: { notifier: GivesUpSilently },
     setup: { config: { schedule: ['0s', '50ms'] } },
   },
   {
     id: 'never-selected-again',
-    mutation: 'The query for due rows misses those that were called once.',
+    mutation: 'The query for due rows skips rows that have already had one attempt.',
     source: 'RamaAditya49/titen#32',
     caughtBy: ['none-held-up', 'converges'],
-    needs: ['one call that fails'],
+    needs: ['one failed call'],
     rarity: 'easy',
     classes: { notifier: NeverSelectedAgain },
   },
   {
     id: 'silence-is-success',
-    mutation: 'A call without an answer counts as delivered.',
+    mutation: 'A call without a response counts as delivered.',
     source: 'classic',
     caughtBy: ['success-is-acknowledged'],
     needs: ['nothing'],
@@ -158,7 +162,7 @@ export const ownTableBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'wall-clock-schedule',
-    mutation: 'The schedule follows the wall clock.',
+    mutation: 'The schedule uses the wall clock.',
     source: 'derived',
     caughtBy: ['schedule-kept', 'none-held-up'],
     needs: ['a clock step'],
@@ -168,36 +172,36 @@ export const ownTableBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'volatile-attempts',
-    mutation: 'The count of attempts begins again with every restart.',
+    mutation: 'The attempt count resets on every restart.',
     source: 'derived',
     caughtBy: ['schedule-kept'],
-    needs: ['crashes while B is away'],
+    needs: ['crashes while B is unreachable'],
     rarity: 'easy',
     classes: { notifier: VolatileAttempts },
     setup: { config: { schedule: ['0s', '50ms'] } },
   },
   {
     id: 'no-backoff',
-    mutation: 'All calls are made at once.',
+    mutation: 'Retries are sent without backoff.',
     source: 'classic',
     caughtBy: ['schedule-kept'],
-    needs: ['a call that is not answered at once'],
+    needs: ['a call without an immediate response'],
     rarity: 'easy',
     classes: { notifier: NoBackoff },
   },
   {
     id: 'one-after-the-other',
     mutation:
-      'A call waits until the one before it is answered or given up: one dead receiver holds up all.',
+      'Each notification waits for the previous one to finish, so one dead receiver blocks all others.',
     source: 'RamaAditya49/titen#32',
     caughtBy: ['none-held-up'],
-    needs: ['a receiver that is away'],
+    needs: ['an unreachable receiver'],
     rarity: 'easy',
     classes: { notifier: OneAfterTheOther },
   },
   {
     id: 'old-version-overwrites',
-    mutation: 'B applies whatever comes last.',
+    mutation: 'B applies whichever version arrives last.',
     source: 'classic',
     caughtBy: ['never-back'],
     needs: ['reordering'],
@@ -206,7 +210,7 @@ export const ownTableBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'applies-again',
-    mutation: 'B carries a repeated notification out again.',
+    mutation: 'B applies a duplicate notification again.',
     source: 'classic',
     caughtBy: ['effect-once', 'never-back'],
     needs: ['a lost acknowledgement'],
@@ -218,13 +222,13 @@ export const ownTableBugs: readonly PlantedBug<ServerClasses>[] = [
     mutation: 'B acknowledges before its commit.',
     source: 'classic',
     caughtBy: ['durable-before-talk', 'converges'],
-    needs: ['nothing; a crash makes it visible'],
+    needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { receiver: AcksBeforeCommit },
   },
 ];
 
-/** Bugs of several notifiers before one database. */
+/** Bugs that need several notifiers with a shared database. */
 export const sharedTableBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'no-claim',
@@ -237,20 +241,19 @@ export const sharedTableBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'result-without-compare',
-    mutation:
-      'A notifier that was away for longer than its lease writes its result over what another one has written.',
-    source: 'a row lease without its fencing',
+    mutation: "A notifier whose lease has expired overwrites another notifier's result.",
+    source: 'a row lease without fencing',
     caughtBy: ['success-is-final'],
-    needs: ['a notifier that hears nothing and is away beyond its lease'],
+    needs: ['a notifier that gets no response and is paused beyond its lease'],
     rarity: 'medium',
     classes: { database: WritesWithoutCompare },
   },
   {
     id: 'lease-not-looked-at',
-    mutation: 'A notifier calls for a claim without asking whether it is still its own.',
+    mutation: 'A notifier makes a call without checking that its claim is still valid.',
     source: 'Kleppmann 2016, How to do distributed locking',
     caughtBy: ['one-sender-per-attempt', 'schedule-kept'],
-    needs: ['a notifier that is away between its claim and its call'],
+    needs: ['a notifier that is paused between its claim and its call'],
     rarity: 'medium',
     classes: { claimingNotifier: BelievesItsClaim },
     setup: { faults: SLEEPERS },
@@ -258,7 +261,8 @@ export const sharedTableBugs: readonly PlantedBug<ServerClasses>[] = [
 ];
 
 /**
- * The zoo: each bug a small override of one rule of the correct code. Two more are configurations, which people choose: `publish:
- * afterCommit` (scenario notify-dual-write-gap) and `storage: memory` (notify-memory-queue-loses).
+ * Each bug overrides one rule of the correct code. Two more bugs are configuration choices:
+ * `publish: afterCommit` (scenario notify-dual-write-gap) and `storage: memory`
+ * (notify-memory-queue-loses).
  */
 export const bugs: readonly PlantedBug<ServerClasses>[] = [...ownTableBugs, ...sharedTableBugs];

@@ -8,30 +8,33 @@ import { nameOf } from './messages.ts';
 import type { TableRecord } from './records.ts';
 import { leastSpacingUs, longestPauseUs } from './schedule.ts';
 
-/** Over how long the figure `peak-calls` counts. */
+/** The window of the `peak-calls` metric. */
 const PEAK_US = 100_000;
 
-/** What was seen of the calls for one fact. */
+/** The observed calls for one fact. */
 interface Told {
   calls: number;
   lastCallUs: number;
   acked: boolean;
   alarmed: boolean;
-  /** Who made each attempt, the first at 0. */
+  /** The notifier that made each attempt, indexed from 0. */
   readonly makers: NodeId[];
 }
 
-/** A row of the table that has not come to its end. */
+/** A row that has neither succeeded nor failed. */
 interface OpenRow {
   readonly name: string;
   attempts: number;
-  /** Counted, and neither called nor anything else since: the disk is at work. */
+  /** True while the attempt is counted but not yet sent, because its record is being fsynced. */
   begun: boolean;
-  /** Since when it was seen waiting, on its keeper's clock. */
+  /** The time since which the row has been seen waiting, on the clock of the table's owner. */
   waitingSinceUs: number | null;
 }
 
-/** Judges who is called, when, how often and by whom; from what is sent, and from the table's log. */
+/**
+ * Checks the timing, the number and the senders of calls, using the sent messages and the table's
+ * log.
+ */
 export class CallWatch {
   readonly #config: NotificationConfig;
   readonly #judge: Judge;
@@ -39,11 +42,11 @@ export class CallWatch {
   readonly #table: ShadowLog<TableRecord>;
   readonly #told = new Map<string, Told>();
   readonly #open = new Map<string, OpenRow>();
-  /** The last attempt that was claimed of each row. */
+  /** The last claimed attempt of each row. */
   readonly #claimed = new Map<string, number>();
   readonly #recentUs: number[] = [];
   calls = 0;
-  /** The most calls within a tenth of a second. */
+  /** The maximum number of calls within 100 ms. */
   peak = 0;
 
   constructor(
@@ -58,7 +61,7 @@ export class CallWatch {
     this.#table = table;
   }
 
-  /** The table's log has one record more. */
+  /** Called when a record is appended to the table's log. */
   written(record: TableRecord): void {
     const name = nameOf(record);
     if (record.kind === 'attempt') this.#claimed.set(name, (this.#claimed.get(name) ?? 0) + 1);
@@ -73,7 +76,7 @@ export class CallWatch {
     row.begun = this.#config.storage === 'db';
   }
 
-  /** The table's keeper has begun anew, with these records. */
+  /** Called when the table's owner has recovered these records. */
   recovered(records: readonly TableRecord[]): void {
     this.#open.clear();
     this.#claimed.clear();
@@ -82,9 +85,9 @@ export class CallWatch {
   }
 
   /**
-   * The convergence window, of what the notifiers can do about it: a row is called again when its pause is over (and the
-   * lease, if its notifier may have died), at the next look of whoever keeps the table. Measured on the keeper's clock, from
-   * look to look: what stops the keeper itself is no delay.
+   * Checks that no due row is skipped. A row must be retried at the first poll after its backoff,
+   * plus the lease if its notifier may have crashed. Time is measured between polls on the clock of
+   * the table's owner, so that the owner's own downtime does not count.
    */
   attended(clockUs: number): void {
     for (const row of this.#open.values()) {
@@ -94,9 +97,9 @@ export class CallWatch {
       if (waitedUs <= this.#longestWaitUs(row)) continue;
       this.#violated(
         'none-held-up',
-        say`${row.name} has waited ${waitedUs / 1_000} ms for call ${row.attempts + 1}, and was passed over.`,
+        say`${row.name} has waited ${waitedUs / 1_000} ms for call ${row.attempts + 1} and was skipped.`,
         [
-          say`Its pause is at most ${longestPauseUs(this.#config, row.attempts) / 1_000} ms by the schedule.`,
+          say`The schedule allows a delay of at most ${longestPauseUs(this.#config, row.attempts) / 1_000} ms.`,
         ],
       );
     }
@@ -115,7 +118,7 @@ export class CallWatch {
     this.#recentUs.push(nowUs);
     this.peak = Math.max(this.peak, this.#recentUs.length);
     const told = this.#toldOf(call);
-    // Rows in memory die with their schedule; only durable ones are held to it.
+    // A crash loses in-memory rows and their schedule, so only durable rows are checked.
     if (this.#config.storage !== 'memory') {
       this.#judgeSchedule(call, told, nowUs);
       this.#judgeMaker(from, call, told);
@@ -136,34 +139,40 @@ export class CallWatch {
     if (calls >= scheduleUs.length)
       this.#violated(
         'schedule-kept',
-        say`${nameOf(call)} is told for the ${calls + 1}th time; the schedule has ${scheduleUs.length}.`,
+        say`${nameOf(call)} was sent ${calls + 1} times; the schedule has ${scheduleUs.length} attempts.`,
       );
     else if (calls > 0 && spacingUs < leastUs)
       this.#violated(
         'schedule-kept',
-        say`${nameOf(call)} is told again after ${spacingUs / 1_000} ms; the schedule says ${(scheduleUs[call.attempt - 1] ?? 0) / 1_000} ms, and not less than ${leastUs / 1_000} ms with its jitter and wrong clocks.`,
+        say`${nameOf(call)} was retried after ${spacingUs / 1_000} ms; the scheduled delay is ${(scheduleUs[call.attempt - 1] ?? 0) / 1_000} ms, or at least ${leastUs / 1_000} ms with jitter and clock drift.`,
       );
   }
 
-  /** The first broken rule tells most: who makes it, for whose claim, and whether it had to be made at all. */
+  /**
+   * Reports only the most specific violation: a duplicate sender, a stale claim, or a call after
+   * success.
+   */
   #judgeMaker(from: NodeId, call: Call, { makers }: Told): void {
     const { attempt } = call;
     const maker = makers[attempt - 1];
     const name = nameOf(call);
     const claimed = this.#claimed.get(name) ?? 0;
-    const told = (): string => `${this.#judge.name(from)} makes attempt ${attempt} of ${name}`;
+    const told = (): string => `${this.#judge.name(from)} made attempt ${attempt} of ${name}`;
     if (maker !== undefined && maker !== from)
       this.#violated(
         'one-sender-per-attempt',
-        say`${told()}, which ${this.#judge.name(maker)} has made.`,
+        say`${told()}, which ${this.#judge.name(maker)} had already made.`,
       );
     else if (claimed > attempt && this.#config.storage === 'shared')
       this.#violated(
         'one-sender-per-attempt',
-        say`${told()}, and attempt ${claimed} was claimed meanwhile.`,
+        say`${told()}, although attempt ${claimed} had already been claimed.`,
       );
     else if (this.#table.isDurable('success', name))
-      this.#violated('success-is-final', say`${told()}, and the table has it as delivered.`);
+      this.#violated(
+        'success-is-final',
+        say`${told()}, although the table records it as delivered.`,
+      );
     makers[attempt - 1] = from;
   }
 
@@ -175,7 +184,7 @@ export class CallWatch {
     if (!this.#toldOf(fact).acked)
       this.#violated(
         'success-is-acknowledged',
-        say`${nameOf(fact)} is held for delivered, and B never said so.`,
+        say`${nameOf(fact)} is recorded as delivered, but B never acknowledged it.`,
       );
   }
 

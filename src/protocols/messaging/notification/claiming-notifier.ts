@@ -15,12 +15,12 @@ import type { NotificationObserver } from './observer.ts';
 import { receiverOf, type Roles } from './roles.ts';
 import { holdUs } from './schedule.ts';
 
-/** Rounds of a later incarnation are higher than all of an earlier one. */
+/** Each incarnation has its own range of rounds, above those of all earlier incarnations. */
 const ROUNDS_OF_A_LIFE = 1_000_000_000;
 
 /**
- * One of several notifiers before one database. It keeps nothing: what it has to tell it claims, one call long, and what
- * became of it it writes back. A claim covers one call and its answer, so that it need not be renewed.
+ * One of several stateless notifiers that share a database. It claims due rows, calls the receiver
+ * and writes the result back. A claim covers one call and its response, so it never needs renewal.
  */
 export class ClaimingNotifier implements NodeProgram {
   readonly env: NodeEnv;
@@ -29,7 +29,7 @@ export class ClaimingNotifier implements NodeProgram {
   protected readonly observer: NotificationObserver | null;
   readonly #database: NodeId;
   #round: number;
-  /** Claims whose call waits for its answer. */
+  /** The claims whose call is waiting for a response. */
   readonly calls = new Map<string, Claim>();
 
   constructor(
@@ -63,7 +63,9 @@ export class ClaimingNotifier implements NodeProgram {
     this.env.spawn(this.#settle(claim, 'unanswered'));
   }
 
-  /** The message is acknowledged when the database has its row; otherwise A sends it again. */
+  /**
+   * Acknowledges a message once the database has its row. Without an acknowledgement, A resends it.
+   */
   *#record(from: NodeId, { key, version, effect }: Publish): Task {
     const fact = { key, version, effect };
     const request: Insert = { type: 'Insert', ...fact };
@@ -82,7 +84,7 @@ export class ClaimingNotifier implements NodeProgram {
     }
   }
 
-  /** Calls do not wait for each other: a receiver that is away holds up only what is meant for it. */
+  /** Calls run concurrently, so an unreachable receiver delays only its own notifications. */
   #attempt(claim: Claim, askedUs: number): void {
     if (!this.isHeld(askedUs)) return;
     if (claim.attempt > this.config.scheduleUs.length) {
@@ -97,12 +99,18 @@ export class ClaimingNotifier implements NodeProgram {
     this.transmit(to, { type: 'Call', key, version, effect, attempt });
   }
 
-  /** Who was paused may hold a claim that is another's by now. Counted from the question: the lease began after it. */
+  /**
+   * After a pause, another notifier may own the claim. The lease is measured from the request,
+   * because it cannot have started earlier.
+   */
   protected isHeld(askedUs: number): boolean {
     return this.env.monotonicUs() - askedUs < holdUs(this.config);
   }
 
-  /** The alarm comes first: if this notifier dies in between, another one repeats it. */
+  /**
+   * Raises the alert first. If this notifier crashes before it writes the result, another one
+   * repeats the alert.
+   */
   #giveUp(claim: Claim): void {
     this.observer?.alarmed(claim);
     this.env.mark('alert', { key: claim.key, reason: 'B was never reached' });
@@ -124,7 +132,9 @@ export class ClaimingNotifier implements NodeProgram {
     yield* this.#ask(request);
   }
 
-  /** A question to the database may come twice, and is asked again for as long as its answer is of use. */
+  /**
+   * Database requests are idempotent, so they are retried for as long as a claim would be valid.
+   */
   *#ask<M extends Message>(request: NotificationMessage): Task<M | null> {
     const giveUpUs = this.env.monotonicUs() + holdUs(this.config);
     for (;;) {

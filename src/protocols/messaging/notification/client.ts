@@ -20,9 +20,9 @@ import { homeOf, rolesOf, type Roles } from './roles.ts';
 const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
 
 /**
- * A client: `change` moves the state of a key at A to its next version, `read` asks its receiver which version it knows. `transfer`
- * and `order` do A's part of the business at once and have B notified of its part, each a fact of its own; `audit` reads
- * the accounts of both, one after the other.
+ * A client. `change` increments a key's version at A, and `read` gets the version from the key's
+ * receiver. `transfer` and `order` apply A's part immediately and notify B of its part as a
+ * separate fact. `audit` reads the accounts at A and then at B.
  */
 export class NotificationClient implements ClientProgram {
   readonly #context: ClientContext<NotificationConfig, NotificationObserver>;
@@ -62,7 +62,7 @@ export class NotificationClient implements ClientProgram {
     this.#context.complete(token, { type: 'ok', value: amounts });
   }
 
-  /** A fact of its own: nobody else changes the key. */
+  /** Uses a unique key for the operation, so that no other client changes it. */
   *#business(f: string, account: string, value: unknown, token: number): Task {
     const changes = changesOf(f, account, value, true);
     if (changes === null) {

@@ -7,40 +7,47 @@ import { refuseUnworkable } from './refusals.ts';
 export const configTable = {
   publish: choice(
     ['outbox', 'afterCommit'],
-    'How A hands a message to the notifiers: it repeats an outbox row until one has it, or sends once after its commit.',
+    'Whether A resends an outbox row until a notifier acknowledges it, or sends the message once after its commit.',
   ),
   storage: choice(
     ['db', 'memory', 'shared'],
-    'Where a notifier keeps what it has to tell: on its own disk, in memory, or in a database that all notifiers share and that has a server of its own.',
+    "Where pending notifications are stored: on the notifier's disk, in its memory, or in a shared database server.",
   ),
-  notifiers: count(1, 'Notifiers; more than one need storage: shared.', [1, 3]),
-  receivers: count(1, 'Services B; each is told of its own keys.', [1, 4]),
+  notifiers: count(1, 'Number of notifiers; more than one requires storage: shared.', [1, 3]),
+  receivers: count(
+    1,
+    'Number of receiving services (B); each is notified about its own keys.',
+    [1, 4],
+  ),
   ...bankRows,
   schedule: durations(
     ['0s', '100ms', '200ms', '400ms', '800ms', '1s', '2s'],
-    'Pause before each call of B; after the last call the notification has failed, and an operator is alarmed.',
+    'Delay before each call to B; after the last call, the notification fails and raises an alert.',
   ),
-  jitter: share(0.1, 'By which share of itself a pause may be shorter or longer.'),
+  jitter: share(0.1, 'Maximum random deviation of a delay, as a fraction of the delay.'),
   clockDrift: share(
     0.1,
-    'By which share clocks may run fast or slow: a notifier goes by its claim for so much less than claimLease.',
+    'Assumed maximum clock drift, as a fraction; a notifier shortens claimLease by this much.',
   ),
   callTimeout: delay(
     '200ms',
-    'How long a notifier waits for an answer of B or of the database, and after the last call before it gives up.',
+    'Timeout for a response from B or the database, including the last call before giving up.',
   ),
   claimLease: delay(
     '1s',
-    'With storage: shared, how long a row belongs to the notifier that claimed it, by the clock of the database.',
+    "With storage: shared, the time on the database's clock for which a claimed row belongs to its notifier.",
   ),
-  pollEvery: delay('20ms', 'How often a notifier looks for due rows.'),
-  republish: delay('100ms', 'How often A repeats an outbox row that no notifier has taken.'),
-  reconcileEvery: duration('0s', 'How often B compares its state with that of A; 0s never.'),
+  pollEvery: delay('20ms', 'Interval at which a notifier polls for due rows.'),
+  republish: delay('100ms', 'Interval at which A resends an unacknowledged outbox row.'),
+  reconcileEvery: duration(
+    '0s',
+    'Interval at which B reconciles its state with A; 0s disables it.',
+  ),
   ...clientRows,
   operationTimeout: delay('4s', clientRows.operationTimeout.sentence),
 };
 
-/** Durations in µs of the node's monotonic clock; shares of 1. */
+/** The parsed configuration. Durations are µs on the node's monotonic clock. */
 export type NotificationConfig = ConfigOf<typeof configTable>;
 
 /** Checks the rules between keys and returns the configuration. @throws ConfigError */

@@ -15,26 +15,26 @@ import type { NotificationObserver } from './observer.ts';
 import type { TableRecord } from './records.ts';
 import { drawnPauseUs } from './schedule.ts';
 
-/** A notification, and who may work at it when. */
+/** A notification and the state of its claim. */
 export interface Row extends Fact {
-  /** Counts claims; with it a result is compared. */
+  /** The number of claims. A result is accepted only if its attempt matches. */
   attempts: number;
-  /** Claimed, and nothing is known yet of what became of it. */
+  /** True while the row is claimed and has no result yet. */
   claimed: boolean;
-  /** When it may be claimed again, on this node's clock. */
+  /** The time on the database's clock at which the row can be claimed again. */
   dueUs: number;
   state: 'pending' | 'success' | 'failed';
 }
 
 /**
- * The database that several notifiers share: the statements they run, each one transaction. Time is this node's alone: leases
- * and pauses are measured by one clock, whichever notifier is meant.
+ * The database that several notifiers share. Each request is one transaction. Leases and backoff
+ * are timed on this node's clock, so the notifiers' clocks need not agree.
  */
 export class Database extends LoggedNode<TableRecord> {
   protected readonly config: NotificationConfig;
   protected readonly observer: NotificationObserver | null;
   readonly table = new Map<string, Row>();
-  /** The last answer to each notifier, for a question that comes twice. */
+  /** The last response to each notifier, which is repeated for a duplicate request. */
   readonly #answers = new Map<NodeId, { round: number; claims: readonly Claim[] }>();
 
   constructor(env: NodeEnv, config: NotificationConfig, observer: NotificationObserver | null) {
@@ -43,7 +43,9 @@ export class Database extends LoggedNode<TableRecord> {
     this.observer = observer;
   }
 
-  /** How much of a lease or a pause was left is not on disk: after a restart each begins anew. */
+  /**
+   * The remaining time of a lease or a backoff is not persisted, so each restarts after recovery.
+   */
   protected override replay(records: readonly TableRecord[]): void {
     this.table.clear();
     this.#answers.clear();
@@ -63,7 +65,7 @@ export class Database extends LoggedNode<TableRecord> {
   }
 
   protected override timeout(): void {
-    // Leases run out by themselves: a row is looked at when somebody asks for what is due.
+    // No timers are needed. A lease's expiry is checked when a notifier polls for due rows.
   }
 
   protected override receive(from: NodeId, message: Message, replyTo: number): void {
@@ -86,7 +88,7 @@ export class Database extends LoggedNode<TableRecord> {
     return row;
   }
 
-  /** Now, and the pause before the row's next attempt. */
+  /** Returns the current time plus the backoff before the row's next attempt. */
   #dueUs({ attempts }: Row): number {
     return (
       this.env.monotonicUs() + drawnPauseUs(this.config, attempts, this.env.random('schedule'))
@@ -104,7 +106,10 @@ export class Database extends LoggedNode<TableRecord> {
     this.#answer(from, replyTo, { type: 'Inserted' });
   }
 
-  /** A question that comes twice gets its answer twice, and an older one none: nobody waits for that any more. */
+  /**
+   * A duplicate request gets the same response. An older request gets none, because its caller has
+   * moved on.
+   */
   #claimDue(from: NodeId, { round }: ClaimDue, replyTo: number): void {
     const last = this.#answers.get(from);
     if (last !== undefined && round < last.round) return;
@@ -125,14 +130,17 @@ export class Database extends LoggedNode<TableRecord> {
     else this.#answer(from, replyTo, claimed);
   }
 
-  /** Pending, and neither claimed nor in its pause. Rows do not wait for each other. */
+  /**
+   * A row is due if it is pending and its lease and backoff have passed, regardless of other rows.
+   */
   protected isDue(row: Row): boolean {
     return row.state === 'pending' && row.dueUs <= this.env.monotonicUs();
   }
 
   /**
-   * UPDATE ... SET attempts = attempts + 1, due = now + lease + pause: what makes the row one notifier's. The attempt is
-   * counted before it is made, and if its notifier dies, the row comes up again by itself when the lease is over.
+   * Claims a row: `UPDATE ... SET attempts = attempts + 1, due = now + lease + backoff`. The
+   * attempt is counted before it is made. If its notifier crashes, the row becomes due again after
+   * the lease.
    */
   protected take(row: Row): number {
     row.attempts += 1;
@@ -142,7 +150,7 @@ export class Database extends LoggedNode<TableRecord> {
     return row.attempts;
   }
 
-  /** UPDATE ... WHERE attempts = this attempt. */
+  /** Writes a result: `UPDATE ... WHERE attempts = <this attempt>`. */
   #settle(from: NodeId, settle: Settle, replyTo: number): void {
     const { attempt, outcome } = settle;
     const row = this.table.get(nameOf(settle));
@@ -157,7 +165,7 @@ export class Database extends LoggedNode<TableRecord> {
     this.#answer(from, replyTo, { type: 'Settled', written });
   }
 
-  /** A notifier that was away for longer than its lease must not write over what others did meanwhile. */
+  /** A notifier whose lease has expired must not overwrite what other notifiers have done since. */
   protected accepts(row: Row, attempt: number): boolean {
     return row.state === 'pending' && row.attempts === attempt;
   }
@@ -166,7 +174,7 @@ export class Database extends LoggedNode<TableRecord> {
     this.log.append({ kind, key, version, effect });
   }
 
-  /** Answers leave when everything written so far is on disk. */
+  /** Responds once all earlier writes are durable. */
   #answer(to: NodeId, replyTo: number, message: NotificationMessage): void {
     this.log.force(() => {
       this.#reply(to, replyTo, message);

@@ -1,3 +1,8 @@
+// Overview: Best-effort notification, as in payment callbacks. Service A (source.ts) commits a fact
+// and publishes it to a notifier (notifier.ts, or claiming-notifier.ts with a shared database.ts).
+// The notifier calls service B (receiver.ts) on a backoff schedule and raises an alert if it gives
+// up. B applies each version once and can reconcile with A.
+
 import { twoBooksMisfit } from '../../transactions/common/bank-workload.ts';
 import { bankValueFor } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -12,7 +17,7 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Best-effort notification: a schedule of calls, a record of giving up, reconciliation. */
+/** Best-effort notification with scheduled retries, alerts and reconciliation. */
 export const notification: ProtocolDefinition<NotificationConfig, NotificationMonitor> =
   defineProtocol({
     name: 'notification',

@@ -1,65 +1,68 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
-/** What `monitor.ts` judges at every event; the last is asked when the time after the heal is up. */
+/**
+ * The invariants that `monitor.ts` checks at every event. `converges` is checked at the liveness
+ * bound.
+ */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'committed-facts-only',
-    statement: 'Only what A has committed is told.',
+    statement: 'Only facts that A has committed are published.',
     source: 'derived',
   },
   {
     name: 'schedule-kept',
     statement:
-      'B is called no more often than the schedule is long, and not sooner than its jitter and wrong clocks allow, in true time.',
+      'B is called at most once per schedule entry, and no earlier than jitter and clock drift allow.',
     source: 'WeChat Pay, notification of payment: a schedule of calls',
   },
   {
     name: 'success-is-acknowledged',
-    statement: 'A notification has succeeded only when B has said so.',
-    source: 'WeChat Pay, notification of payment: the receiver answers',
+    statement: 'A notification counts as delivered only after B has acknowledged it.',
+    source: 'WeChat Pay, notification of payment: the receiver responds',
   },
   {
     name: 'success-is-final',
-    statement: 'What the table has as delivered is not told again.',
-    source: 'derived: a notifier whose claim is over writes over a result',
+    statement: 'A notification that is recorded as delivered is not sent again.',
+    source: 'derived: a notifier with an expired claim overwrites a result',
   },
   {
     name: 'one-sender-per-attempt',
     statement:
-      'An attempt is made by one notifier, and by none whose claim another one has taken over.',
+      'Each attempt is made by one notifier, and not after another notifier has taken over the claim.',
     source: 'Kleppmann 2016, How to do distributed locking, for the lease of a row',
   },
   {
     name: 'none-held-up',
-    statement:
-      'A call that is due is made at the next look at the table, whatever becomes of other receivers.',
+    statement: 'A due call is made at the next poll, regardless of other receivers.',
     source: 'derived: one receiver that hangs must not delay the others',
   },
   {
     name: 'never-back',
-    statement: 'The state of B never goes back to an older version.',
+    statement: 'B never goes back to an older version.',
     source: 'derived: notifications may overtake each other',
   },
   {
     name: 'effect-once',
-    statement: 'B applies a version once, however often it is told.',
-    source: 'WeChat Pay asks receivers for idempotence',
+    statement: 'B applies each version once, even if it is delivered several times.',
+    source: 'WeChat Pay requires idempotent receivers',
   },
   {
     name: 'durable-before-talk',
-    statement: 'Acknowledgements leave only when what they say is on disk.',
+    statement: 'An acknowledgement is sent only after its data is durable.',
     source: 'Gray 1978, §5.8.3.3',
   },
   {
     name: 'conservation',
-    statement: 'What A has given, B has, or will have when it is told: at every instant.',
+    statement:
+      'Everything that A has debited is either credited at B or pending delivery, at all times.',
     source: 'bank transfer invariant',
   },
   {
     name: 'converges',
     from: 'healed',
     statement:
-      'When all is healed, B knows every fact, or a person was alarmed; with reconciliation, B knows it in any case.',
+      'After the faults end, B learns every fact or an alert is raised; with reconciliation, B always learns it.',
     source: 'WeChat Pay and Alipay: order query and daily bill',
   },
 ];

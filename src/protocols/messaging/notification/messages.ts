@@ -2,30 +2,30 @@ import type { Message } from '../../../sim/engine/env.ts';
 import type { Change as BankChange } from '../../transactions/common/bank.ts';
 import { NumberedNames } from './numbered-names.ts';
 
-/** What happened at A: the state of `key` is now `version` (paid is 1, refunded is 2, ...). */
+/** An event at A: `key` is now at `version`. For example, 1 is paid and 2 is refunded. */
 export interface Fact {
   readonly key: string;
   readonly version: number;
-  /** What B has to do about it; empty: only to know it. */
+  /** The changes that B must apply. Empty if B only records the version. */
   readonly effect: readonly BankChange[];
 }
 
-/** A client changes the state of `key` at A. */
+/** A client's request to change `key` at A. */
 export interface Change extends Message {
   readonly type: 'Change';
   readonly key: string;
-  /** The same when the client asks again. */
+  /** The idempotency key, which stays the same in a retry. */
   readonly request: string;
-  /** A's own part, in the same local transaction; B's part. */
+  /** A's changes, made in the same local transaction. `effect` holds B's changes. */
   readonly debit: readonly BankChange[];
   readonly effect: readonly BankChange[];
 }
 export interface ChangeReply extends Message {
   readonly type: 'ChangeReply';
-  /** 0: there was no cover, nothing has happened. */
+  /** The new version, or 0 if funds were insufficient and nothing changed. */
   readonly version: number;
 }
-/** What an account of A, or of B, holds. */
+/** Reads the balance of an account at A or B. */
 export interface Balance extends Message {
   readonly type: 'Balance';
   readonly account: string;
@@ -34,7 +34,7 @@ export interface BalanceReply extends Message {
   readonly type: 'BalanceReply';
   readonly amount: number;
 }
-/** What B knows. */
+/** Reads the version that B has applied. */
 export interface Read extends Message {
   readonly type: 'Read';
   readonly key: string;
@@ -43,44 +43,47 @@ export interface ReadReply extends Message {
   readonly type: 'ReadReply';
   readonly version: number;
 }
-/** A to a notifier. */
+/** Sends a fact from A to a notifier. */
 export interface Publish extends Message, Fact {
   readonly type: 'Publish';
 }
 export interface PublishAck extends Message, Fact {
   readonly type: 'PublishAck';
 }
-/** A notifier to B. */
+/** Sends a fact from a notifier to B. */
 export interface Call extends Message, Fact {
   readonly type: 'Call';
-  /** From 1. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
 }
 export interface CallAck extends Message, Fact {
   readonly type: 'CallAck';
 }
-/** A notifier has the shared database take a row, if it is new. */
+/** Inserts a row into the shared database unless it exists. */
 export interface Insert extends Message, Fact {
   readonly type: 'Insert';
 }
 interface Inserted extends Message {
   readonly type: 'Inserted';
 }
-/** A notifier asks the shared database for what is due. */
+/** Claims the due rows in the shared database. */
 export interface ClaimDue extends Message {
   readonly type: 'ClaimDue';
-  /** Rises with every question of a notifier; the same when it asks again. */
+  /** Increases with each poll of a notifier, and stays the same in a retry. */
   readonly round: number;
 }
 export interface Claimed extends Message {
   readonly type: 'Claimed';
   readonly claims: readonly Claim[];
 }
-/** A row that belongs to one notifier until its lease is over; the number of the attempt is the claim's own. */
+/**
+ * A row that belongs to one notifier until its lease expires. The attempt number identifies the
+ * claim.
+ */
 export interface Claim extends Fact {
   readonly attempt: number;
 }
-/** A notifier writes what became of its attempt, if no other was claimed since. */
+/** Writes the result of an attempt, unless a later attempt has been claimed. */
 export interface Settle extends Message, Claim {
   readonly type: 'Settle';
   readonly outcome: 'success' | 'unanswered' | 'failed';
@@ -89,7 +92,7 @@ interface Settled extends Message {
   readonly type: 'Settled';
   readonly written: boolean;
 }
-/** B asks A for everything. */
+/** B's request for all of A's facts. */
 interface Reconcile extends Message {
   readonly type: 'Reconcile';
 }

@@ -18,26 +18,26 @@ import type { ReceiverRecord, SourceRecord, TableRecord } from './records.ts';
 export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  calls: { unit: 'count', description: 'calls of the receiver' },
-  'peak-calls': { unit: 'count', description: 'calls under way at once, at most' },
+  calls: { unit: 'count', description: 'calls to the receiver' },
+  'peak-calls': { unit: 'count', description: 'maximum number of calls within 100 ms' },
   'results-refused': {
     unit: 'count',
-    description: 'results that came from an attempt that had lost its claim',
+    description: 'results rejected because the attempt had lost its claim',
   },
   'window-max': {
     unit: 'us',
-    description: 'the longest time from the commit of the one until the other knew',
+    description: "longest time from A's commit until B applied it",
   },
-  alarms: { unit: 'count', description: 'how often a person was called' },
+  alarms: { unit: 'count', description: 'alerts raised for an operator' },
   'never-told': {
     unit: 'count',
-    description: 'changes that the receiver does not know at the end, and nobody was called',
+    description: 'changes that the receiver is missing at the end, without an alert',
   },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
 
-/** Judges the invariants at every event, from what the nodes say, and from the disks. */
+/** Checks the invariants at every event, using the nodes' messages and logs. */
 export class NotificationMonitor implements NotificationObserver {
   readonly #servers: readonly NodeId[];
   readonly #config: NotificationConfig;
@@ -45,12 +45,12 @@ export class NotificationMonitor implements NotificationObserver {
   readonly #nowUs: () => number;
   readonly #watch: CallWatch;
   readonly #facts = new Map<string, number>();
-  /** Which version of a key its receiver has. */
+  /** The version of each key at its receiver. */
   readonly #applied = new Map<string, number>();
-  /** Facts that A knows now and that change something at B, by name. */
+  /** The facts in A's log that have an effect at B, by name. */
   readonly #known = new Map<string, Fact>();
   readonly #drifts = new Map<NodeId, ReadonlyMap<string, number>>();
-  /** From A's commit until B knows. */
+  /** The time from A's commit until B applies the fact. */
   readonly #window = new Spans();
   #audits = 0;
   #torn = 0;
@@ -60,7 +60,7 @@ export class NotificationMonitor implements NotificationObserver {
   readonly #source: ShadowLog<SourceRecord>;
   readonly #table: ShadowLog<TableRecord>;
   readonly #receivers = new Map<NodeId, ShadowLog<ReceiverRecord>>();
-  /** Keys are each receiver's own: what another one has stays. */
+  /** The keys of each receiver. Its recovery must not reset the keys of other receivers. */
   readonly #keys = new Map<NodeId, Set<string>>();
 
   constructor(
@@ -143,7 +143,7 @@ export class NotificationMonitor implements NotificationObserver {
       this.#window.end(nameOf({ key, version: told }), this.#nowUs());
   }
 
-  /** What A has given, B has, or will have when it is told. */
+  /** Checks that everything A has debited is either credited at B or pending delivery. */
   amounts(node: NodeId, drift: ReadonlyMap<string, number>): void {
     this.#drifts.set(node, drift);
     if (this.#drifts.size <= this.#receivers.size) return;
@@ -166,7 +166,7 @@ export class NotificationMonitor implements NotificationObserver {
   #unbalanced(kind: Kind, surplus: number): void {
     this.#violated(
       'conservation',
-      say`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}.`,
+      say`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'appeared from nowhere' : 'disappeared'}.`,
     );
   }
 
@@ -193,7 +193,7 @@ export class NotificationMonitor implements NotificationObserver {
     else if (type === 'Settled' && !message.written) this.#refused += 1;
   }
 
-  /** This version or a later one is on the receiver's disk. */
+  /** Returns whether this version or a later one is durable at the receiver. */
   #hasApplied(receiver: NodeId, { key, version: first }: Fact): boolean {
     const log = this.#receivers.get(receiver)!;
     const last = this.#applied.get(key) ?? 0;
@@ -210,7 +210,7 @@ export class NotificationMonitor implements NotificationObserver {
     if (!durable)
       this.#violated(
         invariant,
-        say`${message.type} of ${nameOf(message)} leaves, and it is not on its sender's disk.`,
+        say`${message.type} for ${nameOf(message)} was sent before its sender had made it durable.`,
       );
   }
 
@@ -221,7 +221,7 @@ export class NotificationMonitor implements NotificationObserver {
   alarmed(fact: Fact): void {
     this.#alarms += 1;
     this.#watch.alarmed(fact);
-    // Given up: a person takes over, unless somebody compares the books.
+    // Without reconciliation, an operator takes over after an alert, so stop measuring.
     if (this.#config.reconcileEveryUs === 0) this.#window.forget((name) => name === nameOf(fact));
   }
 
@@ -245,21 +245,21 @@ export class NotificationMonitor implements NotificationObserver {
     };
   }
 
-  /** Facts that B does not know and nobody was alarmed about. */
+  /** Lists the facts that B is missing and for which no alert was raised. */
   unfinished(): readonly InvariantViolation[] {
     const untold: InvariantViolation[] = [];
     this.#facts.forEach((version, key) => {
       const applied = this.#applied.get(key) ?? 0;
       if (applied >= version) return;
       if (this.#config.reconcileEveryUs === 0 && this.#watch.isAlarmed({ key, version })) return;
-      const sentence = say`A has ${key} at v${version}, B at v${applied}, and nobody was told.`;
+      const sentence = say`A has ${key} at v${version} and B has v${applied}, but no alert was raised.`;
       untold.push(broken('converges', this.#servers, sentence));
     });
     return untold;
   }
 }
 
-/** Of other records nobody asks. */
+/** Only these kinds of record are ever looked up. */
 function nameOfRecord(record: SourceRecord | TableRecord | ReceiverRecord): RecordName | null {
   const { kind } = record;
   const isAsked = kind === 'fact' || kind === 'pending' || kind === 'success' || kind === 'applied';

@@ -23,7 +23,7 @@ export const CORRECT: ServerClasses = {
   receiver: Receiver,
 };
 
-/** The server at its place in the topology. */
+/** Creates the server for this node's position in the topology. */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<NotificationConfig, NotificationMonitor>,
   classes: ServerClasses,

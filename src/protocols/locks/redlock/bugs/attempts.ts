@@ -3,14 +3,14 @@ import { RedLock } from '../client/redlock.ts';
 import type { RedlockClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
-/** SET NX first, the time to live in a second command that may never come. */
+/** Sends SET NX and leaves the TTL to a second command, which may never be sent. */
 class SetThenExpire extends RedLock {
   protected override setRequest(key: string, value: string): RedisRequest {
     return { type: 'Set', command: ['SET', key, value, 'NX'] };
   }
 }
 
-/** The retry goes on with the value of the attempt before it, whose keys refuse it. */
+/** Reuses the value of the previous attempt, so its own leftover keys block the retry. */
 class SelfBlockingRetry extends RedLock {
   #value: string | null = null;
 
@@ -37,7 +37,7 @@ const redlockPage = 'Redis documentation, Distributed Locks with Redis';
 export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'set-then-expire',
-    mutation: 'sets the key and its time to live in two commands',
+    mutation: 'sets the key and its TTL in two separate commands',
     source: 'laravel/horizon#1738, redis/redis-py#554',
     caughtBy: ['no-immortal-key'],
     needs: ['none'],
@@ -46,7 +46,7 @@ export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'self-blocking-retry',
-    mutation: 'retries with the value of the attempt before it',
+    mutation: 'retries with the value of the previous attempt',
     source: 'mike-marcacci/node-redlock#369',
     caughtBy: ['owner-only-release'],
     needs: ['contention'],
@@ -55,16 +55,16 @@ export const attemptBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'no-jitter',
-    mutation: 'all clients retry after the same pause',
+    mutation: 'retries after a fixed delay without jitter',
     source: `${redlockPage}, retry on failure`,
     caughtBy: ['coverage', 'liveness'],
-    needs: ['contenders that start together on an even network'],
+    needs: ['contenders that start together on a network with uniform latency'],
     rarity: 'medium',
     classes: { lock: NoJitter },
   },
   {
     id: 'client-id-as-value',
-    mutation: "locks with the client's name as the value",
+    mutation: "uses the client's name as the lock value",
     source: redlockPage,
     caughtBy: ['owner-only-release'],
     needs: ['none'],

@@ -54,7 +54,7 @@ class UnboundedExtension extends RedLock {
   }
 }
 
-/** A renewal that fails is the last one; with a watchdog the holder looks at no deadline of its own. */
+/** Stops renewing after one failure. The holder relies on the watchdog and checks no deadline. */
 class WatchdogDies extends RedLock {
   protected override extendedUntilUs(): number {
     return Infinity;
@@ -65,11 +65,14 @@ class WatchdogDies extends RedLock {
   }
 }
 
-/** Which locks are renewed stands in a map; a renewal that fails leaves its entry there, and the next lock of that name counts as renewed. */
+/**
+ * Tracks renewed locks in a map and leaves the entry behind when a renewal fails. The next lock
+ * with that name then appears to be renewed already.
+ */
 class RenewalEntryLeft extends RedLock {
   readonly #left = new Set<string>();
 
-  /** A holder whose lock is renewed looks at no deadline of its own. */
+  /** A holder whose lock is renewed checks no deadline. */
   protected override grantedUntilUs(): number {
     return Infinity;
   }
@@ -88,7 +91,10 @@ class RenewalEntryLeft extends RedLock {
   }
 }
 
-/** A renewal that comes too late takes the lock anew when nobody has it, and the holder never learns that somebody had. */
+/**
+ * A late renewal reacquires the lock if it is free, so the holder never learns that another client
+ * held it in between.
+ */
 class RenewalTakesAnew extends RedLock {
   protected override grantedUntilUs(): number {
     return Infinity;
@@ -103,14 +109,17 @@ class RenewalTakesAnew extends RedLock {
     return { type: 'Extend', command };
   }
 
-  /** Only a lock that another has is lost. */
+  /** The lock counts as lost only if another client holds it. */
   protected override renewsAfterFailure(lock: Lock): boolean {
     this.endLock(lock);
     return false;
   }
 }
 
-/** `extend` made a new lock object, which nobody extends again; the holder works on with the old one. */
+/**
+ * `extend` returns a new lock object that is never extended again. The holder keeps using the old
+ * one.
+ */
 class StaleLockObject extends RedLock {
   protected override extendedUntilUs(): number {
     return Infinity;
@@ -120,7 +129,7 @@ class StaleLockObject extends RedLock {
 export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'extend-recreates',
-    mutation: 'an extension sets the key, whether or not it is still there and whose it is',
+    mutation: 'an extension sets the key without checking that it exists or who owns it',
     source: 'leandromoreira/redlock-rb#36, samcook/RedLock.net#49',
     caughtBy: ['owner-only-release', 'mutual-exclusion-grant', 'mutual-exclusion-belief'],
     needs: ['extend: auto or watchdog', 'pause longer than the ttl'],
@@ -129,7 +138,7 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'extend-by-minority',
-    mutation: 'one node that extends is enough',
+    mutation: 'treats an extension as successful if one node accepts it',
     source: 'go-redsync/redsync#71',
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
     needs: ['extend: auto or watchdog', 'partition'],
@@ -138,16 +147,16 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'extend-ignores-elapsed',
-    mutation: 'counts the new time to live from the answers, without the drift margin',
+    mutation: 'measures the new TTL from the responses and omits the drift margin',
     source: 'go-redsync/redsync#71',
     caughtBy: ['belief-within-grant'],
-    needs: ['extend: auto', 'slow nodes', 'a hold up to the end'],
+    needs: ['extend: auto', 'slow nodes', 'a hold that lasts until the lock expires'],
     rarity: 'medium',
     classes: { lock: ExtendIgnoresElapsed },
   },
   {
     id: 'extend-drops-ttl',
-    mutation: 'extends by SET without PX, which takes the time to live away',
+    mutation: 'extends with SET without PX, which removes the TTL',
     source: 'Redis 7.0.15: PTTL is -1 after a plain SET',
     caughtBy: ['no-immortal-key'],
     needs: ['extend: auto or watchdog'],
@@ -156,7 +165,7 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'watchdog-outlives-unlock',
-    mutation: 'the watchdog goes on after the release',
+    mutation: 'the watchdog keeps renewing after the release',
     source: 'redisson/redisson#7272, #2714, #1626',
     caughtBy: ['owner-only-release', 'mutual-exclusion-effect', 'liveness'],
     needs: ['extend: watchdog'],
@@ -165,35 +174,35 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'unbounded-extension',
-    mutation: 'extends for as long as the holder lives, stuck or not',
+    mutation: 'extends the lock for as long as the holder is running, even if it is stuck',
     source: 'Redis documentation, Distributed Locks with Redis, extending the lock',
     caughtBy: ['bounded-extension'],
-    needs: ['extend: auto', 'a holder that is stuck'],
+    needs: ['extend: auto', 'a stuck holder'],
     rarity: 'medium',
     classes: { lock: UnboundedExtension },
   },
   {
     id: 'watchdog-dies',
-    mutation: 'the watchdog ends with the first renewal that fails, and the holder goes on',
+    mutation: 'the watchdog stops after the first failed renewal while the holder keeps working',
     source: 'redisson/redisson#3194, #2515',
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
-    needs: ['extend: watchdog', 'a partition of the holder'],
+    needs: ['extend: watchdog', 'a partition that isolates the holder'],
     rarity: 'medium',
     classes: { lock: WatchdogDies },
   },
   {
     id: 'renewal-entry-left',
-    mutation: 'after a renewal that failed, the next lock of the same name is never renewed',
+    mutation: 'after a failed renewal, the next lock with the same name is never renewed',
     source: 'redisson/redisson#3194, #2515, #3712',
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
-    needs: ['extend: watchdog', 'a partition of the holder, which locks again'],
+    needs: ['extend: watchdog', 'a partition that isolates the holder, which then locks again'],
     rarity: 'medium',
     classes: { lock: RenewalEntryLeft },
   },
   {
     id: 'renewal-takes-anew',
     mutation:
-      'a renewal takes a lock that has run out anew, and nobody learns that another had it in between',
+      'a renewal reacquires an expired lock without noticing that another client held it in between',
     source: 'swarthy/redis-semaphore#175; samcook/RedLock.net#49',
     caughtBy: ['mutual-exclusion-belief', 'mutual-exclusion-effect', 'belief-within-grant'],
     needs: ['extend: watchdog', 'a pause longer than the ttl'],
@@ -202,10 +211,11 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'stale-lock-object',
-    mutation: 'the holder keeps the lock object from before the extension: it is extended once',
+    mutation:
+      'the holder keeps the lock object from before the extension, so the lock is extended only once',
     source: 'mike-marcacci/node-redlock#103',
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
-    needs: ['extend: auto', 'a hold of more than two leases'],
+    needs: ['extend: auto', 'a hold longer than two TTLs'],
     rarity: 'easy',
     classes: { lock: StaleLockObject },
   },

@@ -10,14 +10,14 @@ class ClientClock extends FairLock {
   }
 }
 
-/** The lock is extended as one without a queue would be: the timeouts of those who wait stay where they were. */
+/** Extends the lock with the non-fair script, which does not move the waiters' timeouts. */
 class TimeoutsStayBehind extends FairLock {
   protected override extendRequest({ key, grant }: Lock): RedisRequest {
     return { type: 'Extend', command: ['EVALSHA', 'extend', '1', key, grant, this.ttlText()] };
   }
 }
 
-/** The first waiter sleeps until its own timeout: only the news of a release wakes it before. */
+/** The first waiter sleeps until its own timeout unless a release notification wakes it. */
 class SleepsItsTimeout extends FairLock {
   protected override patienceUs(freeUs: number): number {
     return freeUs + this.config.fairWaitUs;
@@ -27,16 +27,16 @@ class SleepsItsTimeout extends FairLock {
 export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'fair-queue-client-clock',
-    mutation: "counts the timeouts of the server's queue on each client's own wall clock",
+    mutation: "computes the timeouts of the server's queue from each client's wall clock",
     source: 'redisson RedissonFairLock, System.currentTimeMillis() as a script argument',
     caughtBy: ['fair-order'],
-    needs: ['fair: true', "a client's clock that runs ahead", 'contention'],
+    needs: ['fair: true', 'a client clock that is ahead', 'contention'],
     rarity: 'medium',
     classes: { fairLock: ClientClock },
   },
   {
     id: 'fair-queue-timeouts-stay-behind',
-    mutation: "extends the lock and leaves the timeouts of the server's queue where they were",
+    mutation: "extends the lock without moving the timeouts of the server's queue",
     source: 'redisson/redisson#3004',
     caughtBy: ['fair-order'],
     needs: ['fair: true', 'extend: watchdog', 'a hold longer than ttl + fairWait'],
@@ -45,10 +45,14 @@ export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'fair-waiter-sleeps-its-timeout',
-    mutation: 'a waiter asks no more until its own timeout, unless it is told of the release',
+    mutation: 'a waiter does not retry until its own timeout unless it is notified of a release',
     source: 'redisson/redisson#3829',
     caughtBy: ['liveness', 'as-told'],
-    needs: ['fair: true', 'wait: notify', "the lock's key goes before its release: nobody is told"],
+    needs: [
+      'fair: true',
+      'wait: notify',
+      'the lock key disappears without a release, so no notification is sent',
+    ],
     rarity: 'medium',
     classes: { fairLock: SleepsItsTimeout },
     setup: {

@@ -9,7 +9,7 @@ class ResourceForgetsToken extends ResourceNode {
   }
 }
 
-/** Tokens are given out and carried, and nobody looks at them. */
+/** Tokens are issued and sent, but never compared. */
 class TokensIgnored extends ResourceNode {
   protected override isOlder(): boolean {
     return false;
@@ -31,16 +31,16 @@ class TokenNotWrittenBack extends RedLock {
 export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'resource-forgets-token',
-    mutation: 'the resource keeps the greatest token in memory only',
+    mutation: 'the resource stores the highest token only in memory',
     source: 'derived',
     caughtBy: ['mutual-exclusion-effect', 'no-lost-update'],
-    needs: ['fence', 'pause longer than the ttl', 'the resource restarts meanwhile'],
+    needs: ['fence', 'pause longer than the ttl', 'the resource restarts during the pause'],
     rarity: 'medium',
     classes: { resource: ResourceForgetsToken },
   },
   {
     id: 'tokens-as-text',
-    mutation: 'the resource compares tokens as text: "9" > "10"',
+    mutation: 'the resource compares tokens as strings, so "9" > "10"',
     source: 'derived',
     caughtBy: ['newest-token-accepted', 'liveness'],
     needs: ['fence', 'ten grants'],
@@ -49,7 +49,7 @@ export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'token-not-written-back',
-    mutation: 'takes the greatest counter of a quorum plus one and does not write it back',
+    mutation: 'uses the highest counter of a quorum plus one without writing it back',
     source: 'Kleppmann 2016',
     caughtBy: ['token-monotone'],
     needs: ['fence: quorum-max-writeback'],
@@ -58,10 +58,10 @@ export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'tokens-ignored',
-    mutation: 'the resource applies writes whatever their token',
+    mutation: 'the resource applies writes regardless of their token',
     source: 'Kleppmann 2016',
     caughtBy: ['mutual-exclusion-effect', 'no-lost-update'],
-    needs: ['fence', 'pause longer than the ttl, or a write as late as that'],
+    needs: ['fence', 'a pause or a write delay longer than the ttl'],
     rarity: 'easy',
     classes: { resource: TokensIgnored },
   },

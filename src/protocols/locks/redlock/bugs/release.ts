@@ -31,7 +31,7 @@ class NoReleaseOnFailure extends RedLock {
   }
 }
 
-/** A SET that lands after the release is nobody's business. */
+/** Does not clean up a SET that arrives after the release. */
 class LateSetForgotten extends RedLock {
   protected override releasesLate(): boolean {
     return false;
@@ -47,7 +47,7 @@ class NoScriptIgnored extends RedLock {
 export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'plain-delete',
-    mutation: 'releases with DEL, whoever holds the key',
+    mutation: 'releases with DEL without checking who holds the key',
     source: 'Redis documentation, Distributed Locks with Redis',
     caughtBy: ['owner-only-release', 'mutual-exclusion-grant'],
     needs: ['contention, or a pause longer than the ttl before the release'],
@@ -56,7 +56,7 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'release-only-ackers',
-    mutation: 'does not release on nodes whose answer was lost or came late',
+    mutation: 'does not release on nodes whose response was lost or late',
     source: 'Redis documentation, Distributed Locks with Redis',
     caughtBy: ['no-forgotten-orphan'],
     needs: ['lost replies'],
@@ -74,7 +74,7 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'noscript-ignored',
-    mutation: 'takes NOSCRIPT for an answer: the release is lost on a restarted node',
+    mutation: 'treats NOSCRIPT as a final response, so the release is lost on a restarted node',
     source: 'derived',
     caughtBy: ['no-forgotten-orphan'],
     needs: ['node restart'],
@@ -83,10 +83,10 @@ export const releaseBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'late-set-forgotten',
-    mutation: 'does not release again when the answer to a SET comes after the release',
+    mutation: 'does not release again when the response to a SET arrives after the release',
     source: 'derived',
     caughtBy: ['no-forgotten-orphan'],
-    needs: ['a SET that is slower than the lock'],
+    needs: ['a SET that is delayed until after the release'],
     rarity: 'medium',
     classes: { lock: LateSetForgotten },
   },

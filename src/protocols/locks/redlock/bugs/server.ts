@@ -8,7 +8,7 @@ class RestartForgets extends RedisNode {
   }
 }
 
-/** With aof: always: the answer does not wait for the disk. */
+/** Replies without waiting for the fsync, despite `aof: always`. */
 class AnswersBeforeFsync extends RedisNode {
   protected override whenSafe(answer: () => void): void {
     super.whenSafe(() => undefined);
@@ -16,7 +16,7 @@ class AnswersBeforeFsync extends RedisNode {
   }
 }
 
-/** Back before the leases that it has forgotten are over. */
+/** Serves requests again before the locks that it has forgotten have expired. */
 class OpensTooEarly extends RedisNode {
   protected override silenceUs(): number {
     return Math.floor(super.silenceUs() / 10);
@@ -25,7 +25,7 @@ class OpensTooEarly extends RedisNode {
 
 class ExpiresWhenAsked extends RedisNode {
   protected override expireOverdue(): void {
-    // A key goes only when a command meets it.
+    // There is no active expiry: a key expires only when a command accesses it.
   }
 }
 
@@ -34,7 +34,7 @@ const restarts = 'Redis documentation, Distributed Locks with Redis, crash recov
 export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'restart-forgets',
-    mutation: 'a restarted server has kept nothing',
+    mutation: 'a restarted server loses all of its data',
     source: restarts,
     caughtBy: [
       'mutual-exclusion-grant',
@@ -49,7 +49,7 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'answer-before-fsync',
-    mutation: 'the server answers before its disk has what it answers',
+    mutation: 'the server replies before the write is fsynced',
     source: restarts,
     caughtBy: [
       'mutual-exclusion-grant',
@@ -64,7 +64,7 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'opens-too-early',
-    mutation: 'a server without a disk answers again before the time to live has passed',
+    mutation: 'a server without persistence serves requests again before the TTL has passed',
     source: restarts,
     caughtBy: ['mutual-exclusion-grant', 'mutual-exclusion-belief', 'belief-within-grant'],
     needs: ['aof: off with a restart delay', 'one node that restarts'],
@@ -73,10 +73,10 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'expires-when-asked',
-    mutation: 'a key whose time is over stays until somebody asks for it',
+    mutation: 'an expired key is not removed until a command accesses it',
     source: 'Redis documentation, EXPIRE: how Redis expires keys',
     caughtBy: ['expires-in-time'],
-    needs: ['a lock that nobody releases'],
+    needs: ['a lock that is never released'],
     rarity: 'easy',
     classes: { redis: ExpiresWhenAsked },
   },

@@ -38,7 +38,7 @@ const setup = {
 export const setBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'locks-the-first-only',
-    mutation: 'of several resources it locks the first and takes the others for locked',
+    mutation: 'locks only the first of several resources and assumes that all are locked',
     source: SOURCE,
     caughtBy: ['all-or-nothing'],
     needs: ['alsoLocks'],
@@ -48,7 +48,7 @@ export const setBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'releases-the-first-only',
-    mutation: 'of several resources it releases the first and leaves the others to expire',
+    mutation: 'releases only the first of several resources and leaves the others to expire',
     source: SOURCE,
     caughtBy: ['all-or-nothing'],
     needs: ['alsoLocks'],
@@ -58,7 +58,8 @@ export const setBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'extends-the-first-only',
-    mutation: 'of several resources it extends the first, and the others run out under the holder',
+    mutation:
+      'extends only the first of several resources, so the others expire while they are held',
     source: SOURCE,
     caughtBy: ['all-or-nothing', 'mutual-exclusion-grant', 'mutual-exclusion-belief'],
     needs: ['alsoLocks', 'extend: auto or watchdog', 'a hold longer than the ttl'],

@@ -34,7 +34,7 @@ class SecondsForMilliseconds extends RedLock {
   }
 }
 
-/** The duration is taken for one in a greater unit when it is tried again. */
+/** Converts the TTL's unit again on a retry, which multiplies it by 1,000. */
 class LeaseRescaled extends RedLock {
   #tries = 0;
 
@@ -48,7 +48,10 @@ class LeaseRescaled extends RedLock {
   }
 }
 
-/** The nodes are asked for a short lease, which is lengthened when all have been taken: by then the first may be over. */
+/**
+ * Requests a short lease and extends it after locking all nodes. By then the first lease may have
+ * expired.
+ */
 class LeaseShorterThanAcquisition extends RedLock {
   protected override setRequest(key: string, value: string): RedisRequest {
     const leaseMs = String(Math.floor(this.config.nodeTimeoutUs / 1_000) + 1);
@@ -73,7 +76,7 @@ const redlockPage = 'Redis documentation, Distributed Locks with Redis';
 export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'validity-never-checked',
-    mutation: 'returns a lock however long it took to get it',
+    mutation: 'returns the lock regardless of how long it took to acquire',
     source: 'mike-marcacci/node-redlock#296',
     caughtBy: ['validity-at-return'],
     needs: ['slow nodes'],
@@ -82,7 +85,7 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'clock-read-too-late',
-    mutation: 'reads the start time after the nodes have answered',
+    mutation: 'reads the start time after the nodes have responded',
     source: `${redlockPage}, step 1`,
     caughtBy: ['validity-at-return', 'belief-within-grant'],
     needs: ['a slow node'],
@@ -91,16 +94,16 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'no-drift-margin',
-    mutation: 'subtracts nothing for clock drift',
+    mutation: 'subtracts no margin for clock drift',
     source: redlockPage,
     caughtBy: ['belief-within-grant', 'validity-at-return', 'mutual-exclusion-belief'],
-    needs: ['nodes whose clocks run fast', 'a hold up to the end'],
+    needs: ['nodes whose clocks run fast', 'a hold that lasts until the lock expires'],
     rarity: 'hard',
     classes: { lock: NoDriftMargin },
   },
   {
     id: 'wall-clock-for-validity',
-    mutation: 'measures the time spent, and what is left, on the wall clock',
+    mutation: 'measures the elapsed and the remaining time on the wall clock',
     source: 'Kleppmann 2016',
     caughtBy: ['belief-within-grant', 'validity-at-return', 'mutual-exclusion-belief'],
     needs: ["the client's clock is set back"],
@@ -109,7 +112,7 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'ttl-in-seconds',
-    mutation: 'sends the time to live in seconds where milliseconds are meant',
+    mutation: 'sends the TTL in seconds where milliseconds are expected',
     source: 'kent8192/reinhardt-web#736',
     caughtBy: ['validity-at-return'],
     needs: ['none'],
@@ -118,7 +121,7 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'lease-rescaled-per-retry',
-    mutation: 'converts the unit of the time to live again for every retry',
+    mutation: 'converts the unit of the TTL again on every retry',
     source: 'derived; redisson RedissonMultiLock, unit.toMillis within the loop',
     caughtBy: ['no-immortal-key'],
     needs: ['contention'],
@@ -127,7 +130,7 @@ export const timeBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'lease-shorter-than-acquisition',
-    mutation: 'takes the nodes for a short lease and lengthens it when it has them all',
+    mutation: 'locks each node with a short lease and extends it only after locking all of them',
     source: 'redisson/redisson#624, #2172',
     caughtBy: ['validity-at-return', 'belief-within-grant', 'mutual-exclusion-belief'],
     needs: ['contact: sequential', 'a slow node'],

@@ -10,7 +10,9 @@ class AsksForOneMore extends RedLock {
   }
 }
 
-/** More than N/2+1 votes succeed, fewer fail; N/2+1 votes do neither. */
+/**
+ * Succeeds with more than N/2+1 votes and fails with fewer, but does neither with exactly N/2+1.
+ */
 class LeavesAGap extends RedLock {
   #votes = 0;
 
@@ -44,14 +46,16 @@ class QuorumOfReachable extends RedLock {
   }
 }
 
-/** Decided only by a majority for or against: two halves that block each other are neither. */
+/** Waits for a majority for or against, so an even split never completes. */
 class NeverSettles extends RedLock {
   protected override isSettled(ballot: Ballot): boolean {
     return this.isWon(ballot) || ballot.no.length >= this.quorum();
   }
 }
 
-/** In turn, and no further than the majority: the loss of one copy is the loss of the lock. */
+/**
+ * Contacts the nodes sequentially and stops at a majority, so losing one node's key loses the lock.
+ */
 class StopsAtQuorum extends RedLock {
   protected override asksOn(): boolean {
     return false;
@@ -61,7 +65,7 @@ class StopsAtQuorum extends RedLock {
 export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'seed-literal-quorum',
-    mutation: 'asks for more than N/2+1 votes instead of N/2+1',
+    mutation: 'requires more than N/2+1 votes instead of N/2+1',
     source: 'Redis documentation, Distributed Locks with Redis: N/2+1 are enough',
     caughtBy: ['majority-suffices', 'liveness', 'coverage'],
     needs: ['a minority of nodes down'],
@@ -70,7 +74,7 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'seed-gap',
-    mutation: 'exactly N/2+1 votes are neither success nor failure: nothing is released',
+    mutation: 'treats exactly N/2+1 votes as neither success nor failure, and releases nothing',
     source: 'Redis documentation, Distributed Locks with Redis: N/2+1 are enough',
     caughtBy: ['majority-suffices', 'no-forgotten-orphan'],
     needs: ['two nodes of five down'],
@@ -79,7 +83,7 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'half-is-enough',
-    mutation: 'takes floor(N/2) votes for a majority',
+    mutation: 'treats floor(N/2) votes as a majority',
     source: 'classic',
     caughtBy: ['mutual-exclusion-belief', 'mutual-exclusion-grant', 'validity-at-return'],
     needs: ['contention'],
@@ -88,7 +92,7 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'quorum-of-reachable',
-    mutation: 'counts the majority of the nodes that answered',
+    mutation: 'requires only a majority of the nodes that responded',
     source: 'SPSCommerce/redlock-py#6',
     caughtBy: ['mutual-exclusion-belief', 'mutual-exclusion-grant', 'validity-at-return'],
     needs: ['partition'],
@@ -97,8 +101,9 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'never-settles',
-    mutation: 'waits for a majority for or against, which an even number of nodes may never give',
-    source: 'redlock 5.0.0-beta.2: a promise that is pending for ever',
+    mutation:
+      'waits for a majority for or against, which an even number of nodes may never produce',
+    source: 'redlock 5.0.0-beta.2: a promise that never settles',
     caughtBy: ['liveness', 'as-told'],
     needs: ['four nodes, two votes each'],
     rarity: 'easy',
@@ -106,10 +111,10 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'stops-at-quorum',
-    mutation: 'asks in turn and stops at a bare majority',
+    mutation: 'contacts the nodes sequentially and stops at a bare majority',
     source: 'go-redsync/redsync#186, redisson/redisson#1445',
     caughtBy: ['mutual-exclusion-grant', 'mutual-exclusion-belief', 'belief-within-grant'],
-    needs: ['contact: sequential', 'one node that loses its copy'],
+    needs: ['contact: sequential', 'one node that loses its key'],
     rarity: 'medium',
     classes: { lock: StopsAtQuorum },
   },

@@ -17,11 +17,11 @@ class SubscribesTooLate extends RedLock {
 export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'waits-for-news-alone',
-    mutation: 'waits for the message that tells of the release, however long, and for nothing else',
+    mutation: 'waits for the release notification without a timeout',
     source:
-      'Redis documentation, Pub/Sub: at-most-once delivery; Redisson waits no longer than the lock has to live',
+      'Redis documentation, Pub/Sub: at-most-once delivery; Redisson waits at most for the remaining TTL',
     caughtBy: ['liveness', 'as-told'],
-    needs: ['wait: notify', 'a server that restarts, and has forgotten who listens', 'contention'],
+    needs: ['wait: notify', 'a server that restarts and loses its subscriptions', 'contention'],
     rarity: 'easy',
     classes: { lock: WaitsForNewsAlone },
     setup: {
@@ -39,8 +39,8 @@ export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
   },
   {
     id: 'subscribes-too-late',
-    mutation: 'waits after it has subscribed, without looking whether the lock was released before',
-    source: 'Redisson, RedissonLock.lock: tries again after it has subscribed',
+    mutation: 'waits after subscribing without checking whether the lock was already released',
+    source: 'Redisson, RedissonLock.lock: retries after subscribing',
     caughtBy: ['no-missed-news'],
     needs: ['wait: notify', 'contention'],
     rarity: 'easy',

@@ -15,7 +15,10 @@ import { using } from './using.ts';
 
 export type RedLockClass = new (...args: ConstructorParameters<typeof RedLock>) => RedLock;
 
-/** A worker whose locks are RedLocks; with onLoss: abort it works within `using` and stops when it is told of a loss. */
+/**
+ * A client that runs a {@link LockWorker} on RedLock. With `onLoss: abort` it works inside `using`
+ * and stops when the lock is lost.
+ */
 export class RedlockClient implements ClientProgram {
   readonly #context: ClientContext<RedlockConfig, RedlockMonitor>;
   readonly worker: LockWorker<Lock>;

@@ -6,12 +6,15 @@ import type { Ballot } from './quorum-call.ts';
 import { RedLock, type ThenLock } from './redlock.ts';
 
 /**
- * A lock on one server that is given in the order of a queue kept there, as Redisson's `RedissonFairLock` does. A waiter
- * asks again under the same value, which keeps its place; the server drops the first one when it stays silent. With
- * wait: notify the first waiter is told when the lock is released, which is only a hint to ask.
+ * A single-server lock that is granted in the order of a queue on that server, like Redisson's
+ * `RedissonFairLock`. A waiter keeps its position by retrying with the same value, and the server
+ * drops the first waiter if it stops retrying. With `wait: notify`, the first waiter is notified of
+ * a release, which is only a hint to retry.
  */
 export class FairLock extends RedLock {
-  /** Asks until it has the lock or has asked often enough; one that gives up leaves the queue. */
+  /**
+   * Retries until it has the lock or runs out of retries. A client that gives up leaves the queue.
+   */
   override acquire(key: string, then: ThenLock, asksLeft = this.config.retryCount): void {
     this.#askAgain(this.begin(key), then, asksLeft);
   }
@@ -27,12 +30,15 @@ export class FairLock extends RedLock {
     });
   }
 
-  /** Who is told nothing asks often enough, besides, to keep its place. */
+  /** Even without a notification, a waiter must retry often enough to keep its position. */
   protected override patienceUs(freeUs: number): number {
     return Math.min(super.patienceUs(freeUs), Math.floor(this.config.fairWaitUs / 2));
   }
 
-  /** A lock that is free and not ours is the first waiter's, who has been told; we are told after it. */
+  /**
+   * If the lock is free but was not granted, it is reserved for the first waiter, which has been
+   * notified. This client is notified later.
+   */
   protected override freeUs({ replies }: Ballot): number {
     const [reply] = replies;
     if (!Array.isArray(reply)) return 0;
@@ -40,14 +46,18 @@ export class FairLock extends RedLock {
     return leftMs > 0 ? 1_000 * leftMs : this.config.fairWaitUs;
   }
 
-  /** Not won yet: it keeps its place, and a lock whose answer was lost. */
+  /**
+   * A failed try releases nothing, so that the client keeps its position, and keeps the lock if
+   * only the response was lost.
+   */
   protected override fail(_attempt: Attempt, then: ThenLock): void {
     then(null);
   }
 
   /**
-   * The time that timeouts are counted in. None is sent: the server takes its own, which is one for all waiters.
-   * (RedissonFairLock sends `System.currentTimeMillis()`; Redis allows TIME in scripts that write since 5.0.)
+   * Returns the timestamp argument for the queue's timeouts. None is sent, so the server uses its
+   * own clock for all waiters. (RedissonFairLock sends `System.currentTimeMillis()`. Redis has
+   * allowed TIME in scripts that write since 5.0.)
    */
   protected clockArguments(): readonly string[] {
     return [];
@@ -67,12 +77,12 @@ export class FairLock extends RedLock {
     return this.#script('Extend', 'fair-extend', key, [grant, this.ttlText()]);
   }
 
-  /** The script answers with the place in the queue, and perhaps more; 0 is the lock. */
+  /** The script's reply starts with the queue position, where 0 means that the lock is granted. */
   protected override isGranted(reply: Reply): boolean {
     return placeIn(reply) === 0;
   }
 
-  /** One that came after all has a place in the queue, if not the lock. */
+  /** A late request leaves a queue entry even if it did not get the lock. */
   protected override leavesTrace(): boolean {
     return true;
   }

@@ -3,7 +3,7 @@ import type { RedlockConfig } from '../config.ts';
 import type { Lock } from './lock.ts';
 import type { LossReason } from './loss-signal.ts';
 
-/** What keeping a lock needs of the lock service. */
+/** The operations of the lock service that a {@link LockRenewer} uses. */
 export interface KeeperPorts {
   readonly clockUs: () => number;
   readonly ttlUs: () => number;
@@ -15,7 +15,7 @@ export interface KeeperPorts {
   readonly lose: (lock: Lock, reason: LossReason) => void;
 }
 
-/** Watches over held locks: ends them at their deadline, and extends them before it when asked to. */
+/** Ends each held lock at its deadline, and extends it before then if `extend` is set. */
 export class Keeper {
   readonly #env: NodeEnv;
   readonly #config: RedlockConfig;
@@ -50,7 +50,10 @@ export class Keeper {
     });
   }
 
-  /** Until the next extension: every third of the time to live, or when little is left. */
+  /**
+   * Returns the delay until the next extension: a third of the TTL for the watchdog, otherwise
+   * until the remaining time reaches the threshold.
+   */
   #pauseUs(lock: Lock): number {
     const { extend, extendThresholdUs } = this.#config;
     const { ttlUs, clockUs } = this.#ports;

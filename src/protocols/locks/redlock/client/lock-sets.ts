@@ -4,10 +4,12 @@ import { broken } from '../../../kit/judge.ts';
 import type { ReportViolation } from '../../../kit/protocol.ts';
 import type { Copies } from '../copies.ts';
 
-/** Judges, on every node, whether the locks that are taken at once are there at once, and gone at once. */
+/** Checks on every node that the keys of a multi-resource lock are all present or all absent. */
 export class LockSets {
   readonly #copies: Copies;
-  /** Of an attempt by its value; empty: there is none. */
+  /**
+   * Returns the keys of the attempt with this value, or an empty list if there is no such attempt.
+   */
   readonly #keysOf: (value: string) => readonly string[];
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
@@ -24,7 +26,7 @@ export class LockSets {
     this.#report = report;
   }
 
-  /** A command, perhaps about an attempt's value, has been carried out. */
+  /** Called after a node has executed a command, which may contain the value of an attempt. */
   answered(node: NodeId, command: readonly string[]): void {
     const value = command.find((word) => this.#keysOf(word).length > 0);
     if (value === undefined) return;
@@ -36,10 +38,10 @@ export class LockSets {
       broken(
         'all-or-nothing',
         [node],
-        fact`${this.#nameOf(node)} keeps lock ${there.join(' and ')} of an attempt that wanted ${keys.join(' and ')} at once, and not ${missing.join(' and ')}.`,
+        fact`${this.#nameOf(node)} has lock ${there.join(' and ')} but not ${missing.join(' and ')} for an attempt that locks ${keys.join(' and ')} together.`,
         [
-          fact`Locks that are taken at once are set, extended and released by one script each.`,
-          fact`Two that hold a part of what the other needs wait for each other.`,
+          fact`Locks that are acquired together must be set, extended and released atomically, by one script.`,
+          fact`Two clients that each hold part of what the other needs block each other.`,
         ],
       ),
     );

@@ -4,30 +4,35 @@ import type { NodeId } from '../../../../sim/engine/env.ts';
 import type { Ballot } from './quorum-call.ts';
 
 /**
- * A lock as its holder sees it; its `grant` is the value on the nodes, which makes release and extension safe. Volatile:
- * a restarted client holds nothing and cannot release what it held.
+ * The holder's view of a lock. Its `grant` is the value stored on the nodes, which makes release
+ * and extension safe. It is volatile, so a restarted client cannot release its earlier locks.
  */
 export interface Lock extends HeldLock {
-  /** Local clock reading until which it may be believed. */
+  /** The time on the local clock until which the lock is valid. */
   untilUs: number;
   extensions: number;
-  /** Released, expired or lost. */
+  /** True once the lock is released, expired or lost. */
   over: boolean;
-  /** Fires when it is lost before it is released: an extension failed, or its deadline passed. */
+  /**
+   * Fires if the lock is lost before its release, because an extension failed or the deadline
+   * passed.
+   */
   readonly signal: LossSignal;
 }
 
-/** One try to lock: all that a failed try leaves behind carries its value. */
+/** One attempt to acquire a lock. Every key that a failed attempt leaves behind has its value. */
 export interface Attempt {
   readonly key: string;
   readonly value: string;
-  /** Local clock reading before the command that may have won it was sent. */
+  /**
+   * The time on the local clock just before the command that may have acquired the lock was sent.
+   */
   startUs: number;
-  /** Given up or released: what still arrives for it is released again. */
+  /** True once the attempt has failed or been released. A late grant is then released again. */
   ended: boolean;
-  /** It won its lock, which has been released. */
+  /** True if the attempt acquired the lock and then released it. */
   released: boolean;
   readonly acked: NodeId[];
-  /** How the nodes answered when they were asked last; null: they have not been. */
+  /** The responses to the latest round of requests, or null before the first round. */
   ballot: Ballot | null;
 }

@@ -1,9 +1,12 @@
-/** Why a lock was lost before it was released. */
+/** The reason why a lock was lost before its release. */
 export type LossReason = 'extension failed' | 'deadline';
 
-/** Tells a holder once that its lock is gone: the shape of an AbortSignal, without a world outside the simulation. */
+/**
+ * Notifies a holder once that its lock is lost. It resembles an AbortSignal, but stays inside the
+ * simulation.
+ */
 export class LossSignal {
-  /** Null: not lost, as far as the holder can know. */
+  /** Null until the holder detects a loss. */
   reason: LossReason | null = null;
   readonly #listeners: (() => void)[] = [];
 
@@ -11,13 +14,13 @@ export class LossSignal {
     return this.reason !== null;
   }
 
-  /** Calls `listener` when the lock is lost; at once when it is lost already. */
+  /** Calls `listener` when the lock is lost, or immediately if it is already lost. */
   onAbort(listener: () => void): void {
     if (this.aborted) listener();
     else this.#listeners.push(listener);
   }
 
-  /** Only the first loss counts. */
+  /** Signals the loss. Later calls have no effect. */
   abort(reason: LossReason): void {
     if (this.aborted) return;
     this.reason = reason;

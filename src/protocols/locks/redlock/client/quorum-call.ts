@@ -2,49 +2,62 @@ import type { NodeEnv, NodeId, Task } from '../../../../sim/engine/env.ts';
 import type { RedisRequest, Reply } from '../../../../redis/index.ts';
 import type { Errand, RedisCaller } from './redis-caller.ts';
 
-/** How the nodes answered so far. */
+/** The responses of the nodes so far. */
 export interface Ballot {
   readonly yes: NodeId[];
   readonly no: NodeId[];
   readonly silent: NodeId[];
-  /** By node: replies of those that answered in time. */
+  /** The replies that arrived in time, indexed by node. */
   readonly replies: (Reply | undefined)[];
 }
 
-/** What to ask of every node, and what to do with the answers. Nodes that are asked at once get the same message. */
+/**
+ * A request to several nodes and the handlers for their responses. Nodes that are contacted in
+ * parallel get the same message.
+ */
 export interface Question extends Errand {
-  /** Default: all. */
+  /** The nodes to contact. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
   readonly isYes: (reply: Reply) => boolean;
-  /** In turn: whether the next node is asked when the outcome is known. Default: in any case. */
+  /**
+   * In sequential mode, whether to contact the next node once the outcome is known. Defaults to
+   * true.
+   */
   readonly asksOn?: (ballot: Ballot) => boolean;
   readonly then: (ballot: Ballot) => void;
-  /** An answer after its node's timeout, or after `then`. */
+  /** Called for a response that arrives after its node's timeout or after `then` was called. */
   readonly late?: (node: NodeId, yes: boolean) => void;
 }
 
-/** What all calls of one client have in common. */
+/** The dependencies that all calls of one client share. */
 export interface CallPorts {
   readonly env: NodeEnv;
   readonly caller: RedisCaller;
   readonly sequential: boolean;
   readonly nodeTimeoutUs: number;
-  /** Whether the outcome is known, perhaps before all `asked` nodes have been heard. */
+  /**
+   * Returns whether the outcome is known, which may be before all `nodeCount` nodes have responded.
+   */
   readonly isSettled: (ballot: Ballot, asked: number) => boolean;
 }
 
-/** One node that was asked. */
+/** A node that has been contacted. */
 interface Contact {
   readonly node: NodeId;
-  /** It has answered, or was given up. */
+  /** True once the node has responded or timed out. */
   counted: boolean;
 }
 
-/** Asks nodes, at once or in turn, each given up after a timeout of its own, and says once how it ended. */
+/**
+ * Contacts nodes in parallel or sequentially, each with its own timeout, and reports the outcome
+ * once.
+ */
 export class QuorumCall implements Errand {
   readonly #ports: CallPorts;
   readonly #nodes: readonly NodeId[];
-  /** Not the question itself: questions have many shapes. */
+  /**
+   * The members are copied because `QuorumRequest` objects have many shapes, which slows V8 down.
+   */
   readonly request: Question['request'];
   readonly sending: Question['sending'];
   readonly #isYes: Question['isYes'];

@@ -3,15 +3,18 @@ import { isNoScript } from '../../../../redis/index.ts';
 import type { RedisReply, RedisRequest, Reply } from '../../../../redis/index.ts';
 import type { RedlockConfig } from '../config.ts';
 
-/** What is asked of nodes. */
+/** Creates the request to send to the nodes. */
 export interface Errand {
-  /** The request as it is at this moment. */
+  /** Builds the request for the current time. */
   readonly request: () => RedisRequest;
-  /** Told each time that it leaves for a node. */
+  /** Called each time the request is sent to a node. */
   readonly sending?: ((node: NodeId) => void) | undefined;
 }
 
-/** Talks to Redis servers: sends a script again that a restart has forgotten, and finds the primary of a pair. */
+/**
+ * Sends commands to Redis servers. It resends a script after NOSCRIPT, and finds the primary of a
+ * primary-replica pair.
+ */
 export class RedisCaller {
   readonly #env: NodeEnv;
   readonly #config: RedlockConfig;
@@ -31,7 +34,10 @@ export class RedisCaller {
     this.#onNoScript = onNoScript;
   }
 
-  /** Sends `request`, which the errand has just made. `then` gets the answer, however late, up to the time to live. */
+  /**
+   * Sends `request`, which `source` has just built. `then` receives the reply if it arrives within
+   * the TTL.
+   */
   *ask(node: NodeId, request: RedisRequest, errand: Errand, then: (reply: Reply) => void): Task {
     errand.sending?.(node);
     const { failover, ttlUs } = this.#config;
@@ -52,8 +58,9 @@ export class RedisCaller {
   }
 
   /**
-   * Of a pair either may lead: a release that nobody has carried out goes to the other one, again and again, as long as the lock
-   * can live. (Redisson tries a command several times, for some seconds.)
+   * Either server of a pair may be the primary. A release that neither has executed is retried on
+   * the other one for as long as the lock can live. (Redisson retries a command several times over
+   * a few seconds.)
    */
   *#insist(node: NodeId, request: RedisRequest): Task<Reply | undefined> {
     const { nodeTimeoutUs, ttlUs } = this.#config;
@@ -67,7 +74,7 @@ export class RedisCaller {
     return reply;
   }
 
-  /** Asks node 0 for a number; `then` gets null when there is none in time. */
+  /** Sends a command with an integer reply to the primary. `then` receives null on a timeout. */
   *integer(request: RedisRequest, then: (answer: number | null) => void): Task {
     const { nodeTimeoutUs } = this.#config;
     const result = yield* this.#env.call<RedisReply>(this.#primary, request, nodeTimeoutUs);
@@ -81,14 +88,14 @@ export class RedisCaller {
     const timeoutUs = failover ? nodeTimeoutUs : ttlUs;
     const result = yield* this.#env.call<RedisReply>(address, request, timeoutUs);
     const refused = result.ok && isReadOnly(result.message.reply);
-    // The other one of the pair may have taken over.
+    // The other server of the pair may have been promoted.
     if (failover && (!result.ok || refused) && address === this.#primary)
       this.#primary = 1 - address;
     return replyIn(result);
   }
 }
 
-/** Undefined: there was none in time (null is Redis' nil). */
+/** Returns the reply, or undefined on a timeout. (Null is the Redis nil reply.) */
 function replyIn(result: CallResult<RedisReply>): Reply | undefined {
   return result.ok ? result.message.reply : undefined;
 }

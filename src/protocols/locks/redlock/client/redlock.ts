@@ -18,13 +18,14 @@ import { Notified, Polling, type Waiting } from './waiting.ts';
 export type ThenLock = (lock: Lock | null) => void;
 
 /**
- * The RedLock algorithm as published by its author, step by step: note the time; SET NX PX on all nodes; it is locked
- * with a majority and time left after the time spent and the drift margin; otherwise release on all nodes.
+ * The RedLock algorithm as its author published it. The client notes the time and sends SET NX PX
+ * to all nodes. It holds the lock if a majority accepts and time remains after subtracting the
+ * elapsed time and the drift margin. Otherwise it releases the lock on all nodes.
  */
 export class RedLock extends RedLockRules implements LockService<Lock> {
   /** Only callbacks refer to a lock or to a quorum call in progress. */
   static readonly [STATE_IN_CLOSURES] = true;
-  /** Those that have not failed, by their values. */
+  /** The attempts that have not failed, keyed by value. */
   readonly #attempts = new Map<string, Attempt>();
   readonly #caller: RedisCaller;
   readonly #calls: CallPorts;
@@ -91,19 +92,19 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     });
   }
 
-  /** A server tells of a channel that this client listens to. */
+  /** Handles a Pub/Sub message on a channel that this client subscribes to. */
   onPublished(message: Published): void {
     this.waiting.heard(message);
   }
 
-  /** Tries until it holds the lock or has used up its retries; `then` gets the lock or null. */
+  /** Retries until it has the lock or runs out of retries. `then` receives the lock or null. */
   acquire(key: string, then: ThenLock, retriesLeft = this.config.retryCount): void {
     this.askOrWait(releaseChannel(key), this.begin(key), retriesLeft, then, () => {
       this.acquire(key, then, retriesLeft - 1);
     });
   }
 
-  /** Ends the lock here first, then on all nodes. */
+  /** Ends the lock locally, then releases it on all nodes. */
   release(lock: Lock, then: () => void): void {
     this.endLock(lock);
     this.noticed(lock);
@@ -112,12 +113,14 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     this.#releaseAll(attempt, then);
   }
 
-  /** The holder has seen that its lock is over. */
+  /** Records that the holder has noticed the end of its lock. */
   noticed(lock: Lock): void {
     this.monitor?.beliefEnded(lock.grant);
   }
 
-  /** Gives the lock a whole new time to live, where it still stands; `then` learns whether that worked. */
+  /**
+   * Resets the TTL on the nodes that still have the lock. `then` receives whether that succeeded.
+   */
   extend(lock: Lock, then: (extended: boolean) => void): void {
     if (!this.isHeld(lock)) {
       then(false);
@@ -137,9 +140,12 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     });
   }
 
-  // --- the steps ---
+  // --- Steps of an attempt ---
 
-  /** Asks once: `again` is called when it is worth asking once more, `then` when it has the lock or no try is left. */
+  /**
+   * Tries once. Calls `then` on success or if no tries are left, and otherwise calls `again` when
+   * it is time to retry.
+   */
   protected askOrWait(
     channel: string,
     attempt: Attempt,
@@ -285,7 +291,10 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   }
 }
 
-/** The first argument of an EVALSHA or EVAL, after its keys: of all scripts that release, the lock's value. */
+/**
+ * Returns the first argument after the keys of an EVAL or EVALSHA. For every release script, that
+ * is the lock's value.
+ */
 function firstArgument(command: readonly string[]): string {
   return command[3 + Number(command[2])]!;
 }

@@ -10,8 +10,8 @@ import type { Ballot } from './quorum-call.ts';
 const MS_US = 1_000;
 
 /**
- * What RedLock decides by, each rule one method, as published in the Redis documentation, "Distributed Locks with
- * Redis" (RD). They ask and tell nobody; `redlock.ts` has the steps.
+ * The decision rules of RedLock, one method each, from the Redis documentation "Distributed Locks
+ * with Redis" (RD). These methods send no messages. `redlock.ts` has the steps.
  */
 export class RedLockRules {
   protected readonly env: NodeEnv;
@@ -26,9 +26,12 @@ export class RedLockRules {
     this.nodes = Array.from({ length: config.nodes }, (_, node) => node);
   }
 
-  // --- time ---
+  // --- Time ---
 
-  /** RD step 1. Monotonic: a wall clock that is set back would lengthen the lease. */
+  /**
+   * RD step 1. The clock is monotonic, because a wall clock that is set back would lengthen the
+   * lease.
+   */
   protected clockUs(): number {
     return this.env.monotonicUs();
   }
@@ -41,7 +44,7 @@ export class RedLockRules {
     return driftOf(this.config);
   }
 
-  /** RD step 3. What is left of the time to live; it was at its full length when the attempt started, at the earliest. */
+  /** RD step 3. Returns the remaining TTL, assuming that it began when the attempt started. */
   protected validityUs({ startUs }: Attempt): number {
     return this.ttlUs() - (this.clockUs() - startUs) - this.driftUs();
   }
@@ -50,7 +53,10 @@ export class RedLockRules {
     return validityUs > 0;
   }
 
-  /** Between attempts a random pause, or contenders that met once meet again (RD, retry on failure). */
+  /**
+   * The delay is random so that contenders that collided do not collide again (RD, "Retry on
+   * failure").
+   */
   protected retryDelayUs(): number {
     const { retryDelayUs, retryJitterUs } = this.config;
     return this.env
@@ -58,9 +64,12 @@ export class RedLockRules {
       .between(retryDelayUs - retryJitterUs, retryDelayUs + retryJitterUs);
   }
 
-  // --- waiting, with wait: notify ---
+  // --- Waiting with `wait: notify` ---
 
-  /** The keys that refused us are gone after their time to live: of a majority, then. A node that did not refuse is free now. */
+  /**
+   * Returns the time until the blocking keys have expired on a majority. A node that did not reject
+   * the attempt counts as free now.
+   */
   protected freeUs({ replies }: Ballot): number {
     const left = this.nodes.map((node) => {
       const reply = replies[node];
@@ -69,25 +78,31 @@ export class RedLockRules {
     return 1_000 * left.sort((a, b) => a - b)[this.quorum() - 1]!;
   }
 
-  /** A message may be lost, and an expiry is told by nobody: no longer than the lock can live. */
+  /** A notification may be lost and an expiry sends none, so wait at most for the remaining TTL. */
   protected patienceUs(freeUs: number): number {
     return Math.min(freeUs + MS_US, this.config.newsWithinUs);
   }
 
-  /** All are told at once: on several servers, those who come at once split the votes. */
+  /**
+   * All waiters are notified at once. With several nodes they add jitter, to avoid splitting the
+   * votes.
+   */
   protected wakeDelayUs(): number {
     if (this.nodes.length === 1) return 0;
     return this.env.random('retry').between(0, 2 * this.config.retryJitterUs);
   }
 
-  /** The lock may have been released after the attempt and before the subscription: nobody was told. */
+  /**
+   * The lock may have been released between the attempt and the subscription, without a
+   * notification.
+   */
   protected asksAfterSubscribing(): boolean {
     return true;
   }
 
-  // --- votes ---
+  // --- Votes ---
 
-  /** Of all nodes there are by configuration, never of those that can be reached. */
+  /** The quorum is a majority of all configured nodes, never of the reachable ones. */
   protected quorum(): number {
     return quorumOf(this.nodes.length);
   }
@@ -96,17 +111,22 @@ export class RedLockRules {
     return ballot.yes.length >= this.quorum();
   }
 
-  /** Whether no answer still to come can make it a majority. */
+  /** Returns whether a majority has become impossible. */
   protected isLost({ no, silent }: Ballot): boolean {
     return no.length + silent.length > this.nodes.length - this.quorum();
   }
 
-  /** Decided either way, or nobody is left to be heard: an even number of nodes may give neither. */
+  /**
+   * An attempt is settled when it is won or lost, or when all nodes have responded or timed out. An
+   * even number of nodes may split evenly.
+   */
   protected isSettled(ballot: Ballot, asked: number): boolean {
     return this.isWon(ballot) || this.isLost(ballot) || heard(ballot) === asked;
   }
 
-  /** In turn: whether the nodes not asked yet are asked all the same. A lock on more than a bare majority outlives the loss of one. */
+  /**
+   * In sequential mode, continue past a majority so that the lock survives the loss of one node.
+   */
   protected asksOn(ballot: Ballot): boolean {
     return !this.isLost(ballot);
   }
@@ -115,9 +135,12 @@ export class RedLockRules {
     return this.isWon(ballot);
   }
 
-  // --- what is sent ---
+  // --- Requests ---
 
-  /** Unique to the attempt, so that a release hits nothing else (RD, correct implementation). */
+  /**
+   * The value is unique to the attempt, so a release cannot delete another lock (RD, "Correct
+   * implementation with a single instance").
+   */
   protected newValue(): string {
     const stream = this.env.random('lock-value');
     let value = '';
@@ -125,7 +148,7 @@ export class RedLockRules {
     return value;
   }
 
-  /** Every lock of a section on this key: taken, extended and released as one. */
+  /** Returns all keys that a critical section on `key` locks, extends and releases together. */
   protected keysOf(key: string): readonly string[] {
     const others = this.config.alsoLocks[key];
     return others === undefined ? [key] : [key, ...others];
@@ -157,63 +180,69 @@ export class RedLockRules {
     return { type: 'Extend', command: ['EVALSHA', 'extend', '1', key, grant, this.ttlText()] };
   }
 
-  /** The time to live as Redis wants it, whole milliseconds. */
+  /** Returns the TTL in whole milliseconds, as Redis expects it. */
   protected ttlText(): string {
     return String(Math.floor(this.ttlUs() / 1_000));
   }
 
-  /** A server that restarted has forgotten its scripts: send the text. */
+  /** A restarted server has lost its script cache, so the client resends the script with EVAL. */
   protected retriesNoScript(): boolean {
     return true;
   }
 
-  /** Whether a node's answer to {@link setRequest} gives the lock. */
+  /** Returns whether a node's reply to {@link setRequest} grants the lock. */
   protected isGranted(reply: Reply): boolean {
     return isOk(reply);
   }
 
-  // --- release ---
+  // --- Release ---
 
-  /** How long a released lock stays taken, µs: ShedLock's lockAtLeastFor, counted from before it was asked for. */
+  /**
+   * Returns how long a released lock must remain set, in µs. This is ShedLock's `lockAtLeastFor`,
+   * measured from the start of the attempt.
+   */
   protected keptUs({ startUs }: Attempt): number {
     return startUs + this.config.lockAtLeastUs - this.clockUs();
   }
 
-  /** Gives the lock this time to live instead of deleting it, where it still stands. */
+  /** Shortens the TTL to `remainingUs` instead of deleting the lock, if the lock still exists. */
   protected keepRequest(key: string, value: string, keptUs: number): RedisRequest {
     const keys = this.keysOf(key);
     const script = keys.length > 1 ? 'extend-all' : 'extend';
     return setOf('Release', script, keys, [value, String(Math.ceil(keptUs / MS_US))]);
   }
 
-  /** All nodes (RD step 5), those that surely hold the key first: one whose answer was lost may have set it all the same. */
+  /**
+   * Releases on all nodes (RD step 5), starting with those that acknowledged. A node whose response
+   * was lost may also have set the key.
+   */
   protected releaseTargets({ acked }: Attempt): readonly NodeId[] {
     return acked.concat(this.nodes.filter((node) => !acked.includes(node)));
   }
 
-  /** Whether a failed attempt releases what it may have set. */
+  /** Returns whether a failed attempt releases the keys that it may have set. */
   protected releasesOnFailure(): boolean {
     return true;
   }
 
-  /** Whether a node that answered so late keeps something of the attempt. */
+  /** Returns whether a node that responded late holds state for the attempt. */
   protected leavesTrace(granted: boolean): boolean {
     return granted;
   }
 
-  /** An answer came for an attempt that is over: the node holds a key that nobody will use. */
+  /** A late grant for an ended attempt leaves a key that no client will use, so release it. */
   protected releasesLate(): boolean {
     return true;
   }
 
-  // --- extension ---
+  // --- Extension ---
 
-  /** Until when a new lock may be believed. */
+  /** Returns the local time until which a new lock is valid. */
   protected grantedUntilUs(validityUs: number): number {
     return this.clockUs() + validityUs;
   }
 
-  /** Whether somebody sees to the extension of this new lock. */
+  /** Returns whether to start renewing a new lock. */
   protected startsRenewing(lock: Lock): boolean {
     return this.isHeld(lock);
   }
@@ -222,25 +251,28 @@ export class RedLockRules {
     return startUs + this.ttlUs() - this.driftUs();
   }
 
-  /** Whether the lock is to be extended once more; bounded, so that a stuck holder does not keep it for ever (RD). */
+  /**
+   * Returns whether to extend the lock again. The count is limited so that a stuck holder cannot
+   * keep the lock forever (RD).
+   */
   protected keepsAlive(lock: Lock): boolean {
     const { extend, maxExtensions } = this.config;
     return this.isHeld(lock) && (extend === 'watchdog' || lock.extensions < maxExtensions);
   }
 
-  /** A watchdog tries again after a renewal that failed, while there is time; a bounded extension does not. */
+  /** A watchdog retries a failed renewal while the lock is valid. A bounded extension does not. */
   protected renewsAfterFailure(lock: Lock): boolean {
     return this.config.extend === 'watchdog' && !lock.over;
   }
 
-  /** Whether the holder may go on believing. */
+  /** Returns whether the holder may still assume that it holds the lock. */
   isHeld(lock: Lock): boolean {
     return !lock.over && this.clockUs() < lock.untilUs;
   }
 
-  // --- fencing ---
+  // --- Fencing ---
 
-  /** A majority must know a token before it is used, or the next holder would not see it. */
+  /** A majority must store a token before it is used, or the next holder might not see it. */
   protected writesTokenBack(): boolean {
     return true;
   }
@@ -250,7 +282,7 @@ export function heard({ yes, no, silent }: Ballot): number {
   return yes.length + no.length + silent.length;
 }
 
-/** A script on several keys at once. */
+/** Builds a script call on several keys. */
 function setOf(
   type: RedisRequest['type'],
   script: string,

@@ -1,25 +1,28 @@
 import type { RedisRequest } from '../../../../redis/index.ts';
 import type { Ballot, Question } from './quorum-call.ts';
 
-/** What a source of tokens needs of the lock it serves. */
+/** The operations of the lock client that a token source uses. */
 export interface TokenPorts {
   readonly askAll: (question: Question) => void;
   readonly isWon: (ballot: Ballot) => boolean;
-  /** Asks node 0 for a number; null when there is none in time. */
+  /** Sends a command with an integer reply to node 0. `then` receives null on a timeout. */
   readonly askInteger: (request: RedisRequest, then: (answer: number | null) => void) => void;
   readonly writesBack: () => boolean;
 }
 
 type Then = (token: number | null) => void;
 
-/** One node counts. Tokens rise as long as it remembers; without it nobody locks (as in Redisson's RFencedLock). */
+/**
+ * Takes the token from a counter on one node, like Redisson's RFencedLock. Tokens increase as long
+ * as that node keeps its data, and no lock can be acquired while it is down.
+ */
 export function singleNodeToken(ports: TokenPorts, key: string, then: Then): void {
   ports.askInteger({ type: 'Incr', command: ['INCR', fenceKey(key)] }, then);
 }
 
 /**
- * The greatest counter of a majority, plus one, written back to a majority before it is used: the next holder's
- * majority meets this one. Needs counters that survive a restart.
+ * Takes the highest counter of a majority plus one, and writes it back to a majority before using
+ * it. The next holder's majority overlaps with that one. The counters must survive restarts.
  */
 export function quorumToken(ports: TokenPorts, key: string, then: Then): void {
   ports.askAll({

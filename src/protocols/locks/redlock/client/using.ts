@@ -3,19 +3,20 @@ import type { Lock } from './lock.ts';
 import type { LossSignal } from './loss-signal.ts';
 import type { RedLock } from './redlock.ts';
 
-/** How a routine under a lock ended. */
+/** The result of a routine that ran under a lock. */
 export type UsingResult<T> =
   | {
       readonly ok: true;
       readonly value: T;
-      /** Lost before the routine came to its end. */ readonly lost: boolean;
+      /** True if the lock was lost before the routine finished. */ readonly lost: boolean;
     }
   | { readonly ok: false; readonly reason: 'lock not acquired' };
 
 /**
- * Runs `routine` under the lock of `key` and releases it afterwards, however the routine ends (as `using` of
- * node-redlock does). `signal` fires when an extension fails and when the lock's deadline passes; the routine must then
- * stop: it is not stopped from outside. `then` gets null for a lock that could not be had.
+ * Runs `routine` under the lock of `key` and always releases the lock afterwards, like `using` in
+ * node-redlock. `signal` fires if an extension fails or the deadline passes. The routine must then
+ * stop by itself, because it is not interrupted. `then` receives `ok: false` if the lock was not
+ * acquired.
  */
 export function using<T>(
   env: NodeEnv,

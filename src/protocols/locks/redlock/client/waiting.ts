@@ -1,37 +1,42 @@
 import type { Published } from '../../../../redis/index.ts';
 import type { Ballot, Question } from './quorum-call.ts';
 
-/** What waiting for a lock needs of the lock service. Times in µs of the client's clock. */
+/** The operations of the lock client that a waiting strategy uses. Times are µs on its clock. */
 export interface WaitingPorts {
   readonly askAll: (question: Question) => void;
   readonly isWon: (ballot: Ballot) => boolean;
   readonly after: (delayUs: number, act: () => void) => void;
   readonly retryDelayUs: () => number;
-  /** After news: how long before asking. */
+  /** Returns the delay between a notification and the retry. */
   readonly wakeDelayUs: () => number;
-  /** Whether one that has just subscribed asks again before it waits. */
+  /** Returns whether a client retries once after subscribing, before it waits. */
   readonly asksAfterSubscribing: () => boolean;
-  /** When a majority will be free of the lock that these answers tell of, µs from then; 0: nothing is known. */
+  /**
+   * Returns the time until the lock expires on a majority according to these replies, or 0 if
+   * unknown.
+   */
   readonly freeUs: (ballot: Ballot) => number;
-  /** For how long news are waited for at most, when without them the lock is free after `freeUs`, more than 0. */
+  /**
+   * Returns the maximum wait for a notification, given that the lock expires after `freeUs` (> 0).
+   */
   readonly patienceUs: (freeUs: number) => number;
-  /** Told when a subscription is asked for, and when news of the channel are waited for. */
+  /** Hooks for the monitor: called before subscribing, and before waiting on the channel. */
   readonly subscribing: (channel: string) => void;
   readonly waits: (channel: string) => void;
 }
 
-/** How a client that did not get a lock waits before it asks again. */
+/** A strategy for waiting between a failed attempt and the next one. */
 export interface Waiting {
-  /** An attempt begins: news from now on are news. */
+  /** Called when an attempt begins. Earlier notifications no longer count. */
   asks(channel: string): void;
-  /** Calls `again` when it is worth asking once more, after these answers. */
+  /** Calls `again` when it is time to retry, based on the replies to the failed attempt. */
   pause(channel: string, ballot: Ballot | null, again: () => void): void;
-  /** It has the lock, or wants it no more. */
+  /** Called when the client has acquired the lock or given up. */
   done(channel: string): void;
   heard(message: Published): void;
 }
 
-/** Asks again after a random pause, as the published algorithm does. */
+/** Retries after a random delay, as in the published algorithm. */
 export class Polling implements Waiting {
   readonly #ports: WaitingPorts;
 
@@ -51,18 +56,19 @@ export class Polling implements Waiting {
 }
 
 interface Subscription {
-  /** Whether a majority of the servers took it, and nothing since speaks against that. */
+  /** True if a majority accepted the subscription and no wait has timed out since. */
   confirmed: boolean;
-  /** News came since the last attempt began. */
+  /** True if a notification has arrived since the last attempt began. */
   news: boolean;
-  /** Ends the wait; null: nobody waits. */
+  /** Ends the current wait. Null if the client is not waiting. */
   wake: (() => void) | null;
 }
 
 /**
- * Waits to be told, as Redisson does: subscribes, asks once more, for the lock may have been released meanwhile, and
- * then waits for news. They are a hint and no promise: a message may be lost and a restarted server forgets who listens, so
- * that nobody waits for longer than the lock can live, and whoever heard nothing subscribes anew.
+ * Waits for a release notification, like Redisson. The client subscribes, retries once in case the
+ * lock was released in the meantime, and then waits. A notification is only a hint, because it may
+ * be lost and a restarted server loses its subscriptions. The wait is therefore limited to the
+ * remaining TTL, and the client resubscribes after a timeout.
  */
 export class Notified implements Waiting {
   readonly #ports: WaitingPorts;
@@ -80,7 +86,7 @@ export class Notified implements Waiting {
   pause(channel: string, ballot: Ballot | null, again: () => void): void {
     const freeUs = ballot === null ? 0 : this.#ports.freeUs(ballot);
     const subscription = this.#subscriptions.get(channel);
-    // Nothing says that a majority keeps it from us: there may be nothing to be told.
+    // The replies do not show that a majority is locked, so there may be no release to wait for.
     if (freeUs === 0) this.#ports.after(this.#ports.retryDelayUs(), again);
     else if (subscription?.confirmed !== true) this.#subscribe(channel, freeUs, again);
     else if (subscription.news) this.#ports.after(this.#ports.wakeDelayUs(), again);

@@ -55,7 +55,7 @@ class HeartbeatStarved extends ZkSession {
   #busy = false;
 
   override *write(...args: Parameters<ZkSession['write']>): ReturnType<ZkSession['write']> {
-    // The critical section runs in the thread that sends the heartbeats, from the create to the delete.
+    // The critical section, from create to delete, runs in the thread that sends the heartbeats.
     const [{ op }] = args;
     if (op === 'create') this.#busy = true;
     if (op === 'delete') this.#busy = false;
@@ -67,14 +67,14 @@ class HeartbeatStarved extends ZkSession {
   }
 }
 
-/** A paused or cut-off client believes in its lock for longer than the service, whatever its code. */
+/** Even correct code violates these if a paused or partitioned client outlives its grant. */
 const BELIEFS = ['belief-within-grant', 'mutual-exclusion-belief'];
 
-/** What a holder takes for true: how long it holds, by which token, in which session. */
+/** Bugs in a holder's assumptions about its lock's duration, its token and its session. */
 export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'expired-holder-goes-on',
-    mutation: 'a holder does not listen to the state of its connection',
+    mutation: 'a holder ignores changes of its connection state',
     source: 'apache/curator#727',
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
     needs: ['partition longer than the session timeout'],
@@ -84,7 +84,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'tokens-unchecked',
-    mutation: 'the resource does not look at fencing tokens',
+    mutation: 'the resource does not check fencing tokens',
     source: 'Kleppmann 2016',
     caughtBy: ['mutual-exclusion-effect', 'no-lost-update'],
     needs: ['a holder paused for longer than its session'],
@@ -93,7 +93,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'retry-hides-expiry',
-    mutation: 'the library makes a new session and says nothing: the lock counts as held',
+    mutation: 'the client library silently opens a new session, and the lock still counts as held',
     source: 'apache/accumulo#1086, vespa-engine/vespa#3340',
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
     needs: ['expiry'],
@@ -103,11 +103,10 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'old-node-reused',
-    mutation:
-      'finds the node of its earlier session, which is about to be deleted, and takes it for its own',
+    mutation: 'adopts the znode of its previous session, which is about to be deleted',
     source: 'apache/curator#1121 (CURATOR-604), #1211',
     caughtBy: ['belief-within-grant', 'no-orphan', 'mutual-exclusion-belief'],
-    needs: ['a lost answer', 'a session given up', 'quick reconnect'],
+    needs: ['a lost response', 'an abandoned session', 'quick reconnect'],
     rarity: 'hard',
     classes: { recipe: OldNodeReused },
     setup: {
@@ -119,7 +118,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'timer-from-suspension',
     mutation:
-      'counts the session timeout from when it noticed the loss, not from what was heard last',
+      'measures the session timeout from the detected disconnect instead of the last response',
     source: "ZooKeeper programmer's guide, sessions; apache/curator, ConnectionStateManager",
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
     needs: ['partition longer than the session timeout'],
@@ -129,7 +128,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'count-without-node',
-    mutation: 'takes the lock again by a count in the client, although the node is gone',
+    mutation: 'reenters the lock based on a client-side count although the znode is gone',
     source: 'apache/curator#1193',
     caughtBy: ['mutual-exclusion-effect', 'no-lost-update', 'belief-within-grant'],
     needs: ['expiry'],
@@ -138,17 +137,17 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'token-is-sequence',
-    mutation: 'takes the number in the name for a fencing token',
+    mutation: "uses the znode's sequence number as the fencing token",
     source: 'apache/curator, clean(): "so that sequence numbers get reset"',
     caughtBy: ['token-monotone'],
-    needs: ['the folder deleted and made anew'],
+    needs: ['the parent znode is deleted and recreated'],
     rarity: 'medium',
     classes: { recipe: TokenIsSequence },
     setup: { config: { lock: 'mutex', downgrade: false, cleanParent: true, fence: 'czxid' } },
   },
   {
     id: 'heartbeat-starved',
-    mutation: 'no heartbeat while the critical section runs',
+    mutation: 'sends no heartbeats during the critical section',
     source: "ZooKeeper programmer's guide, sessions",
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief', 'liveness'],
     needs: ['a critical section longer than the session timeout'],

@@ -24,7 +24,9 @@ class NoLookWhenGone extends LockRecipe {
 }
 
 class WatchAfterCheck extends LockRecipe {
-  /** Looks whether the predecessor is there, and only then, without looking again, sets the watch. */
+  /**
+   * Checks that the predecessor exists, then sets the watch and ignores the result of that read.
+   */
   protected override *watch(path: string, onEvent: () => void): Task<boolean> {
     const found = yield* this.session.read('Exists', path);
     if (found.status !== 'ok') return false;
@@ -81,11 +83,11 @@ class ResetOnEvent extends LockRecipe {
 
 const RECIPES = 'ZooKeeper recipes, Locks';
 
-/** Who is next, and who is told: the order of the queue and the watches. */
+/** Bugs in the order of the queue and in the watches. */
 export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'watch-everybody',
-    mutation: 'every contender watches the list',
+    mutation: 'every contender watches the list of children',
     source: RECIPES,
     caughtBy: ['watch-chain', 'no-herd'],
     needs: ['contention'],
@@ -112,7 +114,7 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'watch-after-check',
-    mutation: 'checks first, sets the watch afterwards, and does not look at what that found',
+    mutation: "checks the predecessor, then sets the watch and ignores that read's result",
     source: 'check-then-act',
     caughtBy: ['no-lost-wakeup', 'liveness'],
     needs: ['a release between the check and the watch'],
@@ -121,16 +123,16 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'event-means-acquired',
-    mutation: 'takes the event for the lock',
+    mutation: 'treats a watch event as acquiring the lock',
     source: RECIPES,
     caughtBy: ['mutual-exclusion-grant', 'mutual-exclusion-belief', 'first-come-first-served'],
-    needs: ['a contender in the middle of the queue dies'],
+    needs: ['a contender in the middle of the queue crashes'],
     rarity: 'medium',
     classes: { recipe: EventMeansAcquired },
   },
   {
     id: 'sort-by-full-name',
-    mutation: 'sorts the queue by name, which begins with a random part',
+    mutation: 'sorts the queue by full name, which starts with a random prefix',
     source: 'apache/curator, fixForSorting',
     caughtBy: ['mutual-exclusion-grant', 'watch-chain', 'mutual-exclusion-belief'],
     needs: ['contention'],
@@ -139,7 +141,7 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'wrong-predecessor',
-    mutation: 'watches the one before the predecessor',
+    mutation: 'watches the contender before its predecessor',
     source: 'ZOOKEEPER-3162, apache/zookeeper#662',
     caughtBy: ['watch-chain', 'no-lost-wakeup', 'no-herd', 'liveness'],
     needs: ['three contenders'],
@@ -148,29 +150,31 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'sequence-overflow',
-    mutation: 'compares sequence numbers as plain numbers, and the counter has 32 bits with a sign',
+    mutation:
+      'compares sequence numbers without handling the overflow of the signed 32-bit counter',
     source: "ZooKeeper programmer's guide, sequence nodes",
     caughtBy: ['mutual-exclusion-grant', 'watch-chain', 'mutual-exclusion-belief'],
-    needs: ['2147483648 creates below one parent'],
+    needs: ['2147483648 creates under one parent'],
     rarity: 'hard',
     classes: { recipe: SequenceOverflow },
     setup: { config: { firstSequence: 2_147_483_640 }, byScript: true },
   },
   {
     id: 'watch-once',
-    mutation: 'takes a one-shot watch for a permanent one',
+    mutation: 'treats a one-shot watch as permanent',
     source: "ZooKeeper programmer's guide, watches",
     caughtBy: ['no-lost-wakeup', 'liveness'],
-    needs: ['two changes: a waiter before one gives up or dies'],
+    needs: ['two changes: an earlier waiter gives up or crashes'],
     rarity: 'medium',
     classes: { recipe: WatchOnce },
   },
   {
     id: 'reset-on-event',
-    mutation: 'leaves the queue and joins it again at every event, which is an event for the next',
+    mutation:
+      'leaves and rejoins the queue on every event, which triggers an event for the next waiter',
     source: 'apache/curator#430',
     caughtBy: ['liveness'],
-    needs: ['contention all the time'],
+    needs: ['continuous contention'],
     rarity: 'hard',
     classes: { recipe: ResetOnEvent },
     setup: { byScript: true },

@@ -28,7 +28,7 @@ class ReleaseSwallowed extends LockRecipe {
 }
 
 class DeletesByPath extends LockRecipe {
-  /** Whatever session this client has by now. */
+  /** Deletes in any session that this client has by now. */
   protected override mayDelete(): boolean {
     return this.session.id !== 0;
   }
@@ -39,11 +39,11 @@ class DeletesByPath extends LockRecipe {
   }
 }
 
-/** What is left behind: nodes that nobody knows of any more, or that are another's. */
+/** Bugs that leave orphaned znodes behind or delete another client's znode. */
 export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'create-reply-lost',
-    mutation: 'creates another node when the answer to the first create was lost',
+    mutation: 'creates a second znode if the response to the first create was lost',
     source: 'samuel/go-zookeeper#229',
     caughtBy: ['no-orphan', 'liveness', 'watch-chain'],
     needs: ['connection loss'],
@@ -52,18 +52,18 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'interrupted-after-create',
-    mutation: 'a contender that gives up while its node is being made leaves the node',
+    mutation: 'a contender that gives up during its create leaves the znode behind',
     source: 'apache/curator#583 (CURATOR-62)',
     caughtBy: ['no-orphan', 'liveness'],
     needs: ['a caller that gives up'],
     rarity: 'medium',
     classes: { recipe: InterruptedAfterCreate },
-    // Where an answer takes longer than that nobody ever has the lock.
+    // If a response takes longer than this timeout, no client ever gets the lock.
     setup: { config: { acquireTimeout: '10ms' }, breaks: ['liveness', 'no-lost-wakeup'] },
   },
   {
     id: 'timed-out-waiter-stays',
-    mutation: 'a contender that has waited for too long leaves its node in the queue',
+    mutation: 'a contender that times out leaves its znode in the queue',
     source: 'apache/curator deletes it',
     caughtBy: ['no-orphan', 'liveness'],
     needs: ['contention'],
@@ -73,7 +73,7 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'release-swallowed',
-    mutation: 'a delete whose answer was lost is not sent again',
+    mutation: 'does not retry a delete whose response was lost',
     source: 'apache/curator#1006, #1193; python-zk/kazoo#760',
     caughtBy: ['no-orphan', 'liveness'],
     needs: ['connection loss'],
@@ -83,13 +83,14 @@ export const releaseBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'deletes-by-path',
     mutation:
-      'deletes its path in whatever session it has by then, although others may have made it anew',
+      'deletes its path in a later session, although another client may have recreated that znode',
     source: 'derived',
     caughtBy: ['owner-only-release'],
-    needs: ['names without a random part', 'the folder made anew', 'a lost session'],
+    needs: ['names without a random prefix', 'the parent znode is recreated', 'a lost session'],
     rarity: 'medium',
     classes: { recipe: DeletesByPath },
-    // Without a random part a lost answer leaves a node, and a name made anew is taken for the old one.
+    // Without a random prefix, a lost response leaves an orphan, and a recreated name is mistaken
+    // for the old one.
     setup: {
       config: { guid: false, cleanParent: true },
       byScript: true,

@@ -4,7 +4,7 @@ import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class AskedHolderWorksOn extends LockRecipe {
-  /** The lock is given back by whoever hears the request, and nobody tells the one who works under it. */
+  /** The listener releases the lock without notifying the code that is working under it. */
   protected override heardAsking(contender: Contender): void {
     this.env.spawn(this.leave(contender, () => undefined));
   }
@@ -18,28 +18,28 @@ class AsksThePredecessor extends LockRecipe {
 
 const REVOKED = { lock: 'read-write', fence: 'none', judgeBelief: false, revokeAfter: '20ms' };
 
-/** Locks that their holders are asked for. */
+/** Bugs in revocable locks. */
 export const revokeBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'asked-holder-works-on',
-    mutation: 'a holder that is asked to let go deletes its node at once, and works on',
-    source: 'apache/curator, RevocationListener: the listener runs beside whoever holds',
+    mutation: 'on a revocation request, the holder deletes its znode immediately and keeps working',
+    source: 'apache/curator, RevocationListener: the listener runs concurrently with the holder',
     caughtBy: [
       'mutual-exclusion-effect',
       'mutual-exclusion-belief',
       'mutual-exclusion-grant',
       'no-lost-update',
     ],
-    needs: ['a hold that is longer than the patience of the next'],
+    needs: ['a hold longer than revokeAfter'],
     rarity: 'easy',
     classes: { recipe: AskedHolderWorksOn },
     setup: { config: REVOKED },
   },
   {
     id: 'asks-the-predecessor',
-    mutation:
-      'a contender that has waited for long asks the one right before it, which may wait too',
-    source: 'apache/curator, Revoker: the path asked is that of a participant, holder or not',
+    mutation: 'sends the revocation request to its predecessor, which may also be waiting',
+    source:
+      "apache/curator, Revoker: the target is a participant's path, whether or not it holds the lock",
     caughtBy: ['only-holders-are-asked'],
     needs: ['three contenders'],
     rarity: 'easy',

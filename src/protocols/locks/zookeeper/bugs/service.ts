@@ -61,7 +61,7 @@ class SessionsNotTakenOver extends ZookeeperServer {
   }
 }
 
-/** One vote elects, one disk decides. */
+/** A single vote elects a leader, and a single disk commits an entry. */
 class AloneIsEnough extends Replica {
   override majority(): number {
     return 1;
@@ -74,7 +74,9 @@ class BothSidesGoOn extends ZookeeperServer {
   }
 }
 
-/** The plain lock, fenced: what a document says of others does not fit. */
+/**
+ * A plain mutex with fencing. It also resets the options that a scenario may set for other recipes.
+ */
 const FENCED_MUTEX = {
   lock: 'mutex',
   fence: 'czxid',
@@ -84,7 +86,7 @@ const FENCED_MUTEX = {
 };
 const GUIDE = "ZooKeeper programmer's guide";
 
-/** What the ensemble promises: sessions, watches, one image. */
+/** Executes a request again if the network duplicates it. */
 class DoubledRequest extends ZookeeperServer {
   protected override isNew(): boolean {
     return true;
@@ -100,7 +102,7 @@ class DoubledForward extends ZookeeperServer {
 export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'watches-not-restored',
-    mutation: 'does not register its watches again on another server',
+    mutation: 'does not restore its watches after moving to another server',
     source: `${GUIDE}, watches`,
     caughtBy: ['no-lost-wakeup', 'liveness'],
     needs: ['server crash'],
@@ -109,7 +111,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'missed-while-away',
-    mutation: 'a watch that is registered again does not tell what happened meanwhile',
+    mutation:
+      'a restored watch does not report the changes that happened while the client was disconnected',
     source: `${GUIDE}, watches`,
     caughtBy: ['no-lost-wakeup', 'liveness'],
     needs: ['a release while the waiter changes servers'],
@@ -118,7 +121,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'serves-clients-ahead',
-    mutation: 'a server that is behind takes a client that has seen more',
+    mutation: 'a lagging server accepts a client that has seen a later zxid',
     source: `${GUIDE}, single system image`,
     caughtBy: ['single-system-image', 'mutual-exclusion-grant', 'event-before-state'],
     needs: ['lagging follower', 'reconnect'],
@@ -127,7 +130,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'session-moved-ignored',
-    mutation: 'orders a late create that came over a server which its client has left',
+    mutation: 'commits a delayed create that arrived through a server that the client has left',
     source: `${GUIDE}, SessionMovedException`,
     caughtBy: ['no-orphan', 'liveness', 'watch-chain'],
     needs: ['delay', 'reconnect'],
@@ -136,7 +139,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'ephemeral-survives',
-    mutation: 'a snapshot does not keep whose a node is: it outlives its session',
+    mutation: 'snapshots omit the owner of an ephemeral znode, so it outlives its session',
     source: 'apache/zookeeper#621, #2172',
     caughtBy: ['ephemerals-end-with-session', 'deterministic-apply', 'snapshot-is-prefix'],
     needs: ['a snapshot', 'restart', 'a session that ends'],
@@ -146,7 +149,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'local-expiry',
-    mutation: 'a leader ends a session in its own tree, without a transaction',
+    mutation: 'the leader expires a session in its own tree without a transaction',
     source: 'derived',
     caughtBy: ['deterministic-apply', 'ephemerals-end-with-session'],
     needs: ['expiry'],
@@ -155,7 +158,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'sessions-not-taken-over',
-    mutation: 'a new leader does not give every session its whole timeout again',
+    mutation: 'a new leader does not reset the session timeouts',
     source: 'etcd lessor, Promote',
     caughtBy: ['session-ended-in-time', 'session-not-ended-early', 'liveness'],
     needs: ['leader change'],
@@ -173,8 +176,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'doubled-request',
-    mutation: 'carries out a request again that the network brings twice',
-    source: 'derived; a TCP connection brings every request once',
+    mutation: 'executes a request again if the network duplicates it',
+    source: 'derived; TCP delivers each request once',
     caughtBy: ['no-orphan', 'no-lost-wakeup', 'liveness', 'watch-chain', 'as-told'],
     needs: ['duplicate-clients'],
     rarity: 'easy',
@@ -183,8 +186,8 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'doubled-forward',
-    mutation: 'the leader orders a change again that the network brings twice from another server',
-    source: 'derived; a TCP connection brings every request once',
+    mutation: 'the leader commits a forwarded write again if the network duplicates it',
+    source: 'derived; TCP delivers each request once',
     caughtBy: ['no-orphan', 'watch-chain', 'liveness'],
     needs: ['duplicate'],
     rarity: 'easy',

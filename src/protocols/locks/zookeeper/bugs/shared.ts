@@ -15,7 +15,7 @@ class ReaderWaitsForLaterWriters extends LockRecipe {
 }
 
 class ReaderUpgrades extends LockRecipe {
-  /** A writer reads first, and then asks for the lock to write while it still holds it to read. */
+  /** A writer acquires the read lock first, and requests the write lock while still holding it. */
   override acquire(key: string, then: (lock: Contender | null) => void): void {
     if (this.config.lock !== 'read-write') {
       super.acquire(key, then);
@@ -45,14 +45,17 @@ class DowngradeByRelease extends LockRecipe {
     });
   }
 
-  /** The writer is gone by then: the reader queues like any other. */
+  /** The write lock is already released, so the reader queues like any other. */
   protected override numberOf(): string | null {
     return null;
   }
 }
 
 class DowngradeAtTheEnd extends LockRecipe {
-  /** The reader queues behind those who have come since, and holds because its client holds the lock to write. */
+  /**
+   * The reader queues behind later arrivals, but is granted because its client holds the write
+   * lock.
+   */
   protected override numberOf(): string | null {
     return null;
   }
@@ -65,7 +68,7 @@ class DowngradeAtTheEnd extends LockRecipe {
 }
 
 class CountThenCreate extends Semaphore {
-  /** Looks how many leases there are, and makes one when there is room, with no lock around. */
+  /** Counts the leases and creates one if a permit is free, without holding the mutex. */
   override acquire(key: string, then: (lock: Contender | null) => void): void {
     const folder = `${lockPath(key)}/leases`;
     this.env.spawn(this.#race(this.newWish(folder, 'leas', { key, shared: true, then }), folder));
@@ -103,14 +106,16 @@ const SEMAPHORE = {
   downgrade: false,
   revokeAfter: 'never',
 };
-/** Who is paused or cut off while it writes writes after its session; nothing but a fence keeps that out. */
+/**
+ * A paused or partitioned writer may write after its session expires. Only fencing prevents that.
+ */
 const UNFENCED = ['mutual-exclusion-effect', 'no-lost-update', 'linearizable'];
 
-/** Locks with more than one holder: readers and writers, permits. */
+/** Bugs in locks with several holders: read-write locks and semaphores. */
 export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'reader-waits-for-later-writers',
-    mutation: 'a reader waits for writers behind it too, which wait for the reader',
+    mutation: 'a reader also waits for later writers, which are waiting for that reader',
     source: 'python-zk/kazoo#649',
     caughtBy: ['watch-chain', 'no-lost-wakeup', 'liveness'],
     needs: ['a reader between two writers'],
@@ -120,7 +125,7 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'reader-upgrades',
-    mutation: 'asks for the lock to write while it holds it to read, and waits for itself',
+    mutation: 'requests the write lock while holding the read lock, and deadlocks on itself',
     source: 'apache/curator, InterProcessReadWriteLock',
     caughtBy: ['liveness', 'no-lost-wakeup', 'as-told'],
     needs: [],
@@ -130,7 +135,7 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'reader-waits-for-reader',
-    mutation: 'a reader waits for whoever is before it, readers too',
+    mutation: 'a reader waits for its predecessor even if that is a reader',
     source: 'ZooKeeper recipes, Shared Locks',
     caughtBy: ['watch-chain', 'no-lost-wakeup'],
     needs: ['two readers'],
@@ -140,8 +145,7 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'downgrade-by-release',
-    mutation:
-      'a writer that wants to go on reading lets go first, and then asks for the lock to read',
+    mutation: 'downgrades by releasing the write lock before acquiring the read lock',
     source: 'apache/curator, InterProcessReadWriteLock, lock downgrading',
     caughtBy: ['downgrade-keeps-the-write'],
     needs: ['a writer behind a writer'],
@@ -151,7 +155,7 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'downgrade-at-the-end',
-    mutation: 'a writer that goes on as a reader stands behind the writers that have come since',
+    mutation: 'a downgraded reader queues behind the writers that arrived in the meantime',
     source: 'CURATOR-621; apache/curator#445',
     caughtBy: ['read-write-exclusion', 'mutual-exclusion-grant', 'downgrade-keeps-the-write'],
     needs: ['a writer behind a writer'],
@@ -161,7 +165,7 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'count-then-create',
-    mutation: 'counts the leases, and then makes one of its own',
+    mutation: 'counts the leases and then creates its own, without holding the mutex',
     source: 'check-then-act',
     caughtBy: ['no-more-than-permits'],
     needs: ['contention'],
@@ -171,7 +175,7 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   },
   {
     id: 'mutex-left',
-    mutation: 'a semaphore that gets no permit in time keeps the lock around the count',
+    mutation: 'a semaphore client that times out does not release the internal mutex',
     source: 'python-zk/kazoo#429, #732',
     caughtBy: ['liveness', 'no-orphan'],
     needs: ['a caller that gives up'],

@@ -1,32 +1,37 @@
-/** `MAX_SEND_PING_INTERVAL` of ClientCnxn: whoever is woken after so long without a word of its own pings. */
+/**
+ * `MAX_SEND_PING_INTERVAL` in ClientCnxn: a client that wakes after sending nothing for this long
+ * pings.
+ */
 const MAX_SEND_PING_INTERVAL_US = 10_000_000;
-/** Whoever has said nothing for longer than this pings this much earlier, when something wakes it. */
+/** A client that wakes after sending nothing for longer than this pings this much earlier. */
 const EARLY_US = 1_000_000;
 
-/** How long a client that no server takes waits before it asks the next. */
+/** The delay before a rejected client tries the next server. */
 export const RETRY_US = 20_000;
-/** What part of its session timeout a client's system lets pass before it sends a ping again that nobody answers. */
+/** The number of times per session timeout that the client's TCP stack retransmits a ping. */
 const REPEATS_A_TIMEOUT = 12;
 
 export function repeatUs(sessionTimeoutUs: number): number {
   return Math.floor(sessionTimeoutUs / REPEATS_A_TIMEOUT);
 }
 
-/** After so much silence of its server a client gives its connection up (ClientCnxn.onConnected). */
+/**
+ * Returns how long a client waits for its server before it disconnects (ClientCnxn.onConnected).
+ */
 export function readTimeoutUs(sessionTimeoutUs: number): number {
   return Math.floor((sessionTimeoutUs * 2) / 3);
 }
 
-/** How long a client waits for one server to take it (ClientCnxn.onConnected). */
+/** Returns the timeout for connecting to one server (ClientCnxn.onConnected). */
 export function connectTimeoutUs(sessionTimeoutUs: number, servers: number): number {
   return Math.floor(sessionTimeoutUs / servers);
 }
 
 /**
- * When the thread that speaks to the server gives the connection up, pings, and looks again: the loop of
- * ClientCnxn.SendThread.run (ZooKeeper 3.8). It turns when something arrives, when something is sent, and when the time
- * has passed for which it went to sleep. So a client that nothing wakes pings every half read timeout, a third of the
- * session timeout, also when that is more than the ten seconds that it looks at only when it is woken.
+ * The timing of ClientCnxn.SendThread.run (ZooKeeper 3.8): when to disconnect, ping and wake up.
+ * The loop runs when a message arrives or is sent, and when its sleep ends. An idle client
+ * therefore pings every half read timeout, which is a third of the session timeout. That may exceed
+ * the 10 s maximum, which is checked only when the loop wakes.
  */
 export class ClientLoop {
   readonly readTimeoutUs: number;
@@ -34,18 +39,18 @@ export class ClientLoop {
   #heardUs = 0;
   #sentUs = 0;
 
-  /** `nowUs`: the client's monotonic clock. */
+  /** `nowUs` reads the client's monotonic clock. */
   constructor(sessionTimeoutUs: number, nowUs: () => number) {
     this.readTimeoutUs = readTimeoutUs(sessionTimeoutUs);
     this.#nowUs = nowUs;
   }
 
-  /** The server has said something, whatever it was. */
+  /** Records that any message arrived from the server. */
   heard(): void {
     this.#heardUs = this.#nowUs();
   }
 
-  /** The client has said something, whatever it was. */
+  /** Records that the client sent any message. */
   sent(): void {
     this.#sentUs = this.#nowUs();
   }
@@ -58,7 +63,7 @@ export class ClientLoop {
     return this.#untilPingUs() <= 0 || this.#idleSendUs() > MAX_SEND_PING_INTERVAL_US;
   }
 
-  /** How long to sleep when nothing wakes it. */
+  /** Returns how long to sleep if no message wakes the loop. */
   sleepUs(): number {
     return Math.max(0, Math.min(this.#untilLostUs(), this.#untilPingUs()));
   }

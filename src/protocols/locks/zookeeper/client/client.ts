@@ -9,7 +9,7 @@ import type { ZookeeperMonitor } from '../monitor.ts';
 import type { Contender } from './recipe.ts';
 import type { ZkSession } from './session.ts';
 
-/** A worker whose locks are nodes in ZooKeeper. */
+/** A client that runs a {@link LockWorker} on a ZooKeeper lock recipe. */
 export class ZookeeperClient implements ClientProgram {
   readonly #context: ClientContext<ZookeeperConfig, ZookeeperMonitor>;
   readonly session: ZkSession;

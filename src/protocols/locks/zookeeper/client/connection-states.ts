@@ -2,13 +2,14 @@ import type { NodeEnv, Task } from '../../../../sim/engine/env.ts';
 import type { ZookeeperConfig } from '../config.ts';
 import type { SessionState, ZkSession } from './session.ts';
 
-/** Apache Curator's words for what recipes go by. */
+/** The connection states of Apache Curator, which the recipes react to. */
 export type ConnectionState = 'connected' | 'suspended' | 'reconnected' | 'lost';
 
 /**
- * What the state of a session means to a holder. `suspended`: the connection is lost, the session may live or not.
- * `lost`: it is over, because a server said so or, with `onSuspended: deadline`, because it must be by this client's own
- * clock; then it is given up for a new one.
+ * Translates session states into Curator's connection states. In `suspended`, the connection is
+ * lost and the session may or may not be alive. In `lost`, the session has expired, according to a
+ * server or, with `onSuspended: deadline`, to the client's clock. The client then opens a new
+ * session.
  */
 export class ConnectionStates {
   readonly listeners: ((state: ConnectionState) => void)[] = [];
@@ -27,14 +28,14 @@ export class ConnectionStates {
   }
 
   /**
-   * When a server may have ended the session, on the monotonic clock: a timeout after the last message that it surely
-   * heard was sent. Read when the connection is lost.
+   * Returns the earliest time on the monotonic clock at which a server may expire the session: one
+   * timeout after the last acknowledged request was sent. Called on a disconnect.
    */
   protected deadlineUs(): number {
     return this.session.aliveSinceUs + this.session.timeoutUs;
   }
 
-  /** Whether this change ends what a holder may believe. */
+  /** Returns whether a holder must assume that it has lost its lock in this state. */
   endsBelief(state: ConnectionState): boolean {
     return state === 'lost' || (state === 'suspended' && this.#policy === 'assume-lost');
   }

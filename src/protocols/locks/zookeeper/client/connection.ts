@@ -3,14 +3,17 @@ import type { WatchEvent } from '../messages.ts';
 import type { Notice } from '../server/watches.ts';
 
 /**
- * A server's end of one client's connection. What it says is numbered and kept until the client has it: a change is
- * told of before any answer that shows it, and nothing is lost while the connection stands (TCP, in ZooKeeper).
+ * The server's end of a client connection, which models TCP. Outgoing messages are numbered and
+ * buffered until they are acknowledged. A watch event therefore arrives before any response that
+ * shows the change, and nothing is lost while the connection is open.
  */
 export class Connection {
   readonly session: number;
   readonly client: NodeId;
   readonly number: number;
-  /** The call that opened it: what its client asked before belongs to an earlier connection. */
+  /**
+   * The id of the call that opened the connection. Earlier calls belong to an earlier connection.
+   */
   readonly #openedBy: number;
   readonly #taken = new Set<number>();
   #sent = 0;
@@ -23,14 +26,17 @@ export class Connection {
     this.#openedBy = openedBy;
   }
 
-  /** Whether this call is new on this connection. What the network doubles or brings too late, TCP would not deliver. */
+  /**
+   * Returns whether a call is new. TCP would not deliver duplicates or calls from an earlier
+   * connection.
+   */
   takes(call: number): boolean {
     if (call <= this.#openedBy || this.#taken.has(call)) return false;
     this.#taken.add(call);
     return true;
   }
 
-  /** How many things it has said. */
+  /** The number of messages sent. */
   get sent(): number {
     return this.#sent;
   }
@@ -45,7 +51,7 @@ export class Connection {
     again();
   }
 
-  /** A watch tells of the change `zxid`. */
+  /** Sends a watch event for the transaction `zxid`. */
   tell({ event, path }: Notice, zxid: number, send: (told: WatchEvent) => void): void {
     this.say((number) => {
       send({ type: 'WatchEvent', event, path, zxid, connection: this.number, number });

@@ -6,9 +6,15 @@ import type { Contender, Wish } from './recipe.ts';
 import { RevocableRecipe } from './revocable-recipe.ts';
 
 /**
- * The lock recipe: (1) create an ephemeral sequential node; (2) list the children; (3) lowest: held; (4) else watch the
- * one right before one's own, and when it is gone, or an event comes, go back to (2). Release deletes the own node and
- * does not rest until it is gone. Readers of a read-write lock wait only for the nearest writer before them.
+ * The ZooKeeper lock recipe:
+ *
+ * 1. Create an ephemeral sequential znode.
+ * 2. List the children.
+ * 3. If this client's znode is the lowest, it holds the lock.
+ * 4. Otherwise watch the predecessor. If it is gone or an event arrives, go back to step 2.
+ *
+ * A release deletes the znode and retries until it is gone. In a read-write lock, a reader waits
+ * only for the nearest earlier writer.
  */
 export class LockRecipe extends RevocableRecipe {
   acquire(key: string, then: (lock: Contender | null) => void): void {
@@ -22,8 +28,9 @@ export class LockRecipe extends RevocableRecipe {
   }
 
   /**
-   * A reader right behind the writer, and only when it holds the end of the writer: nobody comes between, not even who
-   * has waited all the time (apache/curator, InterProcessReadWriteLock; CURATOR-621).
+   * Queues a reader directly behind the writer and releases the writer only once the reader is
+   * granted. No waiting client can get in between (apache/curator, InterProcessReadWriteLock;
+   * CURATOR-621).
    */
   downgrade(writer: Contender, then: (reader: Contender | null) => void): void {
     this.retry(
@@ -35,7 +42,8 @@ export class LockRecipe extends RevocableRecipe {
           });
           return;
         }
-        // The connection was lost meanwhile: nobody knows what the writer was worth when the reader came.
+        // The connection was lost, so the write lock may already have been gone when the reader was
+        // granted.
         this.release(reader, () => {
           this.release(writer, () => {
             then(null);
@@ -50,49 +58,49 @@ export class LockRecipe extends RevocableRecipe {
     return this.newWish(lockPath(key), 'read', { key, shared: true, from: writer, then });
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
-  /** The queue's order: the sequence number, never the name, which begins with a random part. */
+  /** Orders the queue by sequence number, because names start with a random prefix. */
   protected override isBefore(a: Numbered, b: Numbered): boolean {
     return precedes(a, b);
   }
 
-  /** Whose end to wait for, given the queue in order and one's own place in it; null: one holds. */
+  /** Returns the znode that the one at `position` must wait for, or null if it holds the lock. */
   protected override blocker(queue: readonly string[], place: number): string | null {
     return blockerOf(queue, place);
   }
 
-  /** Whether the list itself is watched: then every change wakes everybody. */
+  /** Returns whether to watch the list of children, so that every change wakes all contenders. */
   protected watchesAll(): boolean {
     return this.config.watch === 'all';
   }
 
-  /** The predecessor went between the list and the watch: nobody will tell of it. */
+  /** If the predecessor disappears between the list and the watch, no event will report it. */
   protected looksAgainWhenGone(): boolean {
     return true;
   }
 
-  /** An event says that something changed, not that the lock is held. */
+  /** An event means that something changed, not that the lock is acquired. */
   protected onPredecessorEvent(contender: Contender): void {
     this.env.spawn(this.check(contender));
   }
 
-  /** A watch fires once: whoever goes on waiting sets another. */
+  /** A watch fires only once, so a contender that keeps waiting must set a new one. */
   protected watchesAgain(): boolean {
     return true;
   }
 
-  /** Who has waited for too long takes his node out of the queue. */
+  /** A contender that times out deletes its znode. */
   protected leavesWhenLate(): boolean {
     return true;
   }
 
-  /** So does who is told to give up while the node is being made. */
+  /** A contender that times out during its create also deletes its znode. */
   protected leavesWhenInterrupted(): boolean {
     return true;
   }
 
-  // --- the steps ---
+  // --- Steps of the recipe ---
 
   protected override retry(wish: Wish): void {
     this.env.spawn(this.#enqueue(wish));
@@ -130,7 +138,7 @@ export class LockRecipe extends RevocableRecipe {
     contender.wish.then(null);
   }
 
-  /** Steps 2 to 4, until the lock is held or an event is waited for. */
+  /** Repeats steps 2 to 4 until the lock is acquired or a watch is set. */
   protected *check(contender: Contender, again = false): Task {
     this.monitor?.queues.busy(contender.path);
     yield* this.#look(contender, again);
@@ -149,7 +157,7 @@ export class LockRecipe extends RevocableRecipe {
       }
       const all = this.watchesAll();
       const list = yield* this.session.read('GetChildren', folder, all ? onEvent : null);
-      // Meanwhile the contender may have given up.
+      // The contender may have given up during the read.
       if (list.status === 'ConnectionLoss' || !this.isWaiting(contender)) continue;
       const names = (list.value as readonly string[] | null) ?? [];
       const queue = inOrder(names, (a, b) => this.isBefore(a, b));
@@ -172,7 +180,10 @@ export class LockRecipe extends RevocableRecipe {
     return contender.phase === 'waiting';
   }
 
-  /** Step 4. True when an event will come. `getData` leaves no watch behind on a node that is gone; `exists` does. */
+  /**
+   * Step 4. Returns true if an event will follow. On a deleted znode, `exists` leaves a watch
+   * behind and `getData` does not.
+   */
   protected *watch(path: string, onEvent: () => void): Task<boolean> {
     const how = this.config.watchWith === 'exists' ? 'Exists' : 'GetData';
     const found = yield* this.session.read(how, path, onEvent);

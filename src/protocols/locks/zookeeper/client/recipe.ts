@@ -8,26 +8,26 @@ import type { ZookeeperMonitor } from '../monitor.ts';
 import type { ZkSession } from './session.ts';
 import type { Stat } from '../server/txn.ts';
 
-/** One node of one's own in a lock's folder. */
+/** One of this client's znodes in a lock's queue. */
 export interface Contender extends HeldLock {
   readonly path: string;
   readonly session: number;
-  /** Whether others of its kind may hold at once. */
+  /** Whether other shared contenders may hold the lock at the same time. */
   readonly shared: boolean;
   readonly wish: Wish;
-  /** Somebody has asked the holder to let go. */
+  /** True once another client has requested revocation. */
   askedBack: boolean;
   phase: 'waiting' | 'holding' | 'over';
 }
 
-/** What a caller wants, however many nodes it takes. */
+/** A caller's request for a lock. Serving it may take several znodes in sequence. */
 export interface Wish {
   readonly key: string;
   readonly shared: boolean;
-  /** The node's path up to the number. */
+  /** The znode's path without the sequence number. */
   readonly prefix: string;
   readonly deadlineUs: number;
-  /** The lock to write that a reader goes on from, or null. */
+  /** For a downgrade, the write lock that the reader continues from. Otherwise null. */
   readonly from: Contender | null;
   readonly then: (lock: Contender | null) => void;
 }
@@ -38,7 +38,7 @@ export interface OwnNode {
   readonly session: number;
 }
 
-/** What a recipe is built from. */
+/** The dependencies of a recipe. */
 export interface RecipeParts {
   readonly env: NodeEnv;
   readonly config: ZookeeperConfig;
@@ -50,8 +50,9 @@ export interface RecipeParts {
 export const PAUSE_US = 20_000;
 
 /**
- * What the lock, the read-write lock and the semaphore share: to make an ephemeral sequential node and surely know of
- * it, to delete it and surely have it deleted, and to stop believing when the session may be over. Each rule is a method.
+ * The base of the lock, the read-write lock and the semaphore. It creates and deletes an ephemeral
+ * sequential znode reliably despite lost responses, and stops assuming that it holds a lock once
+ * the session may have expired. Each rule is a method, so that a planted bug can override it.
  */
 export abstract class Recipe implements LockService<Contender> {
   protected readonly env: NodeEnv;
@@ -84,34 +85,42 @@ export abstract class Recipe implements LockService<Contender> {
     this.env.spawn(this.leave(lock, then));
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
-  /** The answer to a create was lost: look for the random part of the name before creating another node. */
+  /**
+   * If the response to a create is lost, search for the name's random prefix before creating
+   * another znode.
+   */
   protected looksForOwnNode(): boolean {
     return this.config.guid;
   }
 
-  /** A node with one's random name may still belong to an earlier session, and then vanishes with it. */
+  /** A znode with this client's prefix may belong to an earlier session and disappear with it. */
   protected isOwn(stat: Stat, session: number): boolean {
     return stat.ephemeralOwner === session;
   }
 
-  /** A delete whose answer was lost is sent again. */
+  /** A delete is retried if its response is lost. */
   protected retriesDelete(): boolean {
     return this.config.guaranteedDelete;
   }
 
-  /** A node is deleted in the session that made it; when that is over, so is the node. */
+  /**
+   * Only the session that created a znode deletes it. If that session has expired, the znode is
+   * gone.
+   */
   protected mayDelete(contender: Contender): boolean {
     return this.session.id === contender.session;
   }
 
-  /** Whether this change of the connection ends what the holder may believe. */
+  /** Returns whether a holder must assume that it has lost its lock in this state. */
   protected endsBelief(state: ConnectionState): boolean {
     return this.states.endsBelief(state);
   }
 
-  /** A reader that goes on from a writer bears the writer's number; null: the service counts. */
+  /**
+   * Returns the writer's sequence number for a downgrade, or null to let the service assign one.
+   */
   protected numberOf({ from }: Wish): string | null {
     return from === null ? null : from.path.slice(from.wish.prefix.length);
   }
@@ -120,7 +129,7 @@ export abstract class Recipe implements LockService<Contender> {
     return czxid;
   }
 
-  // --- the steps ---
+  // --- Steps of the recipe ---
 
   protected newWish(
     folder: string,
@@ -145,13 +154,19 @@ export abstract class Recipe implements LockService<Contender> {
     };
   }
 
-  /** Its time is up, or the lock that it goes on from is gone with its session. */
+  /**
+   * Returns true if the request has timed out, or if it is a downgrade and the writer's session is
+   * gone.
+   */
   protected isLate({ deadlineUs, from }: Wish): boolean {
     if (from !== null && from.session !== this.session.id) return true;
     return this.env.monotonicUs() >= deadlineUs;
   }
 
-  /** Makes the wish's node, parents too. Null: not made for now; nothing of it stands in this session. */
+  /**
+   * Creates the request's znode and any missing parents. Returns null if this session has no such
+   * znode yet.
+   */
   protected *createNode(wish: Wish): Task<OwnNode | null> {
     const session = this.session.id;
     if (session === 0 || this.isLate(wish)) return null;
@@ -190,7 +205,10 @@ export abstract class Recipe implements LockService<Contender> {
       });
   }
 
-  /** A create whose answer was lost has made the node: only one that bears a given number can be there already. */
+  /**
+   * Handles NodeExists: an earlier create with a lost response succeeded. This can only happen with
+   * an explicit sequence number.
+   */
   *#madeBefore(wish: Wish, session: number): Task<OwnNode | null> {
     const name = nameOf(wish.prefix) + (this.numberOf(wish) ?? '');
     const found = yield* this.#ownAmong(parentOf(wish.prefix), [name], session);
@@ -198,15 +216,15 @@ export abstract class Recipe implements LockService<Contender> {
   }
 
   /**
-   * The node with this random name, if it was made after all and is this session's; null: there is none. However late
-   * it is: whoever gives up must know what to delete.
+   * Returns this session's znode with the request's random prefix, or null if it was not created.
+   * It ignores the deadline, because a client that gives up must know what to delete.
    */
   protected *findOwn(wish: Wish): Task<OwnNode | null> {
     const folder = parentOf(wish.prefix);
     const name = nameOf(wish.prefix);
     for (;;) {
       const session = this.session.id;
-      // What this server has applied may be older than the lost create.
+      // Sync first, because this server may not have applied the lost create yet.
       const synced = yield* this.session.write({ op: 'sync', session });
       if (synced.status === 'ConnectionLoss') continue;
       const list = yield* this.session.read('GetChildren', folder);
@@ -218,7 +236,7 @@ export abstract class Recipe implements LockService<Contender> {
     }
   }
 
-  /** One of an earlier session may still stand there under the same random name. */
+  /** Checks the owner, because an earlier session may have left a znode with the same prefix. */
   *#ownAmong(
     folder: string,
     names: readonly string[],
@@ -267,13 +285,16 @@ export abstract class Recipe implements LockService<Contender> {
     contender.phase = 'over';
   }
 
-  /** Nothing came of the wish. */
+  /** Fails a request that has no znode. */
   protected drop({ prefix, then }: Wish): void {
     this.monitor?.queues.unwished(this.env.id, prefix);
     then(null);
   }
 
-  /** The node is gone with its session. The caller may wish again, or has asked that we do. */
+  /**
+   * Handles a znode that disappeared with its session. It retries if `retryWhenGone` is set, and
+   * otherwise fails the request.
+   */
   protected giveUp(contender: Contender): void {
     if (contender.phase !== 'waiting') return;
     contender.phase = 'over';
@@ -302,13 +323,13 @@ export abstract class Recipe implements LockService<Contender> {
     then();
   }
 
-  /** A folder with nobody in it goes; with somebody in it the service refuses. */
+  /** Deletes the parent znode. The service rejects this if the parent has children. */
   *#cleanParent({ path }: Contender): Task {
     const session = this.session.id;
     yield* this.session.write({ op: 'delete', session, path: parentOf(path), version: -1 });
   }
 
-  /** Nobody wants anything with this node any more. */
+  /** Stops tracking a znode. */
   protected forget(contender: Contender): void {
     this.contenders.delete(contender);
     this.monitor?.queues.leaves(contender.path);

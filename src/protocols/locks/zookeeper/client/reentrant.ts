@@ -6,7 +6,9 @@ interface Entry {
   count: number;
 }
 
-/** Lets the one who holds a lock take it again: a count in the client, which is worth nothing without the node. */
+/**
+ * Makes a lock reentrant with a client-side count. The count is only valid while the znode exists.
+ */
 export class Reentrant implements LockService<Contender> {
   readonly #service: LockService<Contender>;
   readonly #entries = new Map<string, Entry>();
@@ -60,9 +62,9 @@ export class Reentrant implements LockService<Contender> {
     return this.#service.isAskedBack?.(lock) === true;
   }
 
-  // --- the rule ---
+  // --- Rule that a planted bug overrides ---
 
-  /** The count stands only as long as the lock does. */
+  /** A client may reenter only while it still holds the lock. */
   protected mayReenter(lock: Contender): boolean {
     return this.isHeld(lock);
   }

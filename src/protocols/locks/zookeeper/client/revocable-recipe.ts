@@ -4,43 +4,47 @@ import { inOrder, lockPath, type Numbered } from '../queue-rules.ts';
 import { Recipe } from './recipe.ts';
 import type { Contender } from './recipe.ts';
 
-/** What is written into a holder's node to ask it to let go: apache/curator's word. */
+/** The value that Apache Curator writes into a holder's znode to request revocation. */
 export const REVOKE = '__REVOKE__';
 
 /**
- * A lock that its holder can be asked for, as with Curator's Revocable and Revoker: who has waited for long writes a word
- * into the holder's node, and a holder watches its own. It is only asked: its node stands until it lets go by itself.
+ * A revocable lock, like Curator's Revocable and Revoker. A contender that has waited too long
+ * writes a marker into the holder's znode, which the holder watches. Revocation is cooperative: the
+ * znode remains until the holder releases it.
  */
 export abstract class RevocableRecipe extends Recipe {
   isAskedBack(lock: Contender): boolean {
     return lock.askedBack;
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
   protected abstract isBefore(a: Numbered, b: Numbered): boolean;
 
-  /** Whose end to wait for, given the queue in order and one's own place in it; null: one holds. */
+  /** Returns the znode that the one at `position` must wait for, or null if it holds the lock. */
   protected abstract blocker(queue: readonly string[], place: number): string | null;
 
-  /** Whom to ask, given the queue in order and one's own place in it: whoever waits for nobody, all readers at the head. */
+  /**
+   * Returns the holders ahead of `position`: the first znode, or all readers at the head of the
+   * queue.
+   */
   protected holdersBefore(queue: readonly string[], place: number): readonly string[] {
     return queue.filter((_, at) => at < place && this.blocker(queue, at) === null);
   }
 
-  /** The holder has heard: whoever works under the lock sees it when it looks up, and lets go of it. */
+  /** Sets a flag that the worker polls. The worker then releases the lock. */
   protected heardAsking(contender: Contender): void {
     contender.askedBack = true;
   }
 
-  // --- the steps ---
+  // --- Steps of the recipe ---
 
   protected override granted(contender: Contender): void {
     super.granted(contender);
     if (this.config.revokeAfterUs !== null) this.env.spawn(this.#listen(contender));
   }
 
-  /** Sets the watch on one's own node; the read that sets it finds what was written before. */
+  /** Watches this client's znode. The read that sets the watch also finds an earlier request. */
   *#listen(contender: Contender): Task {
     const onEvent = (): void => {
       this.env.spawn(this.#listen(contender));
@@ -55,7 +59,10 @@ export abstract class RevocableRecipe extends Recipe {
     }
   }
 
-  /** Asks whenever one has waited for so long, µs: the holder may be another by then, or the request lost. */
+  /**
+   * Requests revocation every `afterUs`, because the holder may have changed or a request may be
+   * lost.
+   */
   protected *askAfter(contender: Contender, afterUs: number): Task {
     for (;;) {
       yield* this.env.sleep(afterUs);

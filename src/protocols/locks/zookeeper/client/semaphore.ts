@@ -6,8 +6,9 @@ import { PAUSE_US, Recipe } from './recipe.ts';
 import type { Contender, RecipeParts, Wish } from './recipe.ts';
 
 /**
- * Permits for `permits` holders at once, as Curator's InterProcessSemaphoreV2: under a lock, make a node among the
- * leases and wait until there are no more of them than permits. Only the one under the lock waits for leases to go.
+ * A semaphore with `permits` holders, like Curator's InterProcessSemaphoreV2. A client takes an
+ * internal mutex, creates a lease znode, and waits until there are at most `permits` leases. Only
+ * the mutex holder waits for leases.
  */
 export class Semaphore extends Recipe {
   protected readonly mutex: LockRecipe;
@@ -21,14 +22,14 @@ export class Semaphore extends Recipe {
     this.retry(this.newWish(`${lockPath(key)}/leases`, 'leas', { key, shared: true, then }));
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
-  /** The lock around the count is given back whatever became of the lease. */
+  /** The mutex is released whether or not the lease was granted. */
   protected releasesMutex(lease: Contender | null): boolean {
     return lease === null || lease.phase !== 'waiting';
   }
 
-  // --- the steps ---
+  // --- Steps of the recipe ---
 
   protected override retry(wish: Wish): void {
     this.mutex.acquire(`${wish.key}/locks`, (lock) => {
@@ -49,7 +50,9 @@ export class Semaphore extends Recipe {
     });
   }
 
-  /** `again`: the session of the lock around the count is over, and so is that lock. */
+  /**
+   * Calls `again` if the session that holds the mutex has expired, which also releases the mutex.
+   */
   *#lease(wish: Wish, session: number, again: () => void): Task {
     while (!this.isLate(wish)) {
       if (this.session.id !== session) {
@@ -72,7 +75,7 @@ export class Semaphore extends Recipe {
     this.drop(wish);
   }
 
-  /** Lists the leases until there are few enough, or a change of the list is waited for. */
+  /** Lists the leases. It grants the lease if a permit is free, and otherwise leaves a watch. */
   protected *check(lease: Contender): Task {
     const folder = `${lockPath(lease.key)}/leases`;
     while (lease.phase === 'waiting') {

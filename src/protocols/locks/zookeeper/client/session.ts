@@ -18,31 +18,36 @@ import type { OnEvent } from './watch-callbacks.ts';
 
 export type SessionState = 'connecting' | 'connected' | 'disconnected' | 'expired';
 
-/** What became of a request; `ConnectionLoss`: nobody knows whether it took effect. */
+/**
+ * The result of a request. After `ConnectionLoss`, it is unknown whether the request took effect.
+ */
 export type ZkResult = ZkReply | typeof CONNECTION_LOSS;
 
 const CONNECTION_LOSS = { status: 'ConnectionLoss', value: null, stat: null } as const;
 
 type Request = Omit<Read, 'received'> | Omit<SetWatches, 'received'> | Omit<Write, 'received'>;
 
-/** Connections are numbered by the life of their client, so that no two ever have the same number. */
+/** Each client incarnation has its own range of connection numbers, so that none is reused. */
 const CONNECTIONS_A_LIFE = 1_000_000;
-/** How long what arrived too early waits before what is missing is asked for again. */
+/** The time that an out-of-order message waits before the client requests retransmission. */
 const MISSING_US = 5_000;
-/** The timer of {@link ClientLoop}. */
+/** The name of the {@link ClientLoop} timer. */
 const TURN = 'client-loop';
 
 /**
- * A client's session: connects to one server after another, pings and gives its connection up as {@link ClientLoop} says,
- * and learns that the session is over only from a server, after reconnecting.
+ * A client's session. It tries the servers in turn, and pings and disconnects as {@link ClientLoop}
+ * directs. It learns that the session has expired only from a server, after reconnecting.
  */
 export class ZkSession {
   state: SessionState = 'connecting';
-  /** 0: none yet. */
+  /** The session id, or 0 if there is no session. */
   id = 0;
-  /** The latest transaction that an answer has shown. */
+  /** The latest zxid in any response. */
   lastZxid = 0;
-  /** When the last request that was answered had been sent, on the monotonic clock: the session lives on from there. */
+  /**
+   * The send time of the last acknowledged request, on the monotonic clock. The session lasts at
+   * least one timeout from then.
+   */
   aliveSinceUs = 0;
   readonly timeoutUs: number;
   readonly watches = new WatchCallbacks();
@@ -52,15 +57,18 @@ export class ZkSession {
   readonly #monitor: ZookeeperMonitor | null;
   #server: number;
   readonly #loop: ClientLoop;
-  /** Counts connections: what belongs to an earlier one is over, also to one from before a restart. */
+  /**
+   * The number of the current connection. Messages for earlier connections, including those from
+   * before a restart, are ignored.
+   */
   #connection: number;
-  /** The number up to which everything on this connection has been taken. */
+  /** The highest number up to which all messages on this connection have been processed. */
   #received = 0;
-  /** The connection on which watches are registered again and no server has said so yet; 0: none. */
+  /** The connection whose SetWatches request is unacknowledged, or 0 if there is none. */
   #restoring = 0;
-  /** When the last ping was sent for the first time, on the monotonic clock. */
+  /** The time at which the last ping was first sent, on the monotonic clock. */
   #pingedUs = 0;
-  /** Events that came before something that was said earlier. */
+  /** Watch events that arrived out of order, keyed by message number. */
   readonly #early = new Map<number, WatchEvent>();
 
   constructor(
@@ -79,7 +87,7 @@ export class ZkSession {
     monitor?.underWay.clientStarts(env.id, this);
   }
 
-  /** Null: there is no connection, or its watches are being registered again. */
+  /** Null while the client is disconnected or is restoring its watches. */
   get connectionEnd(): ClientEnd | null {
     const number = this.#connection;
     if (!this.#isConnected() || this.#restoring === number) return null;
@@ -94,7 +102,10 @@ export class ZkSession {
     return this.request({ type: 'Write', session: this.id, txn });
   }
 
-  /** `onEvent` is called at most once, for the first event; the read itself may find the node gone. */
+  /**
+   * Reads a znode, and sets a watch if `onEvent` is given. It is called at most once. The read may
+   * find that the znode is already gone.
+   */
   read(type: Read['type'], path: string, onEvent: OnEvent | null = null): Task<ZkResult> {
     const watch = onEvent !== null;
     return this.request({ type, session: this.id, path, watch }, (answer) => {
@@ -103,8 +114,8 @@ export class ZkSession {
   }
 
   /**
-   * Gives the session up without a word, while its connection is lost: the server ends it when it has been silent for long
-   * enough.
+   * Abandons the session during a disconnect without notifying a server, which expires it after the
+   * timeout.
    */
   abandon(): void {
     if (this.id === 0) return;
@@ -122,7 +133,9 @@ export class ZkSession {
     if (this.#early.size > 0) this.#catchUp();
   }
 
-  /** The server has ended the connection: what became of the session, the next one will say. */
+  /**
+   * Handles a connection that the server closed. The next connection reports the session's state.
+   */
   onClosed(from: NodeId, { connection }: Closed): void {
     if (connection !== this.#connection || from !== this.#address()) return;
     if (this.beats()) this.#lost();
@@ -132,26 +145,26 @@ export class ZkSession {
     if (name === TURN) this.#turn();
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
-  /** Whether watches are registered again after a change of servers. */
+  /** Returns whether to restore the watches after moving to another server. */
   protected restoresWatches(): boolean {
     return true;
   }
 
-  /** Whether the loop that pings runs now: it does whatever else the client does. */
+  /** Returns whether the ping loop can run. It runs regardless of what else the client is doing. */
   protected beats(): boolean {
     return true;
   }
 
-  /** The session is over: its watches with it. */
+  /** Drops the expired session and its watches. */
   protected expired(): void {
     this.id = 0;
     this.watches.clear();
     this.#become('expired');
   }
 
-  // --- connections ---
+  // --- Connections ---
 
   *#reconnect(): Task {
     while (!(yield* this.#connect())) {
@@ -187,7 +200,7 @@ export class ZkSession {
     this.id = value as number;
     this.state = 'connected';
     this.#answered(sentUs);
-    // Before any other request: its answer could show what a watch has yet to tell.
+    // This must precede other requests, whose responses could show a change before its watch event.
     if (resumed && this.restoresWatches()) this.env.spawn(this.#setWatches());
     this.#become('connected');
     return true;
@@ -200,11 +213,11 @@ export class ZkSession {
     const connection = this.#connection;
     this.#restoring = connection;
     yield* this.request({ type: 'SetWatches', session: this.id, relativeZxid, ...lists });
-    // One that was never answered ends when the next connection may be at it.
+    // If this request got no response, a newer connection may already be restoring its watches.
     if (this.#restoring === connection) this.#restoring = 0;
   }
 
-  /** One turn of the loop. Whoever cannot run it notices nothing, and looks again later. */
+  /** Runs one iteration of the loop. A blocked loop detects nothing and tries again later. */
   #turn(): void {
     if (!this.#isConnected()) return;
     if (!this.beats()) this.env.setTimer(TURN, repeatUs(this.timeoutUs));
@@ -221,7 +234,9 @@ export class ZkSession {
     this.env.spawn(this.#repeatPing(this.#connection, this.#pingedUs));
   }
 
-  /** Sends a ping, and again while nothing that was sent since is answered, as TCP would. Any of the answers will do. */
+  /**
+   * Sends a ping and retransmits it, like TCP, until any request sent since then gets a response.
+   */
   *#repeatPing(connection: number, firstUs: number): Task {
     while (connection === this.#connection && this.aliveSinceUs < firstUs) {
       this.env.spawn(this.#sendPing(connection));
@@ -229,7 +244,7 @@ export class ZkSession {
     }
   }
 
-  /** A ping has no time of its own: its answer counts as long as the connection stands. */
+  /** A ping has no separate timeout. Its response counts as long as the connection is open. */
   *#sendPing(connection: number): Task {
     const ping: Ping = { type: 'Ping', session: this.id, received: this.#received };
     const sentUs = this.env.monotonicUs();
@@ -240,12 +255,15 @@ export class ZkSession {
     else this.#lost();
   }
 
-  /** Has the server say again what is missing. One at a time: all that it says again would ask for more. */
+  /**
+   * Pings to make the server retransmit. Only one ping is outstanding at a time, because each
+   * retransmitted message would otherwise trigger another.
+   */
   #catchUp(): void {
     if (this.aliveSinceUs >= this.#pingedUs) this.#ping();
   }
 
-  /** `onAnswer` runs before anything that the server said later is taken. */
+  /** Sends a request. `onResponse` runs before any later message from the server is processed. */
   protected *request(request: Request, onAnswer?: (answer: ZkReply) => void): Task<ZkResult> {
     if (!this.#isConnected()) {
       yield* this.env.sleep(RETRY_US);
@@ -262,7 +280,7 @@ export class ZkSession {
       message satisfies Read | SetWatches | Write,
       this.#loop.readTimeoutUs,
     );
-    // An answer on a connection that was given up never arrives.
+    // A response on a closed connection is never delivered.
     if (connection !== this.#connection) return CONNECTION_LOSS;
     if (!result.ok || result.message.status === 'refused') {
       this.#lost();
@@ -270,7 +288,8 @@ export class ZkSession {
     }
     const { number } = result.message;
     if (number > this.#received + 1 && !(yield* this.#inTurn(number))) return CONNECTION_LOSS;
-    // The server answers in the order of the requests: it has never got the one that came first, and TCP would not go on.
+    // The server responds in request order, so it never received SetWatches. TCP would not deliver
+    // later requests past that gap.
     if (this.#restoring === connection && request.type !== 'SetWatches') {
       this.#lost();
       return CONNECTION_LOSS;
@@ -283,7 +302,10 @@ export class ZkSession {
     return result.message;
   }
 
-  /** Waits until everything that the server said before has been taken; false when the connection is given up first. */
+  /**
+   * Waits until all earlier messages have been processed. Returns false if the connection closes
+   * first.
+   */
   *#inTurn(number: number): Task<boolean> {
     const connection = this.#connection;
     while (number > this.#received + 1) {
@@ -325,7 +347,7 @@ export class ZkSession {
     for (const listener of this.listeners) listener(state);
   }
 
-  /** An answer: the server has heard what was sent at `sentUs`. */
+  /** Records that the server has acknowledged the request sent at `sentUs`. */
   #answered(sentUs: number): void {
     this.aliveSinceUs = Math.max(this.aliveSinceUs, sentUs);
     this.#heard();

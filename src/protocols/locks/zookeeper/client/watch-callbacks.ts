@@ -3,7 +3,7 @@ import type { WatchLists } from '../server/watches.ts';
 
 export type OnEvent = (event: WatchEvent) => void;
 
-/** Which list an event takes a path off; a deleted node is off all of them. */
+/** The lists from which each event removes a path. A deletion removes it from all of them. */
 const LISTS: Readonly<Record<WatchEvent['event'], readonly (keyof WatchLists)[]>> = {
   NodeCreated: ['data', 'exist'],
   NodeDataChanged: ['data', 'exist'],
@@ -11,7 +11,10 @@ const LISTS: Readonly<Record<WatchEvent['event'], readonly (keyof WatchLists)[]>
   NodeDeleted: ['data', 'exist', 'children'],
 };
 
-/** A client's memory of its watches: what to do when one fires, and what to register again on another server. */
+/**
+ * A client's watches: the callbacks to run when one fires, and the paths to restore on another
+ * server.
+ */
 export class WatchCallbacks {
   readonly #lists: Readonly<Record<keyof WatchLists, Map<string, OnEvent[]>>> = {
     data: new Map(),
@@ -19,7 +22,7 @@ export class WatchCallbacks {
     children: new Map(),
   };
 
-  /** A read was answered: only `Exists` leaves a watch on a node that is not there. */
+  /** Registers the watch of a completed read. Only `Exists` leaves a watch on a missing znode. */
   add(type: Read['type'], path: string, answer: ZkReply, onEvent: OnEvent): void {
     const there = answer.status === 'ok';
     if (!there && type !== 'Exists') return;

@@ -3,7 +3,10 @@ import type { ZookeeperMonitor } from '../monitor.ts';
 import type { Replica } from './replica.ts';
 import { SessionTracker } from './session-tracker.ts';
 
-/** What the leader keeps about sessions: when each was heard of, and over which server it speaks. All of it volatile. */
+/**
+ * The leader's volatile session state: the last contact of each session, and the server that it
+ * uses.
+ */
 export class LeaderSessions {
   readonly #replica: Replica;
   readonly #monotonicUs: () => number;
@@ -11,10 +14,10 @@ export class LeaderSessions {
   readonly #tracker: SessionTracker;
   readonly #owners = new Map<number, NodeId>();
   readonly #refreshes: () => boolean;
-  /** The term for which this server, as its leader, has taken over the sessions. */
+  /** The term in which this server last took over the sessions as the leader. */
   #takenOverTerm = 0;
 
-  /** `refreshes`: whether a new leader gives every session its whole timeout again. */
+  /** `refreshes` returns whether a new leader resets the timeout of every session. */
   constructor(
     replica: Replica,
     tickUs: number,
@@ -29,7 +32,10 @@ export class LeaderSessions {
     this.#refreshes = refreshes;
   }
 
-  /** Whether this server leads, up to date. It takes the sessions over when it first says yes. */
+  /**
+   * Returns whether this server is an up-to-date leader. The first true result in a term takes over
+   * the sessions.
+   */
   lead(): boolean {
     const { currentTerm, tree, leadsUpToDate } = this.#replica;
     if (!leadsUpToDate) return false;
@@ -43,7 +49,7 @@ export class LeaderSessions {
     return true;
   }
 
-  /** The session was heard of. False when it is over, or has been put down to be closed. */
+  /** Records contact with a session. Returns false if it has expired or is being closed. */
   revive(session: number): boolean {
     const timeoutUs = this.#replica.tree.sessions.get(session);
     if (timeoutUs === undefined) return false;
@@ -52,14 +58,14 @@ export class LeaderSessions {
     return true;
   }
 
-  /** From now on the session speaks through `server`. */
+  /** Moves the session to `server`. Returns whether the session is alive. */
   takeOver(server: NodeId, session: number): boolean {
     const alive = this.revive(session);
     if (alive) this.#owners.set(session, server);
     return alive;
   }
 
-  /** Over which server the session speaks: `from`, when nothing else is known. */
+  /** Returns the server that the session uses. If that is unknown, it becomes `from`. */
   ownerOf(session: number, from: NodeId): NodeId {
     const owner = this.#owners.get(session) ?? from;
     this.#owners.set(session, owner);
@@ -84,7 +90,7 @@ export class LeaderSessions {
     this.#owners.delete(session);
   }
 
-  /** How long until the next whole tick of this server's clock, µs. */
+  /** Returns the time in µs until the next whole tick on this server's clock. */
   untilTickUs(): number {
     return this.#tracker.untilTickUs(this.#monotonicUs());
   }

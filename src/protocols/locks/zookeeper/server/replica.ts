@@ -3,7 +3,7 @@ import type { Txn, TxnOutcome } from './txn.ts';
 import { ZnodeTree, zxidOf } from './znode-tree.ts';
 
 export interface ReplicaConfig extends RaftConfig {
-  /** The number that the first sequential child of every node gets. */
+  /** The sequence number of the first sequential child of each znode. */
   readonly firstSequence: number;
 }
 
@@ -15,7 +15,7 @@ export class Replica extends ServiceReplica<Txn, TxnOutcome, ZnodeTree> {
     return this.state;
   }
 
-  /** The last transaction applied here. */
+  /** The zxid of the last transaction that this server has applied. */
   get zxid(): number {
     const index = this.lastApplied;
     return index === 0 ? 0 : zxidOf({ term: this.log.termAt(index)!, index });

@@ -34,17 +34,17 @@ import { zxidOf } from './znode-tree.ts';
 interface Caller {
   readonly from: NodeId;
   readonly replyTo: number;
-  /** Of a client that opens a session: the number of its connection. */
+  /** The connection number, if the request opens a session. */
   readonly opens: number | null;
-  /** The connection that the request came over: its answer goes there or nowhere. */
+  /** The connection that the request arrived on. The response is dropped if it has closed. */
   readonly on: Connection | null;
 }
 
 const TICK = 'session-tick';
 
 /**
- * One ZooKeeper server: writes go through the leader and the log, reads are answered from what this server has applied
- * and may be stale, watches live on the server that the client is connected to.
+ * A ZooKeeper server. Writes go through the leader and the log. Reads are served from the local
+ * state and may be stale. Watches are stored on the server that the client is connected to.
  */
 export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOutcome> {
   readonly replica: Replica;
@@ -54,10 +54,10 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   protected readonly sessions: LeaderSessions;
   readonly #monitor: ZookeeperMonitor | null;
   readonly #waiting = new Map<string, Caller>();
-  /** Of the sessions whose clients are connected here. */
+  /** The open client connections, keyed by session. */
   readonly #connections = new Map<number, Connection>();
   #tickets = 0;
-  /** On the leader: what other servers have sent it in this term. */
+  /** The forwarded writes that this leader has received in the current term. */
   #forwarded = { term: 0, tickets: new Set<string>() };
 
   constructor(
@@ -141,44 +141,48 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     this.replica.synced(error);
   }
 
-  // --- the rules ---
+  // --- Rules that planted bugs override ---
 
-  /** Of what kind the replicated log is, and the tree that it carries: one that asks a majority. */
+  /** Returns the class of the replicated log and its tree. The correct one requires a majority. */
   protected replicaKind(): typeof Replica {
     return Replica;
   }
 
-  /** "Single system image": a client never sees an older state than the one it has seen. */
+  /** Single system image: a client never sees an older state than it has already seen. */
   protected mayServe(lastZxid: number): boolean {
     return lastZxid <= this.replica.zxid;
   }
 
-  /** A new leader does not know when sessions were last heard of: each gets its whole timeout again. */
+  /** A new leader does not know the last contact of each session, so it resets all timeouts. */
   protected refreshesSessions(): boolean {
     return true;
   }
 
-  /** The end of a session is a transaction like any other: all servers delete its nodes at one zxid. */
+  /**
+   * Expiry is an ordinary transaction, so all servers delete the session's znodes at the same zxid.
+   */
   protected expire(session: number): void {
     this.replica.submit({ ticket: '', change: { op: 'closeSession', session } });
   }
 
-  /** What a watch that is registered again tells of the time when its client was away. */
+  /** Returns the event that a restored watch missed while its client was disconnected. */
   protected missed(kind: keyof WatchLists, path: string, relativeZxid: number) {
     return missedSince(this.replica.tree, kind, path, relativeZxid);
   }
 
-  /** "SessionMoved": the session has been taken up on another server since. */
+  /** SessionMoved: the session has since been resumed on another server. */
   protected hasMoved(owner: NodeId, from: NodeId): boolean {
     return owner !== from;
   }
 
-  /** What the network doubles, or brings from an earlier connection, TCP would not deliver. */
+  /** TCP would not deliver a duplicate, or a request from an earlier connection. */
   protected isNew(connection: Connection, call: number): boolean {
     return connection.takes(call);
   }
 
-  /** Between servers, too, TCP brings a change once, and none to the leader of another term. */
+  /**
+   * Between servers too, TCP delivers a write only once, and never to the leader of another term.
+   */
   protected isInTurn({ term, ticket }: Forward): boolean {
     if (term !== this.replica.currentTerm) return false;
     if (this.#forwarded.term !== term) this.#forwarded = { term, tickets: new Set() };
@@ -187,7 +191,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     return true;
   }
 
-  // --- connections ---
+  // --- Connections ---
 
   #connect(caller: Caller, request: Connect): void {
     const { session, timeoutUs, lastZxid, connection } = request;
@@ -199,7 +203,9 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     else this.#write({ ...caller, opens: connection }, { op: 'createSession', timeoutUs });
   }
 
-  /** Only the leader knows whether a session is still alive; this server's state may be old. */
+  /**
+   * Checks with the leader whether the session is alive, because this server's state may be stale.
+   */
   *#resume(caller: Caller, session: number, connection: number): Task {
     const { leaderId } = this.replica;
     let alive: boolean | null = null;
@@ -220,13 +226,15 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
 
   #open(session: number, { from, replyTo }: Caller, number: number): void {
     const open = this.#connections.get(session);
-    // A copy of a request that was answered already.
+    // This is a duplicate of a request that has already been handled.
     if (open?.client === from && open.number >= number) return;
     this.watches.forget(session);
     this.#connections.set(session, new Connection(session, from, number, replyTo));
   }
 
-  /** A server without a leader sends its clients away, and so does one that does not know the session. */
+  /**
+   * Handles a request. It is rejected if the server has no leader or no connection for the session.
+   */
   #serve(caller: Caller, request: Ping | Read | SetWatches | Write): void {
     const { session, received } = request;
     const connection = this.#connections.get(session);
@@ -247,13 +255,13 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     }
   }
 
-  /** A snapshot says nothing of what changed: clients must come again and have their watches compared. */
+  /** A snapshot does not show what changed, so clients must reconnect and restore their watches. */
   replaced(): void {
     this.#connections.clear();
     this.watches.clear();
   }
 
-  // --- writes ---
+  // --- Writes ---
 
   #write(caller: Caller, txn: Txn): void {
     const { leaderId } = this.replica;
@@ -269,7 +277,9 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     else this.env.send(leaderId, forward);
   }
 
-  /** On the leader. A change that comes over a server that its client has left is not ordered any more. */
+  /**
+   * Runs on the leader. It drops a write that arrives through a server that the client has left.
+   */
   #submit(from: NodeId, { ticket, txn }: Forward): void {
     if (txn.op !== 'createSession') {
       if (this.hasMoved(this.sessions.ownerOf(txn.session, from), from)) return;
@@ -300,7 +310,10 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     }
   }
 
-  /** The end of a session is the end of its connection (FinalRequestProcessor): its client need not wait for its next ping. */
+  /**
+   * Closing a session closes its connection (FinalRequestProcessor), so the client finds out before
+   * its next ping.
+   */
   #close(session: number): void {
     const connection = this.#connections.get(session);
     if (connection === undefined) return;
@@ -308,12 +321,12 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     this.tell(connection.client, { type: 'Closed', connection: connection.number });
   }
 
-  // --- reads and watches ---
+  // --- Reads and watches ---
 
   #read(caller: Caller, { type, session, path, watch }: Read): void {
     const { tree } = this.replica;
     const stat = tree.stat(path);
-    // Only the wish to know whether a node exists can be watched for a node that does not.
+    // Only `Exists` can set a watch on a missing znode.
     if (watch && (stat !== null || type === 'Exists')) {
       this.watches.add(type === 'GetChildren' ? 'children' : 'data', path, session);
       this.#monitor?.queues.watchSet(session, path, type === 'GetChildren', tree);
@@ -348,7 +361,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     });
   }
 
-  // --- the way to clients ---
+  // --- Sending to clients ---
 
   protected answer(client: NodeId, replyTo: number, reply: ZkReply): void {
     this.env.reply(client, replyTo, reply);
@@ -358,7 +371,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     this.env.send(client, told);
   }
 
-  // --- sessions ---
+  // --- Sessions ---
 
   #touch(session: number): void {
     const { leaderId } = this.replica;
@@ -376,7 +389,10 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     }
   }
 
-  /** In the order of the caller's connection, if it still stands; outside any order when there is none yet. */
+  /**
+   * Sends a response in order on the caller's connection if that is still open, or unordered if
+   * there is no connection yet.
+   */
   #answer(
     { from, replyTo, on }: Caller,
     status: ZkReply['status'],

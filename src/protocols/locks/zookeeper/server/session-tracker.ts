@@ -1,12 +1,12 @@
 /**
- * The leader's view of who was heard of (ZooKeeper 3.8, ExpiryQueue): deadlines rounded up to whole ticks,
- * `(t / tick + 1) * tick`, so that a session ends later than its timeout after the last message, and at most one tick
- * later. Times in µs of the leader's monotonic clock.
+ * The leader's session deadlines (ZooKeeper 3.8, ExpiryQueue). They are rounded up to whole ticks,
+ * `(t / tick + 1) * tick`, so a session expires up to one tick after its timeout. Times are µs on
+ * the leader's monotonic clock.
  */
 export class SessionTracker {
   readonly #tickUs: number;
   readonly #deadlines = new Map<number, number>();
-  /** Put down to be closed; the log has not said so yet. */
+  /** Expired sessions whose closing transaction has not been applied yet. */
   readonly #closing = new Set<number>();
 
   constructor(tickUs: number) {
@@ -14,8 +14,8 @@ export class SessionTracker {
   }
 
   /**
-   * A session begins, is heard of, or is taken over by a new leader: it has its whole timeout again.
-   * False when its deadline has passed: it is being closed, and nothing brings it back.
+   * Resets a session's timeout when it opens, makes contact or is taken over by a new leader.
+   * Returns false if the session is already being closed.
    */
   touch(session: number, timeoutUs: number, nowUs: number): boolean {
     if (this.#closing.has(session)) return false;
@@ -33,7 +33,7 @@ export class SessionTracker {
     this.#closing.clear();
   }
 
-  /** Sessions whose deadline has come, once each. */
+  /** Returns the sessions that have reached their deadline. Each is returned only once. */
   takeExpired(nowUs: number): readonly number[] {
     const expired: number[] = [];
     this.#deadlines.forEach((deadlineUs, session) => {

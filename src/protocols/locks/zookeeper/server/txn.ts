@@ -1,4 +1,7 @@
-/** One change of the tree, alone or in a multi. Versions: -1 is any. Paths are whole; a sequential create gets ten digits appended. */
+/**
+ * One change to the tree, alone or in a multi. Version -1 matches any version. Paths are absolute,
+ * and a sequential create appends ten digits.
+ */
 export type Operation =
   | {
       readonly op: 'create';
@@ -14,41 +17,43 @@ export type Operation =
       readonly data: string | null;
       readonly version: number;
     }
-  /** Only in a multi: nothing happens, but everything fails when the version is another. */
+  /** Only valid in a multi. It changes nothing, but fails the multi if the version differs. */
   | { readonly op: 'check'; readonly path: string; readonly version: number };
 
-/** A change that is ordered by the log. `session` is whose request it is; it must be alive when the change is applied. */
+/** A transaction in the log. `session` sent the request and must be alive when it is applied. */
 export type Txn =
   | { readonly op: 'createSession'; readonly timeoutUs: number }
   | { readonly op: 'closeSession'; readonly session: number }
-  /** Changes nothing; its answer comes after everything ordered before it (logged here, unlike in ZooKeeper). */
+  /**
+   * Changes nothing, and responds after all earlier transactions. Real ZooKeeper does not log it.
+   */
   | { readonly op: 'sync'; readonly session: number }
-  /** All of it or nothing, at one zxid. */
+  /** Applies all operations atomically, at one zxid. */
   | { readonly op: 'multi'; readonly session: number; readonly ops: readonly Operation[] }
   | (Operation & { readonly session: number });
 
-/** A node's Stat, with ZooKeeper's names. Zxids as numbers, times in ms of the leader's wall clock. */
+/** A znode's Stat, with ZooKeeper's field names. Times are ms on the leader's wall clock. */
 export interface Stat {
-  /** The transaction that created the node. */
+  /** The zxid that created the znode. */
   readonly czxid: number;
-  /** The one that changed its data last. */
+  /** The zxid that last changed its data. */
   readonly mzxid: number;
   readonly ctime: number;
   readonly mtime: number;
   readonly version: number;
-  /** Changes of the list of children: creates and deletes. */
+  /** The number of changes to its children (creates and deletes). */
   readonly cversion: number;
-  /** Changes of the access list; there is none here. */
+  /** The number of ACL changes. ACLs are not modeled. */
   readonly aversion: 0;
-  /** The session whose end deletes the node; 0: none. */
+  /** The session that owns an ephemeral znode, or 0 for a persistent one. */
   readonly ephemeralOwner: number;
   readonly dataLength: number;
   readonly numChildren: number;
-  /** The transaction that changed the list of children last. */
+  /** The zxid that last changed its children. */
   readonly pzxid: number;
 }
 
-/** Error codes by ZooKeeper's names. */
+/** ZooKeeper's error codes. */
 export type Status =
   | 'ok'
   | 'NoNode'
@@ -58,15 +63,15 @@ export type Status =
   | 'NoChildrenForEphemerals'
   | 'BadArguments'
   | 'SessionExpired'
-  /** In a multi: of an operation after the one that failed. */
+  /** The status of the operations in a multi that follow the failed one. */
   | 'RuntimeInconsistency';
 
-/** What one operation of a multi came to. */
+/** The result of one operation in a multi. */
 export interface OperationResult {
   readonly status: Status;
-  /** The path created. */
+  /** The path that was created. */
   readonly path: string | null;
-  /** Of the node created or set. */
+  /** The Stat of the znode that was created or set. */
   readonly stat: Stat | null;
 }
 
@@ -76,9 +81,9 @@ export interface Change {
 }
 
 export interface TxnOutcome {
-  /** Of a multi: that of the operation that failed. */
+  /** For a multi, the status of the operation that failed. */
   readonly status: Status;
-  /** The path created, the new session, or a multi's results. */
+  /** The created path, the new session id, or the results of a multi. */
   readonly value: string | number | readonly OperationResult[] | null;
   readonly stat: Stat | null;
   readonly changes: readonly Change[];

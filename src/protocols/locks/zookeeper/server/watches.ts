@@ -2,7 +2,7 @@ import { parentOf } from '../paths.ts';
 import type { Change } from './txn.ts';
 import type { ZnodeTree } from './znode-tree.ts';
 
-/** What a client is told of: ZooKeeper's event types. */
+/** ZooKeeper's watch event types. */
 export type EventType = 'NodeCreated' | 'NodeDeleted' | 'NodeDataChanged' | 'NodeChildrenChanged';
 
 export interface Notice {
@@ -11,7 +11,7 @@ export interface Notice {
   readonly path: string;
 }
 
-/** The paths that a client watches, by what it asked for: `exist` of nodes that were not there. */
+/** The paths that a client watches, by kind. `exist` lists znodes that did not exist. */
 export interface WatchLists {
   readonly data: readonly string[];
   readonly exist: readonly string[];
@@ -24,7 +24,10 @@ const DATA_EVENTS = {
   changed: 'NodeDataChanged',
 } as const;
 
-/** One-shot watches of the clients connected here: on a node's data and existence, and on lists of children. */
+/**
+ * The one-shot watches of this server's clients, on a znode's data and existence or on its
+ * children.
+ */
 export class Watches {
   readonly #data = new Map<string, Set<number>>();
   readonly #children = new Map<string, Set<number>>();
@@ -35,7 +38,10 @@ export class Watches {
     watches.set(path, sessions.add(session));
   }
 
-  /** The watches that a change sets off, each gone with it. A deleted node is told of once to who watched it in both ways. */
+  /**
+   * Removes the watches that a change triggers and returns their notifications. A session that
+   * watches both the data and the children of a deleted znode is notified once.
+   */
   fire({ kind, path }: Change): readonly Notice[] {
     const told: Notice[] = take(this.#data, path).map((session) => ({
       session,
@@ -67,7 +73,7 @@ export class Watches {
     this.#children.clear();
   }
 
-  /** How many watches are set. */
+  /** The number of watches. */
   get size(): number {
     let size = 0;
     for (const watches of [this.#data, this.#children])
@@ -77,8 +83,8 @@ export class Watches {
 }
 
 /**
- * What has happened to watched paths since `zxid`, by what the tree shows now; null: nothing. A node that was created
- * and deleted meanwhile leaves no trace: ZooKeeper's documented hole.
+ * Returns the event that a watch has missed since `zxid`, based on the current tree, or null. A
+ * znode that was created and deleted in between is missed, as ZooKeeper documents.
  */
 export function missedSince(
   tree: ZnodeTree,

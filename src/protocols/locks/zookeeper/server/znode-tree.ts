@@ -3,21 +3,21 @@ import { parentOf, sequenceSuffix } from '../paths.ts';
 import type { Change, Operation, OperationResult, Stat, Status, Txn, TxnOutcome } from './txn.ts';
 import { Znode, newFields, type Fields, type Stamp } from './znode.ts';
 
-/** As in ZooKeeper: the epoch in the upper bits, a counter in the lower 32. */
+/** Builds a zxid as ZooKeeper does: the epoch in the upper bits and a counter in the lower 32. */
 export function zxidOf(entry: Pick<Entry, 'term' | 'index'>): number {
   return entry.term * 0x1_0000_0000 + entry.index;
 }
 
-/** The ways back from what a multi has done so far; null: nothing can fail after it. */
+/** The undo log of a multi. Null for a single operation, which never needs a rollback. */
 type Undo = (() => void)[] | null;
 
-/** ZooKeeper's data: a tree of nodes and the sessions; a deterministic function of the transactions applied. */
+/** ZooKeeper's znodes and sessions, as a deterministic state machine. */
 export class ZnodeTree implements Service<Txn, TxnOutcome> {
-  /** Session timeouts by session, µs. */
+  /** The timeout of each session in µs. */
   readonly sessions = new Map<number, number>();
-  /** Sum of a hash per node and session. 32 bit. */
+  /** The 32-bit sum of the hashes of all znodes and sessions. */
   hash = 0;
-  /** Where the counters that name sequential children begin. */
+  /** The initial value of each sequence counter. */
   readonly #firstSequence: number;
   readonly #nodes = new Map<string, Znode>();
   readonly #ephemerals = new Map<number, Set<string>>();
@@ -55,7 +55,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     return this.#nodes.get(path)?.stat() ?? null;
   }
 
-  /** The transaction that created a node; null: no such node. */
+  /** Returns the zxid that created a znode, or null if it does not exist. */
   czxid(path: string): number | null {
     return this.#nodes.get(path)?.czxid ?? null;
   }
@@ -64,13 +64,13 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     return this.#nodes.get(path)?.data ?? null;
   }
 
-  /** Names, without the path, in no order that anybody may rely on; null: no such node. */
+  /** Returns the names of a znode's children in unspecified order, or null if it does not exist. */
   children(path: string): readonly string[] | null {
     const node = this.#nodes.get(path);
     return node === undefined ? null : [...(node.children?.keys() ?? [])];
   }
 
-  /** The nodes right below a path, by name; null: there are none. */
+  /** Returns a znode's children by name, or null if it does not exist or never had any. */
   below(path: string): ReadonlyMap<string, Pick<Znode, 'name' | 'czxid'>> | null {
     return this.#nodes.get(path)?.children ?? null;
   }
@@ -79,7 +79,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     return [...(this.#ephemerals.get(session) ?? [])];
   }
 
-  /** `create /lock/a`, `closeSession 7`. */
+  /** Returns a short label, such as `create /lock/a` or `closeSession 7`. */
   describe(txn: Txn): string {
     if ('path' in txn) return `${txn.op} ${txn.path}`;
     return txn.op === 'closeSession' ? `${txn.op} ${txn.session}` : txn.op;
@@ -109,7 +109,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     for (const node of this.#nodes.values()) if (node.path !== '/') this.#link(node);
   }
 
-  /** A node out of a snapshot belongs to its session as before. */
+  /** Returns the session that owns a znode restored from a snapshot. */
   protected ownerOf(node: Znode): number {
     return node.ephemeralOwner;
   }
@@ -128,7 +128,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     return { status, value: path, stat, changes };
   }
 
-  /** The first operation that fails takes back what those before it did. */
+  /** Applies a multi. The first failed operation rolls back the earlier ones. */
   #multi(session: number, ops: readonly Operation[], stamp: Stamp): TxnOutcome {
     const changes: Change[] = [];
     const undo: Undo = [];
@@ -210,7 +210,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     });
   }
 
-  /** Gives a node other fields, and keeps the hash. */
+  /** Replaces a znode's fields and updates the hash. */
   #change(node: Znode, fields: Fields, undo: Undo): void {
     const before = node.fields;
     this.#mix(-node.hash);

@@ -2,7 +2,7 @@ import { byteLength } from '../../../../util/utf8.ts';
 import { nameOf } from '../paths.ts';
 import type { Stat } from './txn.ts';
 
-/** What a snapshot keeps of a node and an undone transaction restores; never changed in place. */
+/** The immutable state of a znode, which snapshots store and rollbacks restore. */
 export interface Fields {
   readonly data: string | null;
   readonly czxid: number;
@@ -11,20 +11,20 @@ export interface Fields {
   readonly mtime: number;
   readonly version: number;
   readonly cversion: number;
-  /** Names sequential children: counts the creates below this node, sequential or not; signed 32 bit. */
+  /** The signed 32-bit sequence counter. It counts all child creates, sequential or not. */
   readonly creates: number;
   readonly ephemeralOwner: number;
   readonly pzxid: number;
 }
 
-/** When and under which number a transaction is applied. */
+/** The zxid and the time of a transaction. */
 export interface Stamp {
   readonly zxid: number;
-  /** The leader's wall clock, ms. */
+  /** The leader's wall clock in ms. */
   readonly timeMs: number;
 }
 
-/** The fields of a new node; `creates`: where its counter begins. */
+/** Returns the fields of a new znode. `creates` is the initial value of its sequence counter. */
 export function newFields(
   { zxid, timeMs }: Stamp,
   data: string | null,
@@ -45,13 +45,15 @@ export function newFields(
   };
 }
 
-/** One node of the tree. Its children are kept beside its fields: a snapshot makes them anew. */
+/**
+ * A znode. Its children are not part of its fields, and are rebuilt when a snapshot is restored.
+ */
 export class Znode {
   readonly path: string;
-  /** The parent's path, and the rest. */
+  /** The path of the parent. */
   readonly folder: string;
   readonly name: string;
-  /** By name; null: it never had one. */
+  /** The children by name, or null if the znode never had any. */
   children: Map<string, Znode> | null = null;
   fields: Fields;
   readonly #pathHash: number;
@@ -107,14 +109,14 @@ export class Znode {
     };
   }
 
-  /** Its fields after a change of its data. */
+  /** Returns the fields after a data change. */
   withData(data: string | null, { zxid, timeMs }: Stamp): Fields {
     return { ...this.fields, data, version: (this.version + 1) | 0, mzxid: zxid, mtime: timeMs };
   }
 
   /**
-   * Its fields after a child came or went. Field by field: every lock that is taken comes here on every server, and a spread of
-   * large numbers is slow.
+   * Returns the fields after a child was created or deleted. They are copied one by one, because
+   * this runs on every server for every lock and spreading large numbers is slow.
    */
   withChild(change: 'created' | 'deleted', pzxid: number): Fields {
     const { data, czxid, mzxid, ctime, mtime, version, cversion, creates, ephemeralOwner } =
@@ -133,7 +135,7 @@ export class Znode {
     };
   }
 
-  /** 32 bit; covers what clients can see of the node. */
+  /** A 32-bit hash of the state that clients can see. */
   get hash(): number {
     const { czxid, mzxid, pzxid, version, creates, ephemeralOwner } = this.fields;
     const hash = mix(mix(mix(this.#pathHash, czxid), mzxid), pzxid);
@@ -141,7 +143,7 @@ export class Znode {
   }
 }
 
-/** A step of FNV-1a, with the lower 32 bits of the number. */
+/** One step of FNV-1a on the lower 32 bits of the number. */
 function mix(hash: number, number: number): number {
   return Math.imul(hash ^ number, 0x01000193);
 }
