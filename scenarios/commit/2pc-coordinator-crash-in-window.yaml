@@ -18,4 +18,4 @@ faults:
 require:
   outcomes: { order: ok, behind: ok }
   events: [{ mark: prepared }]
-  figures: { in-doubt-max: { atLeast: 2s, atMost: 2220ms } }
+  metrics: { in-doubt-max: { atLeast: 2s, atMost: 2220ms } }

@@ -23,4 +23,4 @@ faults:
       for: 2s,
     }
 require:
-  figures: { in-doubt-max: { atMost: 420ms } }
+  metrics: { in-doubt-max: { atMost: 420ms } }

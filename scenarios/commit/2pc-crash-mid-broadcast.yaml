@@ -33,4 +33,4 @@ faults:
       for: 2s,
     }
 require:
-  figures: { in-doubt-max: { atLeast: 2s, atMost: 2300ms } }
+  metrics: { in-doubt-max: { atLeast: 2s, atMost: 2300ms } }

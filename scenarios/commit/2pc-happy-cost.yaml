@@ -15,7 +15,7 @@ duration: 2s
 script:
   - { id: order, at: 100ms, client: c1, do: order, key: x, value: { price: 7 } }
 require:
-  figures:
+  metrics:
     forced-writes: { atLeast: 7, atMost: 7 }
     messages: { atLeast: 21, atMost: 21 }
     committed: { atLeast: 1, atMost: 1 }

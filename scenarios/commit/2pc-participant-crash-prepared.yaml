@@ -21,4 +21,4 @@ faults:
       for: 700ms,
     }
 require:
-  figures: { in-doubt-max: { atLeast: 700ms, atMost: 1s }, committed: { atLeast: 1 } }
+  metrics: { in-doubt-max: { atLeast: 700ms, atMost: 1s }, committed: { atLeast: 1 } }

@@ -23,4 +23,4 @@ faults:
       for: 3s,
     }
 require:
-  figures: { in-doubt-max: { atLeast: 3s, atMost: 3300ms } }
+  metrics: { in-doubt-max: { atLeast: 3s, atMost: 3300ms } }

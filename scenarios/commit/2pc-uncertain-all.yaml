@@ -18,7 +18,7 @@ script:
 faults:
   - { id: crash, when: { message: Vote, on: sent, nth: 3 }, kind: power-loss, target: n1, for: 3s }
 require:
-  figures:
+  metrics:
     in-doubt-max: { atLeast: 3s, atMost: 5300ms }
     blocked-requests: { atLeast: 1 }
     blocked-max: { atLeast: 2600ms }

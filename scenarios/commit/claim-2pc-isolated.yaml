@@ -12,4 +12,4 @@ disk: { sync: 1ms, unsynced: none }
 duration: 5s
 workload: { mix: { transfer: 3, audit: 1 }, keys: 4, think: [1ms, 20ms] }
 require:
-  figures: { audits: { atLeast: 20 }, committed: { atLeast: 100 } }
+  metrics: { audits: { atLeast: 20 }, committed: { atLeast: 100 } }

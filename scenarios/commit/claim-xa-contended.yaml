@@ -13,4 +13,4 @@ disk: { sync: 1ms, unsynced: none }
 duration: 5s
 workload: { mix: { transfer: 1 }, keys: 2, think: [1ms, 5ms] }
 require:
-  figures: { lock-time-mean: { atLeast: 18ms, atMost: 30ms }, committed: { atMost: 300 } }
+  metrics: { lock-time-mean: { atLeast: 18ms, atMost: 30ms }, committed: { atMost: 300 } }

@@ -11,4 +11,4 @@ disk: { sync: 1ms, unsynced: none }
 duration: 5s
 workload: { mix: { transfer: 1 }, keys: 40, think: [1ms, 5ms] }
 require:
-  figures: { lock-time-mean: { atMost: 30ms }, committed: { atLeast: 600 } }
+  metrics: { lock-time-mean: { atMost: 30ms }, committed: { atLeast: 600 } }

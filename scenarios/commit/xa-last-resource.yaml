@@ -18,4 +18,4 @@ faults:
   - { id: crash, when: { message: OnePhase, on: sent }, kind: power-loss, target: n1, for: 1s }
 require:
   events: [{ message: OnePhase, atLeast: 2 }]
-  figures: { committed: { atLeast: 1, atMost: 1 } }
+  metrics: { committed: { atLeast: 1, atMost: 1 } }

@@ -16,4 +16,4 @@ faults:
   - { id: one, at: 500ms, kind: power-loss, target: n1, for: 300ms }
   - { id: other, at: 1500ms, kind: kill, target: n2, for: 300ms }
 require:
-  figures: { committed: { atLeast: 20 } }
+  metrics: { committed: { atLeast: 20 } }

@@ -15,4 +15,4 @@ script:
   - { id: s2, at: 2300ms, client: c2, do: increment, key: x }
 require:
   outcomes: { s1: ok, s2: ok }
-  figures: { handover-max: { atLeast: 1ms, atMost: 300ms } }
+  metrics: { handover-max: { atLeast: 1ms, atMost: 300ms } }

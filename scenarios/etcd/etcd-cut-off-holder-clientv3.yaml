@@ -24,7 +24,7 @@ faults:
       groups: [[c1], [e1, e2, e3, c2]],
       for: 5s,
     }
-require: { outcomes: { first: ok, second: ok }, figures: { overrun-max: { atLeast: 200ms } } }
+require: { outcomes: { first: ok, second: ok }, metrics: { overrun-max: { atLeast: 200ms } } }
 properties:
   mutual-exclusion-belief: violated
   belief-within-grant: violated

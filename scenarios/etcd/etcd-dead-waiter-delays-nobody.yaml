@@ -19,4 +19,4 @@ faults:
   - { id: dies, at: 3s, kind: kill, target: c2 }
 require:
   outcomes: { s1: ok, s3: ok }
-  figures: { handover-max: { atLeast: 1ms, atMost: 300ms } }
+  metrics: { handover-max: { atLeast: 1ms, atMost: 300ms } }

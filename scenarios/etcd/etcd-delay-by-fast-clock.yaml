@@ -19,7 +19,7 @@ faults:
   - { id: gc, when: { mark: acquired, node: c1 }, after: 50ms, kind: pause, target: c1, for: 16s }
   - { id: fast, at: 2200ms, kind: clock-drift, target: leader, ppm: 500000 }
 require:
-  figures: { handover-max: { atLeast: 6500ms, atMost: 7500ms } }
+  metrics: { handover-max: { atLeast: 6500ms, atMost: 7500ms } }
 properties:
   {
     mutual-exclusion-belief: violated,

@@ -15,7 +15,7 @@ config:
     electionTimeout: 200ms,
     heartbeat: 40ms,
     fence: revision,
-    judgeBelief: false,
+    checkBelief: false,
     check: none,
     hold: [1ms, 100ms],
   }

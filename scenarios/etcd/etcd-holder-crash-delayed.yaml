@@ -18,4 +18,4 @@ faults:
   - { id: dies, when: { mark: acquired, node: c1 }, after: 100ms, kind: kill, target: c1 }
 require:
   outcomes: { s2: ok }
-  figures: { handover-max: { atLeast: 5s, atMost: 5800ms } }
+  metrics: { handover-max: { atLeast: 5s, atMost: 5800ms } }

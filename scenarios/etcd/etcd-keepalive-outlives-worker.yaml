@@ -26,4 +26,4 @@ faults:
       for: 400ms,
     }
 require: { outcomes: { s1: ok, s2: ok } }
-properties: { as-told: violated }
+properties: { expectations-met: violated }

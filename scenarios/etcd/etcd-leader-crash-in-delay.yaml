@@ -26,5 +26,5 @@ faults:
   - { id: crash, at: 7s, kind: kill, target: leader, for: 6s }
 require:
   outcomes: { s1: ok, s2: ok }
-  figures: { handover-max: { atLeast: 7s } }
+  metrics: { handover-max: { atLeast: 7s } }
 properties: { belief-within-grant: violated }

@@ -19,5 +19,5 @@ faults:
   - { id: gc, when: { mark: acquired, node: c1 }, after: 50ms, kind: pause, target: c1, for: 16s }
 require:
   outcomes: { s1: ok, s2: ok }
-  figures: { handover-max: { atLeast: 10s }, overrun-max: { atLeast: 4s } }
+  metrics: { handover-max: { atLeast: 10s }, overrun-max: { atLeast: 4s } }
 properties: { belief-within-grant: violated }

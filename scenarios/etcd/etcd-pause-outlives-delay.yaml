@@ -17,7 +17,7 @@ script:
 faults:
   - { id: gc, when: { mark: acquired, node: c1 }, after: 50ms, kind: pause, target: c1, for: 16s }
 require:
-  figures: { handover-max: { atLeast: 2s, atMost: 2800ms } }
+  metrics: { handover-max: { atLeast: 2s, atMost: 2800ms } }
 properties:
   {
     mutual-exclusion-belief: violated,

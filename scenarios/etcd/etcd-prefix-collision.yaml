@@ -15,4 +15,4 @@ script:
   - { id: s1, at: 2s, client: c1, do: increment, key: xy }
   - { id: s2, at: 2300ms, client: c2, do: increment, key: x }
 require: { outcomes: { s1: ok, s2: ok } }
-properties: { as-told: violated }
+properties: { expectations-met: violated }

@@ -18,5 +18,5 @@ faults:
   - { id: slow, at: 0s, kind: clock-drift, target: c1, ppm: -800000 }
 require:
   outcomes: { s1: fail, s2: ok }
-  figures: { handover-max: { atLeast: 6s }, overrun-max: { atLeast: 100ms } }
+  metrics: { handover-max: { atLeast: 6s }, overrun-max: { atLeast: 100ms } }
 properties: { belief-within-grant: violated }

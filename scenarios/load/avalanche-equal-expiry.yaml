@@ -15,4 +15,4 @@ capacity: { nodes: { db: { slots: 3, service: 10ms, queue: 50 } } }
 duration: 30s
 liveness: none
 workload: { mix: { read: 1 }, keys: 1000, from: 4s, arrivals: { perSecond: 1000 } }
-require: { figures: { refused: { atLeast: 300 } } }
+require: { metrics: { refused: { atLeast: 300 } } }

@@ -21,4 +21,4 @@ capacity:
 duration: 20s
 liveness: none
 workload: { mix: { read: 1 }, keys: 20, arrivals: { perSecond: 400 } }
-require: { figures: { availability: { atLeast: 90 } } }
+require: { metrics: { availability: { atLeast: 90 } } }

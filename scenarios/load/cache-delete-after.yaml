@@ -13,5 +13,5 @@ network: { latency: [1ms, 5ms] }
 duration: 20s
 liveness: none
 workload: { mix: { read: 4, write: 1 }, keys: 5, arrivals: { perSecond: 300 } }
-require: { figures: { stale-reads: { atLeast: 1 } } }
+require: { metrics: { stale-reads: { atLeast: 1 } } }
 properties: { linearizable: violated }

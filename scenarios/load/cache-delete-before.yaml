@@ -13,5 +13,5 @@ network: { latency: [1ms, 5ms] }
 duration: 10s
 liveness: none
 workload: { mix: { read: 4, write: 1 }, keys: 5, arrivals: { perSecond: 300 } }
-require: { figures: { stale-reads: { atLeast: 50 }, staleness-max: { atLeast: 100ms } } }
+require: { metrics: { stale-reads: { atLeast: 50 }, staleness-max: { atLeast: 100ms } } }
 properties: { linearizable: violated }

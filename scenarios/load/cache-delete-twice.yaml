@@ -18,5 +18,5 @@ network: { latency: [1ms, 5ms] }
 duration: 10s
 liveness: none
 workload: { mix: { read: 4, write: 1 }, keys: 5, arrivals: { perSecond: 300 } }
-require: { figures: { stale-reads: { atLeast: 1 }, staleness-max: { atMost: 110ms } } }
+require: { metrics: { stale-reads: { atLeast: 1 }, staleness-max: { atMost: 110ms } } }
 properties: { linearizable: violated }

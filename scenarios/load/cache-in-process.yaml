@@ -13,5 +13,5 @@ network: { latency: 1ms }
 duration: 10s
 liveness: none
 workload: { mix: { read: 9, write: 1 }, keys: 10, arrivals: { perSecond: 200 } }
-require: { figures: { stale-reads: { atLeast: 1 }, staleness-max: { atMost: 1.1s } } }
+require: { metrics: { stale-reads: { atLeast: 1 }, staleness-max: { atMost: 1.1s } } }
 properties: { linearizable: violated }

@@ -19,4 +19,4 @@ network: { latency: [1ms, 5ms] }
 duration: 10s
 liveness: none
 workload: { mix: { read: 4, write: 1 }, keys: 5, arrivals: { perSecond: 300 } }
-require: { figures: { stale-reads: { atMost: 0 } } }
+require: { metrics: { stale-reads: { atMost: 0 } } }

@@ -14,4 +14,4 @@ network: { latency: 500us }
 duration: 30s
 liveness: none
 workload: { mix: { read: 1 }, keys: 2000, skew: 1, arrivals: { perSecond: 1000 } }
-require: { figures: { cache-hits: { atMost: 67 } } }
+require: { metrics: { cache-hits: { atMost: 67 } } }

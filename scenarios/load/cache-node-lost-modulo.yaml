@@ -23,4 +23,4 @@ workload:
   keys: 1500
   arrivals: { perSecond: 200, changes: [{ at: 10s, perSecond: 1000 }] }
 faults: [{ id: dead, at: 12s, kind: kill, target: cache2 }]
-require: { figures: { refused: { atLeast: 300 } } }
+require: { metrics: { refused: { atLeast: 300 } } }

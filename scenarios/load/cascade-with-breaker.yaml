@@ -12,7 +12,8 @@ config:
     shop:
       {
         threads: 50,
-        asks: { prices: {}, stock: { keys: [x], timeout: 1s, breaker: hystrix, atATime: 10 } },
+        asks:
+          { prices: {}, stock: { keys: [x], timeout: 1s, breaker: hystrix, maxConcurrency: 10 } },
       }
 network: { latency: 1ms }
 duration: 30s
@@ -20,7 +21,7 @@ liveness: none
 workload: { mix: { read: 1 }, keys: 2, arrivals: { perSecond: 200 } }
 faults: [{ id: hangs, kind: pause, target: stock, at: 5s, for: 20s }]
 require:
-  figures:
+  metrics:
     best-key-answered: { atLeast: 100 }
-    under-way-max: { atMost: 20 }
+    in-flight-max: { atMost: 20 }
     breaker-openings: { atLeast: 1 }

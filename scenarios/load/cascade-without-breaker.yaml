@@ -17,6 +17,6 @@ liveness: none
 workload: { mix: { read: 1 }, keys: 2, arrivals: { perSecond: 200 } }
 faults: [{ id: hangs, kind: pause, target: stock, at: 5s, for: 20s }]
 require:
-  figures:
+  metrics:
     best-key-answered: { atMost: 70 }
-    under-way-max: { atLeast: 50, atMost: 50 }
+    in-flight-max: { atLeast: 50, atMost: 50 }

@@ -32,4 +32,4 @@ require:
     - { mark: level, where: { to: warning }, times: 1 }
     - { mark: level, where: { to: error }, times: 1 }
     - { mark: level, where: { to: normal }, times: 1 }
-  figures: { best-key-answered: { atLeast: 98 } }
+  metrics: { best-key-answered: { atLeast: 98 } }

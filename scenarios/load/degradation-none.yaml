@@ -22,4 +22,4 @@ workload:
 faults:
   - { id: jitter, kind: messages, from: shop, to: db, drop: 3%, at: 10s, for: 15s }
   - { id: worse, kind: messages, from: shop, to: db, drop: 7%, at: 25s, for: 15s }
-require: { figures: { best-key-answered: { atMost: 90 } } }
+require: { metrics: { best-key-answered: { atMost: 90 } } }

@@ -19,4 +19,4 @@ capacity:
 duration: 10s
 liveness: none
 workload: { mix: { read: 1 }, keys: 10, arrivals: { perSecond: 50 } }
-require: { figures: { read-latency-p99: { atMost: 50ms } } }
+require: { metrics: { read-latency-p99: { atMost: 50ms } } }

@@ -20,4 +20,4 @@ duration: 10s
 liveness: none
 workload: { mix: { read: 1 }, keys: 10, arrivals: { perSecond: 50 } }
 require:
-  { figures: { read-latency-median: { atMost: 20ms }, read-latency-p99: { atLeast: 100ms } } }
+  { metrics: { read-latency-median: { atMost: 20ms }, read-latency-p99: { atLeast: 100ms } } }

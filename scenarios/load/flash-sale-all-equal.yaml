@@ -17,7 +17,7 @@ liveness: none
 workload: { mix: { read: 1 }, keys: 2, arrivals: { perSecond: 480 } }
 require:
   {
-    figures:
+    metrics:
       {
         best-key-answered: { atLeast: 58, atMost: 67 },
         worst-key-answered: { atLeast: 58, atMost: 67 },

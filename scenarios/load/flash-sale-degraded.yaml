@@ -17,6 +17,6 @@ liveness: none
 workload: { mix: { read: 1 }, keys: 2, arrivals: { perSecond: 480 } }
 require:
   {
-    figures:
+    metrics:
       { best-key-answered: { atLeast: 100 }, worst-key-answered: { atLeast: 15, atMost: 30 } },
   }

@@ -19,4 +19,4 @@ capacity: { nodes: { db: { slots: 3, service: 10ms, queue: 100 } } }
 duration: 10s
 liveness: none
 workload: { mix: { read: 1 }, keys: 100, skew: 1.6, arrivals: { perSecond: 3000 } }
-require: { figures: { availability: { atLeast: 99 } } }
+require: { metrics: { availability: { atLeast: 99 } } }

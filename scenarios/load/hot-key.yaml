@@ -20,4 +20,4 @@ capacity:
 duration: 10s
 liveness: none
 workload: { mix: { read: 1 }, keys: 100, skew: 1.6, arrivals: { perSecond: 3000 } }
-require: { figures: { availability: { atMost: 90 } } }
+require: { metrics: { availability: { atMost: 90 } } }

@@ -42,4 +42,4 @@ workload:
           ],
       },
   }
-require: { figures: { refused: { atLeast: 0, atMost: 0 } } }
+require: { metrics: { refused: { atLeast: 0, atMost: 0 } } }

@@ -41,4 +41,4 @@ workload:
           ],
       },
   }
-require: { figures: { refused: { atLeast: 10, atMost: 10 } } }
+require: { metrics: { refused: { atLeast: 10, atMost: 10 } } }

@@ -21,7 +21,7 @@ workload:
   keys: 400
   arrivals: { perSecond: 100, changes: [{ at: 5s, perSecond: 600 }, { at: 10s, perSecond: 100 }] }
 require:
-  figures:
+  metrics:
     refused: { atMost: 0 }
     queued-max: { atLeast: 1300, atMost: 1900 }
     queued-longest: { atLeast: 4s, atMost: 9s }

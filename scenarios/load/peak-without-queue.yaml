@@ -18,4 +18,4 @@ workload:
   mix: { write: 1 }
   keys: 400
   arrivals: { perSecond: 100, changes: [{ at: 5s, perSecond: 600 }, { at: 10s, perSecond: 100 }] }
-require: { figures: { refused: { atLeast: 1200 } } }
+require: { metrics: { refused: { atLeast: 1200 } } }

@@ -21,4 +21,4 @@ workload:
     keys: 200,
     arrivals: { perSecond: 200, changes: [{ at: 4s, perSecond: 1000 }] },
   }
-require: { figures: { data-reads: { atMost: 1000 }, worst-key-answered: { atLeast: 95 } } }
+require: { metrics: { data-reads: { atMost: 1000 }, worst-key-answered: { atLeast: 95 } } }

@@ -21,4 +21,4 @@ workload:
     keys: 200,
     arrivals: { perSecond: 200, changes: [{ at: 4s, perSecond: 1000 }] },
   }
-require: { figures: { data-reads: { atLeast: 4000 }, worst-key-answered: { atMost: 75 } } }
+require: { metrics: { data-reads: { atLeast: 4000 }, worst-key-answered: { atMost: 75 } } }

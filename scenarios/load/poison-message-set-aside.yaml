@@ -17,4 +17,4 @@ network: { latency: 500us }
 duration: 10s
 liveness: 5s
 workload: { mix: { write: 1 }, keys: 40, arrivals: { perSecond: 50 } }
-require: { figures: { set-aside: { atLeast: 1 } } }
+require: { metrics: { dead-lettered: { atLeast: 1 } } }

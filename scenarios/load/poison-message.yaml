@@ -18,4 +18,4 @@ duration: 10s
 liveness: 5s
 workload: { mix: { write: 1 }, keys: 40, arrivals: { perSecond: 50 } }
 properties: { promises-kept: violated }
-require: { figures: { queued-max: { atLeast: 50 }, set-aside: { atMost: 0 } } }
+require: { metrics: { queued-max: { atLeast: 50 }, dead-lettered: { atMost: 0 } } }

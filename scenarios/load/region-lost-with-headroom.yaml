@@ -21,4 +21,4 @@ duration: 30s
 liveness: none
 workload: { mix: { read: 1 }, keys: 10, arrivals: { perSecond: 170 } }
 faults: [{ id: lost, at: 10s, kind: kill, target: asia }]
-require: { figures: { availability: { atLeast: 95 } } }
+require: { metrics: { availability: { atLeast: 95 } } }

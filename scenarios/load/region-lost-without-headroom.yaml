@@ -20,4 +20,4 @@ duration: 30s
 liveness: none
 workload: { mix: { read: 1 }, keys: 10, arrivals: { perSecond: 270 } }
 faults: [{ id: lost, at: 10s, kind: kill, target: asia }]
-require: { figures: { availability: { atMost: 85 } } }
+require: { metrics: { availability: { atMost: 85 } } }

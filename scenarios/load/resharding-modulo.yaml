@@ -15,4 +15,4 @@ network: { latency: 500us }
 capacity: { nodes: { shop: none }, service: 2ms, queue: 100 }
 duration: 12s
 workload: { mix: { read: 3, write: 1 }, keys: 1000, arrivals: { perSecond: 800 } }
-require: { figures: { keys-moved: { atLeast: 600 } } }
+require: { metrics: { keys-moved: { atLeast: 600 } } }

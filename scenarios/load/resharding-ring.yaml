@@ -14,4 +14,4 @@ network: { latency: 500us }
 capacity: { nodes: { shop: none }, service: 2ms, queue: 100 }
 duration: 12s
 workload: { mix: { read: 3, write: 1 }, keys: 1000, arrivals: { perSecond: 800 } }
-require: { figures: { keys-moved: { atMost: 350 } } }
+require: { metrics: { keys-moved: { atMost: 350 } } }

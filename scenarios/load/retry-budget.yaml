@@ -27,4 +27,4 @@ workload:
         spacing: random,
       },
   }
-require: { figures: { availability: { atLeast: 40 }, outage-max: { atMost: 45s } } }
+require: { metrics: { availability: { atLeast: 40 }, outage-max: { atMost: 45s } } }

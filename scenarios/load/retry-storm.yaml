@@ -28,4 +28,4 @@ workload:
         spacing: random,
       },
   }
-require: { figures: { availability: { atMost: 20 }, outage-max: { atLeast: 60s } } }
+require: { metrics: { availability: { atMost: 20 }, outage-max: { atLeast: 60s } } }

@@ -13,4 +13,4 @@ capacity: { nodes: { db: { slots: 100, service: 100ms } } }
 duration: 20s
 liveness: none
 workload: { mix: { read: 1 }, keys: 1, arrivals: { perSecond: 500 } }
-require: { figures: { data-reads: { atLeast: 400 } } }
+require: { metrics: { data-reads: { atLeast: 400 } } }

@@ -13,4 +13,4 @@ capacity: { nodes: { db: { slots: 3, service: 10ms, queue: 50 } } }
 duration: 20s
 liveness: none
 workload: { mix: { read: 1 }, keys: 1000, from: 4s, arrivals: { perSecond: 1000 } }
-require: { figures: { refused: { atMost: 0 } } }
+require: { metrics: { refused: { atMost: 0 } } }

@@ -15,5 +15,5 @@ network: { latency: 1ms }
 capacity: { nodes: { shop: none, db: { slots: 1, service: 10ms, queue: 50 } } }
 duration: 10s
 workload: { mix: { write: 3, read: 1 }, keys: 20, arrivals: { perSecond: 400 } }
-require: { figures: { availability: { atLeast: 100 }, queued-longest: { atMost: 1s } } }
+require: { metrics: { availability: { atLeast: 100 }, queued-longest: { atMost: 1s } } }
 properties: { promises-kept: holds }

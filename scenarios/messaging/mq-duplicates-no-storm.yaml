@@ -15,4 +15,4 @@ workload: { mix: { transfer: 1 }, keys: 3, think: [1ms, 20ms] }
 faults:
   - { id: twice, at: 500ms, for: 2s, kind: messages, duplicate: 70% }
 require:
-  figures: { messages: { atMost: 5000 } }
+  metrics: { messages: { atMost: 5000 } }

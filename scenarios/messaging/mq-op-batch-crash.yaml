@@ -17,4 +17,4 @@ script:
 faults:
   - { id: crash, at: 1s, kind: kill, target: mq, for: 300ms }
 require:
-  figures: { checks: { atLeast: 1 }, alarms: { atMost: 0 } }
+  metrics: { checks: { atLeast: 1 }, alarms: { atMost: 0 } }

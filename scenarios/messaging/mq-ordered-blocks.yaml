@@ -17,4 +17,4 @@ script:
   - { id: u, at: 200ms, client: c2, do: transfer, key: x, value: { to: y, amount: 20 } }
 require:
   events: [{ mark: alert, times: 1 }]
-  figures: { window-max: { atLeast: 1200000 } }
+  metrics: { window-max: { atLeast: 1200000 } }

@@ -18,4 +18,4 @@ faults:
   - { id: lost, at: 1ms, for: 190ms, kind: messages, types: [EndTx], drop: 100% }
   - { id: down, when: { mark: committed, node: a2 }, kind: kill, target: a2, for: 4s }
 require:
-  figures: { checks: { atLeast: 1 }, window-max: { atMost: 2500000 } }
+  metrics: { checks: { atLeast: 1 }, window-max: { atMost: 2500000 } }

@@ -16,4 +16,4 @@ faults:
   - { id: down, at: 500ms, for: 2s, kind: kill, target: mq2 }
 require:
   okDuringFaults: [transfer]
-  figures: { refused-without-replica: { atMost: 0 } }
+  metrics: { refused-without-replica: { atMost: 0 } }

@@ -16,4 +16,4 @@ workload: { mix: { transfer: 1 }, keys: 3, think: [20ms, 60ms] }
 faults:
   - { id: down, at: 500ms, for: 2s, kind: kill, target: mq2 }
 require:
-  figures: { refused-without-replica: { atLeast: 20 } }
+  metrics: { refused-without-replica: { atLeast: 20 } }

@@ -23,4 +23,4 @@ faults:
       for: 500ms,
     }
 require:
-  figures: { checks: { atLeast: 1 } }
+  metrics: { checks: { atLeast: 1 } }

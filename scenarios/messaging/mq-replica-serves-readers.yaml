@@ -19,4 +19,4 @@ faults:
   - { id: deaf, at: 800ms, for: 400ms, kind: messages, types: [PullReply], drop: 100% }
   - { id: down, at: 1s, for: 4s, kind: kill, target: mq }
 require:
-  figures: { window-max: { atMost: 2000000 } }
+  metrics: { window-max: { atMost: 2000000 } }

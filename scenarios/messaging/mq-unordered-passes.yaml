@@ -16,4 +16,4 @@ script:
   - { id: u, at: 200ms, client: c2, do: transfer, key: x, value: { to: y, amount: 20 } }
 require:
   events: [{ mark: alert, times: 1 }]
-  figures: { window-max: { atMost: 100000 } }
+  metrics: { window-max: { atMost: 100000 } }

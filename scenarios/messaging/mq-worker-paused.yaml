@@ -18,4 +18,4 @@ script:
 faults:
   - { id: still, when: { message: Transfer, on: delivered }, kind: pause, target: w1, for: 3s }
 require:
-  figures: { window-max: { atLeast: 1000000, atMost: 2500000 } }
+  metrics: { window-max: { atLeast: 1000000, atMost: 2500000 } }

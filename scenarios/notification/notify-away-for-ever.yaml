@@ -22,4 +22,4 @@ faults:
   - { id: away, at: 50ms, kind: kill, target: b }
 require:
   events: [{ mark: alert, times: 1 }]
-  figures: { calls: { atLeast: 10, atMost: 10 }, alarms: { atMost: 1 } }
+  metrics: { calls: { atLeast: 10, atMost: 10 }, alarms: { atMost: 1 } }

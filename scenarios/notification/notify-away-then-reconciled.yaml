@@ -23,4 +23,4 @@ faults:
   - { id: away, at: 50ms, kind: kill, target: b, for: 5m }
 require:
   events: [{ mark: alert, times: 1 }]
-  figures: { calls: { atLeast: 4, atMost: 4 }, window-max: { atLeast: 60m, atMost: 66m } }
+  metrics: { calls: { atLeast: 4, atMost: 4 }, window-max: { atLeast: 60m, atMost: 66m } }

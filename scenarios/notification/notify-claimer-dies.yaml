@@ -19,4 +19,4 @@ require:
   events:
     - { mark: claimed, where: { attempt: 1, by: n1 }, times: 1 }
     - { mark: claimed, where: { attempt: 2, by: n2 }, times: 1 }
-  figures: { calls: { atLeast: 1, atMost: 1 }, window-max: { atLeast: 1s, atMost: 1200ms } }
+  metrics: { calls: { atLeast: 1, atMost: 1 }, window-max: { atLeast: 1s, atMost: 1200ms } }

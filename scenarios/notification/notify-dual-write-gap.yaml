@@ -17,5 +17,6 @@ faults:
   - { id: crash, when: { mark: committed }, kind: kill, target: a, for: 500ms }
   - { id: unheard, at: 1ms, for: 1s, kind: messages, types: [Publish], drop: 100% }
 require:
-  figures: { never-told: { atLeast: 1, atMost: 1 }, alarms: { atMost: 0 }, calls: { atMost: 0 } }
+  metrics:
+    { never-notified: { atLeast: 1, atMost: 1 }, alarms: { atMost: 0 }, calls: { atMost: 0 } }
 properties: { converges: violated }

@@ -19,4 +19,4 @@ faults:
   - { id: hangs, at: 50ms, kind: isolate, target: b2 }
 require:
   events: [{ mark: alert, where: { key: 'y' }, times: 1 }]
-  figures: { window-max: { atMost: 40ms }, calls: { atLeast: 5, atMost: 5 } }
+  metrics: { window-max: { atMost: 40ms }, calls: { atLeast: 5, atMost: 5 } }

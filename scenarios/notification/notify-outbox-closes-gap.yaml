@@ -16,4 +16,4 @@ faults:
   - { id: crash, when: { mark: committed }, kind: kill, target: a, for: 500ms }
   - { id: unheard, at: 1ms, for: 1s, kind: messages, types: [Publish], drop: 100% }
 require:
-  figures: { never-told: { atMost: 0 }, window-max: { atMost: 1200ms } }
+  metrics: { never-notified: { atMost: 0 }, window-max: { atMost: 1200ms } }

@@ -19,4 +19,4 @@ faults:
   - { id: sleeps, when: { mark: claimed, where: { by: n1 } }, kind: pause, target: n1, for: 2s }
 require:
   events: [{ mark: claimed, times: 2 }, { message: Call, from: n1, times: 0 }]
-  figures: { calls: { atLeast: 1, atMost: 1 }, window-max: { atMost: 1s } }
+  metrics: { calls: { atLeast: 1, atMost: 1 }, window-max: { atMost: 1s } }

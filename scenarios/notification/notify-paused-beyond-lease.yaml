@@ -25,7 +25,7 @@ require:
       n2: notifier with 0 calls,
     }
   events: [{ mark: claimed, times: 2 }]
-  figures:
+  metrics:
     {
       calls: { atLeast: 2, atMost: 2 },
       results-refused: { atLeast: 1, atMost: 1 },

@@ -17,7 +17,7 @@ script:
 faults:
   - { id: away, at: 50ms, kind: kill, target: b, for: 60s }
 require:
-  figures:
+  metrics:
     {
       window-max: { atLeast: 54s, atMost: 294s },
       calls: { atLeast: 4, atMost: 5 },

@@ -19,4 +19,4 @@ faults:
   - { id: crash, when: { message: Vote, on: sent, nth: 6 }, kind: power-loss, target: tm1, for: 2s }
 require:
   events: [{ mark: takeover, node: tm2 }]
-  figures: { in-doubt-max: { atLeast: 250ms, atMost: 300ms }, blocked-max: { atMost: 250ms } }
+  metrics: { in-doubt-max: { atLeast: 250ms, atMost: 300ms }, blocked-max: { atMost: 250ms } }

@@ -17,4 +17,4 @@ script:
 faults:
   - { id: crash, when: { message: Vote, on: sent, nth: 3 }, kind: power-loss, target: tm, for: 2s }
 require:
-  figures: { in-doubt-max: { atLeast: 2s, atMost: 2300ms } }
+  metrics: { in-doubt-max: { atLeast: 2s, atMost: 2300ms } }

@@ -25,4 +25,4 @@ faults:
     }
 require:
   events: [{ mark: takeover, node: tm3 }]
-  figures: { in-doubt-max: { atMost: 350ms } }
+  metrics: { in-doubt-max: { atMost: 350ms } }

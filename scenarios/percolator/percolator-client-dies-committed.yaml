@@ -18,4 +18,4 @@ faults:
   - { id: dies, when: { mark: committed, node: c1 }, kind: kill, target: c1, for: 2s }
 require:
   outcomes: { u: ok }
-  figures: { expired-rollbacks: { atMost: 0 }, commits: { atLeast: 1 } }
+  metrics: { expired-rollbacks: { atMost: 0 }, commits: { atLeast: 1 } }

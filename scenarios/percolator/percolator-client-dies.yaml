@@ -17,4 +17,4 @@ faults:
   - { id: dies, when: { mark: prewritten, node: c1 }, kind: kill, target: c1, for: 2s }
 require:
   outcomes: { u: ok }
-  figures: { expired-rollbacks: { atLeast: 1, atMost: 1 }, commits: { atMost: 1 } }
+  metrics: { expired-rollbacks: { atLeast: 1, atMost: 1 }, commits: { atMost: 1 } }

@@ -15,4 +15,4 @@ faults:
   - { id: p1, at: 500ms, kind: power-loss, target: tso, for: 100ms }
   - { id: p2, at: 1500ms, kind: power-loss, target: tso, for: 100ms }
   - { id: p3, at: 2500ms, kind: power-loss, target: tso, for: 100ms }
-require: { figures: { commits: { atLeast: 20 } } }
+require: { metrics: { commits: { atLeast: 20 } } }

@@ -30,5 +30,5 @@ faults:
   - { id: down, at: 400ms, kind: kill, target: [s3, s4, s5] }
 require:
   outcomes: { w0: ok, r0: { ok: 0 }, w1: info, r1: fail }
-  figures: { availability: { atMost: 50 }, outage-max: {} }
+  metrics: { availability: { atMost: 50 }, outage-max: {} }
 properties: { linearizable: holds, answers-are-committed: holds }

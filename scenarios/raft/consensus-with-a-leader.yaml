@@ -13,5 +13,5 @@ duration: 6s
 workload: { mix: { add: 2, read: 1 }, keys: 5, think: [20ms, 60ms] }
 faults:
   - { id: dies, at: 2s, kind: kill, target: leader, for: 2s }
-require: { figures: { outage-max: { atLeast: 150ms } } }
+require: { metrics: { outage-max: { atLeast: 150ms } } }
 properties: { linearizable: holds }

@@ -55,7 +55,7 @@ faults:
   - { id: s1-leads, at: 10ms, kind: fire-timer, target: s1, timer: election }
   - { id: cut, at: 500ms, kind: isolate, target: s3, for: 1s }
 require:
-  figures:
+  metrics:
     stale-reads-share: {}
     staleness-max: { atLeast: 900ms, atMost: 1s }
     versions-behind-max: {}

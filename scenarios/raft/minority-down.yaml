@@ -15,4 +15,4 @@ faults:
   - { id: down, at: 800ms, kind: kill, target: minority, for: 1500ms }
 require:
   okDuringFaults: [read, write]
-  figures: { availability: { atLeast: 99 }, outage-max: { atMost: 1500ms } }
+  metrics: { availability: { atLeast: 99 }, outage-max: { atMost: 1500ms } }

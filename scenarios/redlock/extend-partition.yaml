@@ -22,7 +22,7 @@ script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 5s, client: c2, do: increment, key: x }
 require:
-  figures: { overrun-max: { atMost: 0ms } }
+  metrics: { overrun-max: { atMost: 0ms } }
   outcomes: { a: fail, b: ok }
   events: [{ mark: extension-failed, node: c1, times: 1 }]
 faults:

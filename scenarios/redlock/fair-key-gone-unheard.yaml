@@ -16,7 +16,7 @@ config:
     ttl: 30s,
     hold: 1500ms,
     retryCount: -1,
-    judgeBelief: false,
+    checkBelief: false,
     maxmemory: 100kb,
     maxmemoryPolicy: volatile-ttl,
     neighbourWrites: 10ms,

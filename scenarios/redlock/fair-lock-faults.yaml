@@ -16,7 +16,7 @@ config:
     fair: true,
     fairWait: 1s,
     fence: single-node-incr,
-    judgeBelief: false,
+    checkBelief: false,
     check: none,
     ttl: 1s,
     retryCount: 40,

@@ -17,7 +17,7 @@ config:
     wait: notify,
     fairWait: 1s,
     fence: single-node-incr,
-    judgeBelief: false,
+    checkBelief: false,
     check: none,
     ttl: 1s,
     retryCount: -1,

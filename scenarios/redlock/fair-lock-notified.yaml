@@ -21,4 +21,4 @@ network: { latency: [1ms, 3ms] }
 duration: 6s
 liveness: 20s
 workload: { mix: { increment: 3, read: 1 }, keys: 2, think: [5ms, 50ms] }
-require: { figures: { overtakes: { atMost: 0 }, grants: { atLeast: 120 } } }
+require: { metrics: { overtakes: { atMost: 0 }, grants: { atLeast: 120 } } }

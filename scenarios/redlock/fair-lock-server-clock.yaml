@@ -27,4 +27,4 @@ script:
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
   - { id: c, at: 400ms, client: c3, do: increment, key: x }
   - { id: d, at: 600ms, client: c4, do: increment, key: x }
-require: { figures: { overtakes: { atMost: 0 }, grants: { atLeast: 4 } } }
+require: { metrics: { overtakes: { atMost: 0 }, grants: { atLeast: 4 } } }

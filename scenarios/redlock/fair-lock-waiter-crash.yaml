@@ -28,6 +28,6 @@ script:
   - { id: c, at: 400ms, client: c3, do: increment, key: x }
 # c2 dies 500 ms before c1 releases: fairWait + 500 ms + a pause between two questions, and what messages and disks take.
 require:
-  { figures: { dead-waiter-max: { atLeast: 2400ms, atMost: 2800ms }, grants: { atLeast: 2 } } }
+  { metrics: { dead-waiter-max: { atLeast: 2400ms, atMost: 2800ms }, grants: { atLeast: 2 } } }
 faults:
   - { id: dies, at: 520ms, kind: kill, target: c2 }

@@ -13,7 +13,7 @@ config:
     extend: auto,
     extendThreshold: 1m,
     onLoss: abort,
-    lookEvery: 5m,
+    lossCheckInterval: 5m,
     hold: 10m,
     retryCount: -1,
     retryDelay: 30s,

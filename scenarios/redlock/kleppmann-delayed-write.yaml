@@ -13,7 +13,7 @@ duration: 35s
 script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
-require: { figures: { overrun-max: { atMost: 0ms } } }
+require: { metrics: { overrun-max: { atMost: 0ms } } }
 faults:
   - {
       id: slow-packet,

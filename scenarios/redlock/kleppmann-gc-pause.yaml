@@ -15,7 +15,7 @@ script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
 # From the parameters: pause - ttl + what had passed of it.
-require: { figures: { overrun-max: { atLeast: 5s, atMost: 5200ms } } }
+require: { metrics: { overrun-max: { atLeast: 5s, atMost: 5200ms } } }
 faults:
   - { id: gc, when: { mark: acquired, node: c1 }, after: 50ms, kind: pause, target: c1, for: 15s }
 properties:

@@ -16,7 +16,7 @@ config:
     extendThreshold: 700ms,
     maxExtensions: 3,
     fence: quorum-max-writeback,
-    judgeBelief: false,
+    checkBelief: false,
     check: none,
     hold: [1ms, 900ms],
     retryCount: 20,

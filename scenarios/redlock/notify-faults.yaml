@@ -14,7 +14,7 @@ config:
     aof: always,
     ttl: 1s,
     fence: quorum-max-writeback,
-    judgeBelief: false,
+    checkBelief: false,
     check: none,
     hold: [1ms, 300ms],
     wait: notify,

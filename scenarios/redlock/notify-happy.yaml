@@ -12,4 +12,4 @@ network: { latency: [1ms, 3ms] }
 duration: 5s
 liveness: 10s
 workload: { mix: { increment: 3, read: 1 }, keys: 2, think: [5ms, 50ms] }
-require: { figures: { grants: { atLeast: 60 } } }
+require: { metrics: { grants: { atLeast: 60 } } }

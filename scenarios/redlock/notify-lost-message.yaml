@@ -8,7 +8,7 @@ source: 'Redis documentation, Pub/Sub: at-most-once delivery'
 protocol: redlock
 topology: { servers: [redis, store], clients: 3 }
 config:
-  { allowEven: true, ttl: 1s, wait: notify, retryCount: -1, hold: [20ms, 80ms], judgeBelief: false }
+  { allowEven: true, ttl: 1s, wait: notify, retryCount: -1, hold: [20ms, 80ms], checkBelief: false }
 network: { latency: [1ms, 3ms] }
 duration: 8s
 liveness: 10s
@@ -23,4 +23,4 @@ faults:
       types: [Published],
       drop: 100%,
     }
-require: { figures: { grants: { atLeast: 5 } } }
+require: { metrics: { grants: { atLeast: 5 } } }

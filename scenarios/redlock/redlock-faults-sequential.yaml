@@ -14,7 +14,7 @@ config:
     ttl: 1s,
     contact: sequential,
     fence: quorum-max-writeback,
-    judgeBelief: false,
+    checkBelief: false,
     check: none,
     hold: [1ms, 300ms],
     retryCount: 20,

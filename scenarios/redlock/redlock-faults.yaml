@@ -13,7 +13,7 @@ config:
     aof: always,
     ttl: 1s,
     fence: quorum-max-writeback,
-    judgeBelief: false,
+    checkBelief: false,
     check: none,
     hold: [1ms, 300ms],
     retryCount: 20,

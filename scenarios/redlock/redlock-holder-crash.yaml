@@ -14,6 +14,6 @@ script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
 # From the parameters: ttl + active expiry; active expiry.
-require: { figures: { orphan-life-max: { atMost: 5100ms }, late-expiry-max: { atMost: 100ms } } }
+require: { metrics: { orphan-life-max: { atMost: 5100ms }, late-expiry-max: { atMost: 100ms } } }
 faults:
   - { id: dies, when: { mark: acquired, node: c1 }, after: 300ms, kind: kill, target: c1 }

@@ -15,7 +15,7 @@ config:
     holds: { c1: 9s },
     hold: 100ms,
     retryCount: -1,
-    judgeBelief: false,
+    checkBelief: false,
   }
 network: { latency: [1ms, 2ms] }
 duration: 20s

@@ -9,7 +9,7 @@ protocol: redlock
 bug: resource-forgets-token
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }
 config:
-  { fence: quorum-max-writeback, judgeBelief: false, check: none, hold: 100ms, retryCount: -1 }
+  { fence: quorum-max-writeback, checkBelief: false, check: none, hold: 100ms, retryCount: -1 }
 network: { latency: [1ms, 2ms] }
 duration: 20s
 script:

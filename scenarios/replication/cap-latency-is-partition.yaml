@@ -31,5 +31,5 @@ faults:
       for: 3s,
     }
 require:
-  figures: { availability: { atMost: 95 }, stale-reads: { atMost: 0 } }
+  metrics: { availability: { atMost: 95 }, stale-reads: { atMost: 0 } }
 properties: { linearizable: holds }

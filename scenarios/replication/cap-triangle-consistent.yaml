@@ -14,7 +14,7 @@ workload: { mix: { read: 2, write: 1 }, keys: 2, think: [5ms, 20ms] }
 faults:
   - { id: cut, at: 2s, kind: partition, groups: [[n1, n2, c1, c2], [n3, n4, n5, c3, c4]], for: 3s }
 require:
-  figures:
+  metrics:
     larger-side-availability: { atLeast: 80 }
     smaller-side-availability: { atMost: 30 }
     stale-reads: { atMost: 0 }

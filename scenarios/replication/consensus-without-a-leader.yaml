@@ -15,5 +15,5 @@ duration: 6s
 workload: { mix: { add: 2, read: 1 }, keys: 5, think: [20ms, 60ms] }
 faults:
   - { id: dies, at: 2s, kind: kill, target: n1, for: 2s }
-require: { figures: { outage-max: { atMost: 100ms } } }
+require: { metrics: { outage-max: { atMost: 100ms } } }
 properties: { linearizable: holds }

@@ -20,5 +20,5 @@ faults:
   - { id: dies, when: { operation: new, is: completed }, kind: kill, target: primary, for: 1s }
 require:
   outcomes: { new: ok, after: { ok: new } }
-  figures: { lost-writes: { atMost: 0 }, failovers: { atLeast: 1 } }
+  metrics: { lost-writes: { atMost: 0 }, failovers: { atLeast: 1 } }
 properties: { acknowledged-kept: holds, linearizable: holds }

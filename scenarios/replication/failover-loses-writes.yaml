@@ -20,5 +20,5 @@ faults:
   - { id: dies, when: { operation: new, is: completed }, kind: kill, target: primary, for: 1s }
 require:
   outcomes: { new: ok, after: { ok: old } }
-  figures: { lost-writes: { atLeast: 1, atMost: 1 }, failovers: { atLeast: 1 } }
+  metrics: { lost-writes: { atLeast: 1, atMost: 1 }, failovers: { atLeast: 1 } }
 properties: { acknowledged-kept: violated, linearizable: violated }

@@ -12,7 +12,7 @@ disk: { sync: 1ms }
 duration: 5s
 workload: { mix: { read: 4, write: 1 }, keys: 3, think: [5ms, 20ms] }
 require:
-  figures:
+  metrics:
     window-median: { atLeast: 20ms, atMost: 60ms }
     window-99th: { atMost: 85ms }
     window-max: { atMost: 90ms }

@@ -12,4 +12,4 @@ duration: 5s
 workload: { mix: { read: 3, write: 1 }, keys: 3, think: [20ms, 50ms] }
 faults:
   - { id: away, at: 1500ms, kind: kill, target: beijing, for: 3s }
-require: { figures: { outage-max: { atMost: 300ms }, availability: { atLeast: 98 } } }
+require: { metrics: { outage-max: { atMost: 300ms }, availability: { atLeast: 98 } } }

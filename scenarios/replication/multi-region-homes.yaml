@@ -19,5 +19,5 @@ network:
     - { from: shenzhen, to: c3, latency: 500us }
 duration: 4s
 workload: { mix: { read: 2, add: 1 }, keys: 3, think: [5ms, 20ms] }
-require: { figures: { lost-writes: { atMost: 0 } } }
+require: { metrics: { lost-writes: { atMost: 0 } } }
 properties: { copies-agree: holds, linearizable: violated }

@@ -21,5 +21,5 @@ disk: { sync: 1ms }
 duration: 6s
 workload: { mix: { read: 1, write: 1 }, keys: 2, think: [5ms, 20ms] }
 require:
-  figures: { write-latency-median: { atMost: 5ms }, stale-reads: { atLeast: 1 } }
+  metrics: { write-latency-median: { atMost: 5ms }, stale-reads: { atLeast: 1 } }
 properties: { linearizable: violated }

@@ -21,4 +21,4 @@ disk: { sync: 1ms }
 duration: 6s
 workload: { mix: { read: 1, write: 1 }, keys: 2, think: [5ms, 20ms] }
 require:
-  figures: { write-latency-median: { atLeast: 80ms }, stale-reads: { atMost: 0 } }
+  metrics: { write-latency-median: { atLeast: 80ms }, stale-reads: { atMost: 0 } }

@@ -23,10 +23,10 @@ workload: { mix: { read: 1, write: 1 }, keys: 2, think: [50ms, 150ms] }
 faults:
   - { id: cut, at: 15s, kind: partition, groups: [[n1, c1], [n2, n3, c2, c3]], for: 30s }
 require:
-  figures:
+  metrics:
     {
-      read-latency-median-calm: { atMost: 5ms },
-      write-latency-median-calm: { atLeast: 150ms },
+      read-latency-median-fault-free: { atMost: 5ms },
+      write-latency-median-fault-free: { atLeast: 150ms },
       smaller-side-availability: { atMost: 10 },
     }
 properties: { linearizable: violated, sequential: holds }

@@ -23,6 +23,6 @@ workload: { mix: { read: 1, write: 1 }, keys: 2, think: [50ms, 150ms] }
 faults:
   - { id: cut, at: 15s, kind: partition, groups: [[n1, c1], [n2, n3, c2, c3]], for: 30s }
 require:
-  figures:
-    { write-latency-median-calm: { atMost: 5ms }, smaller-side-availability: { atLeast: 99 } }
+  metrics:
+    { write-latency-median-fault-free: { atMost: 5ms }, smaller-side-availability: { atLeast: 99 } }
 properties: { linearizable: violated }

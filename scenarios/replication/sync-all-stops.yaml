@@ -12,4 +12,4 @@ duration: 5s
 workload: { mix: { write: 1 }, keys: 2, think: [5ms, 20ms] }
 faults:
   - { id: away, at: 1s, kind: kill, target: n3, for: 3s }
-require: { figures: { outage-max: { atLeast: 2500ms }, availability: { atMost: 95 } } }
+require: { metrics: { outage-max: { atLeast: 2500ms }, availability: { atMost: 95 } } }

@@ -13,4 +13,4 @@ duration: 5s
 workload: { mix: { write: 1 }, keys: 2, think: [5ms, 20ms] }
 faults:
   - { id: away, at: 1s, kind: kill, target: n3, for: 3s }
-require: { figures: { outage-max: { atMost: 200ms }, availability: { atLeast: 99 } } }
+require: { metrics: { outage-max: { atMost: 200ms }, availability: { atLeast: 99 } } }

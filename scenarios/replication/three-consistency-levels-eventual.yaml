@@ -21,5 +21,5 @@ script:
 require:
   outcomes:
     { first-2: { ok: new }, first-3: { ok: new }, later-2: { ok: new }, later-3: { ok: new } }
-  figures: { window-max: { atMost: 150ms } }
+  metrics: { window-max: { atMost: 150ms } }
 properties: { convergence: holds }

@@ -9,5 +9,5 @@ config: { shipEvery: 100ms }
 network: { latency: [1ms, 5ms] }
 duration: 5s
 workload: { mix: { read: 4, write: 1 }, keys: 2, think: [5ms, 20ms] }
-require: { figures: { stale-reads: { atMost: 0 }, window-max: {} } }
+require: { metrics: { stale-reads: { atMost: 0 }, window-max: {} } }
 properties: { linearizable: holds }

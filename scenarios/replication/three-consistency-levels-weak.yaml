@@ -10,5 +10,5 @@ config: { shipEvery: 100ms, applyDelay: 50ms, reads: random }
 network: { latency: [1ms, 5ms] }
 duration: 5s
 workload: { mix: { read: 4, write: 1 }, keys: 2, think: [5ms, 20ms] }
-require: { figures: { stale-reads: { atLeast: 10 }, window-max: {} } }
+require: { metrics: { stale-reads: { atLeast: 10 }, window-max: {} } }
 properties: { linearizable: violated, monotonic-reads: violated, read-your-writes: violated }

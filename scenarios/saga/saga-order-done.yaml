@@ -15,4 +15,4 @@ script:
   - { id: audit, at: 110ms, client: c2, do: audit, key: x, value: [x, merchant, stock, sold] }
 require:
   outcomes: { order: ok, audit: ok }
-  figures: { torn-audits: { atLeast: 1 }, open-reads: { atLeast: 1 } }
+  metrics: { torn-audits: { atLeast: 1 }, open-reads: { atLeast: 1 } }

@@ -18,4 +18,4 @@ script:
 require:
   outcomes: { order: fail, between: { ok: 93 }, later: { ok: 100 } }
   events: [{ mark: compensating }]
-  figures: { reads-of-compensated: { atLeast: 1 } }
+  metrics: { reads-of-compensated: { atLeast: 1 } }

@@ -17,4 +17,4 @@ script:
 faults:
   - { id: crash, when: { message: Vote, on: sent, nth: 3 }, kind: power-loss, target: n1, for: 4s }
 require:
-  figures: { in-doubt-max: { atLeast: 800ms, atMost: 900ms }, blocked-max: { atMost: 700ms } }
+  metrics: { in-doubt-max: { atLeast: 800ms, atMost: 900ms }, blocked-max: { atMost: 700ms } }

@@ -24,7 +24,7 @@ faults:
       for: 4s,
     }
 require:
-  figures: { in-doubt-max: { atMost: 1s } }
+  metrics: { in-doubt-max: { atMost: 1s } }
   states:
     {
       n2: participant with no branch,

@@ -24,5 +24,5 @@ faults:
       for: 3s,
     }
 require:
-  figures: { in-doubt-max: { atMost: 1200ms } }
+  metrics: { in-doubt-max: { atMost: 1200ms } }
 properties: { agreement: violated, conservation: violated }

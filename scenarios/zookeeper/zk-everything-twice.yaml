@@ -18,4 +18,4 @@ faults:
   - { id: requests, at: 0s, kind: messages, from: clients, to: [z1, z2, z3], duplicate: 100% }
   - { id: answers, at: 0s, kind: messages, from: [z1, z2, z3], to: clients, duplicate: 100% }
   - { id: servers, at: 0s, kind: messages, from: [z1, z2, z3], to: [z1, z2, z3], duplicate: 100% }
-require: { figures: { grants: { atLeast: 60 } } }
+require: { metrics: { grants: { atLeast: 60 } } }

@@ -16,7 +16,7 @@ config:
     heartbeat: 40ms,
     lock: read-write,
     downgrade: true,
-    judgeBelief: false,
+    checkBelief: false,
     hold: [1ms, 60ms],
   }
 network: { latency: [1ms, 5ms], fifo: true }

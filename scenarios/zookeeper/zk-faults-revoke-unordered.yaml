@@ -17,7 +17,7 @@ config:
     lock: read-write,
     downgrade: true,
     revokeAfter: 30ms,
-    judgeBelief: false,
+    checkBelief: false,
     hold: [1ms, 60ms],
   }
 network: { latency: [1ms, 5ms] }

@@ -16,7 +16,7 @@ config:
     electionTimeout: 200ms,
     heartbeat: 40ms,
     lock: read-write,
-    judgeBelief: false,
+    checkBelief: false,
     hold: [1ms, 60ms],
   }
 network: { latency: [1ms, 5ms], fifo: true }

@@ -15,7 +15,7 @@ config:
     heartbeat: 40ms,
     lock: semaphore,
     permits: 2,
-    judgeBelief: false,
+    checkBelief: false,
     hold: [1ms, 60ms],
   }
 network: { latency: [1ms, 5ms], fifo: true }

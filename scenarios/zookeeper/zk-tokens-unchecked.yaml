@@ -7,7 +7,7 @@ source: 'Kleppmann 2016, How to do distributed locking'
 protocol: zookeeper
 bug: tokens-unchecked
 topology: { servers: [z1, z2, z3, store], clients: 2 }
-config: { fence: czxid, check: none, hold: 100ms, judgeBelief: false }
+config: { fence: czxid, check: none, hold: 100ms, checkBelief: false }
 network: { latency: [1ms, 2ms], fifo: true }
 duration: 25s
 liveness: 15s
