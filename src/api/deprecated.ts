@@ -62,9 +62,9 @@ export { RandomStreams } from '../sim/engine/random.ts';
 /** @deprecated Compare the `hash` of two runs, or use the `splitbrain diff` command. */
 export { firstDivergence, type Divergence } from '../sim/engine/divergence.ts';
 
-/** @deprecated Use `judge(result).outcome`. */
+/** @deprecated Use `evaluate(result).outcome`. */
 export { outcomeOf } from '../scenario/run/run-result.ts';
-/** @deprecated Use `judge(result)`, which returns the verdicts without the engine's objects. */
+/** @deprecated Use `evaluate(result)`, which returns the verdicts without the engine's objects. */
 export type { RunResult } from '../scenario/run/run-result.ts';
 
 /** @deprecated Use `check()` on the finished history. */
@@ -76,7 +76,7 @@ export { consistencyNamed } from '../checker/consistency/lattice/consistency.ts'
 export { runCampaign } from '../search/campaign/campaign.ts';
 /** @deprecated Use `campaign()`, which shrinks a failure, or the `splitbrain shrink` command. */
 export { shrink } from '../search/shrink/shrink.ts';
-/** @deprecated Use the `splitbrain zoo` command. */
+/** @deprecated Use the `splitbrain mutants` command. */
 export { runZoo } from '../search/mutants/zoo.ts';
 
 /** @deprecated Use `ProtocolOptions`, which groups the members by purpose. */

@@ -1,3 +1,7 @@
+// Overview: Each file in this folder is one entry point of the package, and mostly re-exports. This
+// file is `splitbrain` itself. The others add the test runner adapters, the backing services
+// (services.ts) and the resilience patterns. deprecated.ts keeps the exports of earlier releases.
+
 /** `splitbrain`: simulate nodes and services, run scenarios, and check histories. */
 
 // Simulations.

@@ -1,4 +1,4 @@
-/** `splitbrain/jest`: `simTest` and `campaign` for jest, in CommonJS and in ES modules. */
+/** `splitbrain/jest`: `simTest` and `campaign` for Jest, in CommonJS and in ES modules. */
 import { expect, test } from '@jest/globals';
 
 import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';

@@ -4,7 +4,10 @@ import { test } from 'node:test';
 import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
 import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
 
-/** How Node was told to read the tests (`--import tsx`), without what chose among them. */
+/**
+ * Returns the Node.js flags that load the tests, such as `--import tsx`, without the `--test*`
+ * flags.
+ */
 function readingFlags(): string[] {
   return process.execArgv.filter((word, at, all) => {
     const option = word.startsWith('-') ? word : all[at - 1];
@@ -20,7 +23,7 @@ const face: RunnerFace = {
     testLine(
       ['node', ...readingFlags(), '--test', '--test-name-pattern'],
       name,
-      // Each file of tests is a process of its own.
+      // `node --test` runs each test file in its own process.
       process.argv[1],
     ),
 };

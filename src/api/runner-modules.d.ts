@@ -1,4 +1,7 @@
-/** What we need of runners that this project does not install. Each answers to its module's name inside its own tests. */
+/**
+ * The part of the Jest and Bun APIs that the adapters use. Neither is a dependency of this project;
+ * each runner provides its module at test time.
+ */
 interface TestRunner {
   readonly test: (name: string, body: () => Promise<void>, timeoutMs: number) => void;
   readonly expect: { getState(): { readonly testPath?: string } };

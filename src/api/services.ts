@@ -47,7 +47,7 @@ export type HttpService = NodeBuilder & {
   readonly done: (route?: string) => readonly HttpRecord[];
 };
 
-/** As a source of nodes. */
+/** Adapts a simulated server to the `NodeBuilder` interface. */
 function beside(server: Server): NodeBuilder {
   return (env) => server(machinesOf(env), env);
 }
@@ -66,19 +66,34 @@ export function redis(options: RedisServerOptions = {}): NodeBuilder {
   return beside(redisServer(options));
 }
 
-/** Creates a PostgreSQL server. Services connect to `postgres://<name>`. */
+/**
+ * Creates a PostgreSQL server. Services connect to `postgres://<name>`.
+ *
+ * @example
+ * const db = postgres({ schema: 'create table orders (id serial primary key)' });
+ */
 export function postgres(options: PostgresOptions = {}): NodeBuilder {
   checkServerOptions('postgres', options);
   return beside(postgresServer(options));
 }
 
-/** Runs the installed MariaDB server. Services connect to `mysql://<name>/test`. */
+/**
+ * Runs the installed MariaDB server. Services connect to `mysql://<name>/test`.
+ *
+ * @example
+ * const db = mysql({ schema: './schema.sql' });
+ */
 export function mysql(options: MysqlOptions = {}): NodeBuilder {
   checkServerOptions('mysql', options);
   return serverNamed('mysql', options);
 }
 
-/** Creates a MongoDB server. Services connect to `mongodb://<name>`. */
+/**
+ * Creates a MongoDB server. Services connect to `mongodb://<name>`.
+ *
+ * @example
+ * const db = mongodb({ replicaSet: 'rs0' });
+ */
 export function mongodb(options: MongodbOptions = {}): NodeBuilder {
   checkServerOptions('mongodb', options);
   return beside(mongodbServer(options));
@@ -87,6 +102,9 @@ export function mongodb(options: MongodbOptions = {}): NodeBuilder {
 /**
  * Creates an etcd server. Services connect to `http://<name>:2379`. With `members: 3`, it creates a
  * cluster of the nodes `<name>1` to `<name>3`, which can fail one by one.
+ *
+ * @example
+ * const cluster = etcd({ members: 3 });
  */
 export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
   checkServerOptions('etcd', options);
@@ -105,13 +123,23 @@ export function gateway(options: GatewayOptions): NodeBuilder {
   return serverNamed('gateway', toStoredOptions('gateway()', options, SERVER_ALIASES));
 }
 
-/** Creates a Kafka broker. Services connect to `<name>:9092`. */
+/**
+ * Creates a Kafka broker. Services connect to `<name>:9092`.
+ *
+ * @example
+ * const broker = kafka({ flush: 'always' });
+ */
 export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
   checkServerOptions('kafka', options);
   return serverNamed('kafka', options);
 }
 
-/** Creates a RabbitMQ server. Services connect to `amqp://<name>`. */
+/**
+ * Creates a RabbitMQ server. Services connect to `amqp://<name>`.
+ *
+ * @example
+ * const broker = rabbitmq();
+ */
 export function rabbitmq(options: RabbitmqServerOptions = {}): NodeBuilder {
   checkServerOptions('rabbitmq', options);
   return serverNamed('rabbitmq', options);
@@ -120,6 +148,9 @@ export function rabbitmq(options: RabbitmqServerOptions = {}): NodeBuilder {
 /**
  * Creates a ZooKeeper server. Services connect to `<name>:2181`. With `members: 3`, it creates an
  * ensemble of the nodes `<name>1` to `<name>3`.
+ *
+ * @example
+ * const ensemble = zookeeper({ members: 3 });
  */
 export function zookeeper(options: ZookeeperServerOptions = {}): NodeBuilder {
   checkServerOptions('zookeeper', options);
@@ -130,7 +161,7 @@ export function zookeeper(options: ZookeeperServerOptions = {}): NodeBuilder {
  * Creates an HTTP stub for a third-party service, such as a payment provider.
  *
  * @example
- * const payments = http({ 'POST /v1/charges': { status: 201 } }, { lostAnswerRate: 0.1 });
+ * const payments = http({ 'POST /v1/charges': { status: 201 } }, { lostResponseRate: 0.1 });
  * // After the run: the charges that were made, including those whose response was lost.
  * const charges = payments.done('POST /v1/charges');
  */

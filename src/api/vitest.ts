@@ -18,16 +18,19 @@ export {
 export type { HistoryEvent, HistoryInput } from '../testing/matchers/history-input.ts';
 
 interface HistoryAssertions {
-  /** Every object of the history is linearizable under its data type; fails also when that is not decided. */
+  /** Asserts that the history is linearizable. Also fails if the check is inconclusive. */
   toBeLinearizable(options?: MatcherOptions): void;
-  /** The transactional history shows the anomaly. */
+  /** Asserts that a history of transactions contains the named anomaly. */
   toHaveAnomaly(name: string, options?: MatcherOptions): void;
 }
 
 interface SatisfyAssertion {
-  /** The history satisfies a consistency model; fails also when that is not decided. */
+  /**
+   * Asserts that the history satisfies a consistency model. Also fails if the check is
+   * inconclusive.
+   */
   (consistency: string, options?: MatcherOptions): void;
-  /** Vitest's own: the value satisfies a predicate. */
+  /** Vitest's built-in overload: asserts that the value satisfies a predicate. */
   <E>(predicate: (value: E) => boolean, message?: string): void;
 }
 

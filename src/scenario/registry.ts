@@ -36,10 +36,10 @@ const all: Record<string, ProtocolDefinition> = {
 /** The bundled protocols, by the name that a scenario uses. */
 export const PROTOCOLS: Readonly<Record<string, ProtocolDefinition>> = all;
 
-/** Where protocols of people's own came from, by their names. */
+/** The source file of each user-defined protocol, by protocol name. */
 const files = new Map<string, string>();
 
-/** Adds a protocol of people's own for as long as this thread runs. False: another one has its name. */
+/** Registers a user-defined protocol in this thread. Returns false if its name is taken. */
 export function addProtocol(protocol: ProtocolDefinition, file: string): boolean {
   if (Object.hasOwn(all, protocol.name)) return false;
   all[protocol.name] = protocol;
@@ -47,12 +47,12 @@ export function addProtocol(protocol: ProtocolDefinition, file: string): boolean
   return true;
 }
 
-/** Whether it comes with the package, as it is. */
+/** Returns true for an unmodified built-in protocol. */
 export function isShipped(protocol: ProtocolDefinition): boolean {
   return PROTOCOLS[protocol.name] === protocol && !files.has(protocol.name);
 }
 
-/** The file that a protocol was loaded from; null for the shipped ones. */
+/** Returns the file that a protocol was loaded from, or null for a built-in one. */
 export function fileOfProtocol(name: string): string | null {
   return files.get(name) ?? null;
 }
@@ -64,7 +64,7 @@ export function markSelfContained(scenarioFile: string): void {
   selfContained.add(scenarioFile);
 }
 
-/** Whether a command finds the scenario file's protocol without `--protocol`. */
+/** Returns true if a command can find the scenario file's protocol without `--protocol`. */
 export function isSelfContained(scenarioFile: string): boolean {
   return selfContained.has(scenarioFile);
 }

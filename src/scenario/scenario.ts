@@ -1,3 +1,8 @@
+// Overview: A scenario describes one simulation: protocol, topology, network, workload, faults and
+// expectations. It passes through four stages, each with its own folder: spec/ parses and validates
+// it, compile/ turns it into the `Scenario` defined here, run/ executes it, and checks/ produces
+// the verdicts. metrics/ measures the finished run, and registry.ts lists the protocols.
+
 import type { ArrivalPlan } from '../resilience/arrivals.ts';
 import type { ProtocolDefinition } from '../protocols/kit/protocol.ts';
 import type { Fault, Moment } from '../sim/faults/fault.ts';
@@ -8,10 +13,12 @@ import type { DiskOptions } from '../sim/storage/disk-array.ts';
 import type { Requirements } from './checks/requirements.ts';
 import type { ScenarioProblem } from './spec/scenario-error.ts';
 
-/** How long a correct system may need after the heal, and what that follows from. */
+/** The time that a correct system may need to recover after the heal. */
 export interface RecoveryBound {
   readonly boundUs: number;
-  /** `ttl 10s, 3 x hold 20ms`; empty: nothing worth counting. */
+  /**
+   * The timeouts that make up the bound, such as `ttl 10s, 3 x hold 20ms`. Empty if there are none.
+   */
   readonly basis: string;
 }
 
@@ -25,20 +32,22 @@ export interface ScriptStep {
   readonly value: unknown;
 }
 
-/** Random operations of every client. */
+/** The random operations that each client performs. */
 export interface WorkloadPlan {
-  /** Per client; Infinity: until the fault phase ends. */
+  /** The number of operations for each client. Infinity means until the fault phase ends. */
   readonly operations: number;
   readonly mix: readonly { readonly f: string; readonly weight: number }[];
   readonly keys: number;
-  /** Absent: all keys are wanted alike. */
+  /** The Zipf exponent of key popularity. By default, keys are chosen uniformly. */
   readonly skew?: number | undefined;
-  /** 'unique', or how many different values. */
+  /** The number of distinct values to write, or `unique` for a new value each time. */
   readonly values: 'unique' | number;
   readonly thinkMinUs: number;
   readonly thinkMaxUs: number;
   readonly fromUs: number;
-  /** Absent: each client asks again when it has been answered and has thought. */
+  /**
+   * The open-loop arrival times. By default, each client waits for its response and its think time.
+   */
   readonly arrivals?: ArrivalPlan | undefined;
 }
 
@@ -48,16 +57,19 @@ interface ClockPlan {
   readonly driftPpm: number;
 }
 
-/** What becomes of a server outside the core, for good and beside the faults that were under way. */
+/**
+ * The permanent faults that a server outside the quorum core can get, in addition to its active
+ * ones.
+ */
 export const LEFT_STATES = ['cut', 'down', 'paused'] as const;
 export type LeftState = (typeof LEFT_STATES)[number];
 
-/** What the end of the fault phase heals. */
+/** The servers that are healed at the end of the fault phase. */
 export type HealPlan =
   | { readonly kind: 'all' }
-  /** A set of servers that suffices, drawn from the seed; the others stay as broken as they are, or more. */
+  /** A quorum picked from the seed. The other servers keep their faults, or get more. */
   | { readonly kind: 'quorum-core' }
-  /** The same, written out. */
+  /** A quorum that the scenario lists. */
   | {
       readonly kind: 'core';
       readonly core: readonly string[];
@@ -75,7 +87,7 @@ export interface Scenario {
   readonly claim: string;
   readonly source: string;
   readonly tags: readonly string[];
-  /** The file it came from, or null. */
+  /** The source file, or null. */
   readonly file: string | null;
   readonly defaultSeed: string;
   readonly protocol: ProtocolDefinition;
@@ -89,42 +101,47 @@ export interface Scenario {
     readonly to: string;
     readonly profile: LinkProfile;
   }[];
-  /** Whether some link loses messages by itself. */
+  /** True if a link can drop messages without an injected fault. */
   readonly mayLose?: boolean;
   readonly disk: DiskOptions;
-  /** By node; one that is not named answers at once, however much it is asked. */
+  /**
+   * The processing capacity, by node name. A node without an entry handles every message instantly.
+   */
   readonly capacity?: Readonly<Record<string, Capacity>> | undefined;
   readonly clocks: readonly ClockPlan[];
   readonly ties: 'fifo' | 'shuffled';
   readonly durationUs: number;
-  /** Null: liveness is not asked. */
+  /** The liveness bound, or null if there is no liveness phase. */
   readonly livenessUs: number | null;
-  /** What correct code may need under this configuration; the default of `livenessUs`. */
+  /** The recovery time that this configuration may need. It is the default of `livenessUs`. */
   readonly recovery?: RecoveryBound;
   readonly heal: HealPlan;
-  /** During the fault phase: how long a quorum that no fault touches may commit nothing; null: not asked. */
+  /**
+   * The longest time that an undisturbed quorum may go without committing, or null if that is not
+   * checked.
+   */
   readonly quorumCommitsUs: number | null;
-  /** After the liveness phase: so long nothing is asked, and nothing may change. */
+  /** The length of the idle phase, which follows the liveness phase and has no requests. */
   readonly idleUs: number;
   readonly maxEvents: number;
   readonly workload: WorkloadPlan | null;
   readonly script: readonly ScriptStep[];
   readonly faults: readonly Fault[];
-  /** Ids of faults that may stay without effect. */
+  /** The ids of the faults that need not have an effect. */
   readonly mayMiss: ReadonlySet<string>;
   readonly nemesis: {
     readonly profile: NemesisProfile;
-    /** The scenario lists the kinds of fault itself, rather than naming a profile. */
+    /** True if the scenario lists the fault kinds itself, rather than naming a profile. */
     readonly hasOwnWeights?: boolean;
     readonly fromUs: number;
-    /** Absent: faults are drawn up to the heal. */
+    /** The latest start of a random fault. Defaults to the end of the fault phase. */
     readonly untilUs?: number;
   } | null;
   readonly requireOkDuringFaults: readonly string[];
-  /** What else must have happened. */
+  /** The rest of the `require` section. */
   readonly required: Requirements;
-  /** Only what the file says; anything else is declared to hold. */
+  /** The expected verdicts that the scenario lists. All other properties must pass. */
   readonly declared: Readonly<Record<string, Declared>>;
-  /** What is worth saying about the file, though it can be run. */
+  /** Problems that do not prevent the scenario from running. */
   readonly warnings?: readonly ScenarioProblem[];
 }

@@ -8,7 +8,7 @@ import { isInternalFile } from '../util/package-paths.ts';
 
 const NODE_CODE = /^.*\/((?:protocols|(?<=src\/)redis)\/.*)/;
 
-/** By the path of a chunk. The build keeps source maps only for chunks with node code. */
+/** Caches source maps by chunk path. The build keeps them only for chunks with node code. */
 const sourceMaps = new Map<string, SourceMap | null>();
 
 /**

@@ -1,17 +1,19 @@
 import { OK, type History } from '../../history/history.ts';
 import { CLIENT_CRASHED } from '../run/client-driver.ts';
 
-/** Of one operation: how often clients asked for it before the heal, and how often it was done in the end. */
+/**
+ * Counts for one operation name: the invocations during the fault phase, and how many succeeded.
+ */
 export interface AskedCount {
   asked: number;
   done: number;
-  /** Of those asked for: ended by the death of their own client. */
+  /** The invocations that ended because their client crashed. */
   cut: number;
 }
 
 /**
- * What clients asked for of their own accord, by operation: the reads of the liveness phase are left out, which every run
- * has. A compare-and-set that found another value was done, too.
+ * Counts the operations invoked before `healUs`, by name. This excludes the reads of the liveness
+ * phase, which every run has. A compare-and-set that found another value counts as a success.
  */
 export function askedOperations(
   { columns, length }: History,

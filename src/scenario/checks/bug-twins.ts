@@ -5,17 +5,18 @@ import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import type { RunOptions } from '../run/run.ts';
 import { RunUnderWay } from '../run/run-under-way.ts';
 
-/** Events between two looks at whether the runs still are one. */
+/** The number of events between two comparisons of the runs' checkpoints. */
 const LOOK_EVENTS = 8 * CHECKPOINT_EVENTS;
 
 /**
- * Whether the planted bugs of a run that broke nothing ever acted: the same seed runs without each of them, and a bug acted
- * when that makes another run. A twin is given up where the two part, so a bug that acts early costs little.
+ * Checks whether each planted bug of a passing run was triggered. It repeats the seed without the
+ * bug (a control run): the bug was triggered if the trace hashes differ. A control run stops at the
+ * first differing checkpoint, so a bug that triggers early costs little.
  */
 export class BugTwins {
   readonly #result: RunResult;
   readonly #options: RunOptions;
-  /** Bugs that have not been compared yet; the first is under way. */
+  /** The bugs that remain to be compared. The current control run is for the first one. */
   readonly #left: string[];
   readonly #idle: string[] = [];
   #twin: RunUnderWay | null = null;
@@ -27,7 +28,7 @@ export class BugTwins {
     this.#left = isAsked(result, options) ? bugsOf(result) : [];
   }
 
-  /** Goes on for a while; true when all has been compared. */
+  /** Runs the next batch of events. Returns true once every bug has been compared. */
   advance(): boolean {
     const [bug] = this.#left;
     if (bug === undefined) return true;
@@ -43,7 +44,7 @@ export class BugTwins {
     return this.#left.length === 0;
   }
 
-  /** The run, with what was found. */
+  /** Returns the run's result with the `bug-acts` property added. */
   judged(): RunResult {
     const { scenario, properties, world, history } = this.#result;
     if (!isAsked(this.#result, this.#options)) return this.#result;
@@ -55,12 +56,12 @@ export class BugTwins {
       sentence:
         idle.length === 0
           ? ''
-          : `the planted ${idle.length === 1 ? 'bug' : 'bugs'} ${idle.join(', ')} never acted: correct code makes the very same run.`,
+          : `the planted ${idle.length === 1 ? 'bug' : 'bugs'} ${idle.join(', ')} ${idle.length === 1 ? 'was' : 'were'} never triggered: the correct code produces an identical run.`,
       because:
         idle.length === 0
           ? []
           : [
-              'What this run shows, correct code shows too. Make what the bug needs happen (`splitbrain zoo` lists it), or leave out `bug:`.',
+              'Add the faults or operations that trigger the bug (`splitbrain mutants` lists them), or remove `bug:`.',
             ],
       operations: [],
       event: null,
@@ -93,7 +94,11 @@ function bugsOf({ scenario }: RunResult): string[] {
   return scenario.bug === null ? [] : scenario.bug.split('+');
 }
 
-/** A bug that broke something has acted; a run that was cut short may not have come to where it acts; half a hash may not show it. */
+/**
+ * Returns false if a control run is unnecessary or unreliable: a violation already shows that the
+ * bug was triggered, a truncated run may end before the trigger, and a `verdictsOnly` hash omits
+ * payloads.
+ */
 function isAsked({ scenario, properties }: RunResult, options: RunOptions): boolean {
   return (
     scenario.bug !== null &&

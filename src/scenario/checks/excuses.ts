@@ -1,7 +1,7 @@
 import type { FaultEngine } from '../../sim/faults/fault-engine.ts';
 import type { Scenario } from '../scenario.ts';
 
-/** What this run needs of its world to ask for an excuse. */
+/** The parts of `World` that decide whether a violation is exempt. */
 interface Excusable {
   readonly scenario: Scenario;
   readonly monitor: unknown;
@@ -9,12 +9,13 @@ interface Excusable {
 }
 
 /**
- * What correct code broke in this run because a rule of its protocol, or its configuration, lets it: no alarm, and no proof
- * either. Whatever a scenario declares violated needs no excuse.
+ * Tracks the violations that correct code is allowed to have under this protocol, configuration and
+ * faults. An exempt property is reported as not checked: it neither fails the run nor passes. A
+ * property that the scenario declares `violated` is never exempt.
  * @internal
  */
 export class Excuses {
-  /** By property: the reason. */
+  /** The reason for each exemption, by property name. */
   readonly given = new Map<string, string>();
   readonly #world: Excusable;
 
@@ -22,7 +23,10 @@ export class Excuses {
     this.#world = world;
   }
 
-  /** To be asked when this property has just been broken. */
+  /**
+   * Call this when a property has just been violated. Returns true, and records why, if it is
+   * exempt.
+   */
   cover(property: string): boolean {
     const { scenario, monitor, faults } = this.#world;
     if (this.coverForgotten(property)) return true;
@@ -37,7 +41,10 @@ export class Excuses {
     return reason !== null;
   }
 
-  /** Votes, entries and answers that a backup does not know were promised all the same: no protocol holds on such a disk. */
+  /**
+   * Exempts the property if a disk was restored from a backup. The node has then lost votes and
+   * entries that it acknowledged, which no protocol tolerates.
+   */
   coverForgotten(property: string): boolean {
     const { scenario, faults } = this.#world;
     if (scenario.declared[property] === 'violated') return false;
@@ -47,7 +54,7 @@ export class Excuses {
     if (restored === undefined) return false;
     this.given.set(
       property,
-      `an older disk was put back on ${restored.targets.join(', ')} (${restored.id}), and what it had promised since is forgotten`,
+      `the disk of ${restored.targets.join(', ')} was restored from a backup (${restored.id}), which lost acknowledged writes`,
     );
     return true;
   }

@@ -3,29 +3,29 @@ import type { Model } from '../../checker/models/model.ts';
 import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
 
 /**
- * Follows the clients' requests and responses during the run.
+ * Checks linearizability incrementally, as the clients invoke and complete operations.
  * @internal
  */
 export class HistoryFollower {
   readonly #checker: IncrementalChecker;
 
-  /** `model`: the data type, by name or as a specification. */
+  /** @param model The name of a built-in model, or a user-defined one. */
   constructor(model: string | Model) {
     this.#checker = new IncrementalChecker(model);
   }
 
-  /** Events and configurations held now. */
+  /** The number of events and search configurations that the checker holds in memory. */
   get retained(): number {
     return this.#checker.retained;
   }
 
-  /** `value`: as the history tells it. */
+  /** @param value The operation's value as the history records it. */
   invoke(process: number, operation: OperationRequest, value: unknown = operation.value): void {
     const { f, key } = operation;
     this.#checker.invoke(process, f, key ?? undefined, value);
   }
 
-  /** Whether what clients have been told by now has no order. */
+  /** Records a response. Returns true if the history is no longer linearizable. */
   complete(process: number, outcome: Outcome): boolean {
     const { type, value, error } = outcome;
     return this.#checker.complete(process, type, value, error ?? null) !== undefined;

@@ -3,12 +3,13 @@ import { fact, tell } from '../../checker/verdict/fact.ts';
 import type { Judgement } from './judgement.ts';
 import { CHECKERS_AGREE } from './property-names.ts';
 
-const REPORT_IT = fact`Either it is wrong, or the history is not what the clients were told: report this run.`;
+const REPORT_IT = fact`Either the checker is wrong, or the history differs from the responses that clients received. Please report this run as a bug in splitbrain.`;
 
 /**
- * Two verdicts on the same answers: the protocol's witness, which knows the order of effects, and the history checker,
- * which knows only what clients saw. A contradiction is a mistake of the simulator, not of the protocol, and fails the run.
- * Null when one of them has no verdict.
+ * Cross-checks two verdicts on the same responses: the protocol's witness, which knows the order in
+ * which operations took effect, and the history checker, which sees only the clients. A
+ * contradiction is a bug in the simulator, not in the protocol, and fails the run. Returns null if
+ * either has no verdict.
  */
 export function judgeAgreement(
   witness: WitnessVerdict | null,
@@ -24,7 +25,7 @@ export function judgeAgreement(
       ...tell(
         {
           kind: CHECKERS_AGREE,
-          ...fact`checker bug: the history checker finds the answers impossible, but ${witness.sentence}.`,
+          ...fact`checker bug: the history checker rejects the history, but ${witness.sentence}.`,
         },
         [
           fact`history checker (${checker.procedure ?? 'unnamed'}): ${checker.sentence ?? ''}`,
@@ -40,9 +41,9 @@ export function judgeAgreement(
       ...tell(
         {
           kind: CHECKERS_AGREE,
-          ...fact`checker bug: the history checker accepts the answers, but no order explains one of them: ${witness.sentence}.`,
+          ...fact`checker bug: the history checker accepts the history, but the protocol's witness refutes it: ${witness.sentence}.`,
         },
-        [fact`history checker (${checker.procedure ?? 'unnamed'}): holds`, REPORT_IT],
+        [fact`history checker (${checker.procedure ?? 'unnamed'}): passed`, REPORT_IT],
       ),
       procedure,
     };

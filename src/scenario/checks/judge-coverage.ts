@@ -7,12 +7,14 @@ import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 
 const SAY_IT =
-  'If it must be so, say it: `require:` the events, states or figures that must be seen, or the outcomes of scripted operations.';
-const LOOK = 'If not, look at what the clients were told: `splitbrain run -v`.';
+  'If that is intended, use `require:` to state the expected events, states, metrics or operation outcomes.';
+const LOOK = 'Otherwise, inspect the responses with `splitbrain run -v`.';
 
 /**
- * Whether the run put anything to the test: somebody asked for something, something came of it, and what `require:` wants
- * during faults succeeded. Null when there was nobody to ask, and nothing is required. `shown`: a property is violated.
+ * Checks that the run tested something: clients sent requests, some succeeded, and so did the
+ * operations in `require.okDuringFaults`. Returns null if there were no requests and nothing is
+ * required.
+ * @param hasViolation Whether another property is violated.
  */
 export function judgeCoverage(world: World, history: History, shown: boolean): Judgement | null {
   const checks = shown || world.endedAtViolation ? null : checkServiceCoverage(world);
@@ -28,12 +30,12 @@ export function judgeCoverage(world: World, history: History, shown: boolean): J
 
 function judgeOperations(world: World, history: History, shown: boolean): Judgement | null {
   const { requireOkDuringFaults } = world.scenario;
-  // A shrunk run often has no clients left, and its violation is what it shows.
+  // A shrunk run often has no clients left, but its violation shows that it tested something.
   if (asksNothing(world) && !shown)
     return {
       verdict: 'vacuous',
       sentence:
-        'no client asks for anything, no fault is planned and nothing is required: this run shows nothing. Add topology.clients and a workload or a script.',
+        'the scenario has no requests, faults or requirements, so nothing was tested. Add topology.clients and a workload or a script.',
     };
   const asked = askedOperations(history, world.scenario.durationUs);
   if (requireOkDuringFaults.length === 0 && asked.size === 0) return null;
@@ -44,7 +46,7 @@ function judgeOperations(world: World, history: History, shown: boolean): Judgem
   if (missing.length > 0)
     return {
       verdict: 'vacuous',
-      sentence: `no ${missing.join(', no ')} succeeded while a fault was active; the scenario requires it.`,
+      sentence: `no ${missing.join(', no ')} succeeded while a fault was active, which require.okDuringFaults requires.`,
     };
   if (world.required.tellsWhatHappens) return { verdict: 'holds' };
   const telling = tellingOperations(world, asked);
@@ -54,7 +56,7 @@ function judgeOperations(world: World, history: History, shown: boolean): Judgem
   );
 }
 
-/** What clients asked for, without what only looks on, unless they asked for nothing else. */
+/** Leaves out the protocol's read-only operations, unless the clients invoked nothing else. */
 function tellingOperations(
   { scenario }: World,
   asked: ReadonlyMap<string, AskedCount>,
@@ -64,7 +66,7 @@ function tellingOperations(
   return changes.length > 0 ? new Map(changes) : asked;
 }
 
-/** Nobody got anything done: then no rule was put to the test. */
+/** Reports the run as not exercised if no operation succeeded. Returns null otherwise. */
 function judgeWork(
   { scenario }: World,
   history: History,
@@ -72,18 +74,19 @@ function judgeWork(
 ): Judgement | null {
   const counts = [...telling.values()];
   if (counts.length === 0 || counts.some(({ done }) => done > 0)) return null;
-  // Clients that died at work owe nothing; how the others fared after them is what such a run is about.
+  // If every operation ended in a client crash, the run tests whether clients are served
+  // afterwards.
   const allCut = counts.every(({ asked, cut }) => asked === cut);
   if (allCut && servedAfter(history, scenario.durationUs)) return null;
   const asked = counts.reduce((sum, one) => sum + one.asked, 0);
   const step = scenario.script.find(({ f }) => telling.has(f));
   return {
     verdict: 'vacuous',
-    sentence: `0 of ${asked} operations (${[...telling.keys()].join(', ')}) succeeded: nothing was put to the test.`,
+    sentence: `0 of ${asked} operations (${[...telling.keys()].join(', ')}) succeeded, so nothing was tested.`,
     because: [
       step === undefined
         ? SAY_IT
-        : `If it must be so, say it: require: { outcomes: { ${step.id}: fail } } (or info, unanswered).`,
+        : `If that is intended, state it: require: { outcomes: { ${step.id}: fail } } (or info, unanswered).`,
       LOOK,
     ],
   };
@@ -96,9 +99,9 @@ function servedAfter({ columns, length }: History, healUs: number): boolean {
 }
 
 /**
- * A workload that runs under faults most of the time and gets nothing done while they last: what it does without them is no
- * answer to the scenario's question. A script may well be about what comes after a fault, and of faults that are drawn some
- * seed has a hard lot.
+ * Reports the run as not exercised if faults were active for more than half of it and no operation
+ * of the workload succeeded during them. Scripts are exempt because they may test what follows a
+ * fault, and random faults because some seeds are bound to be this harsh.
  */
 function judgeUnderFaults(
   world: World,
@@ -119,12 +122,12 @@ function judgeUnderFaults(
   if (asked === 0) return null;
   return {
     verdict: 'vacuous',
-    sentence: `faults lasted for ${formatDuration(activeUs)} of ${formatDuration(durationUs)}, and nothing succeeded meanwhile, of ${asked} operations asked for: the run shows only what happens without them.`,
+    sentence: `faults were active for ${formatDuration(activeUs)} of ${formatDuration(durationUs)}, and none of the ${asked} operations invoked in that time succeeded, so only fault-free behaviour was tested.`,
     because: [SAY_IT, LOOK],
   };
 }
 
-/** When faults with an effect were active, without overlaps. */
+/** Returns the merged time intervals in which a fault that had an effect was active. */
 function spansOf(
   reports: readonly FaultReport[],
   healUs: number,

@@ -61,8 +61,9 @@ export function judgeHistory(world: World, history: History): Findings {
 }
 
 /**
- * Reads or writes that all fail are no gap in the test if the scenario is about that failure, as a
- * script or a demonstration of a built-in protocol may be, or if the run has found its cause.
+ * Skips the check, instead of reporting a coverage gap, if all reads or all writes failed for a
+ * known reason: a script or a built-in protocol may demonstrate exactly that, or the run has found
+ * the cause.
  */
 function allowExpectedFailure(world: World, judgement: Judgement): Judgement {
   const { failure } = judgement;
@@ -88,7 +89,7 @@ function notPromised(scenario: Scenario): Judgement {
   const promised = promisedLevels(scenario).join(', ');
   return {
     verdict: 'holds',
-    notJudged: `this configuration promises ${promised === '' ? 'no consistency' : promised}`,
+    notJudged: `this configuration guarantees ${promised === '' ? 'no consistency level' : `only ${promised}`}`,
     procedure: 'not asked',
   };
 }

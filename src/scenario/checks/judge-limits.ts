@@ -30,7 +30,8 @@ export function applyLimits(
     unsupported.unshift({ node: suspect.node, feature: suspect.feature, message: suspect.message });
   const isKept = (property: PropertyResult): boolean =>
     violations.includes(property) &&
-    // done-once is checked at the end, but only from requests that preceded the stop.
+    // `no-duplicate-side-effects` is checked at the end, but only on requests that preceded the
+    // stop.
     ((property.name === DONE_ONCE && suspect === undefined) ||
       isEstablishedBefore(property, position, run.history));
   return {

@@ -1,3 +1,8 @@
+// Overview: This folder turns a finished run into one verdict for each property. check-run.ts
+// combines the protocol's invariants, the history checkers, the liveness bound and the scenario's
+// `require` section. The coverage checks detect vacuous passes: a run whose faults had no effect,
+// or in which no request succeeded, is inconclusive. services/ has the checks for user services.
+
 import type { History } from '../../history/history.ts';
 import { because, fact, tell, type Fact } from '../../checker/verdict/fact.ts';
 import { judgeAgreement } from './judge-agreement.ts';
@@ -30,14 +35,17 @@ import type { Scenario } from '../scenario.ts';
 import { listServiceNotes } from './services/service-notes.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const NOT_ASKED: Judgement = {
   verdict: 'vacuous',
-  sentence: 'the scenario declares it, but nothing in this run could show it.',
+  sentence: 'the scenario declares this property, but the run had nothing to check it on.',
   procedure: 'none',
 };
 
-/** Every property of a finished run: the protocol's invariants, what clients saw, and whether the run proves anything. */
+/**
+ * Checks every property of a finished run: invariants, the client history, liveness and coverage.
+ */
 export function judgeRun(
   world: World,
   history: History,
@@ -60,7 +68,7 @@ export function judgeRun(
       judgeExceptions(world.simulation.failures, (node) => world.simulation.nameOf(node)),
     ],
     [FAULTS_BITE, judgeFaults(world)],
-    // With a bug, correct code has to run first.
+    // With a planted bug, `bug-acts` is added later, after the control run.
     ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
   ];
   return propertiesOf(scenario, [
@@ -83,7 +91,7 @@ function propertiesOf(scenario: Scenario, findings: Findings): PropertyResult[] 
   const properties: PropertyResult[] = [];
   for (const [name, judgement] of findings) {
     const declared = scenario.declared[name];
-    // A property that this run does not have is left out, unless the scenario makes a statement about it.
+    // A property that does not apply to this run is omitted, unless the scenario declares it.
     if (judgement === null && declared === undefined) continue;
     const judged = declaredOf(judgement ?? NOT_ASKED, declared !== undefined);
     properties.push(propertyOf(name, judged, declared));
@@ -91,13 +99,15 @@ function propertiesOf(scenario: Scenario, findings: Findings): PropertyResult[] 
   return properties;
 }
 
-/** What the scenario itself makes a statement about has to be judged, or the run does not show it. */
+/**
+ * A property that the scenario declares must be checked. If it was skipped, it is not exercised.
+ */
 function declaredOf(judgement: Judgement, declared: boolean): Judgement {
   const { notJudged } = judgement;
   if (!declared || notJudged === undefined) return judgement;
   return {
     verdict: 'vacuous',
-    sentence: `the scenario declares it, and it was not judged: ${notJudged}.`,
+    sentence: `the scenario declares this property, but it was not checked: ${notJudged}.`,
     procedure: 'none',
   };
 }
@@ -113,7 +123,7 @@ function judgeInvariant(world: World, name: string): Judgement {
   } = violation;
   const seen = because(
     'seen at',
-    fact`Seen at event ${event}, ${formatDuration(timeUs)} into the run.`,
+    fact`Detected at event ${event}, ${formatDuration(timeUs)} into the run.`,
   );
   return {
     verdict: 'violated',
@@ -128,7 +138,7 @@ function notAsked(world: World, invariant: string): Judgement | null {
   return reason === null ? null : { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
 }
 
-/** Null when the scenario does not ask for it. */
+/** Returns null unless the scenario sets `liveness.duringFaults`. */
 function judgeQuorum(world: World): Judgement | null {
   if (world.quorumWatch === null) return null;
   const judgement = judgeInvariant(world, QUORUM_COMMITS);
@@ -154,7 +164,7 @@ function judgeLiveness(
       sentence: stoppedSentence(world),
     };
   if (world.historyViolationEvent !== null)
-    // A run that ended, as asked, at the violation it declares was never to get there.
+    // The run stopped at its expected violation, so it was never meant to reach the liveness phase.
     return scenario.declared[LINEARIZABLE] === 'violated'
       ? null
       : { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
@@ -171,7 +181,9 @@ function judgeLiveness(
   };
 }
 
-/** Where the bound comes from, or that it is shorter than what this configuration may need. */
+/**
+ * Explains how the liveness bound is derived, or warns that it is too short for this configuration.
+ */
 function boundBasis(boundUs: number, { recovery }: Scenario): Fact[] {
   if (recovery === undefined || recovery.basis === '') return [];
   const needed = fact`${formatDuration(recovery.boundUs)}: ${recovery.basis}`;
@@ -179,13 +191,13 @@ function boundBasis(boundUs: number, { recovery }: Scenario): Fact[] {
     return [
       because(
         'bound too short',
-        fact`The scenario's bound is short: correct code may need ${needed}.`,
+        fact`The scenario's liveness bound may be too short: correct code can need ${needed}.`,
       ),
     ];
-  return [because('bound', fact`This configuration needs at most ${needed}.`)];
+  return [because('bound', fact`With this configuration, recovery takes at most ${needed}.`)];
 }
 
-/** Null for a run that came to its end, and when liveness says so already. */
+/** Reports a run that hit `maxEvents`. Returns null if it did not, or if `liveness` reports it. */
 function judgeEnd(world: World, liveness: LivenessPhase | null): Judgement | null {
   const { scenario, simulation } = world;
   if (liveness !== null && world.readers.length > 0) return null;
@@ -193,24 +205,29 @@ function judgeEnd(world: World, liveness: LivenessPhase | null): Judgement | nul
   return { verdict: 'inconclusive', sentence: stoppedSentence(world), procedure: 'event limit' };
 }
 
-/** A limit of events ended the run: it is too small, or some node never goes idle. */
+/**
+ * Explains why an event limit ended the run: the limit is too low, or a node never becomes idle.
+ */
 function stoppedSentence({ simulation, scenario }: World): string {
   const { events } = simulation.trace;
   if (events < scenario.maxEvents)
-    return `the run was stopped at event ${events}, as asked, before its liveness phase ended.`;
-  const reached = `the run was stopped at event ${events}, ${formatDuration(simulation.nowUs)} into its ${formatDuration(scenario.durationUs)} and before its end.`;
+    return `the run was stopped at event ${events}, as requested, before its liveness phase ended.`;
+  const reached = `the run reached its event limit at event ${events}, ${formatDuration(simulation.nowUs)} into its ${formatDuration(scenario.durationUs)}.`;
   const perSecond = Math.round(events / Math.max(simulation.nowUs / 1_000_000, 1e-6));
-  return `${reached} Either some node never goes idle (${perSecond} events for each virtual second: look for a timer of 0, or messages that answer each other for ever), or maxEvents is too small for this scenario: raise it.`;
+  return `${reached} Either a node never becomes idle (${perSecond} events per virtual second: look for a zero-length timer or a message loop), or maxEvents is too low for this scenario.`;
 }
 
 function describeServer(world: World, node: number): Fact {
   return because(
     'state at the end',
-    fact`${world.simulation.nameOf(node)} was ${world.describe(node)} at the end.`,
+    fact`Final state of ${world.simulation.nameOf(node)}: ${world.describe(node)}.`,
   );
 }
 
-/** Null when the scenario names no fault. A run that a violation ended early is not asked. */
+/**
+ * Checks that each scheduled fault had an effect. Returns null if there is none. A run that a
+ * violation ended early passes.
+ */
 function judgeFaults(world: World): Judgement | null {
   if (world.scenario.faults.length === 0) return null;
   const named = new Set(world.scenario.faults.map((fault) => fault.id));
@@ -223,19 +240,22 @@ function judgeFaults(world: World): Judgement | null {
   if (idle.length === 0) return { verdict: 'holds' };
   return {
     verdict: 'vacuous',
-    sentence: `${idle.map(({ id }) => id).join(', ')} had no effect: what this run shows does not depend on ${idle.length === 1 ? 'it' : 'them'}.`,
+    sentence: `${idle.map(({ id }) => id).join(', ')} had no effect, so the run does not test ${idle.length === 1 ? 'this fault' : 'these faults'}.`,
     because: [
       ...idle.map(({ id, kind, state, targets }) =>
         state === 'waiting'
-          ? `${id} (${kind}) never began: its moment or trigger never came.`
-          : `${id} (${kind}) on ${targets.join(', ') || 'nobody'} blocked, killed or changed nothing.`,
+          ? `${id} (${displayName(kind)}) was never injected: its start time or trigger was not reached.`
+          : `${id} (${displayName(kind)}) on ${targets.join(', ') || 'no node'} did not block, kill or change anything.`,
       ),
-      'Move it to where it meets something; if it may go without effect, write `mayMiss: true` in it.',
+      "Change the fault's time or target, or add `mayMiss: true` to it if it need not have an effect.",
     ],
   };
 }
 
-/** Null when the scenario requires nothing of the kind. A run that ended at a violation is not asked. */
+/**
+ * Checks the `require` section. Returns null if it is empty. A run that an unexpected violation
+ * ended passes.
+ */
 function judgeAsTold(world: World, history: History): Judgement | null {
   if (world.required.idle) return null;
   const { declared } = world.scenario;
@@ -253,19 +273,18 @@ function judgeAsTold(world: World, history: History): Judgement | null {
   return { verdict: 'violated', ...tell({ kind: AS_TOLD, ...wrong! }, others) };
 }
 
-/** Why nobody looked whether this invariant holds: the run has no such phase, or the scenario leaves it out; null: it was judged. */
+/** Returns the reason why an invariant was skipped in this run, or null if it was checked. */
 function whyNotAsked(
   { monitor, scenario, core }: Pick<World, 'monitor' | 'scenario' | 'core'>,
   invariant: string,
 ): string | null {
   const { protocol, livenessUs, idleUs, config } = scenario;
-  if (monitor === null) return 'nobody watched the nodes from inside';
+  if (monitor === null) return 'invariant checks were turned off';
   const from = protocol.invariants.find(({ name }) => name === invariant)?.from;
   if (from !== undefined) {
-    if (livenessUs === null) return 'it speaks of the time after the heal, and liveness is none';
-    if (core !== null) return 'it speaks of a healed cluster, and a part of this one stays broken';
-    if (from === 'idle' && idleUs === 0)
-      return 'it speaks of a time in which nobody asks for anything: add idle: 5s';
+    if (livenessUs === null) return 'it needs a liveness phase (liveness is none)';
+    if (core !== null) return 'it needs a fully healed cluster, but some servers stay faulty';
+    if (from === 'idle' && idleUs === 0) return 'it needs an idle period (set idle: 5s)';
   }
   const all = protocol.unasked?.(config, monitor) ?? [];
   return all.find(({ property }) => property === invariant)?.reason ?? null;

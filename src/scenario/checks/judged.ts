@@ -13,7 +13,7 @@ import {
 } from '../run/run-result.ts';
 import type { SimulatedRun } from '../run/simulate.ts';
 
-/** The result of `judge()`: the overall outcome and the verdict on each property. */
+/** The result of `evaluate()`: the overall outcome and the verdict on each property. */
 export interface Judged {
   readonly outcome: RunOutcome;
   readonly properties: readonly PropertyResult[];
@@ -21,9 +21,13 @@ export interface Judged {
 
 /**
  * Returns the verdicts on a run or a history as plain data.
- * @param options How to check the history, as for `check()`. A scenario run does not need them. The
- *   history of a `simulate()` run is checked only if they are given.
+ * @param options The options of `check()`. A scenario run does not need them. The history of a
+ * `simulate()` run is checked only if they are given.
  * @throws CheckError if the history does not fit the model.
+ *
+ * @example
+ * const { outcome, properties } = evaluate(simulate({ nodes }), { model: 'kv' });
+ * const violations = properties.filter(({ verdict }) => verdict === 'violated');
  */
 export function judge(what: RunResult | SimulatedRun | History, options?: CheckOptions): Judged {
   const properties = propertiesOf(what, options);
@@ -43,14 +47,17 @@ function propertiesOf(
   ];
 }
 
-/** A workload with rules of its own is judged under its name, all else under that of the consistency. */
+/**
+ * The property is named after the workload if that has its own invariants, and otherwise after the
+ * consistency level.
+ */
 function judgeHistory(history: History, options?: CheckOptions): PropertyResult {
   const verdict = check(history, options);
   const name = verdict.consistency === 'invariant' ? verdict.model : verdict.consistency;
   return propertyOf(name, unanswered(history) ?? judgementOf(verdict));
 }
 
-/** What people's own nodes were watched for: exceptions, and whatever must always be true. */
+/** Returns the verdicts on user-defined nodes: their rules, and whether one of them threw. */
 export function judgeNodes({ nodes, always, broken, failures }: SimulatedRun): PropertyResult[] {
   return [
     ...always.map((name) =>

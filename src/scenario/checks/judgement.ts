@@ -9,12 +9,12 @@ import type { Declared } from '../scenario.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 
-// The judgements that runs of scenarios, recorded histories and people's own simulations have in common.
+// Check results that scenario runs, recorded histories and user-defined simulations share.
 
-/** Of an exception's stack, so many frames of the node's own code are told. */
+/** The maximum number of stack frames of node code to report for an exception. */
 const MAX_FRAMES = 5;
 
-/** What is known of one property; the rest of its result has defaults. */
+/** The result of one check. The omitted fields of `PropertyResult` get defaults. */
 export interface Judgement extends Partial<PropertyResult> {
   readonly verdict: PropertyVerdict;
   /** Set if the history is vacuous because its reads or its writes failed. */
@@ -23,7 +23,9 @@ export interface Judgement extends Partial<PropertyResult> {
   readonly notes?: readonly string[];
 }
 
-/** Properties by name. Null: the run does not have this one. */
+/**
+ * Check results by property name. A null result means that the property does not apply to the run.
+ */
 export type Findings = readonly (readonly [name: string, judgement: Judgement | null])[];
 
 export function propertyOf(
@@ -41,25 +43,25 @@ export function propertyOf(
     procedure: 'white box',
     ...judgement,
   };
-  // These two are for the code that judges a run, and are no part of its result.
+  // These two fields are internal, and must not appear in the run's result.
   if ('failure' in property) Reflect.deleteProperty(property, 'failure');
   if ('notes' in property) Reflect.deleteProperty(property, 'notes');
   return property;
 }
 
-/** Null when some client got an answer: where none did, nothing is shown. */
+/** Returns a vacuous result if no operation succeeded, and null otherwise. */
 export function unanswered({ columns, length }: History): Judgement | null {
   if (columns.status.includes(OK)) return null;
   return {
     verdict: 'vacuous',
-    sentence: `0 of ${length} operations succeeded; the property was never put to the test.`,
+    sentence: `0 of ${length} operations succeeded, so the property was not tested.`,
     procedure: 'none',
   };
 }
 
 /**
  * A history is vacuous if its reads or its writes all failed, and skipped if the clients never
- * tried what the model needs. Undefined when something was put to the test.
+ * tried what the model needs. Returns undefined if the history tested something.
  */
 export function untested({ vacuous, vacuousCause: cause }: Untested): Judgement | undefined {
   if (vacuous === undefined) return undefined;
@@ -75,12 +77,12 @@ export function untested({ vacuous, vacuousCause: cause }: Untested): Judgement 
   };
 }
 
-/** A property that was not checked, and that leaves the run's outcome as it is. */
+/** Creates the result of a skipped check, which does not affect the run's outcome. */
 export function skip(reason: string): Judgement {
   return { verdict: 'holds', notJudged: reason, procedure: 'none' };
 }
 
-/** What correct code may break here by nature is no alarm, and no proof either: the reason is said. Null: it is judged. */
+/** Returns a "not checked" result with the reason if the property is exempt, and null otherwise. */
 export function excused(world: World, property: string): Judgement | null {
   const reason = world.excuses.given.get(property);
   return reason === undefined
@@ -88,7 +90,7 @@ export function excused(world: World, property: string): Judgement | null {
     : {
         verdict: 'holds',
         notJudged: reason,
-        sentence: `not judged: ${reason}`,
+        sentence: `not checked: ${reason}`,
         procedure: 'none',
       };
 }
@@ -97,16 +99,17 @@ export function isUntested({ notJudged, procedure }: Judgement): boolean {
   return notJudged !== undefined && procedure === 'none';
 }
 
-/** A run has no budget of its own. */
+/** Follows advice to raise a checker budget, because `splitbrain run` has no budget options. */
 export const WHOSE_BUDGET =
-  'The option is that of `splitbrain check`, which judges the history.jsonl that the run leaves.';
+  "Budget options belong to `splitbrain check`: run it on the history.jsonl in the run's folder.";
 
-/** What the checker says of a history, as a property. */
+/** Converts the history checker's verdict to a check result. */
 export function judgementOf(checked: Verdict): Judgement {
   const { verdict, anomaly, reasons, summary, inconclusive, procedure, core, context } = checked;
   const nothingShown = untested(checked);
   if (nothingShown !== undefined) return nothingShown;
-  // Rules of a workload that were never asked, as of a queue that was never emptied: no budget could decide them.
+  // The workload's invariants were never exercised (a queue that was never drained, for example),
+  // so a larger budget would not help.
   if (checked.consistency === 'invariant' && verdict === 'inconclusive')
     return { verdict: 'vacuous', sentence: summary, procedure };
   if (anomaly === undefined)
@@ -125,17 +128,17 @@ export function judgementOf(checked: Verdict): Judgement {
   };
 }
 
-/** Exceptions that left a node's code; the first is told. */
+/** Reports the first exception that escaped from a node's code. */
 export function judgeExceptions(
   [failure]: readonly NodeFailure[],
   nameOf: (node: number) => string,
 ): Judgement {
   if (failure === undefined) return { verdict: 'holds' };
   const { node, event, timeUs, error, incarnation } = failure;
-  // At the very beginning no fault has befallen anybody.
+  // No fault can have been injected yet at time 0.
   const neverStarts = incarnation === 1 && timeUs === 0;
   const crash = neverStarts
-    ? fact`${nameOf(node)} does not start, also without any fault: ${error.name}: ${error.message}`
+    ? fact`${nameOf(node)} failed to start, before any fault was injected: ${error.name}: ${error.message}`
     : fact`${nameOf(node)} crashed: ${error.name}: ${error.message}`;
   return {
     verdict: 'violated',
@@ -146,7 +149,7 @@ export function judgeExceptions(
         ? [
             because(
               'unanswered',
-              fact`Any fault may leave a request without an answer: catch that.`,
+              fact`Any fault can make a request fail or time out. Handle this error.`,
             ),
           ]
         : []),
@@ -156,31 +159,39 @@ export function judgeExceptions(
   };
 }
 
-/** The function that threw, without its line: the line moves with every edit, and differs between sources and build. */
+/**
+ * Returns the error's name and the function that threw. It omits the line number, which changes
+ * with every edit and differs between source and build.
+ */
 function thrownIn({ name, stack = '' }: Error): string {
   const frame = /^\s*at (?:async )?(?:new )?([\w$.<>#]+) /m.exec(stack);
   return frame === null ? name : `${name} in ${frame[1]!}`;
 }
 
-/** The watchdog's way into a program is a script without a file. */
+/**
+ * Matches stack frames of Node.js itself, and the anonymous script through which the watchdog calls
+ * a program.
+ */
 const OF_NODE = /node:|\(<anonymous>\)|at <anonymous>$|at evalmachine\./;
-/** How Node tells that nobody answered. */
+/** Matches the Node.js error codes for a failed connection or a timeout. */
 const UNANSWERED = /^E(?:CONN|HOST|NET|PIPE|TIMEDOUT)/;
 
 /**
- * Below the node's own code lies the simulator's, which says nothing about the mistake. Where people's code threw, its lines are told, and
- * those of what it called.
+ * Returns the stack frames of user code and of the functions that it called. The simulator's frames
+ * below them do not help to find the bug.
  */
 function ownFrames({ stack = '' }: Error): string[] {
   const all = stack.split('\n').slice(1);
   const theirs = all.findLastIndex((frame) => !OF_NODE.test(frame) && !isInternalFrame(frame));
-  // What Node throws by itself, as a refused connection, has no line of theirs; ours below it say nothing.
+  // An error that Node.js throws itself, such as ECONNREFUSED, has no user frame. Only the Node.js
+  // frames are useful then.
   const isOfNode = theirs < 0 && OF_NODE.test(all[0] ?? '');
   const frames = isOfNode
     ? all.filter((frame) => !isInternalFrame(frame))
     : all.slice(0, theirs < 0 ? undefined : theirs + 1);
   const boundary = frames.findIndex((frame) => / NodeHost\./.test(frame));
-  // What refused a call of the node's, such as a timer of no length, lies beside it.
+  // If the simulator rejected a call (a zero-length timer, for example), its frames are on top of
+  // the stack. They are in the same folder as NodeHost.
   const [simulator = null] = /[^\s()]*[/\\]/.exec(frames[boundary] ?? '') ?? [];
   const own = frames
     .slice(0, boundary < 0 ? undefined : boundary)

@@ -7,24 +7,25 @@ import { keyName } from '../../protocols/kit/key-value.ts';
 import type { Scenario } from '../scenario.ts';
 import type { World } from '../run/world.ts';
 
-/** How often the end of what is unfinished is looked for. */
+/** The interval at which pending work is polled. */
 const LOOK_AGAIN_US = 10_000;
 
 /**
- * After the heal: every client reads every key until it is answered, within a stated bound. It shows that the cluster
- * serves again, and lets the checker see where the state ended. Where replicas must converge, clients read once more after
- * that, again and again until they agree or the bound is over.
+ * The liveness phase. After all faults are healed, each client reads each key until it gets a
+ * response, within a time bound. This shows that the cluster has recovered, and gives the checker
+ * the final state. If replicas must converge, the clients repeat the reads until they agree or the
+ * bound expires.
  */
 export class LivenessPhase {
   readonly boundUs: number;
-  /** After that the run goes on for so long, with nothing to do, to show that nothing changes. */
+  /** The length of the idle phase that follows, in which the cluster must stay stable. */
   readonly #idleUs: number;
   readonly #world: World;
   readonly #waiting = new Set<ClientDriver>();
   readonly #mustConverge: boolean;
   readonly #keys: readonly string[];
   #begunUs = 0;
-  /** Virtual µs from the heal to the last client's last answer; null while some client waits. */
+  /** Virtual µs from the heal to the last response. Null while a client is still waiting. */
   servedAfterUs: number | null = null;
   begun = false;
   #settled = false;
@@ -37,7 +38,7 @@ export class LivenessPhase {
     this.#keys = keysOf(world.scenario);
   }
 
-  /** The clients that have not been served yet. */
+  /** Returns the names of the clients that have not been served yet. */
   waiting(): readonly string[] {
     return [...this.#waiting].map((driver) => driver.host.name);
   }
@@ -56,11 +57,12 @@ export class LivenessPhase {
     });
   }
 
-  /** Every client reads every key until it is answered. */
+  /** Makes each client read each key, retrying until the read succeeds. */
   #readAll(then: () => void): void {
     const { readers, history } = this.#world;
     const eventsBefore = history.events;
-    // A round that the bound cuts short shows less than the one before it.
+    // Only a completed round counts, because one that the bound interrupts has fewer reads than the
+    // last.
     const whenRead = (): void => {
       this.#world.quietAfter = eventsBefore;
       then();
@@ -92,7 +94,7 @@ export class LivenessPhase {
     });
   }
 
-  /** Each pause is twice the last: a replica may take long, and every look costs. */
+  /** Polls with exponential backoff: a replica may take long, and each poll runs the checker. */
   #readUntilConverged(pauseUs: number): void {
     const { simulation } = this.#world;
     this.#readAll(() => {
@@ -104,7 +106,7 @@ export class LivenessPhase {
     });
   }
 
-  /** Served clients are not all: what the protocol has begun must come to its end within the same bound. */
+  /** Waits for the protocol's pending work, which must finish within the same bound. */
   #whenFinished(then: () => void): void {
     const { simulation } = this.#world;
     if (this.#world.unfinished().length === 0) then();
@@ -127,7 +129,9 @@ export class LivenessPhase {
     });
   }
 
-  /** What was finished may have come undone while nobody asked for anything. */
+  /**
+   * Checks the pending work again, because the protocol may have started more while it was idle.
+   */
   #endIdle(): void {
     const { simulation } = this.#world;
     simulation.control(simulation.nowUs + this.boundUs, 'end of liveness phase', () => {
@@ -139,7 +143,7 @@ export class LivenessPhase {
     });
   }
 
-  /** `every client was served within 312 ms of the heal (bound 5 s)`. */
+  /** Describes the result: `every client was served within 312 ms of the heal (bound 5 s)`. */
   sentence(): string {
     const { core, scenario } = this.#world;
     const bound = formatDuration(this.boundUs);
@@ -148,12 +152,12 @@ export class LivenessPhase {
       return `every client was served within ${formatDuration(this.servedAfterUs)} of the heal${healed} (bound ${bound})`;
     const waiting = this.waiting().join(', ');
     return core === null
-      ? `${bound} after all faults were healed, ${waiting} still had no answer to a read`
-      : `${bound} after the heal${healed}, ${waiting} still had no answer to a read`;
+      ? `${waiting} could not complete a read within ${bound} after all faults were healed`
+      : `${waiting} could not complete a read within ${bound} of the heal${healed}`;
   }
 }
 
-/** Every key that anybody may have written. */
+/** Lists every key that the workload or the script may have written. */
 function keysOf({ workload, script }: Scenario): readonly string[] {
   const drawn =
     workload === null ? [] : Array.from({ length: workload.keys }, (_, k) => keyName(k));
@@ -162,7 +166,7 @@ function keysOf({ workload, script }: Scenario): readonly string[] {
   return keys.length === 0 ? [keyName(0)] : keys;
 }
 
-/** Whether the clients' last reads show one final value of every key; true also where nobody can tell. */
+/** Returns true if the last reads agree on each key's value, or if that cannot be determined. */
 function hasConverged({ scenario, history, quietAfter }: World): boolean {
   const model = modelOf(scenario.protocol);
   if (model === null) return true;

@@ -8,13 +8,16 @@ import { fact } from '../../checker/verdict/fact.ts';
 import { QUORUM_COMMITS } from './property-names.ts';
 import { formatDuration } from '../spec/units.ts';
 
-/** Changes of links are seen at once; those of processes, disks and clocks this often. */
+/**
+ * The polling interval for changes of processes, disks and clocks. Link changes are detected at
+ * once.
+ */
 const LOOK_AGAIN_US = 5_000;
 const LOST_FOR_GOOD_PPM = 1_000_000;
-/** The network's own loss, up to which a link counts as one that works. */
+/** The highest loss rate at which a link still counts as healthy. */
 export const WORKING_LOSS_PPM = 100_000;
 
-/** The servers' surroundings, as they are now. */
+/** The live parts of the simulation that the monitor inspects. */
 export interface QuorumSurroundings {
   readonly config: unknown;
   readonly servers: readonly NodeId[];
@@ -24,15 +27,15 @@ export interface QuorumSurroundings {
 }
 
 /**
- * While faults go on: servers that suffice, that no fault touches and that hear each other, while all others are down,
- * paused or cut off from every one of them, must get on with what they have to do. Only looks, so that a run which is
- * watched has the same hash.
+ * Checks liveness during faults. If a quorum of healthy, fully connected servers is undisturbed
+ * (every other server is down, paused or partitioned from all of them), it must keep committing.
+ * The monitor only reads state, so it does not change the trace hash.
  * @internal
  */
 export class QuorumWatch {
-  /** How long such servers may get nowhere. */
+  /** The longest time for which an undisturbed quorum may make no progress. */
   readonly boundUs: number;
-  /** How often such servers were left alone for longer than that. */
+  /** The number of times that a quorum was undisturbed for longer than the bound. */
   judged = 0;
   readonly #rule: CoreRule;
   readonly #commits: CommitRule;
@@ -40,7 +43,7 @@ export class QuorumWatch {
   readonly #report: ReportViolation;
   #seenChanges = -1;
   #nextLookUs = 0;
-  /** Who is left alone, and in which state of links and processes; empty: nobody. */
+  /** The fingerprint of the undisturbed quorum, or an empty string if there is none. */
   #alone = '';
   #aloneSinceUs = 0;
   #progressUs = 0;
@@ -61,7 +64,7 @@ export class QuorumWatch {
     this.#report = report;
   }
 
-  /** To be called after every event of the fault phase. */
+  /** Call this after every event of the fault phase. */
   onEvent(nowUs: number): void {
     const { changes } = this.#around.network;
     if (changes === this.#seenChanges && nowUs < this.#nextLookUs) return;
@@ -98,8 +101,8 @@ export class QuorumWatch {
       broken(
         QUORUM_COMMITS,
         group,
-        fact`${names} hear each other, suffice, and were touched by no fault for ${formatDuration(nowUs - this.#aloneSinceUs)}, and for more than ${formatDuration(this.boundUs)} they committed nothing of what they have to.`,
-        [fact`all other servers are down, paused or cut off from each of them`],
+        fact`${names} formed a healthy, connected quorum for ${formatDuration(nowUs - this.#aloneSinceUs)}, but committed none of their pending work for more than ${formatDuration(this.boundUs)}.`,
+        [fact`all other servers were down, paused or partitioned from this quorum`],
       ),
     );
   }
@@ -110,7 +113,9 @@ export class QuorumWatch {
     return group.filter((id) => this.#commits.takesPart(this.#program(id)));
   }
 
-  /** Servers that run, gathered by who can reach whom at all, in either direction. */
+  /**
+   * Groups the running servers into connected components. A link counts if either direction works.
+   */
   #groups(): NodeId[][] {
     const groups: NodeId[][] = [];
     for (const id of this.#around.servers) {
@@ -148,7 +153,10 @@ export class QuorumWatch {
     return !link.isTroubled() && link.lossPpm <= WORKING_LOSS_PPM;
   }
 
-  /** Differs whenever something has happened to one of them, or to a link between two of them. */
+  /**
+   * Returns a fingerprint that changes whenever a member restarts or a link between members
+   * changes.
+   */
   #describe(group: readonly NodeId[]): string {
     const { hosts, network } = this.#around;
     let changes = 0;
@@ -159,11 +167,11 @@ export class QuorumWatch {
       : `${group.map((id) => `${id}:${hosts[id]!.incarnation}`).join(' ')} ${changes}`;
   }
 
-  /** What there is to say when nothing was wrong. */
+  /** Describes what was checked, for a run that passed. */
   sentence(): string {
     const bound = formatDuration(this.boundUs);
     if (this.judged === 0)
-      return `no quorum was left alone for longer than ${bound}: nothing was asked of any`;
-    return `${this.judged === 1 ? 'once' : `${this.judged} times`} a quorum was left alone for longer than ${bound}, and went on committing`;
+      return `no quorum was undisturbed for longer than ${bound}, so no progress was required`;
+    return `a quorum was undisturbed for longer than ${bound} ${this.judged === 1 ? 'once' : `${this.judged} times`}, and kept committing`;
   }
 }

@@ -3,6 +3,7 @@ import type { Figure, FigureDefinition, Outcome } from '../../protocols/kit/prot
 import type { Message } from '../../sim/engine/env.ts';
 import { figureText } from '../metrics/figure-text.ts';
 import { messageText, type Moment } from '../run/moments.ts';
+import { displayName } from '../../util/aliases.ts';
 import type {
   RequiredEvent,
   RequiredFigure,
@@ -16,7 +17,8 @@ interface Now {
 }
 
 /**
- * Counts, while a run goes on, what its `require:` speaks of; says at the end what was not as told.
+ * Records the events, outcomes and states that the scenario's `require` section mentions, and lists
+ * the unmet requirements at the end.
  * @internal
  */
 export class RequirementWatch {
@@ -24,7 +26,10 @@ export class RequirementWatch {
   readonly #counts: number[];
   readonly #outcomes = new Map<string, Outcome>();
   readonly #states = new Map<string, string>();
-  /** When what was asked for first happened, and whose count it has; null: it is the end of an operation. */
+  /**
+   * The first occurrence of each requirement. `event` is its index in `events`, or null for an
+   * operation's outcome.
+   */
   readonly #seen: { readonly moment: Moment; readonly event: number | null }[] = [];
   readonly #now: () => Now;
 
@@ -34,15 +39,15 @@ export class RequirementWatch {
     this.#counts = required.events.map(() => 0);
   }
 
-  /** True when there is nothing to watch. */
+  /** True if the scenario requires nothing that this class tracks. */
   get idle(): boolean {
     const { outcomes, events, states, figures } = this.#required;
     return events.length === 0 && [outcomes, states, figures].every((all) => isEmpty(all));
   }
 
   /**
-   * Whether the file says what must be seen of the run, beyond bounds that a run without anything keeps, too: then nothing
-   * else has to come of what clients ask for.
+   * True if a requirement cannot be met by an empty run. The scenario then defines its own
+   * coverage, so its operations need not succeed.
    */
   get tellsWhatHappens(): boolean {
     const { outcomes, events, states, figures } = this.#required;
@@ -69,7 +74,7 @@ export class RequirementWatch {
       }
   }
 
-  /** `message`: all of it, for people. */
+  /** @param message The whole message, for display. */
   onMessage(
     kind: 'sent' | 'delivered',
     from: string,
@@ -87,8 +92,8 @@ export class RequirementWatch {
         this.#saw(
           at,
           kind === 'sent'
-            ? `${from} sends ${to} ${messageText(message)}`
-            : `${to} gets ${messageText(message)} from ${from}`,
+            ? `${from} sends ${messageText(message)} to ${to}`
+            : `${to} receives ${messageText(message)} from ${from}`,
         );
   }
 
@@ -97,27 +102,30 @@ export class RequirementWatch {
     if (this.#counts[event] === 1) this.#seen.push({ moment: { ...this.#now(), text }, event });
   }
 
-  /** What the scenario is about, as it happened. */
+  /** The first occurrence of each required event and outcome, in order. */
   get moments(): readonly Moment[] {
     return this.#seen.map(({ moment, event }) => {
       const count = event === null ? 1 : this.#counts[event]!;
-      return count === 1 ? moment : { ...moment, text: `${moment.text}, the first of ${count}` };
+      return count === 1 ? moment : { ...moment, text: `${moment.text} (first of ${count})` };
     });
   }
 
-  /** `text`: the operation and its end, for people. */
+  /** @param text Formats the operation and its outcome for display. */
   onOutcome(step: string, outcome: Outcome, text: () => string = () => step): void {
     this.#outcomes.set(step, outcome);
     if (step in this.#required.outcomes)
       this.#seen.push({ moment: { ...this.#now(), text: text() }, event: null });
   }
 
-  /** The fault phase ends: how a server stands. */
+  /** Records the state of a server at the end of the fault phase. */
   onHeal(server: string, state: string): void {
     this.#states.set(server, state);
   }
 
-  /** What was found of each requirement, in a few words; figures are printed by themselves. */
+  /**
+   * Summarizes what was observed for each requirement, except metrics, which are printed
+   * separately.
+   */
   found(): string[] {
     const { outcomes, events } = this.#required;
     return [
@@ -131,13 +139,13 @@ export class RequirementWatch {
     ];
   }
 
-  /** Of that, how servers stood: all else has its {@link moments}. */
+  /** Summarizes only the server states. {@link moments} has the events and outcomes. */
   foundStates(): string[] {
     const { states } = this.#required;
     return Object.keys(states).map((server) => `${server} "${this.#states.get(server) ?? ''}"`);
   }
 
-  /** One sentence for each requirement that was not met. `measured`: the figures of the run. */
+  /** Returns one message for each unmet requirement. `measured` has the run's metrics. */
   unmet(measured: readonly Figure[]): string[] {
     const { outcomes, events, states, figures } = this.#required;
     return [
@@ -146,11 +154,12 @@ export class RequirementWatch {
       ),
       ...events.flatMap((event, at) => eventUnmet(event, this.#counts[at]!)),
       ...Object.entries(states).flatMap(([server, required]) => {
-        const state =
-          this.#states.get(server) ?? 'never seen: the run ended before the fault phase';
+        const state = this.#states.get(server) ?? 'unknown: the run ended during the fault phase';
         return state.startsWith(required)
           ? []
-          : [`${server} should be "${required}" when the fault phase ends, and was "${state}".`];
+          : [
+              `expected the state of ${server} to start with "${required}" at the end of the fault phase, but it was "${state}".`,
+            ];
       }),
       ...measured.flatMap((figure) => {
         const required = figures[figure.name];
@@ -160,7 +169,7 @@ export class RequirementWatch {
   }
 }
 
-/** One sentence for each bound on something that the run had nothing to measure by. */
+/** Returns one message for each bounded metric that the run could not measure. */
 export function unmeasured(
   { figures }: Requirements,
   measured: readonly Figure[],
@@ -169,11 +178,11 @@ export function unmeasured(
   return Object.entries(figures).flatMap(([name, { atLeast, atMost }]) => {
     const isBound = atLeast > 0 || atMost < Infinity;
     if (!isBound || measured.some((figure) => figure.name === name)) return [];
-    // Others are missing where nobody watches from inside.
+    // A metric without `needs` is missing only if the protocol's monitor is turned off.
     const needs = table.find((figure) => figure.name === name)?.needs;
     return needs === undefined
       ? []
-      : [`${name} could not be measured in this run: it needs ${needs}.`];
+      : [`${displayName(name)} could not be measured in this run: it needs ${needs}.`];
   });
 }
 
@@ -185,9 +194,11 @@ function outcomeUnmet(
   const type = outcome?.type ?? 'unanswered';
   const answered = outcome?.value === undefined ? '' : ` (${JSON.stringify(outcome.value)})`;
   if (type !== required.type)
-    return [`${id} should end ${required.type}, and ended ${type}${answered}.`];
+    return [`expected the outcome of ${id} to be ${required.type}, but it was ${type}${answered}.`];
   if (!('answer' in required) || sameAnswer(outcome?.value, required.answer)) return [];
-  return [`${id} should answer ${JSON.stringify(required.answer)}, and answered${answered}.`];
+  return [
+    `expected ${id} to return ${JSON.stringify(required.answer)}, but it returned ${outcome?.value === undefined ? 'no value' : JSON.stringify(outcome.value)}.`,
+  ];
 }
 
 function isEmpty(record: Readonly<Record<string, unknown>>): boolean {
@@ -197,16 +208,18 @@ function isEmpty(record: Readonly<Record<string, unknown>>): boolean {
 function figureUnmet(figure: Figure, { atLeast, atMost, isTime }: RequiredFigure): string[] {
   const { name, value, unit } = figure;
   if (isTime === true && unit !== 'us')
-    return [`${name} is no time, it was ${figureText(figure)}: bound it by a whole number.`];
+    return [
+      `${displayName(name)} is not a duration (it was ${figureText(figure)}): use a whole number as its bound.`,
+    ];
   if (value >= atLeast && value <= atMost) return [];
   const bound =
     value < atLeast
       ? `at least ${figureText({ ...figure, value: atLeast })}`
       : `at most ${figureText({ ...figure, value: atMost })}`;
-  return [`${name} should be ${bound}, and was ${figureText(figure)}.`];
+  return [`expected ${displayName(name)} to be ${bound}, but it was ${figureText(figure)}.`];
 }
 
-/** Equal as data. No answer at all is not the answer null. */
+/** Compares two values structurally. Undefined (no value) differs from null. */
 function sameAnswer(a: unknown, b: unknown): boolean {
   return (a === undefined) === (b === undefined) && canonicalJson(a) === canonicalJson(b);
 }
@@ -220,5 +233,5 @@ function eventUnmet(event: RequiredEvent, count: number): string[] {
       : count < atLeast
         ? `at least ${atLeast} times`
         : `at most ${atMost} times`;
-  return [`${event.text} should happen ${asked}, and happened ${count} times.`];
+  return [`expected ${event.text} to occur ${asked}, but it occurred ${count} times.`];
 }

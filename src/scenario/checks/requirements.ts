@@ -1,41 +1,44 @@
-/** How often an event must have happened: between the two, both included. */
+/** An event that must occur between `atLeast` and `atMost` times, inclusive. */
 export interface RequiredEvent {
-  /** As the file says it, for the verdict: `mark leader at e`. */
+  /** The description for messages: `mark leader at e`. */
   readonly text: string;
   readonly kind: 'mark' | 'sent' | 'delivered';
   /** The mark's name or the message's type. */
   readonly name: string;
-  /** The marking or sending server, null for any. */
+  /** The node that emits the mark or sends the message. Null matches any node. */
   readonly node: string | null;
-  /** The receiver of a message, null for any. */
+  /** The receiver of the message. Null matches any node. */
   readonly to: string | null;
-  /** Fields of the mark that must be equal. */
+  /** Field values that the mark must have. */
   readonly where: Readonly<Record<string, unknown>>;
   readonly atLeast: number;
   readonly atMost: number;
 }
 
-/** How a scripted operation must end; `unanswered`: the client still waited when the run ended. */
+/**
+ * The required outcome of a scripted operation. `unanswered` means that it is still pending at the
+ * end of the run.
+ */
 export type RequiredOutcome =
   | { readonly type: 'ok' | 'fail' | 'info' | 'unanswered' }
-  /** Ok, with this answer. */
+  /** The operation must succeed and return this value. */
   | { readonly type: 'ok'; readonly answer: unknown };
 
-/** Between what a measured figure must lie, both included, in the figure's unit. */
+/** Inclusive bounds for a metric, in the metric's unit. */
 export interface RequiredFigure {
   readonly atLeast: number;
   readonly atMost: number;
-  /** Bounded by durations: right for times alone. */
+  /** Set if the bounds were written as durations, which only suit a metric that is a time. */
   readonly isTime?: true;
 }
 
-/** What a run must have done beyond keeping its properties, so that it tells the story its file tells. */
+/** The compiled `require` section: the evidence that a run shows what its scenario claims. */
 export interface Requirements {
-  /** By step id. */
+  /** The required outcomes, by script step id. */
   readonly outcomes: Readonly<Record<string, RequiredOutcome>>;
   readonly events: readonly RequiredEvent[];
-  /** By server: how the description of its state must begin when the fault phase ends. */
+  /** The required prefix of each server's state description at the end of the fault phase. */
   readonly states: Readonly<Record<string, string>>;
-  /** By the figure's name; they are printed with the verdict. */
+  /** The bounds, by metric name. These metrics are printed with the result. */
   readonly figures: Readonly<Record<string, RequiredFigure>>;
 }

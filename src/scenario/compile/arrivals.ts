@@ -7,7 +7,7 @@ type WorkloadEntry = NonNullable<ScenarioFile['workload']>;
 
 const PATH = ['workload', 'arrivals'];
 
-/** The `arrivals:` of a workload; undefined: clients ask again when they have been answered. */
+/** Compiles `workload.arrivals`. Returns undefined for a closed-loop workload. */
 export function compileArrivals(
   workload: WorkloadEntry,
   fromUs: number,
@@ -19,7 +19,7 @@ export function compileArrivals(
     if (workload[key] !== undefined)
       problems.add(
         ['workload'],
-        `"${key}" is of clients that wait for an answer before they ask again, and arrivals wait for nothing`,
+        `"${key}" applies only to a closed-loop workload, and cannot be combined with arrivals`,
         `remove ${key} or arrivals`,
         key,
       );
@@ -46,5 +46,5 @@ export function compileArrivals(
 
 function checkOrder(timesUs: readonly number[], key: string, problems: Problems): void {
   if (timesUs.some((atUs, index) => atUs < (timesUs[index - 1] ?? 0)))
-    problems.add(PATH, 'these times are not in order', 'write the earliest first', key);
+    problems.add(PATH, 'the times are not in ascending order', 'put the earliest first', key);
 }

@@ -3,7 +3,7 @@ import { suggest } from '../../util/nearest.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 
-/** The planted bug of a scenario; several, joined by `+`, where the protocol can combine them. */
+/** Returns the id of the scenario's planted bug, or null. Several ids are joined with `+`. */
 export function compileBug(
   { bug }: ScenarioFile,
   protocol: ProtocolDefinition,
@@ -30,12 +30,16 @@ function refuseConflict(
   problems: Problems,
 ): void {
   if (protocol.bugConflict === undefined)
-    problems.add(['bug'], `${protocol.name} plants one bug at a time`, `write bug: ${ids[0]!}`);
+    problems.add(
+      ['bug'],
+      `${protocol.name} supports only one planted bug at a time`,
+      `write bug: ${ids[0]!}`,
+    );
   else if (new Set(ids).size < ids.length)
-    problems.add(['bug'], 'a bug is named twice', 'name each once');
+    problems.add(['bug'], 'a bug is listed twice', 'list each bug once');
   else {
     const conflict = protocol.bugConflict(ids);
     if (conflict !== null)
-      problems.add(['bug'], conflict, `plant one at a time: write bug: ${ids[0]!}`);
+      problems.add(['bug'], conflict, `use one bug at a time: write bug: ${ids[0]!}`);
   }
 }

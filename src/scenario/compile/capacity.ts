@@ -7,7 +7,7 @@ import type { Problems } from '../spec/problems.ts';
 import type { Path } from '../spec/source-map.ts';
 import { parseDurationUs } from '../spec/units.ts';
 
-/** The `capacity:` section, by node: of all servers, and of the nodes that it names. */
+/** Compiles the `capacity` section to one capacity for each server and each node that it names. */
 export function compileCapacity(
   { nodes: named = {}, ...common }: CapacityEntry,
   {
@@ -25,20 +25,15 @@ export function compileCapacity(
   if (first !== undefined && !isForServers && Object.keys(named).length === 0)
     problems.add(
       ['capacity'],
-      'messages take no time, so that nothing ever waits',
-      'add how long one takes: `service: 1ms`',
+      'no service time is set, so this has no effect',
+      'set the time to process a message: `service: 1ms`',
       first,
     );
   const capacities = new Map<string, Capacity>();
   if (isForServers) for (const name of servers) capacities.set(name, { service: null, ...shared });
   for (const [name, own] of Object.entries(named)) {
     if (!known.includes(name))
-      problems.add(
-        ['capacity', 'nodes'],
-        `no node is called "${name}"`,
-        suggest(name, known),
-        name,
-      );
+      problems.add(['capacity', 'nodes'], `unknown node "${name}"`, suggest(name, known), name);
     if (own === 'none') capacities.delete(name);
     else {
       const station = compiler.station(own, ['capacity', 'nodes', name]);
@@ -57,7 +52,7 @@ class StationCompiler {
     this.#problems = problems;
   }
 
-  /** What is said of a station, and nothing else. */
+  /** Compiles the settings that the entry has, without defaults. */
   station(entry: StationEntry, path: Path): Partial<Capacity> {
     const { service, messages, maxWait, ...same } = entry;
     return {
@@ -80,7 +75,7 @@ class StationCompiler {
         if (!isWordOf(messageTypes, type))
           this.#problems.add(
             path,
-            `${name} knows no message "${type}"`,
+            `${name} has no message type "${type}"`,
             suggest(type, messageTypes),
             type,
           );

@@ -2,7 +2,7 @@ import { checkKeys, describeValue, type KeySet } from '../../util/check-keys.ts'
 import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
 import type { ClientFile, Service, ServiceOptions } from '../spec/services.ts';
 
-/** The size of the largest scenario. */
+/** The maximum number of servers in a scenario. */
 export const MAX_SERVERS = 64;
 export const MAX_CLIENTS = 512;
 

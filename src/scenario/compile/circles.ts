@@ -5,13 +5,16 @@ import type { Path } from '../spec/source-map.ts';
 
 interface Edge {
   readonly id: string;
-  /** What happens: a fault starts or ends, a step is invoked or completed. */
+  /** The edge of the fault or step: `start`, `end`, `invoke` or `complete`. */
   readonly what: string;
   readonly waitsFor: readonly string[];
   readonly path: Path;
 }
 
-/** Faults and steps that wait for each other in a circle: none of them ever begins. Those that wait for themselves are reported elsewhere. */
+/**
+ * Reports faults and steps whose triggers form a cycle, so that none of them can start.
+ * `MomentCompiler` reports those that wait for themselves.
+ */
 export function reportCircles(
   faults: readonly Fault[],
   steps: readonly ScriptStep[],
@@ -37,7 +40,7 @@ export function reportCircles(
     problems.add(
       edge.path,
       `can never fire: ${ids.join(' waits for ')}`,
-      'let one of them begin at a time or on another event',
+      'start one of them at a fixed time or on another event',
       'when',
     );
   }
@@ -53,7 +56,10 @@ function awaited(trigger: Trigger): string[] {
     : [];
 }
 
-/** The ids along a way from `from` back to itself, neighbours that are the same left out; empty when there is none. */
+/**
+ * Returns the ids on a cycle through `from`, without consecutive duplicates. Returns an empty list
+ * if there is no cycle.
+ */
 function circleFrom(from: string, edges: ReadonlyMap<string, Edge>): readonly string[] {
   const seen = new Set<string>();
   const visit = (name: string, ids: readonly string[]): readonly string[] => {

@@ -1,3 +1,9 @@
+// Overview: This folder compiles a scenario that has passed the schema into a `Scenario`: it
+// resolves names, applies defaults and converts durations to microseconds. compile.ts drives one
+// compiler for each section. They add errors to a shared `Problems` list instead of throwing, so
+// the user sees every error with its line at once. service-file.ts does the same for services
+// files.
+
 import { ANY_WORD, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { reportCircles } from './circles.ts';
@@ -30,7 +36,7 @@ import { toStoredNames } from '../spec/stored-names.ts';
 import { displayName } from '../../util/aliases.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
-/** `queue.sim.js`, or `queue.sim.js:two-workers`. */
+/** Matches a simulation module: `queue.sim.js`, or `queue.sim.js:two-workers`. */
 const PROGRAM = /\.[cm]?[jt]sx?(?::[^/]*)?$/;
 
 /**
@@ -38,6 +44,9 @@ const PROGRAM = /\.[cm]?[jt]sx?(?::[^/]*)?$/;
  * @param file The name of the file, for error messages.
  * @param hasLines False if the text was generated, so errors cannot refer to lines of `file`.
  * @throws ScenarioError with every problem and its position.
+ *
+ * @example
+ * const scenario = compileScenario(readFileSync('raft.yaml', 'utf8'), 'raft.yaml', PROTOCOLS);
  */
 export function compileScenario(
   text: string,
@@ -88,7 +97,7 @@ function toStoredForm(
   problems: Problems,
 ): ScenarioFile {
   const stored = splitFaults(toStoredNames(written, problems, protocol), problems);
-  // Stored files that say `nemesis: default` keep the profile that they were run with.
+  // Stored files with `nemesis: default` keep the profile that they were run with.
   if (written.nemesis !== undefined || protocol.asksItself !== true) return stored;
   return resolveDefaultProfile(stored, protocol.asksForCauses === true);
 }
@@ -118,9 +127,9 @@ function findProtocol(
   if (!known.includes(name))
     problems.add(
       ['protocol'],
-      `no protocol is called "${name}"`,
+      `unknown protocol "${name}"`,
       (nearestWord(name, known) === null
-        ? 'name the file that has it, --protocol <file>, or choose one that is '
+        ? 'load the file that defines it with --protocol <file>; '
         : '') + suggest(name, known),
     );
   problems.throwIfAny();
@@ -135,11 +144,11 @@ export function checkNodeNames({ topology }: ScenarioFile, problems: Problems): 
   for (const [key, list] of Object.entries({ servers, clients }))
     for (const [index, name] of list.entries()) {
       if (seen.has(name))
-        problems.add(['topology', key, index], `two nodes are called "${name}"`, 'rename one');
+        problems.add(['topology', key, index], `two nodes are named "${name}"`, 'rename one');
       if (TARGET_WORDS.includes(name))
         problems.add(
           ['topology', key, index],
-          `"${name}" is a word that targets use for nodes`,
+          `"${name}" is reserved as a fault target keyword`,
           'rename this node',
         );
       seen.add(name);
@@ -153,7 +162,7 @@ function refuseWhatIsNoMapping(value: unknown, problems: Problems): void {
     value === null
       ? 'the file is empty: expected a scenario'
       : 'expected a scenario: a mapping with the keys name, title, protocol, topology, duration',
-    'start from a file of `splitbrain list`; `splitbrain scenario schema` prints all keys',
+    'copy a scenario from `splitbrain list`; `splitbrain scenario schema` prints all keys',
   );
   problems.throwIfAny();
 }
@@ -186,8 +195,8 @@ class Compilation {
     if (durationUs === 0 && (file.workload ?? file.nemesis) !== undefined)
       this.#problems.add(
         ['duration'],
-        'a run of no time: neither a workload nor a nemesis can begin',
-        'write how long faults may happen, such as 5s',
+        'the duration is 0, so the workload and random faults cannot start',
+        'set the length of the fault phase, such as 5s',
       );
     const maxEvents = file.maxEvents ?? DEFAULT_MAX_EVENTS;
     const script = file.script ?? [];
@@ -201,7 +210,7 @@ class Compilation {
       lastingFaultIds: entries
         .filter((fault) => fault.for === undefined && fault.until === undefined)
         .map((fault) => fault.id),
-      // Clients that ask of their own accord have no script: their operations go by their names.
+      // Self-driven clients have no script, so triggers refer to their operations by name.
       stepIds: protocol.asksItself === true ? ANY_WORD : stepIds,
       marks: protocol.marks,
       messageTypes: protocol.messageTypes,
@@ -314,11 +323,14 @@ class Compilation {
       const name = invariants.includes(written) ? written : propertyNamed(written);
       const problem = !known.includes(name)
         ? {
-            message: `no property is called "${written}"`,
+            message: `unknown property "${written}"`,
             fix: suggest(written, known.map(displayName)),
           }
         : Object.hasOwn(declared, name)
-          ? { message: `"${written}" is declared twice`, fix: `keep one line for ${name}` }
+          ? {
+              message: `"${written}" is declared twice`,
+              fix: `keep one line for ${displayName(name)}`,
+            }
           : null;
       if (problem !== null)
         this.#problems.add(['properties'], problem.message, problem.fix, written);
@@ -340,10 +352,12 @@ class Compilation {
 
   #checkNode(name: string, path: Path, known: readonly string[], noun = 'node'): void {
     if (!known.includes(name))
-      this.#problems.add(path, `no ${noun} is called "${name}"`, suggest(name, known));
+      this.#problems.add(path, `unknown ${noun} "${name}"`, suggest(name, known));
   }
 
-  /** What clients are told to do, they must know and be able to do. */
+  /**
+   * Checks that the protocol supports each operation, key and value of the script and the workload.
+   */
   #checkOperations(protocol: ProtocolDefinition, config: unknown): void {
     const { script = [], workload } = this.#file;
     const check = (f: string, path: Path, key?: string): void => {
@@ -373,7 +387,7 @@ class Compilation {
     if (!protocol.operations.includes(f))
       this.#problems.add(
         path,
-        `${protocol.name} clients know no operation "${f}"`,
+        `${protocol.name} has no operation "${f}"`,
         suggest(f, protocol.operations),
         key,
       );

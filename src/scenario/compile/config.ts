@@ -6,7 +6,10 @@ import type { ScenarioFile } from '../spec/schema.ts';
 import { isShipped } from '../registry.ts';
 import { displayConfigKeys } from '../../util/aliases.ts';
 
-/** The `config:` section, as its protocol reads it; null when it complains. */
+/**
+ * Parses the `config` section with the protocol's parser. Returns null, and reports why, if it is
+ * invalid.
+ */
 export function compileConfig(
   file: ScenarioFile,
   protocol: ProtocolDefinition,
@@ -21,7 +24,7 @@ export function compileConfig(
       if (!names.clients.includes(name))
         problems.add(
           ['config', key],
-          `no client is called "${name}"`,
+          `unknown client "${name}"`,
           suggest(name, names.clients),
           name,
         );
@@ -31,7 +34,7 @@ export function compileConfig(
       if (!names.servers.includes(name))
         problems.add(
           ['config'],
-          `${key} names "${name}", and no server is called so`,
+          `${key} refers to an unknown server "${name}"`,
           suggest(name, names.servers),
           key,
         );

@@ -14,23 +14,33 @@ import { judgementOf, untested, WHOSE_BUDGET, type Judgement } from '../checks/j
 import { LINEARIZABLE } from '../checks/property-names.ts';
 import type { Scenario } from '../scenario.ts';
 
-/** Reads show convergence only from some moment on, not wherever in the run they are. */
+/**
+ * Unlike the other levels, convergence applies only to reads after the system has become quiescent.
+ */
 export const CONVERGENCE = 'quiescent-convergence';
 
-/** A campaign judges many runs: one that takes longer is left to `splitbrain check`, which has more patience. */
+/**
+ * The checker budget for one run. It is small because a campaign checks many; `splitbrain check`
+ * has a larger one.
+ */
 const RUN_BUDGET = { saturationWork: 5_000_000, searchStates: 5_000, pairingWork: 50_000 };
 
-/** What a linearizable history is by definition. Whether reads show convergence has to be looked at all the same. */
+/**
+ * The levels that linearizability implies. Convergence is excluded because it needs its own reads.
+ */
 const FOLLOWING: ReadonlySet<Consistency> = new Set(
   impliedBy(LINEARIZABLE).filter((level) => level !== CONVERGENCE),
 );
 
-/** What clients of this scenario's configuration are promised. */
+/** Returns the consistency levels that the protocol guarantees with this configuration. */
 export function promisedLevels({ protocol, config }: Scenario): readonly Consistency[] {
   return protocol.promises?.(config) ?? [LINEARIZABLE];
 }
 
-/** What a run is judged by: what the protocol promises and what the scenario declares, strongest first. */
+/**
+ * Returns the levels to check, strongest first: those guaranteed and those that the scenario
+ * declares.
+ */
 export function askedLevels(scenario: Scenario): readonly Consistency[] {
   const asked = new Set<string>([
     ...promisedLevels(scenario),
@@ -42,11 +52,17 @@ export function askedLevels(scenario: Scenario): readonly Consistency[] {
 export interface LevelsQuestion {
   readonly model: string | Model;
   readonly levels: readonly Consistency[];
-  /** Events of the history before the reads that must have converged; null: there are no such reads. */
+  /**
+   * The number of history events before the reads that must agree, or null if there are no such
+   * reads.
+   */
   readonly quietAfter: number | null;
 }
 
-/** Judges a history as `splitbrain check --consistency` does. What follows from linearizability is not judged again. */
+/**
+ * Checks a history as `splitbrain check --consistency` does, but skips the levels that a
+ * linearizable history implies.
+ */
 export function judgeLevels(
   history: History,
   { model, levels, quietAfter }: LevelsQuestion,
@@ -62,7 +78,7 @@ export function judgeLevels(
     }
   }
   if (levels.includes(CONVERGENCE) && quietAfter === null)
-    found.set(CONVERGENCE, notJudged('it speaks of reads after the heal, and there are none'));
+    found.set(CONVERGENCE, notJudged('it needs reads after the faults end, and the run has none'));
   const left = levels.filter((level) => !found.has(level));
   if (left.length === 0) return found;
   const { verdicts } = checkAll(history, {

@@ -7,11 +7,14 @@ import { findMissingTopology } from '../../sim/faults/required-topology.ts';
 import type { Scenario } from '../scenario.ts';
 import { displayName } from '../../util/aliases.ts';
 
-/** The scenario's own faults, and those that its nemesis draws from the seed. */
+/**
+ * Returns the scenario's scheduled faults, followed by the random faults generated from the seed.
+ */
 export function withDrawnFaults(scenario: Scenario, simulation: Simulation): readonly Fault[] {
   const { faults: given, nemesis, durationUs } = scenario;
   if (nemesis === null) return given;
-  // Not one of the run's streams: a run given this very schedule must have the same hash as the run that drew it.
+  // This stream is separate from the run's streams, so replaying the generated schedule gives the
+  // same trace hash.
   const stream = new RandomStream(simulation.streams.seed, 'faults/nemesis/schedule');
   const { profile, fromUs, untilUs = Infinity } = nemesis;
   const omitted = omitImpossibleKinds(scenario, nemesis, simulation);
@@ -42,7 +45,7 @@ function omitImpossibleKinds(
     );
     limits.note({
       kind: 'fault-cannot-act',
-      message: `${hasNoOther ? 'No fault of the nemesis can act on this topology' : 'Faults that cannot act on the topology were not drawn'}: ${needs.join(', ')}.`,
+      message: `${hasNoOther ? 'None of the random faults can act on this topology' : 'Random faults that cannot act on this topology were skipped'}: ${needs.join(', ')}.`,
     });
   }
   // An empty schedule would meet every coverage goal, although no fault was tested.

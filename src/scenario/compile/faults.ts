@@ -11,7 +11,7 @@ import { displayName } from '../../util/aliases.ts';
 
 const COMMON_KEYS = new Set(['id', 'at', 'when', 'after', 'for', 'until', 'kind', 'mayMiss']);
 
-/** Turns the `faults:` section into data, reporting what cannot be. */
+/** Compiles the entries of the `faults` list, and reports invalid ones. */
 export class FaultCompiler {
   readonly #names: Names;
   readonly #problems: Problems;
@@ -43,12 +43,17 @@ export class FaultCompiler {
     if (end === null) return;
     if ('forUs' in end) {
       if (end.forUs === 0 && definitionOf(action.kind).atOnce !== true)
-        this.#problems.add(path, 'lasts no time, so it can do nothing', 'give it a length', 'for');
+        this.#problems.add(
+          path,
+          'the fault lasts 0s, so it can have no effect',
+          'set a longer duration',
+          'for',
+        );
     } else if ('atUs' in end.until && 'atUs' in start && end.until.atUs <= start.atUs)
       this.#problems.add(
         path,
-        'ends before it begins',
-        'write a later time; to give a length, use `for`',
+        'the fault ends before it starts',
+        'write a later time, or use `for` to set a duration',
         'until',
       );
   }
@@ -61,7 +66,7 @@ export class FaultCompiler {
         this.#problems.add(
           path,
           `a ${displayName(entry.kind)} fault has no key "${key}"`,
-          allowed.length === 0 ? 'remove it' : `it takes: ${allowed.join(', ')}`,
+          allowed.length === 0 ? 'remove it' : `its keys are: ${allowed.join(', ')}`,
           key,
         );
     for (const [name, { fallback }] of Object.entries(keys))
@@ -73,7 +78,8 @@ export class FaultCompiler {
           'kind',
         );
     const { linked } = this.#names;
-    // One that may miss can be there for nothing: a nemesis draws such ones, and what it drew can be written out.
+    // The nemesis may generate a fault that the topology is too small for. Its schedule is stored
+    // with `mayMiss`, and must compile.
     if (linked.length < leastServers && entry.mayMiss !== true)
       this.#problems.add(
         path,
@@ -84,13 +90,15 @@ export class FaultCompiler {
     if (oneOf !== undefined && !oneOf.some((key) => key in entry))
       this.#problems.add(
         path,
-        `a ${displayName(entry.kind)} fault that does nothing`,
+        `this ${displayName(entry.kind)} fault has no effect`,
         `add one of ${oneOf.join(', ')}`,
         'kind',
       );
   }
 
-  /** Without a key that it needs, the action is never used: {@link #checkKeys} has reported it. */
+  /**
+   * If a required key is missing, {@link #checkKeys} has reported it and the result is never used.
+   */
   #action(entry: FaultEntry, path: Path): FaultAction {
     const beginsUs = entry.at === undefined ? this.#names.endUs : parseDurationUs(entry.at);
     const written = entry as Readonly<Record<string, unknown>>;

@@ -8,8 +8,9 @@ import { parseDurationUs, writeDuration } from '../spec/units.ts';
 type LivenessEntry = Exclude<ScenarioFile['liveness'], string | undefined>;
 
 /**
- * The `liveness:` section; the default bound is what the configuration needs. A core that does not suffice is refused here:
- * whoever is healed in a run is owed an answer, and there is no excuse afterwards.
+ * Compiles the `liveness` section. The default bound is the recovery time of the configuration. A
+ * set of healed servers that is not a quorum is rejected here, so that the run never needs an
+ * exemption for it.
  */
 export function compileLiveness(
   entry: ScenarioFile['liveness'],
@@ -25,8 +26,8 @@ export function compileLiveness(
   if (livenessUs < recovery.boundUs && recovery.basis !== '')
     problems.warn(
       typeof entry === 'object' ? ['liveness', 'within'] : ['liveness'],
-      `after the heal correct code may need ${writeDuration(recovery.boundUs)} under this configuration: ${recovery.basis}`,
-      `write ${writeDuration(recovery.boundUs)}, or leave it out: that is the default`,
+      `with this configuration, correct code can need ${writeDuration(recovery.boundUs)} to recover: ${recovery.basis}`,
+      `write ${writeDuration(recovery.boundUs)}, or omit the bound to get that default`,
     );
   const heal =
     typeof entry === 'object'
@@ -46,40 +47,36 @@ function compileHeal(
   if (!named && Object.keys(left).length > 0)
     problems.add(
       ['liveness', 'left'],
-      '`left` says what becomes of the servers outside a named core, and `heal` names none',
-      'write `heal: [n1, n2]`, the servers that are healed',
+      '`left` applies to the servers that are not in the `heal` list, but `heal` is not a list',
+      'list the servers to heal: `heal: [n1, n2]`',
     );
   if (heal === 'all') return { kind: 'all' };
   if (protocol.core === undefined) {
     problems.add(
       ['liveness', 'heal'],
-      `${protocol.name} needs every server: no part of them is a core`,
+      `${protocol.name} needs every server, so it cannot recover with only a quorum`,
       'write `heal: all`',
     );
     return { kind: 'all' };
   }
-  // A configuration that was refused is null, and the file has been told so.
+  // The config is null if it was invalid, which has already been reported.
   const excuse = config === null ? null : (protocol.core.excuse?.(config) ?? null);
   if (excuse !== null)
     problems.add(
       ['liveness', 'heal'],
-      `no core can be relied on: ${excuse}`,
-      'write `heal: all`, or take this out of `config`',
+      `a quorum alone is not guaranteed to recover: ${excuse}`,
+      'write `heal: all`, or change this setting in `config`',
     );
   if (!named) return { kind: 'quorum-core' };
   for (const [index, name] of heal.entries())
     if (!servers.includes(name))
-      problems.add(
-        ['liveness', 'heal', index],
-        `no server is called "${name}"`,
-        suggest(name, servers),
-      );
+      problems.add(['liveness', 'heal', index], `unknown server "${name}"`, suggest(name, servers));
   for (const name of Object.keys(left))
     if (!servers.includes(name) || heal.includes(name))
       problems.add(
         ['liveness', 'left'],
-        heal.includes(name) ? `${name} is in the core` : `no server is called "${name}"`,
-        'name servers outside the core',
+        heal.includes(name) ? `${name} is also in \`heal\`` : `unknown server "${name}"`,
+        'list only servers that are not in `heal`',
         name,
       );
   const ids = servers.map((_, index) => index);
@@ -87,8 +84,8 @@ function compileHeal(
   if (config !== null && !protocol.core.suffices(config, ids, core))
     problems.add(
       ['liveness', 'heal'],
-      `${heal.join(', ')} cannot serve without the others`,
-      'name more servers',
+      `${heal.join(', ')} cannot serve requests without the other servers`,
+      'heal more servers',
     );
   return { kind: 'core', core: heal, left };
 }

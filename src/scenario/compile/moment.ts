@@ -7,7 +7,9 @@ import type { MomentEntry, TriggerEntry } from '../spec/schema.ts';
 import type { Path } from '../spec/source-map.ts';
 import { parseDurationUs } from '../spec/units.ts';
 
-/** Turns `at`, `when` and `after` into moments, reporting those that never come. */
+/**
+ * Compiles `at`, `when` and `after` to a start condition, and reports one that can never be met.
+ */
 export class MomentCompiler {
   readonly #names: Names;
   readonly #problems: Problems;
@@ -17,7 +19,7 @@ export class MomentCompiler {
     this.#problems = problems;
   }
 
-  /** `self`: the fault or step this moment belongs to, which cannot wait for itself. */
+  /** @param self The id of the fault or step, which cannot wait for itself. */
   moment(entry: MomentEntry, path: Path, self: string | null): Moment {
     const problems = this.#problems;
     if (entry.when !== undefined) {
@@ -28,8 +30,8 @@ export class MomentCompiler {
       if (delayUs >= this.#names.endUs)
         problems.add(
           path,
-          `never happens: ${entry.after ?? ''} after anything, the fault phase is over`,
-          'raise `duration` or wait less',
+          `never happens: a delay of ${entry.after ?? ''} is at least as long as the fault phase`,
+          'increase `duration` or shorten the delay',
           'after',
         );
       return { when, delayUs };
@@ -37,16 +39,16 @@ export class MomentCompiler {
     if (entry.after !== undefined)
       problems.add(
         path,
-        '`after` without `when`',
-        'add the `when:` it follows, or use `at:`',
+        '`after` requires `when`',
+        'add the `when:` trigger, or use `at:`',
         'after',
       );
     const atUs = entry.at === undefined ? 0 : parseDurationUs(entry.at);
     if (atUs >= this.#names.endUs)
       problems.add(
         path,
-        `never happens: at ${entry.at ?? '0us'} the fault phase is over`,
-        'raise `duration` or move it earlier',
+        `never happens: the fault phase has ended by ${entry.at ?? '0us'}`,
+        'increase `duration` or use an earlier time',
         'at',
       );
     return { atUs };
@@ -58,8 +60,8 @@ export class MomentCompiler {
       this.#problems.add(
         [...path, key],
         known.length === 0
-          ? `can never fire: no ${what} "${word}", this file has none`
-          : `can never fire: no ${what} "${word}"`,
+          ? `can never fire: unknown ${what} "${word}" (this scenario has none)`
+          : `can never fire: unknown ${what} "${word}"`,
         known.length === 0 ? 'remove this trigger' : suggest(word, known),
       );
     };
@@ -101,7 +103,7 @@ export class MomentCompiler {
         this.#problems.add(
           [...path, 'event'],
           `can never fire: the run ends at event ${names.maxEvents}`,
-          'raise maxEvents or name an earlier event',
+          'increase maxEvents or use an earlier event',
         );
       return { kind: 'event', event: entry.event };
     }
@@ -112,12 +114,12 @@ export class MomentCompiler {
         this.#problems.add(
           [...path, 'fault'],
           `can never fire: ${self} waits for itself`,
-          'name another fault',
+          'refer to another fault',
         );
       else if (entry.is === 'ended' && names.lastingFaultIds.includes(entry.fault))
         this.#problems.add(
           [...path, 'fault'],
-          `can never fire: ${entry.fault} lasts to the end of the fault phase`,
+          `can never fire: ${entry.fault} lasts until the end of the fault phase`,
           `give ${entry.fault} a \`for\` or an \`until\``,
         );
       return { kind: 'fault', id: entry.fault, edge: entry.is === 'started' ? 'start' : 'end' };
@@ -128,7 +130,7 @@ export class MomentCompiler {
       this.#problems.add(
         [...path, 'operation'],
         `can never fire: ${self} waits for itself`,
-        'name another step',
+        'refer to another step',
       );
     return {
       kind: 'operation',

@@ -10,7 +10,10 @@ import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { adviseAdding } from './target.ts';
 
-/** The weights of a profile without kinds that are fatal by nature; all of them, when it has no others. */
+/**
+ * Removes the fault kinds that the protocol cannot tolerate from the weights, unless that would
+ * leave none.
+ */
 export function survived(
   weights: NemesisProfile['weights'],
   fatal: readonly string[],
@@ -40,8 +43,8 @@ export function compileNemesis(
     if (minUs > maxUs || maxUs === 0)
       problems.add(
         ['nemesis', key],
-        `the range [${pair.join(', ')}] is empty or ends before it begins`,
-        'write the smaller one first',
+        `the range [${pair.join(', ')}] is empty or reversed`,
+        'put the smaller value first',
       );
     return [minUs, maxUs];
   };
@@ -49,27 +52,31 @@ export function compileNemesis(
   const [forMinUs, forMaxUs] = range('for', [base.forMinUs, base.forMaxUs]);
   const weights = entry.weights ?? survived(base.weights, fatal);
   if (Object.values(weights).every((weight) => weight === 0))
-    problems.add(['nemesis', 'weights'], 'all weights are 0', 'give one kind of fault a weight');
+    problems.add(
+      ['nemesis', 'weights'],
+      'all weights are 0',
+      'give at least one fault kind a positive weight',
+    );
   const ofClients = NEMESIS_KINDS.find((kind) => touchesClients(kind) && weights[kind]);
   if (clients.length === 0 && ofClients !== undefined)
     problems.add(
       ['nemesis'],
-      `it draws ${ofClients}, and there are no clients`,
-      `choose kinds of fault among servers, or ${adviseAdding('clients')}`,
+      `the profile includes ${ofClients}, but there are no clients`,
+      `use only fault kinds that target servers, or ${adviseAdding('clients')}`,
     );
   const fromUs = entry.from === undefined ? 0 : parseDurationUs(entry.from);
   if (durationUs > 0 && fromUs >= durationUs)
     problems.add(
       ['nemesis', 'from'],
-      'the nemesis begins when the fault phase is over',
-      'raise `duration`',
+      'random faults would start after the fault phase has ended',
+      'increase `duration`',
     );
   const untilUs = entry.until === undefined ? durationUs : parseDurationUs(entry.until);
   if (entry.until !== undefined && untilUs <= fromUs)
     problems.add(
       ['nemesis', 'until'],
-      'the nemesis ends before it begins',
-      'write a later time, or leave it out: it then ends with the fault phase',
+      'random faults would end before they start',
+      'write a later time, or omit it to continue until the end of the fault phase',
     );
   const profile = { weights, gapMinUs, gapMaxUs, forMinUs, forMaxUs };
   return { profile, hasOwnWeights: entry.weights !== undefined, fromUs, untilUs };

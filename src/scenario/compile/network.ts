@@ -15,12 +15,12 @@ export function compileLatency(
   problems?: Problems,
 ): LatencyModel {
   const complain = (message: string): void => {
-    problems?.add(path, message, 'write the smaller one first');
+    problems?.add(path, message, 'put the smaller value first');
   };
   if (typeof entry === 'string') return { kind: 'constant', us: parseDurationUs(entry) };
   if (Array.isArray(entry)) {
     const [minUs, maxUs] = [parseDurationUs(entry[0]), parseDurationUs(entry[1])];
-    if (minUs > maxUs) complain(`the range [${entry[0]}, ${entry[1]}] ends before it begins`);
+    if (minUs > maxUs) complain(`the range [${entry[0]}, ${entry[1]}] is reversed`);
     return { kind: 'uniform', minUs, maxUs };
   }
   if ('exponential' in entry) {
@@ -44,19 +44,19 @@ export function compileLatency(
   };
 }
 
-/** A link of which nothing is said. */
+/** The link settings of a scenario without a `network` section. */
 export const DEFAULT_LINK: LinkProfile = {
   latency: { kind: 'uniform', minUs: 1_000, maxUs: 10_000 },
 };
 
-/** A disk of which nothing is said. */
+/** The disk settings of a scenario without a `disk` section. */
 export const DEFAULT_DISK = {
   syncLatency: { kind: 'uniform', minUs: 500, maxUs: 3_000 },
   unsynced: 'prefix',
   tornPpm: 0,
 } as const satisfies DiskOptions;
 
-/** A disk as written; what it leaves out comes from `base`. */
+/** Compiles the `disk` section. The settings that it omits come from `base`. */
 export function compileDisk(
   { sync, unsynced, torn }: NonNullable<ScenarioFile['disk']>,
   base: Required<DiskOptions>,
@@ -82,7 +82,7 @@ export function compileNetwork(
     const path = ['network', 'links', index];
     for (const end of ['from', 'to'] as const)
       if (!nodes.includes(link[end]))
-        problems.add([...path, end], `no node is called "${link[end]}"`, suggest(link[end], nodes));
+        problems.add([...path, end], `unknown node "${link[end]}"`, suggest(link[end], nodes));
     return { from: link.from, to: link.to, profile: compileLink(link, network, path, problems) };
   });
   return { network, links };
@@ -123,13 +123,13 @@ export function compileLink(
   if (entry.reorderBy !== undefined && link.reorderPpm === undefined)
     problems?.warn(
       [...path, 'reorderBy'],
-      'changes nothing without `reorder`',
-      'add reorder: 10%, say',
+      'has no effect without `reorder`',
+      'add a rate, such as reorder: 10%',
     );
   if (entry.queueBytes !== undefined && link.bytesPerSecond === undefined)
     problems?.warn(
       [...path, 'queueBytes'],
-      'changes nothing without `bytesPerSecond`',
+      'has no effect without `bytesPerSecond`',
       'add bytesPerSecond',
     );
   return link;

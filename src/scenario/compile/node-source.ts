@@ -5,10 +5,10 @@ import { isCalled } from '../../sim/engine/node-env.ts';
 /** Creates the program of a node. Client nodes use `record` to add operations to the history. */
 export type NodeBuilder = (env: NodeEnv, record: Recorder) => NodeProgram;
 
-/** Of several nodes: under `etcd` etcd1, etcd2, ... */
+/** A builder for several nodes. Under the name `etcd`, they are etcd1, etcd2, ... */
 export type ClusterBuilder = NodeBuilder & { readonly members: number };
 
-/** As many nodes as the options of a server say. */
+/** Marks the builder as a cluster if the server's options ask for more than one member. */
 export function clusterOf(
   build: NodeBuilder,
   { members = 1 }: { readonly members?: number },
@@ -19,10 +19,10 @@ export function clusterOf(
 /** The class of a node, or a function that creates its program. */
 export type NodeSource = NodeBuilder | (new (env: NodeEnv, record: Recorder) => NodeProgram);
 
-/** Nodes by name; `[Client, 2]` under `c` are the nodes c1 and c2. */
+/** Nodes by name. `c: [Client, 2]` creates the nodes c1 and c2. */
 export type NodeSources = Readonly<Record<string, NodeSource | readonly [NodeSource, number]>>;
 
-/** One builder for each node, in the order of their numbers. */
+/** Returns one builder for each node, by name, in the order of the node ids. */
 export function nodeBuilders(nodes: NodeSources): Record<string, NodeBuilder> {
   const all: Record<string, NodeBuilder> = {};
   for (const [name, entry] of Object.entries(nodes)) {
@@ -43,24 +43,26 @@ function builderOf(source: NodeSource): NodeBuilder {
     : (source as NodeBuilder);
 }
 
-/** The nodes' names in the order of their numbers. */
+/** Returns the node names in the order of the node ids. */
 export function nodeNamesOf(nodes: NodeSources): string[] {
   return Object.keys(nodeBuilders(nodes));
 }
 
-/** The nodes of the names under `clients`. @throws RangeError when there is none of such a name. */
+/** Expands the names in `clients` to node names. @throws RangeError for an unknown name. */
 export function clientNamesOf(nodes: NodeSources, clients: readonly string[]): string[] {
   return clients.flatMap((name) => {
     const entry = nodes[name];
     if (entry === undefined)
       throw new RangeError(
-        `clients: there is no '${name}' among the nodes (${Object.keys(nodes).join(', ')})`,
+        `clients: '${name}' is not one of the nodes (${Object.keys(nodes).join(', ')})`,
       );
     return nodeNamesOf({ [name]: entry });
   });
 }
 
-/** Those of a name, or of this name and a number: `c` means c1, c2, ... */
+/**
+ * Returns the running programs with this name, or this name and a number: `c` matches c1, c2, ...
+ */
 export function programsNamed<T extends NodeProgram>(
   running: ReadonlyMap<string, NodeProgram>,
   name: string,

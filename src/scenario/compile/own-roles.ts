@@ -2,9 +2,10 @@ import type { NodeId, NodeProgram } from '../../sim/engine/env.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 
 /**
- * Who leads among people's own nodes, for faults that aim at the leader: a node's role is its public field `role`, or else
- * its last mark (`env.mark('leader')`), and the latest leader counts. Where nobody ever says who leads, the node that has
- * heard the most messages stands for it: the one that the others depend on.
+ * Determines the roles of user-defined nodes, for faults that target the leader. A node's role is
+ * its public `role` field, or else its last mark (`env.mark('leader')`); the most recent leader
+ * wins. If no node reports a role, the node that has received the most messages is treated as the
+ * leader, because the others depend on it.
  * @internal
  */
 export class OwnRoles {
@@ -33,7 +34,7 @@ export class OwnRoles {
     this.#heard[node]! += 1;
   }
 
-  /** Whether anybody has said who leads. */
+  /** True if a node has reported a role. */
   get areSaid(): boolean {
     return this.#hasLeader || this.#hosts.some((host) => saidRole(host.program) !== null);
   }
@@ -51,7 +52,7 @@ export class OwnRoles {
   }
 }
 
-/** The role that a program says it has, in a public field; null: none. */
+/** Returns the program's public `role` field, or null if it has none. */
 function saidRole(program: NodeProgram | null): string | null {
   const role: unknown = (program as { readonly role?: unknown } | null)?.role;
   return typeof role === 'string' && role !== '' ? role : null;

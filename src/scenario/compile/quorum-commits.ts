@@ -10,8 +10,8 @@ import type { ScenarioFile } from '../spec/schema.ts';
 const PATH = ['liveness', 'duringFaults'] as const;
 
 /**
- * What `liveness: {duringFaults: true}` asks for, as a bound in virtual µs; null: nothing. Where no bound holds this is
- * refused here, with the reason: during the run there is no excuse.
+ * Returns the commit bound in µs for `liveness.duringFaults`, or null if that is off. Settings
+ * under which no bound exists are rejected here, so that the run never needs an exemption.
  */
 export function compileQuorumCommits(
   entry: ScenarioFile['liveness'],
@@ -29,30 +29,34 @@ export function compileQuorumCommits(
   const { core } = protocol;
   if (core?.commits === undefined)
     return refuse(
-      `${protocol.name} does not say what part of its servers can do alone`,
-      'leave `duringFaults` out',
+      `${protocol.name} does not define a commit bound for a quorum`,
+      'remove `duringFaults`',
     );
   const unbounded = networks.map(networkExcuse).find((reason) => reason !== null);
   if (unbounded !== undefined)
-    return refuse(unbounded, 'leave `duringFaults` out, or take this out of `network`');
-  // A configuration that was refused is null, and the file has been told so.
+    return refuse(unbounded, 'remove `duringFaults`, or remove this setting from `network`');
+  // The config is null if it was invalid, which has already been reported.
   if (config === null) return null;
   const messageUs = Math.max(...networks.map(longestJourneyUs));
   const syncUs = longestLatencyUs(disk.syncLatency);
   const excuse = core.excuse?.(config) ?? core.commits.excuse(config, messageUs, syncUs);
   if (excuse !== null)
     return refuse(
-      `no bound holds while faults go on: ${excuse}`,
-      'leave `duringFaults` out, or change this in `config`, `network` or `disk`',
+      `commit time is unbounded during faults: ${excuse}`,
+      'remove `duringFaults`, or change this setting in `config`, `network` or `disk`',
     );
   return core.commits.boundUs(config, messageUs, syncUs);
 }
 
-/** Why messages of such a link may take any time, or null. One that loses everything carries none. */
+/**
+ * Returns the reason why delivery on this link has no time bound, or null. A link with 100% loss is
+ * not used at all.
+ */
 function networkExcuse({ lossPpm = 0, burst, bytesPerSecond }: LinkProfile): string | null {
-  if (burst !== undefined) return 'bursts of loss may outlast any bound';
-  if (bytesPerSecond !== undefined) return 'a link of limited bandwidth may keep messages waiting';
+  if (burst !== undefined) return 'bursts of packet loss can last longer than any bound';
+  if (bytesPerSecond !== undefined)
+    return 'a link with limited bandwidth can queue messages for longer than any bound';
   if (lossPpm > WORKING_LOSS_PPM && lossPpm < 1_000_000)
-    return `a link that loses ${lossPpm / 10_000}% may lose every try within any bound`;
+    return `a link with ${lossPpm / 10_000}% loss can drop every retry within any bound`;
   return null;
 }

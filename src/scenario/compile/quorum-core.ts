@@ -3,18 +3,23 @@ import type { NodeId } from '../../sim/engine/env.ts';
 import type { Fault, FaultAction } from '../../sim/faults/fault.ts';
 import { LEFT_STATES, type LeftState, type Scenario } from '../scenario.ts';
 
-/** Who is healed when the fault phase ends, and what becomes of the others for good. */
+/**
+ * The servers that are healed at the end of the fault phase, and the permanent state of the others.
+ */
 export interface QuorumCore {
-  /** Servers, by name. */
+  /** The names of the healed servers. */
   readonly core: readonly string[];
-  /** Servers outside the core that get worse than they were; the rest of them stay as they are, faults and all. */
+  /**
+   * An additional permanent fault for some servers outside the core. The others keep their current
+   * faults.
+   */
   readonly left: Readonly<Partial<Record<string, LeftState>>>;
 }
 
 /**
- * The core of a run: as the scenario names it, or drawn from the seed as VOPR does (TigerBeetle, "Simulation testing for
- * liveness", 2023). Drawn outside the run's own streams, so that a scenario which names what a seed drew has the same
- * hash. Null: everything is healed.
+ * Returns the scenario's core, or picks one from the seed as the VOPR does (TigerBeetle,
+ * "Simulation testing for liveness", 2023). It uses a separate random stream, so a scenario that
+ * lists the same core has the same trace hash. Returns null if all servers are healed.
  */
 export function quorumCoreOf(scenario: Scenario, seed: string): QuorumCore | null {
   const { heal, servers, protocol, config } = scenario;
@@ -26,11 +31,12 @@ export function quorumCoreOf(scenario: Scenario, seed: string): QuorumCore | nul
   let size = 1;
   while (size < order.length && !protocol.core!.suffices(config, ids, order.slice(0, size)))
     size += 1;
-  // Now and then more than is needed, but never everybody when fewer do.
+  // Sometimes heal more servers than needed, but never all if fewer suffice.
   if (size < order.length - 1) size = stream.between(size, order.length - 1);
   const core = new Set(order.slice(0, size));
   const left: Partial<Record<string, LeftState>> = {};
-  // Whoever may stay half connected where that can depose every leader is cut off: the core would owe nothing.
+  // If a partly connected server could depose every leader, isolate it. Otherwise the core could
+  // not be required to make progress.
   const asItWas = protocol.core!.disturbed?.(config) === true ? 'cut' : null;
   for (const id of ids) {
     const state = stream.pick([...LEFT_STATES, null]) ?? asItWas;
@@ -39,7 +45,7 @@ export function quorumCoreOf(scenario: Scenario, seed: string): QuorumCore | nul
   return { core: ids.filter((id) => core.has(id)).map((id) => servers[id]!), left };
 }
 
-/** The faults that begin when the others end: each leaves one server outside the core broken for good. */
+/** Returns the permanent faults that start at the heal, one for each server in `left`. */
 export function lastingFaults({ left }: QuorumCore, nowUs: number): Fault[] {
   return Object.entries(left).map(([name, state]) => ({
     id: `left-${name}`,
@@ -61,7 +67,7 @@ function actionOf(state: LeftState, name: string): FaultAction {
   }
 }
 
-/** The nodes among which faults end: the core, and every client. */
+/** Returns the nodes whose faults end: the core and all clients. */
 export function healedNodes(
   { core }: QuorumCore,
   scenario: Scenario,
@@ -72,17 +78,17 @@ export function healedNodes(
 }
 
 const WORDS: Readonly<Record<LeftState, string>> = {
-  cut: 'cut off',
+  cut: 'isolated',
   down: 'down',
   paused: 'paused',
 };
 
-/** `n1, n3 and n4 (n2 is left cut off, n5 as it was)`. */
+/** Formats a core: `n1, n3 and n4 (not healed: n2 isolated, n5 unchanged)`. */
 export function quorumCoreText({ core, left }: QuorumCore, servers: readonly string[]): string {
   const outside = servers
     .filter((name) => !core.includes(name))
-    .map((name) => `${name} ${left[name] === undefined ? 'as it was' : WORDS[left[name]]}`);
+    .map((name) => `${name} ${left[name] === undefined ? 'unchanged' : WORDS[left[name]]}`);
   const healed =
     core.length === 1 ? core[0]! : `${core.slice(0, -1).join(', ')} and ${core.at(-1)!}`;
-  return outside.length === 0 ? healed : `${healed} (left for good: ${outside.join(', ')})`;
+  return outside.length === 0 ? healed : `${healed} (not healed: ${outside.join(', ')})`;
 }

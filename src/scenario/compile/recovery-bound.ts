@@ -6,14 +6,14 @@ import type { RecoveryBound } from '../scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { writeDuration } from '../spec/units.ts';
 
-/** The least that a scenario allows for when it says nothing: what a protocol does not count fits into it. */
+/** The minimum default liveness bound. It covers the delays that a protocol does not list. */
 const LEAST_US = 5_000_000;
 const SECOND_US = 1_000_000;
-/** Ways through the network, and syncs, of one answer to a read that waits for nothing else. */
+/** The network hops and disk syncs allowed for one read that waits for nothing else. */
 const WAYS = 8;
 const SYNCS = 4;
 
-/** Where a scenario's cluster recovers; every client reads every key that the file speaks of. */
+/** Collects the inputs of the recovery bound. Each client reads each key that the scenario uses. */
 export function surroundingsOf(
   { workload, script = [] }: Pick<ScenarioFile, 'workload' | 'script'>,
   servers: number,
@@ -41,20 +41,22 @@ export function longestJourneyUs({
   return longestLatencyUs(latency) + (reorderPpm > 0 ? reorderByUs : 0);
 }
 
-/** A link that is cut for good loses nothing by chance. */
+/** Returns true if the link can drop messages at random. A link with 100% loss is not random. */
 function mayLose({ lossPpm = 0, burst, bytesPerSecond }: LinkProfile): boolean {
   return (
     (lossPpm > 0 && lossPpm < 1_000_000) || burst !== undefined || bytesPerSecond !== undefined
   );
 }
 
-/** The sum of what the protocol has to wait out, in whole seconds. */
+/**
+ * Adds up the protocol's timeouts and the time for the final reads, rounded up to whole seconds.
+ */
 export function recoveryBound(
   protocol: ProtocolDefinition,
   config: unknown,
   around: Surroundings,
 ): RecoveryBound {
-  // A configuration that was refused is null, and the file has been told so.
+  // The config is null if it was invalid, which has already been reported.
   const told = config === null ? [] : (protocol.recovery?.(config, around) ?? []);
   const waits = told.filter(({ us, times }) => us * times > 0);
   const reads = Math.max(1, around.clients.length) * around.keys;

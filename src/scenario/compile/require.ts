@@ -13,7 +13,9 @@ import type { Path } from '../spec/source-map.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { displayName } from '../../util/aliases.ts';
 
-/** Turns `require:` into data, reporting what names nothing of this file or can never be. */
+/**
+ * Compiles the `require` section, and reports unknown names and requirements that cannot be met.
+ */
 export function compileRequire(
   entry: RequireEntry,
   names: Names,
@@ -28,12 +30,7 @@ export function compileRequire(
     key?: string,
   ): void => {
     if (!isWordOf(words, word))
-      problems.add(
-        path,
-        `no ${noun} is called "${word}"`,
-        suggest(word, words.map(displayName)),
-        key,
-      );
+      problems.add(path, `unknown ${noun} "${word}"`, suggest(word, words.map(displayName)), key);
   };
   const outcomes: Record<string, RequiredOutcome> = {};
   for (const [id, outcome] of Object.entries(entry.outcomes ?? {})) {
@@ -43,7 +40,7 @@ export function compileRequire(
     if (outcome === 'unanswered' && liveness)
       problems.add(
         ['require', 'outcomes', id],
-        'a liveness phase waits until every operation has ended',
+        'no operation stays unanswered, because the liveness phase waits for all of them',
         'write info or fail, or set `liveness: none`',
       );
   }
@@ -62,7 +59,7 @@ export function compileRequire(
     known(['require', 'states'], 'server', name, names.servers, name);
   const figures: Record<string, RequiredFigure> = {};
   for (const [name, figure] of Object.entries(entry.figures ?? {})) {
-    known(['require', 'figures'], 'figure', name, names.figures, name);
+    known(['require', 'figures'], 'metric', name, names.figures, name);
     figures[name] = requiredFigure(figure, ['require', 'figures', name], problems);
   }
   return { outcomes, events, states: entry.states ?? {}, figures };
@@ -82,7 +79,7 @@ function requiredFigure(
   if (figure.atLeast > figure.atMost)
     problems.add(
       path,
-      `at least ${String(atLeast)} and at most ${String(atMost)} cannot both be`,
+      `atLeast (${String(atLeast)}) is greater than atMost (${String(atMost)})`,
       'lower `atLeast` or raise `atMost`',
       'atLeast',
     );
@@ -96,13 +93,18 @@ function valueOf(bound: number | string): number {
 function requiredEvent(entry: RequiredEventEntry, path: Path, problems: Problems): RequiredEvent {
   const { times } = entry;
   if (times !== undefined && (entry.atLeast !== undefined || entry.atMost !== undefined))
-    problems.add(path, 'has `times` and a bound', 'keep `times`, or the bounds', 'times');
+    problems.add(
+      path,
+      '`times` cannot be combined with `atLeast` or `atMost`',
+      'keep `times`, or the bounds',
+      'times',
+    );
   const atMost = times ?? entry.atMost ?? Infinity;
   const atLeast = times ?? entry.atLeast ?? (entry.atMost === undefined ? 1 : 0);
   if (atLeast > atMost)
     problems.add(
       path,
-      `at least ${atLeast} and at most ${atMost} cannot both be`,
+      `atLeast (${atLeast}) is greater than atMost (${atMost})`,
       'lower `atLeast` or raise `atMost`',
       'atLeast',
     );

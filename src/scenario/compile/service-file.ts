@@ -15,23 +15,23 @@ import { isMapping, YamlSource, type Path } from '../spec/source-map.ts';
 import { CHECK_ALIASES, SERVER_ALIASES, omitOldNames, toStoredKeys } from '../../util/aliases.ts';
 import type { NodeBuilder } from './node-source.ts';
 
-const CLIENT_DECIDES = 'what is asked, and how often, is for the file under `clients` to say';
+const CLIENT_DECIDES = 'send the requests from the file in `clients.entry`';
 
-/** What a file with services says in place of keys that scenario files have otherwise. */
+/** The fix to suggest for each scenario key that a services file does not support. */
 const INSTEAD: Readonly<Record<string, string>> = {
-  protocol: 'remove it: `services` says what runs',
-  topology: 'remove it: `services` and `clients` say who takes part',
-  config: 'write what a service is told into its `env` or `argv`',
+  protocol: 'remove it: `services` defines what runs',
+  topology: 'remove it: `services` and `clients` define the nodes',
+  config: 'configure a service through its `env` or `argv`',
   capacity:
-    'let the service wait for as long as its work takes, or put a `gateway` with `atATime` before it',
+    'simulate processing time with a timer in the service, or put a `gateway` with `maxConcurrency` in front of it',
   workload: CLIENT_DECIDES,
   script: CLIENT_DECIDES,
 };
 
 /**
- * A scenario file with services as what {@link simulation} makes. Its paths are relative to the file. `hasLines`: whether the file has this
- * text as it is.
- * @throws ScenarioError listing everything that is wrong, each with line and column.
+ * Compiles a services file to the result of {@link simulation}. Paths are relative to the file.
+ * @param hasLines False if the text was generated, so errors cannot refer to lines of `file`.
+ * @throws ScenarioError with every problem and its position.
  */
 export function simulationOfFile(text: string, file: string, hasLines = true): OwnSimulation {
   const source = new YamlSource(text, file);
@@ -61,11 +61,7 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
   const taken =
     clients === undefined ? undefined : takenByClient(Object.keys(services), clients.count ?? 1);
   if (taken !== undefined)
-    problems.add(
-      ['services', taken],
-      `"${taken}" is the name of a client`,
-      'give the service another name',
-    );
+    problems.add(['services', taken], `"${taken}" is reserved for a client`, 'rename the service');
   problems.throwIfAny();
   const checks = { model: model === 'none' ? null : model, promises, expectedStatuses };
   const definition = { name, ...written, ...withoutUndefined({ title, ...checks }) };
@@ -81,16 +77,19 @@ function countNodes(entry: ServiceEntry): number {
   return typeof members === 'number' ? members : 1;
 }
 
-/** Of `shop.yaml` with some keys changed, as a file of its own: `shop-4bc32617`. */
+/** Matches the copy of `shop.yaml` that `--set` writes: `shop-4bc32617.yaml`. */
 const CHANGED = /^(.+)-[\da-f]{8}\.ya?ml$/i;
 
-/** A changed copy is called as its scenario, but its protocol as the copy: a command may load both. */
+/**
+ * A `--set` copy keeps the scenario's name but needs its own protocol name, because a command may
+ * load both.
+ */
 function protocolNameOf(name: string, file: string): string {
   const copy = basename(file);
   return CHANGED.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/i, '') : name;
 }
 
-/** A file with services as it has to be written in another folder: it finds there by their paths the same files. */
+/** Rewrites the relative paths of a services file for a move from the folder `from` to `to`. */
 export function movedServices(
   document: Readonly<Record<string, unknown>>,
   from: string,
@@ -127,7 +126,7 @@ function mapValues(
   );
 }
 
-/** Whether an option of a server is the path of a file: SQL may also stand there itself. */
+/** Returns true if a server option is a file path. A SQL option may also contain the SQL itself. */
 function isFile(server: string, option: string, value: unknown): boolean {
   return SERVERS[server]?.options[option] === 'sql' && /^\S+\.sql$/i.test(String(value));
 }
@@ -136,7 +135,7 @@ function withoutUndefined<Values extends object>(values: Values): object {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
 }
 
-/** What stands under `services`, with everything that cannot be. */
+/** Converts the `services` section to services and node builders, and reports invalid entries. */
 class ServiceReader {
   readonly #folder: string;
   readonly #problems: Problems;
@@ -172,7 +171,7 @@ class ServiceReader {
       if (!known.includes(key) && !ROUTE.test(key))
         this.#problems.add(
           [...path, name],
-          `"${key}" is no option, and no route`,
+          `"${key}" is neither an option nor a route`,
           `${suggest(key, omitOldNames(known))}; a route is written as 'GET /users/:id'`,
           key,
         );
@@ -182,7 +181,7 @@ class ServiceReader {
     return serverNamed(name, this.#withFiles(name, stored, path));
   }
 
-  /** What stands in a file beside the scenario is found there. */
+  /** Resolves the file paths in a server's options relative to the scenario file. */
   #withFiles(name: string, options: Readonly<Record<string, unknown>>, path: Path): object {
     return mapValues(options, (value, key) =>
       isFile(name, key, value) ? this.file(String(value), [...path, name, key]) : value,
@@ -194,7 +193,7 @@ class ServiceReader {
     if (!existsSync(file))
       this.#problems.add(
         path,
-        `there is no file ${file}`,
+        `file not found: ${file}`,
         'write its path relative to this scenario file',
       );
     return file;

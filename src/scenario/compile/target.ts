@@ -11,7 +11,7 @@ export interface Names {
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];
   readonly faultIds: readonly string[];
-  /** Faults with neither `for` nor `until`: the heal ends them, and after it nothing begins any more. */
+  /** The faults without `for` or `until`. They end at the heal, too late to trigger anything. */
   readonly lastingFaultIds: readonly string[];
   readonly stepIds: readonly string[];
   readonly marks: readonly string[];
@@ -19,11 +19,11 @@ export interface Names {
   /** The metrics of the protocol. */
   readonly figures: readonly string[];
   readonly maxEvents: number;
-  /** When the fault phase ends. */
+  /** The end of the fault phase. */
   readonly endUs: number;
 }
 
-/** Words that mean nodes by what they are; no node may be called so. */
+/** The keywords that select fault targets. They cannot be node names. */
 export const TARGET_WORDS: readonly string[] = [
   'leader',
   'follower',
@@ -36,7 +36,7 @@ export const TARGET_WORDS: readonly string[] = [
   'all',
 ];
 
-/** A target as written under `key`, as a selector; what can never mean a node is reported. */
+/** Compiles the fault target under `key`, and reports one that can never match a node. */
 export function compileTarget(
   entry: TargetEntry,
   names: Names,
@@ -50,7 +50,7 @@ export function compileTarget(
   if (Array.isArray(entry)) {
     for (const [index, name] of entry.entries())
       if (!all.includes(name))
-        problems.add([...place, index], `no node is called "${name}"`, suggest(name, all));
+        problems.add([...place, index], `unknown node "${name}"`, suggest(name, all));
     return { kind: 'nodes', names: entry };
   }
   const random = /^random (\d+)( clients?)?$/.exec(entry);
@@ -63,7 +63,7 @@ export function compileTarget(
     if (count < 1 || count > pool.length)
       problems.add(
         place,
-        `"${entry}" of ${pool.length} ${word}`,
+        `"${entry}" is out of range: the scenario has ${pool.length} ${word}`,
         pool.length === 0
           ? adviseAdding(word)
           : `write random 1${suffix} to random ${pool.length}${suffix}`,
@@ -79,8 +79,8 @@ export function compileTarget(
       if (servers.length < 3)
         problems.add(
           place,
-          `there is no minority of ${servers.length} servers`,
-          `name the servers, or ${adviseAdding('servers')}`,
+          `a minority needs at least 3 servers, and there are ${servers.length}`,
+          `list the servers by name, or ${adviseAdding('servers')}`,
         );
       return { kind: 'minority' };
     case 'followers':
@@ -100,7 +100,7 @@ export function compileTarget(
   if (!all.includes(entry))
     problems.add(
       place,
-      `no node is called "${entry}", and it is no target word`,
+      `"${entry}" is neither a node nor a target keyword`,
       suggest(entry, [...all, ...TARGET_WORDS, 'random 1']),
     );
   return { kind: 'nodes', names: [entry] };

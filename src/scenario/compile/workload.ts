@@ -5,7 +5,7 @@ import type { WorkloadPlan } from '../scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs } from '../spec/units.ts';
 
-/** The `workload:` section: what clients do of their own accord. Which operations there are is checked elsewhere. */
+/** Compiles the `workload` section. `Compilation` checks the operation names. */
 export function compileWorkload(
   workload: ScenarioFile['workload'],
   clients: readonly string[],
@@ -14,24 +14,28 @@ export function compileWorkload(
 ): WorkloadPlan | null {
   if (workload === undefined) return null;
   if (clients.length === 0)
-    problems.add(['workload'], 'a workload without clients', 'add topology.clients');
+    problems.add(['workload'], 'the workload has no clients', 'add topology.clients');
   const mix = Object.entries(workload.mix).map(([f, weight]) => ({ f, weight }));
   if (mix.every(({ weight }) => weight === 0))
-    problems.add(['workload', 'mix'], 'all weights are 0', 'give one operation a weight');
+    problems.add(
+      ['workload', 'mix'],
+      'all weights are 0',
+      'give at least one operation a positive weight',
+    );
   const [thinkMin, thinkMax] = workload.think ?? ['1ms', '30ms'];
   const [thinkMinUs, thinkMaxUs] = [parseDurationUs(thinkMin), parseDurationUs(thinkMax)];
   if (thinkMinUs > thinkMaxUs)
     problems.add(
       ['workload', 'think'],
-      `the range [${thinkMin}, ${thinkMax}] ends before it begins`,
-      'write the smaller one first',
+      `the range [${thinkMin}, ${thinkMax}] is reversed`,
+      'put the smaller value first',
     );
   const fromUs = workload.from === undefined ? 0 : parseDurationUs(workload.from);
   if (durationUs > 0 && fromUs >= durationUs)
     problems.add(
       ['workload', 'from'],
-      'the workload begins when the fault phase is over',
-      'raise `duration` or begin earlier',
+      'the workload would start after the fault phase has ended',
+      'increase `duration` or start earlier',
     );
   return {
     operations: workload.operations ?? Infinity,
@@ -62,7 +66,7 @@ export function checkWorkloadValues(
   if (isUnused)
     problems.warn(
       ['workload', 'values'],
-      `changes nothing: what ${protocol.name} clients ask for here has no such values`,
-      'leave it out',
+      `has no effect: these ${protocol.name} operations do not use it`,
+      'remove it',
     );
 }

@@ -8,41 +8,43 @@ import type { DividedSpan } from '../../sim/network/sides.ts';
 import { clientRequests, isRead, type ClientRequest, type Ending } from './request.ts';
 import type { StoreRun } from './store-run.ts';
 
-/** The data types whose reads and writes are measured. */
+/** Returns true for the models whose reads and writes have store metrics. */
 export function isStoreModel(model: string | null): boolean {
   return model === 'register' || model === 'cas-register' || model === 'kv';
 }
 
-/** Every read whose writer is known. A compare-and-set reads, too, and answers no question: it is left out. */
+/**
+ * Returns the reads whose writer is known. Compare-and-set operations also read, but are excluded.
+ */
 export function readsOf(history: History): MeasuredRead[] {
   const reading = memoryOf(history);
   if (reading.kind !== 'memory') return [];
   return [...measuredReads(history, reading.memory)].filter(({ read }) => isRead(history, read));
 }
 
-/** Of a partition, a side of its own for every request: the larger one, or any other. */
+/** The side of a partition that a request went to: the one with the most servers, or any other. */
 export type RequestSide = 'larger' | 'smaller';
 
-/** Where a request went that was asked while the servers were divided; null: nobody knows. */
+/** Returns the side of the partition that handled a request, or null if that is unknown. */
 export function sideOfRequest(
   { process, index }: Pick<ClientRequest, 'process' | 'index'>,
   { sides }: DividedSpan,
   { nodeOf, partners }: Pick<StoreRun, 'nodeOf' | 'partners'>,
 ): RequestSide | null {
   const own = sides[nodeOf(process)];
-  // Who reaches both sides is served by one of them.
+  // A client that reaches both sides counts for the side of the server that it last talked to.
   const side = own === 'both' ? sides[partners[index] ?? -1] : own;
   return side === 'larger' || side === 'smaller' ? side : null;
 }
 
-/** What became of a request that was asked while the servers were divided. */
+/** The result of a request that was sent during a partition. */
 export interface DividedRequest {
   readonly side: RequestSide;
-  /** By the end of the partition. */
+  /** The request's outcome as of the end of the partition. */
   readonly ending: Ending;
 }
 
-/** By operation: the requests that were asked while the servers were divided. */
+/** Returns the requests that were sent during a partition, by operation index. */
 export function dividedRequests(run: StoreRun): ReadonlyMap<number, DividedRequest> {
   const found = new Map<number, DividedRequest>();
   for (const request of clientRequests(run.history, run.askedUntilUs, run.clientDied)) {

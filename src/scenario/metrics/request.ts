@@ -1,31 +1,34 @@
 import { OK, STATUS_NAMES, type History } from '../../history/history.ts';
 
-/** What a client that asks something can learn: a compare-and-set that found another value was answered, too. */
+/** The outcome of a request. A compare-and-set that found another value counts as `answered`. */
 export type Ending = 'answered' | 'refused' | 'unanswered';
 
-/** One request of a client, as the client saw it. */
+/** One request, as its client saw it. */
 export interface ClientRequest {
-  /** Of the operation in the history. */
+  /** The index of the operation in the history. */
   readonly index: number;
-  /** Whose: the process in the history. */
+  /** The process that invoked it in the history. */
   readonly process: number | string;
   readonly isRead: boolean;
   readonly askedUs: number;
-  /** When the client knew, or gave up; Infinity: it was still waiting when the run ended. */
+  /**
+   * The time of the response or timeout. Infinity if the request was still pending at the end of
+   * the run.
+   */
   readonly endedUs: number;
   readonly ending: Ending;
 }
 
 const READS = ['read', 'get', 'r'];
 
-/** Whether an operation only looks. */
 export function isRead({ columns }: History, index: number): boolean {
   return READS.includes(columns.functions[columns.f[index]!]!);
 }
 
 /**
- * What clients asked for up to `untilUs`, in order. Requests that ended with the death of their own client are left out
- * (`died` is the reason that stands in the history): nobody waited for an answer any more.
+ * Returns the requests sent before `untilUs`, in order. It omits those that ended because their
+ * client crashed, since no client waited for the response.
+ * @param crashError The error that the history records for such a request.
  */
 export function clientRequests(history: History, untilUs: number, died: string): ClientRequest[] {
   const { columns, length } = history;
@@ -53,7 +56,7 @@ export function clientRequests(history: History, untilUs: number, died: string):
   return requests;
 }
 
-/** How requests ended; the three add up to `asked`. */
+/** Request counts by outcome. The three outcomes add up to `sent`. */
 export interface Served {
   readonly asked: number;
   readonly answered: number;
@@ -61,7 +64,7 @@ export interface Served {
   readonly unanswered: number;
 }
 
-/** The longest that any of these waited for an answer that came by `endUs`. */
+/** Returns the highest latency among the responses that arrived by `endUs`. */
 export function slowestAnswerUs(requests: readonly ClientRequest[], endUs: number): number {
   return requests.reduce(
     (slowest, { ending, askedUs, endedUs }) =>
@@ -71,8 +74,8 @@ export function slowestAnswerUs(requests: readonly ClientRequest[], endUs: numbe
 }
 
 /**
- * How the requests ended by `endUs`. One that still waited then, and no longer than others had waited for their answers
- * (`slowestUs`), shows nothing, and is left out.
+ * Counts the outcomes as of `endUs`. A pending request is omitted unless it has already waited
+ * longer than the slowest response (`slowestUs`).
  */
 export function servedBy(
   requests: readonly ClientRequest[],
@@ -99,8 +102,8 @@ export function sumOf(a: Served, b: Served): Served {
 }
 
 /**
- * The longest time from a request to the next answer that anybody got, or to the end of the last request in vain; 0 when
- * nobody asked. What came after `endUs` does not count.
+ * Returns the longest time from a request to the next response to any client, or to the end of the
+ * last failed request. Returns 0 if there were no requests. Time after `endUs` does not count.
  */
 export function longestOutageUs(requests: readonly ClientRequest[], endUs: number): number {
   const answers = requests.flatMap(({ ending, endedUs }) =>
@@ -108,7 +111,7 @@ export function longestOutageUs(requests: readonly ClientRequest[], endUs: numbe
   );
   answers.sort((a, b) => a - b);
   let longestUs = 0;
-  // Requests stand in the order in which they were asked.
+  // The requests are sorted by invocation time.
   let next = 0;
   let waitsUntilUs = -Infinity;
   for (let at = -1; at < answers.length; at += 1) {
@@ -123,7 +126,7 @@ export function longestOutageUs(requests: readonly ClientRequest[], endUs: numbe
   return longestUs;
 }
 
-/** When the last request ended, of those from `next` on and one that ended at `beforeUs`. */
+/** Returns the latest end time among the requests from index `next` on, and at least `beforeUs`. */
 function lastEndUs(requests: readonly ClientRequest[], next: number, beforeUs: number): number {
   return requests.slice(next).reduce((last, { endedUs }) => Math.max(last, endedUs), beforeUs);
 }

@@ -1,3 +1,8 @@
+// Overview: This folder computes the metrics of a run after it has ended. run-metrics.ts merges the
+// protocol's own metrics with the store metrics: availability, staleness and latency, derived from
+// the client history alone. store-figure-table.ts defines those, and store-figures.ts computes
+// them.
+
 import type { History } from '../../history/history.ts';
 import { isStoreModel } from './by-operation.ts';
 import { STORE_FIGURES } from './store-figure-table.ts';
@@ -10,7 +15,7 @@ import { CLIENT_CRASHED } from '../run/client-driver.ts';
 import { askersOf, clientOf } from '../run/client-names.ts';
 import type { World } from '../run/world.ts';
 
-/** Whether clients read and write registers: then their answers can be measured. */
+/** Returns true if the protocol's clients read and write registers, so the store metrics apply. */
 export function isStore({
   model,
   specification,
@@ -18,7 +23,7 @@ export function isStore({
   return specification === undefined && isStoreModel(model);
 }
 
-/** What is known of the figures that a run of the protocol can have; its own first. */
+/** Returns the definitions of all metrics that a run can have, the protocol's own first. */
 export function figureTableOf(protocol: ProtocolDefinition): readonly FigureDefinition[] {
   const own = protocol.figureTable ?? [];
   return isStore(protocol) ? [...own, ...beside(own, STORE_FIGURES)] : own;
@@ -29,7 +34,7 @@ export function figureNamesOf(protocol: ProtocolDefinition): readonly string[] {
   return [...new Set([...(protocol.figureNames ?? []), ...names])];
 }
 
-/** What a run measured: the protocol from inside, and what clients saw. */
+/** Returns the metrics of a run: those of the protocol's monitor, then the store metrics. */
 export function figuresOfRun(world: World, history: History): readonly Figure[] {
   const own = world.figures();
   return isStore(world.scenario.protocol) && history.length > 0
@@ -38,8 +43,9 @@ export function figuresOfRun(world: World, history: History): readonly Figure[] 
 }
 
 /**
- * What a run measured, computed when it is first asked for: campaigns do not ask. This is a class, since V8 allocates the getter of a
- * single object in its old generation: the world behind it would stay until the next full collection.
+ * Computes a run's metrics lazily, because most campaigns never read them. It is a class because V8
+ * allocates the getter of an object literal in the old generation, which would keep the world alive
+ * until the next full collection.
  */
 export class MeasuredRun {
   readonly #world: World;
@@ -56,7 +62,7 @@ export class MeasuredRun {
   }
 }
 
-/** What a protocol measures itself, under the same name, says more than what is measured of every store. */
+/** Omits the store metrics that the protocol also defines, because its own are more precise. */
 function beside<T extends { readonly name: string }>(
   own: readonly { readonly name: string }[],
   common: readonly T[],
@@ -65,7 +71,7 @@ function beside<T extends { readonly name: string }>(
   return common.filter(({ name }) => !names.has(name));
 }
 
-/** A run as the measures of a store see it. */
+/** Extracts the inputs of the store metrics from a run. */
 export function storeRun(world: World, history: History): StoreRun {
   const { scenario, simulation, servers, network } = world;
   const endUs = simulation.nowUs;

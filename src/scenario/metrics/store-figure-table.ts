@@ -7,118 +7,78 @@ type Row = readonly [
   better?: NonNullable<FigureDefinition['better']>,
 ];
 
-const REQUEST = 'a request before the end of the fault phase';
-const DIVIDED = 'a request while a partition divides the servers';
-const KNOWN_READ = 'an answered read, and values that are written and not appended to';
-const CALM = 'an answer before the first fault';
+const REQUEST = 'a request during the fault phase';
+const DIVIDED = 'a request during a network partition';
+const KNOWN_READ = 'a successful read, in a workload that does not append to values';
+const CALM = 'a response before the first fault';
 
 const TABLE = {
-  requests: ['count', 'requests of clients until the fault phase ended', REQUEST, 'neither'],
-  answered: ['count', 'requests that were answered', REQUEST, 'neither'],
-  refused: ['count', 'requests that failed and surely changed nothing', REQUEST],
-  unanswered: ['count', 'requests whose client never learned what became of them', REQUEST],
-  availability: ['percent', 'share of requests that were answered', REQUEST, 'high'],
-  'outage-max': [
-    'us',
-    'longest time from a request to the next answer that any client got',
-    REQUEST,
-  ],
+  requests: ['count', 'requests sent during the fault phase', REQUEST, 'neither'],
+  answered: ['count', 'requests that succeeded', REQUEST, 'neither'],
+  refused: ['count', 'requests that failed and definitely had no effect', REQUEST],
+  unanswered: ['count', 'requests whose outcome the client never learned', REQUEST],
+  availability: ['percent', 'percentage of requests that succeeded', REQUEST, 'high'],
+  'outage-max': ['us', 'longest time from a request to the next success at any client', REQUEST],
   'larger-side-requests': [
     'count',
-    'requests to the side with the most servers while a partition lasted',
+    'requests to the side with the most servers during a partition',
     DIVIDED,
     'neither',
   ],
   'larger-side-answered': [
     'count',
-    'requests to that side that were answered while the partition lasted',
+    'requests to the larger side that succeeded during the partition',
     DIVIDED,
     'neither',
   ],
   'larger-side-availability': [
     'percent',
-    'share of the requests to the larger side that were answered',
+    'percentage of requests to the larger side that succeeded',
     DIVIDED,
     'high',
   ],
-  'larger-side-outage-max': [
-    'us',
-    'longest time in a partition from a request to the larger side to the next answer there',
-    DIVIDED,
-  ],
+  'larger-side-outage-max': ['us', 'longest outage on the larger side of a partition', DIVIDED],
   'smaller-side-requests': [
     'count',
-    'requests to any other side, or of cut-off clients, while a partition lasted',
+    'requests to the other sides, or from isolated clients, during a partition',
     DIVIDED,
     'neither',
   ],
   'smaller-side-answered': [
     'count',
-    'requests to the smaller sides that were answered while the partition lasted',
+    'requests to the smaller sides that succeeded during the partition',
     DIVIDED,
     'neither',
   ],
   'smaller-side-availability': [
     'percent',
-    'share of the requests to the smaller sides that were answered',
+    'percentage of requests to the smaller sides that succeeded',
     DIVIDED,
     'high',
   ],
-  'smaller-side-outage-max': [
-    'us',
-    'longest time in a partition from a request to the smaller sides to the next answer there',
-    DIVIDED,
-  ],
-  reads: ['count', 'answered reads that show which write they saw', KNOWN_READ, 'neither'],
+  'smaller-side-outage-max': ['us', 'longest outage on the smaller sides of a partition', DIVIDED],
+  reads: ['count', 'successful reads whose value identifies its write', KNOWN_READ, 'neither'],
   'stale-reads': [
     'count',
-    'reads of a value that had been replaced, and its writer told so, before they began',
+    'reads that missed a write acknowledged before they started',
     KNOWN_READ,
   ],
-  'stale-reads-share': ['percent', 'share of reads that were stale', KNOWN_READ],
-  'staleness-max': [
-    'us',
-    'longest time for which the value of a stale read had been replaced',
-    KNOWN_READ,
-  ],
-  'versions-behind-max': ['count', 'most newer writes that a stale read had missed', KNOWN_READ],
-  'read-latency-median': [
-    'us',
-    'time within which half of the answered reads had their answer',
-    'an answered read',
-  ],
-  'read-latency-p99': [
-    'us',
-    'time within which 99 of 100 answered reads had their answer',
-    'an answered read',
-  ],
-  'write-latency-median': [
-    'us',
-    'time within which half of the answered writes had their answer',
-    'an answered write',
-  ],
-  'write-latency-p99': [
-    'us',
-    'time within which 99 of 100 answered writes had their answer',
-    'an answered write',
-  ],
-  'read-latency-median-calm': ['us', 'median latency of reads before the first fault', CALM],
-  'read-latency-p99-calm': [
-    'us',
-    '99th percentile of the latency of reads before the first fault',
-    CALM,
-  ],
-  'write-latency-median-calm': ['us', 'median latency of writes before the first fault', CALM],
-  'write-latency-p99-calm': [
-    'us',
-    '99th percentile of the latency of writes before the first fault',
-    CALM,
-  ],
+  'stale-reads-share': ['percent', 'percentage of reads that were stale', KNOWN_READ],
+  'staleness-max': ['us', 'longest time from an overwrite to a read of the old value', KNOWN_READ],
+  'versions-behind-max': ['count', 'most writes that one stale read missed', KNOWN_READ],
+  'read-latency-median': ['us', 'median latency of successful reads', 'a successful read'],
+  'read-latency-p99': ['us', '99th percentile latency of successful reads', 'a successful read'],
+  'write-latency-median': ['us', 'median latency of successful writes', 'a successful write'],
+  'write-latency-p99': ['us', '99th percentile latency of successful writes', 'a successful write'],
+  'read-latency-median-calm': ['us', 'median read latency before the first fault', CALM],
+  'read-latency-p99-calm': ['us', '99th percentile read latency before the first fault', CALM],
+  'write-latency-median-calm': ['us', 'median write latency before the first fault', CALM],
+  'write-latency-p99-calm': ['us', '99th percentile write latency before the first fault', CALM],
 } as const satisfies Record<string, Row>;
 
 export type StoreFigureName = keyof typeof TABLE;
 
-/** What is measured of every run whose clients read and write registers. */
+/** The metrics of every run whose clients read and write registers. */
 export const STORE_FIGURES: readonly FigureDefinition[] = Object.entries(TABLE).map(
   ([name, row]: readonly [string, Row]) => {
     const [unit, sentence, needs, better] = row;

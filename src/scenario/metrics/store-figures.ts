@@ -16,7 +16,9 @@ import type { StoreRun } from './store-run.ts';
 
 type Values = Partial<Record<StoreFigureName, number>>;
 
-/** The figures of a run, in the order of {@link STORE_FIGURES}; those that it has nothing to measure by are left out. */
+/**
+ * Computes the store metrics in the order of {@link STORE_FIGURES}, and omits those without data.
+ */
 export function storeFigures(run: StoreRun): Figure[] {
   const requests = clientRequests(run.history, Infinity, run.clientDied);
   const asked = requests.filter(({ askedUs }) => askedUs < run.askedUntilUs);
@@ -54,7 +56,7 @@ const SIDES = ['larger', 'smaller'] as const;
 function availabilityBySide(asked: readonly ClientRequest[], run: StoreRun): Values {
   const served = { larger: NOBODY_SERVED, smaller: NOBODY_SERVED };
   const outageUs = { larger: 0, smaller: 0 };
-  // Requests stand in the order in which they were asked.
+  // The requests are sorted by invocation time.
   const moments = asked.map(({ askedUs }) => askedUs);
   for (const span of run.divided) {
     const { startUs, endUs } = span;
@@ -77,7 +79,9 @@ function availabilityBySide(asked: readonly ClientRequest[], run: StoreRun): Val
   return values;
 }
 
-/** In tenths of a percent, rounded down: 100 % says that all were answered. */
+/**
+ * Returns the percentage rounded down to one decimal, so 100% means that every request succeeded.
+ */
 function answeredShare({ asked, answered }: Served): number {
   return Math.floor((1_000 * answered) / asked) / 10;
 }
@@ -97,7 +101,7 @@ function staleness({ history, askedUntilUs }: StoreRun): Values {
   return {
     reads,
     'stale-reads': stale,
-    // Rounded up: 0 % says that none was stale.
+    // Rounded up, so 0% means that no read was stale.
     'stale-reads-share': Math.ceil((1_000 * stale) / reads) / 10,
     'staleness-max': longestUs,
     'versions-behind-max': versions,
@@ -128,7 +132,7 @@ function latencies(asked: readonly ClientRequest[], calmUntilUs: number): Values
   return values;
 }
 
-/** The smallest of the values that `percent` of them do not exceed. */
+/** Returns the nearest-rank percentile of a sorted list. */
 export function percentile(sorted: readonly number[], percent: number): number {
   return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)]!;
 }

@@ -1,20 +1,20 @@
 import type { History } from '../../history/history.ts';
 import type { DividedSpan } from '../../sim/network/sides.ts';
 
-/** What the measures of a replicated store are taken from. */
+/** The inputs of the store metrics. */
 export interface StoreRun {
   readonly history: History;
-  /** When clients stopped asking of their own accord: the end of the fault phase, or of a run that ended before. */
+  /** The end of the workload: the end of the fault phase, or of the run if that came first. */
   readonly askedUntilUs: number;
   readonly endUs: number;
-  /** When the first fault began that had an effect; Infinity: none did. */
+  /** The start of the first fault that had an effect, or Infinity if none did. */
   readonly calmUntilUs: number;
-  /** When the servers were divided. */
+  /** The periods in which the servers were partitioned. */
   readonly divided: readonly DividedSpan[];
-  /** The node behind a process of the history. */
+  /** Maps a process in the history to its node id. */
   readonly nodeOf: (process: number | string) => number;
-  /** By operation: the node that answered, or was asked last; absent: nobody knows. */
+  /** The server that each operation last talked to, or undefined if that is unknown. */
   readonly partners: readonly (number | undefined)[];
-  /** The reason that stands in the history of a request whose client died. */
+  /** The error that the history records for a request whose client crashed. */
   readonly clientDied: string;
 }

@@ -12,12 +12,15 @@ import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { HistoryValues } from '../spec/told-value.ts';
 import type { OperationSource, WorkloadState } from './workload.ts';
 
-/** What becomes of an operation whose client dies: it may have happened. */
+/** The error of an operation whose client crashed. Its outcome is unknown. */
 export const CLIENT_CRASHED = 'client crashed';
 
-/** What drivers tell the run. */
+/** Receives the invocations and completions of a driver's operations. */
 export interface DriverListener {
-  /** `process`: the number under which the operation stands in the history; `told`: its value there. */
+  /**
+   * @param process The operation's process number in the history.
+   * @param recordedValue The operation's value as the history records it.
+   */
   onInvoke(
     client: NodeHost,
     id: string | null,
@@ -37,22 +40,23 @@ export interface DriverListener {
 
 interface Job {
   readonly operation: OperationRequest;
-  /** The script step's id, null for operations of the workload. */
+  /** The id of the script step, or null for a workload operation. */
   readonly id: string | null;
   readonly then: ((outcome: Outcome) => void) | null;
-  /** How it stands in the history; null: nobody has asked for it yet. */
+  /** The job's token and process number, or null until it is recorded in the history. */
   asked: { readonly token: number; readonly process: number } | null;
 }
 
-/** What becomes of an operation that its client never came to: it surely did not happen. */
+/** The outcome of an operation that was still queued at the end. It definitely had no effect. */
 const NEVER_SENT: Outcome = { type: 'fail', error: 'its client was busy until the end' };
 
-/** How long a client that is down or paused is left alone before it is asked again. */
+/** The retry interval for a client that is down or paused. */
 const RETRY_US = 10_000;
 
 /**
- * Makes one client node perform operations, one at a time unless its program can do more, and records what it was told. After an
- * unknown outcome the client goes on under a new process number: the old one never acts again.
+ * Makes one client node perform operations, up to its concurrency limit, and records them in the
+ * history. After an unknown outcome the client continues under a new process number, as in Jepsen:
+ * the old operation stays pending forever.
  * @internal
  */
 export class ClientDriver {
@@ -64,13 +68,13 @@ export class ClientDriver {
   readonly #processStep: number;
   readonly #atATime: number;
   #nextProcess: number;
-  /** Process numbers that may act again. */
+  /** The process numbers that are free to be reused. */
   readonly #resting: number[] = [];
   #source: OperationSource | null = null;
   #queue: Job[] = [];
-  /** What the client program is doing, by token. */
+  /** The pending operations, by token. */
   readonly #underWay = new Numbered<Job>();
-  /** What its turns are called in the trace. */
+  /** The label of this driver's events in the trace. */
   readonly #label: string;
   readonly #takeTurn = (): void => {
     this.#next();
@@ -78,8 +82,8 @@ export class ClientDriver {
   #token = 0;
 
   /**
-   * `process`: this client's first process number; later ones are `processStep` apart. `atATime`: how many operations its program
-   * can do at a time.
+   * @param process The client's first process number. Later ones are `processStep` apart.
+   * @param maxConcurrency The number of operations that the client program can run at once.
    */
   constructor(
     host: NodeHost,
@@ -101,36 +105,36 @@ export class ClientDriver {
     this.#listener = listener;
   }
 
-  /** Nothing under way and nothing waiting. */
+  /** True if no operation is pending or queued. */
   get idle(): boolean {
     return this.#underWay.size === 0 && this.#queue.length === 0;
   }
 
-  /** Begins to draw operations from `source`. */
+  /** Starts generating operations from `source`. */
   startWorkload(source: OperationSource): void {
     this.#source = source;
     this.#later(source.thinkUs());
   }
 
-  /** Draws no more operations; those asked for are still performed. */
+  /** Stops generating operations. Queued ones are still performed. */
   stopWorkload(): void {
     this.#source = null;
   }
 
-  /** Forgets what waits; what is under way goes on. */
+  /** Drops the queued operations. Pending ones continue. */
   clearQueue(): void {
     const waiting = this.#queue;
     this.#queue = [];
     for (const job of waiting) if (job.asked !== null) this.#end(job, NEVER_SENT);
   }
 
-  /** Performs this operation as soon as the client is free. */
+  /** Queues an operation. It is recorded as invoked when the client starts it. */
   submit(operation: OperationRequest, id: string | null, then: Job['then'] = null): void {
     this.#queue.push({ operation, id, then, asked: null });
     this.#next();
   }
 
-  /** Somebody wants this now: it has begun, also while the client is busy with something else. */
+  /** Queues an open-loop operation. It is recorded as invoked now, even if the client is busy. */
   arrive(operation: OperationRequest): void {
     const job: Job = { operation, id: null, then: null, asked: null };
     this.#ask(job);
@@ -138,7 +142,7 @@ export class ClientDriver {
     this.#next();
   }
 
-  /** The client program has an answer for the operation of `token`. */
+  /** Records the outcome of the pending operation with this token. */
   complete(token: number, outcome: Outcome): void {
     const job = this.#underWay.take(token);
     if (job === undefined) return;
@@ -172,14 +176,17 @@ export class ClientDriver {
     this.#listener.onComplete(this.host, id, operation, outcome, process);
   }
 
-  /** Notes what a client asks of its own accord, and what it learns. */
+  /**
+   * Records an operation that a self-driven client invokes, and returns the functions that complete
+   * it.
+   */
   readonly record: Recorder = (f, key = null, value = null) => {
     const [current] = this.#underWay.entries();
     if (current !== undefined)
       throw new Error(
-        `${this.host.name} asks ${f} before its ${current[1].operation.f} has ended: a client does one operation at a time. Wait for its end, or let more clients ask at once`,
+        `${this.host.name} recorded ${f} while its ${current[1].operation.f} was still pending. A client runs one operation at a time: complete the first one, or use more clients`,
       );
-    // A model may know other keys than texts; the history keeps any.
+    // A model may use keys that are not strings, and the history accepts any key.
     const operation = { f, key: key as string | null, value };
     const token = this.#begin({ operation, id: null, then: null, asked: null });
     const unsuccessful =
@@ -196,7 +203,7 @@ export class ClientDriver {
     };
   };
 
-  /** The client's process died: what it had asked for is unknown. */
+  /** Completes the pending operations of a crashed client with an unknown outcome. */
   onCrash(): void {
     for (const [token] of this.#underWay.entries())
       this.complete(token, { type: 'info', error: CLIENT_CRASHED });
@@ -220,7 +227,7 @@ export class ClientDriver {
     });
   }
 
-  /** From here on the operation may have happened. */
+  /** Marks the job as pending. From now on, it may take effect. */
   #begin(job: Job): number {
     const { token } = job.asked ?? this.#ask(job);
     this.#underWay.set(token, job);

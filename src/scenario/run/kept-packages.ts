@@ -2,19 +2,20 @@ import type { KeptProcesses } from '../../services/runtime/kept-processes.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { insideOfServices } from '../spec/services.ts';
 
-/** So many runs with kept packages are compared before they are trusted. */
+/** The number of cached runs that are compared with a fresh run before the cache is trusted. */
 const COMPARED = 3;
 
 /**
- * Installed packages stay loaded from run to run of this thread: that is most of a short run's time. A package may keep something by which
- * the next run becomes another; so whatever is told of a run comes from one that loads everything anew, and the two are compared.
+ * Keeps npm packages loaded between the runs of a thread, because loading takes most of a short
+ * run. A package may carry state into the next run, so every reported result comes from a fresh
+ * run, which is compared with the cached one.
  */
 export class KeptPackages {
   #processes: KeptProcesses | null = null;
   #isTrusted = true;
   #compared = 0;
 
-  /** To be called before the first event of a run. */
+  /** Call this before the first event of a run. */
   readonly prepare = ({ simulation }: { readonly simulation: Simulation }): void => {
     const inside = insideOfServices();
     if (inside === null || !this.#isTrusted) return;
@@ -22,17 +23,17 @@ export class KeptPackages {
     inside.keepProcesses(simulation, this.#processes);
   };
 
-  /** Whether the last run prepared had packages of an earlier one. */
+  /** True if the last prepared run reused the packages of an earlier one. */
   get areUsed(): boolean {
     return this.#isTrusted && this.#processes?.isReused === true;
   }
 
-  /** Whether the last run is to be compared with one that loads everything anew, whatever came of it. */
+  /** True if the last run must be compared with a fresh one, even if it passed. */
   get areUnproved(): boolean {
     return this.areUsed && this.#compared < COMPARED;
   }
 
-  /** Where the two were not equal, nothing is kept from now on. */
+  /** Records the result of a comparison. A mismatch disables the cache. */
   compared(areEqual: boolean): void {
     this.#compared += 1;
     this.#isTrusted &&= areEqual;

@@ -2,9 +2,9 @@ import { outcomeText, requestText } from '../../history/formats/operation-text.t
 import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
 import type { Message } from '../../sim/engine/env.ts';
 
-/** Something that a scenario is about, when it was first seen. */
+/** The first occurrence of an event or outcome that the scenario requires. */
 export interface Moment {
-  /** The number of the event in which it happened. */
+  /** The event number. */
   readonly event: number;
   readonly timeUs: number;
   readonly text: string;
@@ -12,7 +12,7 @@ export interface Moment {
 
 const LONGEST_VALUE = 40;
 
-/** `c1 write x 2: ok`. */
+/** Formats a completed operation: `c1 write x 2: ok`. */
 export function momentText(
   client: string,
   { f, key, value }: OperationRequest,
@@ -22,7 +22,7 @@ export function momentText(
   return `${client} ${requestText(operation, LONGEST_VALUE)}: ${outcomeText(operation, LONGEST_VALUE)}`;
 }
 
-/** `TryReply ok false`: with as many of its short fields as there is room for. */
+/** Formats a message with as many scalar fields as fit: `TryReply ok false`. */
 export function messageText({ type, ...fields }: Message): string {
   return Object.entries(fields)
     .filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value))

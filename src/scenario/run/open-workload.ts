@@ -4,8 +4,9 @@ import type { ClientDriver } from './client-driver.ts';
 import type { OperationSource } from './workload.ts';
 
 /**
- * An open loop: each operation begins when its time has come, whatever became of those before. Clients take turns. Times and
- * operations come from streams of their own, so that another system under the same seed is asked the very same.
+ * An open-loop workload: each operation starts at its arrival time, whether or not earlier ones
+ * have completed. Clients are used round-robin. Times and operations have their own random streams,
+ * so any system gets the same load from the same seed.
  */
 export class OpenWorkload {
   readonly #simulation: Simulation;
@@ -27,7 +28,7 @@ export class OpenWorkload {
     this.#drivers = drivers;
   }
 
-  /** Waits for the next one to come. */
+  /** Schedules the next arrival. */
   goOn(): void {
     const atUs = this.#arrivals.nextUs();
     if (atUs === Infinity) return;

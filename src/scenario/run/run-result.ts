@@ -11,7 +11,7 @@ import type { OperationCount, World } from './world.ts';
 
 export type PropertyVerdict = 'holds' | 'violated' | 'inconclusive' | 'vacuous';
 
-/** The kind of a reason that is a line of a stack, not a sentence. */
+/** The `kind` of a reason that is a stack frame, and is printed without wrapping. */
 export const STACK_FRAME = 'stack frame';
 
 /** The verdict on one property of a run, with its explanation. */
@@ -19,47 +19,55 @@ export interface PropertyResult {
   readonly name: string;
   readonly verdict: PropertyVerdict;
   readonly declared: Declared;
-  /** Why it was not judged, though nothing speaks against it; absent: it was. */
+  /** The reason why the property was skipped. It is missing if the property was checked. */
   readonly notJudged?: string;
-  /** What went wrong, as data; of a violation that a run found. Who compares failures compares its kind. */
+  /** The violation as structured data. Failures are grouped by its `kind`. */
   readonly anomaly?: Anomaly;
-  /** Why, as data. */
+  /** The explanation as structured data. */
   readonly reasons?: readonly Fact[];
-  /** One plain sentence for anything but `holds`: {@link anomaly} in words, where there is one. */
+  /**
+   * A one-sentence description of any verdict other than `holds`. For a violation it is the text of
+   * {@link anomaly}.
+   */
   readonly sentence: string;
-  /** The because-chain, a sentence each: {@link reasons} in words, where there are any. */
+  /**
+   * The explanation, one sentence for each step. It is the text of {@link reasons}, if there are
+   * any.
+   */
   readonly because: readonly string[];
-  /** Names of the nodes that broke the rule, where a monitor knows them. */
+  /** The names of the nodes that violated the property, if the monitor knows them. */
   readonly nodes?: readonly string[];
-  /** Indexes of the history's operations that matter. */
+  /** The history indexes of the operations that show the violation. */
   readonly operations: readonly number[];
-  /** The event at which it was seen, when it was seen at one. */
+  /** The event at which the violation was detected, or null if it has no single event. */
   readonly event: number | null;
-  /** What judged it: `white box`, or the checker's procedure. */
+  /**
+   * The method that produced the verdict: `white box` for an invariant, or the checker's algorithm.
+   */
   readonly procedure: string;
 }
 
 interface RunTimings {
-  /** Real milliseconds; never part of a verdict or a hash. */
+  /** Wall-clock milliseconds. Timings never affect a verdict or a hash. */
   readonly simulateMs: number;
   readonly checkMs: number;
 }
 
-/** One run of one scenario under one seed. */
+/** The result of running one scenario with one seed. */
 export interface RunResult {
   readonly scenario: Scenario;
   readonly seed: string;
-  /** 64-bit trace hash, 16 hexadecimal digits. */
+  /** The 64-bit trace hash, as 16 hexadecimal digits. */
   readonly hash: string;
   readonly checkpoints: readonly Checkpoint[];
   readonly events: number;
   readonly virtualUs: number;
   readonly schedule: readonly Fault[];
-  /** Who was healed after the fault phase; null: everything. */
+  /** The servers that were healed after the fault phase, or null if all were. */
   readonly core: QuorumCore | null;
   readonly faults: readonly FaultReport[];
   readonly properties: readonly PropertyResult[];
-  /** What was measured, from inside by the protocol and of what clients saw; computed when it is first read. */
+  /** The metrics of the run. They are computed on first access. */
   readonly figures: readonly Figure[];
   readonly operations: ReadonlyMap<string, OperationCount>;
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
@@ -74,10 +82,13 @@ export interface RunResult {
   readonly timings: RunTimings;
 }
 
-/** What a run means for its exit code: as declared, not as declared, or not put to the test. */
+/** The overall result of a run, which determines the exit code. */
 export type RunOutcome = 'passed' | 'failed' | 'inconclusive';
 
-/** `violated` that was declared is a pass; `holds` where a violation was declared is a failure. */
+/**
+ * A run passes if each verdict is as declared. An expected violation that does not occur is a
+ * failure.
+ */
 export function outcomeOf(properties: readonly PropertyResult[]): RunOutcome {
   if (properties.some((property) => isFailure(property))) return 'failed';
   return properties.some(({ verdict }) => verdict === 'inconclusive' || verdict === 'vacuous')
@@ -85,7 +96,9 @@ export function outcomeOf(properties: readonly PropertyResult[]): RunOutcome {
     : 'passed';
 }
 
-/** The verdict in words: what a rule excused does not hold, and is not violated either. */
+/**
+ * Returns the verdict, or `not judged` (the JSON value) for a property that was skipped or exempt.
+ */
 export function verdictWord({ verdict, notJudged }: PropertyResult): string {
   return notJudged === undefined ? verdict : 'not judged';
 }

@@ -10,7 +10,7 @@ import type { RunOptions } from './run.ts';
 import type { Scenario } from '../scenario.ts';
 import { World } from './world.ts';
 
-/** One run of a scenario that can be carried on piece by piece. */
+/** One run of a scenario, which the caller advances in batches of events. */
 export class RunUnderWay {
   readonly #scenario: Scenario;
   readonly #options: RunOptions;
@@ -61,7 +61,7 @@ export class RunUnderWay {
     return this.#world.simulation.trace;
   }
 
-  /** Goes on until this many events in all; true when the run has ended. */
+  /** Runs until the total number of events reaches `events`. Returns true if the run has ended. */
   advance(events: number): boolean {
     const { simulation } = this.#world;
     const maxEvents = Math.min(this.#maxEvents, events);
@@ -109,12 +109,15 @@ export class RunUnderWay {
   }
 }
 
-/** Ambient access and an event without an end leave a run without a result: the message says where in which run. */
+/**
+ * Adds the scenario, seed and event number to an error that aborts the run, since there is no
+ * result to show them.
+ */
 function located(error: unknown, { scenario, simulation }: World, seed: string): unknown {
   if (!(error instanceof AmbientAccessError || error instanceof EndlessEventError)) return error;
-  // Its text is made when it is first read, and has to be that of the old message.
+  // V8 formats the stack lazily, so read it before changing the message.
   const { message, stack = '' } = error;
-  error.message = `${message} Seen in ${scenario.name}, seed ${seed}, at event ${simulation.trace.events}.`;
+  error.message = `${message} This happened in ${scenario.name}, seed ${seed}, at event ${simulation.trace.events}.`;
   error.stack = stack.replace(message, () => error.message);
   return error;
 }

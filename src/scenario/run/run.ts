@@ -1,3 +1,8 @@
+// Overview: This folder executes a compiled scenario. world.ts builds the nodes, network, disks,
+// faults and clients on one discrete-event simulation, and run-under-way.ts drives it through the
+// fault, liveness and idle phases. client-driver.ts records the client history. run.ts and
+// simulate.ts are the public entry points.
+
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
 import type { TraceLevel } from '../../sim/engine/trace.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
@@ -15,34 +20,42 @@ import type { World } from './world.ts';
 /** The options of `runScenario()`. */
 export interface RunOptions {
   readonly seed: string;
-  /** Default `off`: only the hash. `full` is for `show`: it keeps payloads. */
+  /**
+   * How much of the trace to keep. `off` (the default) keeps only the hash; `full` also keeps
+   * payloads.
+   */
   readonly trace?: TraceLevel;
-  /** Default true. */
+  /** Whether to check the protocol's invariants. Defaults to true. */
   readonly invariants?: boolean;
-  /** Run exactly these faults instead of the scenario's and the nemesis'. */
+  /** The exact faults to inject, in place of the scenario's scheduled and random faults. */
   readonly schedule?: readonly Fault[] | null;
-  /** Stop after this many events; the verdicts are then about the run so far. */
+  /** Stops the run after this many events. The verdicts then cover only that part. */
   readonly untilEvent?: number;
-  /** Freeze messages when sent. */
+  /** Whether to freeze messages when they are sent, to detect later mutation. */
   readonly freeze?: boolean;
   /**
-   * Judge the history while it is made and stop at the first answer that no order explains; its event is the property's.
-   * Default false: the history is judged after the run.
+   * Whether to check linearizability during the run, and stop at the first response that violates
+   * it. Defaults to false: the history is checked after the run.
    */
   readonly stopAtViolation?: boolean;
   /**
-   * Whether a planted bug that broke nothing is compared with correct code, to see whether it ever acted; that may cost a
-   * second run. Default true.
+   * Whether to repeat a passing run without its planted bug, to check that the bug was triggered.
+   * Defaults to true.
    */
   readonly judgeBug?: boolean;
-  /** Whether a service that exits after a restart is compared with a run without faults. Default true. */
+  /**
+   * Whether to repeat the run without faults if a service exits after a restart. Defaults to true.
+   */
   readonly judgeRestarts?: boolean;
   /**
-   * Default false. True: the same run and the same verdicts in up to a tenth less time. Its hash leaves out what messages, marks and
-   * operations hold, and its history is not for a checker that the run itself did not ask.
+   * Makes the run up to 10% faster, with the same events and verdicts. The hash then omits
+   * payloads, and the history suits only the run's own checkers. Defaults to false.
    */
   readonly verdictsOnly?: boolean;
-  /** Called with the world before its first event, to watch it; what it changes is on the caller. */
+  /**
+   * Called with the world before the first event, to attach observers. Changing the world changes
+   * the run.
+   */
   readonly prepare?: (world: World) => void;
 }
 
@@ -53,7 +66,7 @@ export interface RunOptions {
  *
  * @example
  * const scenario = compileScenario(readFileSync('raft.yaml', 'utf8'), 'raft.yaml', PROTOCOLS);
- * const { outcome } = judge(runScenario(scenario, { seed: '1' }));
+ * const { outcome } = evaluate(runScenario(scenario, { seed: '1' }));
  */
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
   const run = new RunUnderWay(scenario, options);
@@ -66,7 +79,7 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunResult 
   return withOwnFigures(twins.judged());
 }
 
-/** Who copies a result as any plain object copies its figures too. */
+/** Makes `figures` an own enumerable property, so that spreading the result copies it. */
 function withOwnFigures(result: RunResult): RunResult {
   const measured = new MeasuredRun(result.world, result.history);
   Object.defineProperty(result, MEASURED, { value: measured, configurable: true });
@@ -74,7 +87,10 @@ function withOwnFigures(result: RunResult): RunResult {
 }
 
 const MEASURED = Symbol('measured');
-/** One getter for all results: V8 keeps each among its old objects, and with it the world behind it until a full collection. */
+/**
+ * All results share this getter. V8 allocates getters in the old generation, so one for each result
+ * would keep its world alive until a full collection.
+ */
 const OWN_FIGURES: PropertyDescriptor = {
   get(this: { readonly [MEASURED]: MeasuredRun }) {
     return this[MEASURED].figures;
@@ -83,10 +99,10 @@ const OWN_FIGURES: PropertyDescriptor = {
   configurable: true,
 };
 
-/** Events of one step: a fraction of a second. */
+/** The number of events in one step, which takes a fraction of a second. */
 const STEP_EVENTS = 20_000;
 
-/** Repeats the seed without faults if only that can decide `services-return`. */
+/** Repeats the seed without faults if only that can decide `service-recovers`. */
 function* judgeRestarts(result: RunResult, options: RunOptions): Generator<NextStep, RunResult> {
   const isAsked =
     options.judgeRestarts !== false && result.events < (options.untilEvent ?? Infinity);
@@ -102,16 +118,19 @@ function* judgeRestarts(result: RunResult, options: RunOptions): Generator<NextS
   return Object.assign(new MeasuredRun(result.world, result.history), result, { properties });
 }
 
-/** What comes next: more events, or the verdicts, which may take long in one piece. */
+/** The next step of a run: more events, or the final checks, which can block for a long time. */
 export type NextStep = 'events' | 'verdicts';
 
-/** Calls what holds the thread for long; null when it was broken off, and nothing came of it. */
+/** Runs work that may block the thread for a long time. Returns null if the work was aborted. */
 export type Hold = <T>(work: () => T) => { readonly value: T } | null;
 
-/** Holds the thread until the work is done. */
+/** Runs the work to completion. */
 export const holdOn: Hold = (work) => ({ value: work() });
 
-/** As {@link runScenario}, in steps between which the caller may do something else, or leave the run as it is. */
+/**
+ * Like {@link runScenario}, as a generator. The caller can do other work between steps, or abandon
+ * the run.
+ */
 export function* runInSteps(
   scenario: Scenario,
   options: RunOptions,
@@ -127,9 +146,9 @@ export function* runInSteps(
 }
 
 /**
- * As {@link runScenario}, but lets the host's event loop have a turn now and then, so that signals are heard. Null when
- * `isWanted` says, after a turn, that nobody waits for the result any more. The verdicts are left to `hold`: no signal is
- * heard meanwhile.
+ * Like {@link runScenario}, but yields to the event loop between steps, so that signal handlers can
+ * run. Returns null if `isWanted` returns false before a step. The final checks cannot yield, so
+ * they run through `runBlocking`.
  */
 export async function runScenarioInTurns(
   scenario: Scenario,

@@ -59,7 +59,7 @@ const SIMULATE: EntryPoint = {
   name: 'simulate()',
   keys: OPTION_KEYS,
   advice: {
-    model: 'pass the model to judge(run, { model })',
+    model: 'pass the model to evaluate(run, { model })',
     services: 'use simTest() or simulation() to run services',
     seeds: 'simulate() runs one `seed`: use simTest() for many',
     sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
@@ -78,7 +78,7 @@ export interface BrokenInvariant {
   readonly timeUs: number;
 }
 
-/** The result of `simulate()`. Pass it to `judge()` for the verdicts. */
+/** The result of `simulate()`. Pass it to `evaluate()` for the verdicts. */
 export interface SimulatedRun extends EndedRun {
   /** The nodes' names, by id. */
   readonly nodes: readonly string[];
@@ -90,7 +90,7 @@ export interface SimulatedRun extends EndedRun {
 
 /**
  * Runs your nodes once in a simulated network, and returns the result. The same options give the
- * same run. A violated rule does not throw: read `run.broken`, or pass the run to `judge()`.
+ * same run. A violated rule does not throw: read `run.broken`, or pass the run to `evaluate()`.
  *
  * @example
  * ```ts
@@ -102,7 +102,7 @@ export interface SimulatedRun extends EndedRun {
  *   network: { loss: '1%' },
  *   faults: [{ at: '1s', kind: 'kill', target: 'server', for: '500ms' }],
  * });
- * console.log(judge(run, { model: 'kv' }).outcome);
+ * console.log(evaluate(run, { model: 'kv' }).outcome);
  * ```
  * @throws ScenarioError for an unknown key or an invalid setting.
  * @throws AmbientAccessError if a node uses the real clock, randomness, timers, files or sockets.
@@ -156,7 +156,7 @@ function finishRun(result: RunResult): SimulatedRun {
   return { ...simulatedRun(result), notes };
 }
 
-/** What {@link simulate} returns of a run. */
+/** Converts a scenario's result to the result of {@link simulate}. */
 export function simulatedRun(result: RunResult): SimulatedRun {
   const { scenario, hash, events, virtualUs, history, failures, faults, trace, world } = result;
   const { properties, unsupported, notes } = result;

@@ -4,22 +4,25 @@ import type { OperationRequest, ProtocolDefinition } from '../../protocols/kit/p
 import type { RandomStream } from '../../sim/engine/random.ts';
 import type { WorkloadPlan } from '../scenario.ts';
 
-/** What all clients of a run share: written values are unique over all of them. */
+/** The state that all clients of a run share, which makes written values unique across them. */
 export interface WorkloadState {
   nextValue: number;
-  /** By key: the value some client last saw or wrote; a good guess for a compare-and-set. Null: nobody will make one. */
+  /**
+   * The last value that any client read or wrote, by key. It is the expected value of the next
+   * compare-and-set. Null if the workload has none.
+   */
   readonly lastSeen: Map<string, unknown> | null;
 }
 
-/** What a plan lets its clients draw from. */
+/** The keys and operations that a workload picks from. */
 interface Choices {
   readonly keys: readonly string[];
   readonly popularity: Popularity | null;
-  /** Each operation as often as it weighs. */
+  /** Each operation name, repeated as often as its weight. */
   readonly bag: readonly string[];
 }
 
-/** The same for all clients of all runs of a scenario. */
+/** Caches the choices, which are the same for all clients and all runs of a scenario. */
 const choicesByPlan = new WeakMap<WorkloadPlan, Choices>();
 
 function choicesOf(plan: WorkloadPlan): Choices {
@@ -36,19 +39,19 @@ function choicesOf(plan: WorkloadPlan): Choices {
   return choices;
 }
 
-/** Draws one client's operations from its own stream. */
+/** Generates one client's operations from its own random stream. */
 export class OperationSource {
   readonly #plan: WorkloadPlan;
   readonly #state: WorkloadState;
   readonly #stream: RandomStream;
   readonly #bag: readonly string[];
   readonly #keys: readonly string[];
-  /** Null: all keys are wanted alike. */
+  /** The distribution of keys, or null if it is uniform. */
   readonly #popularity: Popularity | null;
   readonly #valueOf: ProtocolDefinition['valueFor'];
   #drawn = 0;
 
-  /** `valueOf`: the protocol's own values; undefined: numbers. */
+  /** @param valueOf The protocol's value generator. By default, values are numbers. */
   constructor(
     plan: WorkloadPlan,
     state: WorkloadState,
@@ -65,7 +68,7 @@ export class OperationSource {
     this.#bag = bag;
   }
 
-  /** The next operation, or null when this client has done its share. */
+  /** Returns the next operation, or null once the client has reached `workload.operations`. */
   next(): OperationRequest | null {
     if (this.#drawn >= this.#plan.operations) return null;
     this.#drawn += 1;

@@ -52,25 +52,25 @@ import { OperationSource, type WorkloadState } from './workload.ts';
 export interface WorldOptions {
   readonly seed: string;
   readonly trace: TraceLevel;
-  /** Build the protocol's monitor and watch its invariants. */
+  /** Whether to create the protocol's monitor and check its invariants. */
   readonly invariants: boolean;
-  /** Run exactly these faults; null: the scenario's, and those its nemesis draws. */
+  /** The exact faults to inject, or null for the scenario's scheduled and random faults. */
   readonly schedule: readonly Fault[] | null;
-  /** Freeze messages when sent. */
+  /** Whether to freeze messages when they are sent. */
   readonly freeze: boolean;
-  /** Follow the history with a checker and stop the run at the first answer that no order explains. */
+  /** Whether to check linearizability during the run, and stop at the first violation. */
   readonly stopAtViolation: boolean;
-  /** As `RunOptions.verdictsOnly`. */
+  /** See `RunOptions.verdictsOnly`. */
   readonly verdictsOnly?: boolean;
 }
 
-/** A violation with its place in the run. */
+/** A violation with the event and time at which it was detected. */
 export interface LocatedViolation extends InvariantViolation {
   readonly event: number;
   readonly timeUs: number;
 }
 
-/** How many operations of one kind ended how, and how many were ok while a fault was active. */
+/** The outcome counts of one operation name, and its successes while a fault was active. */
 export interface OperationCount {
   ok: number;
   fail: number;
@@ -78,19 +78,19 @@ export interface OperationCount {
   okDuringFaults: number;
 }
 
-/** A scenario brought to life for one seed: nodes, network, disks, faults and clients on one simulation. */
+/** One scenario instantiated for one seed: its nodes, network, disks, faults and clients. */
 export class World {
   readonly scenario: Scenario;
   readonly simulation: Simulation;
   readonly network: Network;
   readonly disks: DiskArray;
-  /** Of nodes with a capacity. */
+  /** The queueing station of each node that has a capacity. */
   readonly stations: ReadonlyMap<NodeId, Station>;
   readonly servers: readonly NodeId[];
   readonly drivers: readonly ClientDriver[];
   readonly schedule: readonly Fault[];
   readonly faults: FaultEngine;
-  /** Who is healed after the fault phase; null: everything. */
+  /** The servers that are healed after the fault phase, or null if all are. */
   readonly core: QuorumCore | null;
   readonly history: HistoryBuilder;
   readonly violations: LocatedViolation[] = [];
@@ -98,23 +98,32 @@ export class World {
   readonly operations = new Map<string, OperationCount>();
   readonly required: RequirementWatch;
   readonly logs: { readonly event: number; readonly node: NodeId; readonly text: string }[] = [];
-  /** The event at which clients had been told something that no order explains; null: never, or nobody followed. */
+  /**
+   * The event at which the history stopped being linearizable. Null if it did not, or if there is
+   * no `follower`.
+   */
   historyViolationEvent: number | null = null;
-  /** How many events the history had before the clients' last reads, which must agree; null: there were none yet. */
+  /**
+   * The number of history events before the final reads, which must agree. Null until those
+   * complete.
+   */
   quietAfter: number | null = null;
-  /** Present when the run is asked to stop at the first violation and is judged by linearizability alone. */
+  /**
+   * The incremental checker. It is set with `stopAtViolation` if linearizability is the only level
+   * to check.
+   */
   readonly follower: HistoryFollower | null;
-  /** The protocol's monitor; null when nobody watches. */
+  /** The protocol's monitor, or null if invariants are turned off. */
   readonly monitor: unknown;
-  /** Looks whether a quorum that no fault touches gets on; null: not asked. */
+  /** Checks that an undisturbed quorum makes progress. Null without `liveness.duringFaults`. */
   readonly quorumWatch: QuorumWatch | null;
-  /** Who answered clients; null: nobody measures this protocol's answers. */
+  /** Tracks which server handled each request. Null unless the store metrics need it. */
   readonly partners?: RequestPartners | null;
   readonly #hub: TriggerHub;
   #openWorkload: OpenWorkload | null = null;
-  /** Those who ask, by their nodes: {@link drivers}, and servers that may ask. */
+  /** The driver of each node that can record operations: the clients, and self-driven servers. */
   readonly #asking = new Map<NodeId, ClientDriver>();
-  /** Of people's own nodes; null: the protocol knows who leads. */
+  /** The roles of user-defined nodes. Null if the protocol reports roles itself. */
   readonly roles: OwnRoles | null;
 
   constructor(scenario: Scenario, options: WorldOptions) {
@@ -139,13 +148,13 @@ export class World {
     this.servers = [...scenario.servers.keys()];
     const monitor = options.invariants ? this.#createMonitor() : null;
     this.monitor = monitor;
-    // Of several requests of one client nobody knows which answer was whose.
+    // With concurrent requests from one client, a message cannot be attributed to a request.
     const asksOneByOne = scenario.workload?.arrivals === undefined;
     this.partners = isStore(scenario.protocol) && asksOneByOne ? new RequestPartners() : null;
     const guesses = scenario.workload?.mix.some(({ f }) => f === 'cas') === true;
     const shared: WorkloadState = { nextValue: 0, lastSeen: guesses ? new Map() : null };
     for (const name of scenario.servers) this.#addServer(name, shared);
-    // What breaks another level comes later, or never.
+    // Stopping early would hide a later violation of another level.
     const levels = askedLevels(scenario);
     const follows = options.stopAtViolation && levels.length === 1 && levels[0] === LINEARIZABLE;
     this.follower = follows && model !== null ? new HistoryFollower(model) : null;
@@ -206,53 +215,59 @@ export class World {
       event: simulation.trace.events,
       timeUs: simulation.nowUs,
     });
-    // A declared violation is the beginning of the story that the scenario wants to tell.
+    // An expected violation does not stop the run, because the scenario demonstrates its
+    // consequences.
     if (this.scenario.declared[violation.invariant] !== 'violated') simulation.stop();
   }
 
-  /** What the protocol has begun and not ended; empty when it knows no such thing, or nobody watches. */
+  /** Returns the protocol's pending work as violations. It is empty without a monitor. */
   unfinished(): readonly InvariantViolation[] {
     if (this.monitor === null) return [];
     return this.scenario.protocol.unfinished?.(this.monitor) ?? [];
   }
 
-  /** What the protocol has measured so far; empty when nobody watches, or there is nothing to measure. */
+  /** Returns the protocol's metrics so far. The list is empty without a monitor. */
   figures(): readonly Figure[] {
     if (this.monitor === null) return [];
     return this.scenario.protocol.figures?.(this.monitor) ?? [];
   }
 
-  /** What the protocol measured of its nodes over time; empty when nobody watches, or there is nothing of the kind. */
+  /** Returns the protocol's time series. The list is empty without a monitor. */
   series(): readonly FigureSeries[] {
     if (this.monitor === null) return [];
     return this.scenario.protocol.series?.(this.monitor) ?? [];
   }
 
-  /** Who held which lock; null when the protocol is no lock service, or nobody watches. */
+  /**
+   * Returns the lock holders over time, or null without a monitor or for a protocol without locks.
+   */
   lockTimeline(): LockTimeline | null {
     if (this.monitor === null) return null;
     return this.scenario.protocol.lockTimeline?.(this.monitor) ?? null;
   }
 
-  /** The clients that can be asked to read after the heal: what they do is the scenario's, and there is something to read. */
+  /**
+   * The clients that read in the liveness phase. There are none if the protocol is self-driven or
+   * has no `read`.
+   */
   get readers(): readonly ClientDriver[] {
     const { asksItself, operations } = this.scenario.protocol;
     return asksItself === true || !operations.includes('read') ? [] : this.drivers;
   }
 
-  /** Tells the protocol's monitor that a phase begins; never while a part of the cluster is left broken. */
+  /** Notifies the monitor of a new phase, unless part of the cluster stays faulty. */
   enter(phase: RunPhase): void {
     if (this.monitor !== null && this.core === null)
       this.scenario.protocol.onPhase?.(this.monitor, phase);
   }
 
-  /** What the protocol knows from inside of the answers that clients got; null: nothing, or nobody watched. */
+  /** Returns the monitor's verdict on the clients' responses, or null if it has none. */
   witness(): WitnessVerdict | null {
     if (this.monitor === null) return null;
     return this.scenario.protocol.witness?.(this.monitor) ?? null;
   }
 
-  /** The run is over, at its end or before: the monitor judges what is still under way, and the whole. */
+  /** Runs the monitor's final checks. Call this when the run ends, even if it ends early. */
   end(): void {
     const { monitor } = this;
     const { protocol } = this.scenario;
@@ -262,7 +277,7 @@ export class World {
     for (const violation of protocol.judgeEnd(monitor, this.ended())) this.#violated(violation);
   }
 
-  /** What there is when the run is over. */
+  /** Returns the data of the finished run. */
   ended(): EndedRun {
     const { simulation, history, faults } = this;
     const { trace, nowUs, failures } = simulation;
@@ -279,7 +294,7 @@ export class World {
     };
   }
 
-  /** The time is up: what is unfinished now is violated. */
+  /** Reports the pending work as violations, when the liveness bound has expired. */
   reportUnfinished(): void {
     for (const violation of this.unfinished()) this.#violated(violation);
   }
@@ -379,7 +394,10 @@ export class World {
     this.simulation.stop();
   }
 
-  /** Whether a violation ended the run before its time: what had not happened by then is nobody's fault. */
+  /**
+   * True if a violation occurred. The run may have stopped there, so missing events are not
+   * failures.
+   */
   get endedAtViolation(): boolean {
     return this.violations.length > 0 || this.historyViolationEvent !== null;
   }
@@ -496,7 +514,7 @@ export class World {
     }
   }
 
-  /** Nobody asks for anything any more; what is under way goes on. */
+  /** Stops new operations. Pending ones continue. */
   stopWorkload(): void {
     this.#openWorkload?.stop();
     for (const driver of this.drivers) {
@@ -505,13 +523,19 @@ export class World {
     }
   }
 
-  /** What the protocol says of a server's state: `leader t3 log 1..7 commit 6`, or `down`. */
+  /**
+   * Returns the protocol's description of a server's state: `leader t3 log 1..7 commit 6`, or
+   * `down`.
+   */
   describe(node: NodeId): string {
     const { program, status } = this.simulation.hosts[node]!;
     return program === null ? status : this.scenario.protocol.view.describe(program);
   }
 
-  /** Ends the fault phase: no fault begins any more, and those under way end, all or among the core. */
+  /**
+   * Ends the fault phase. No more faults start, and the active ones end, either everywhere or
+   * within the quorum core.
+   */
   heal(): void {
     const { core, scenario, servers, simulation } = this;
     if (core === null) {
@@ -526,7 +550,7 @@ export class World {
     );
   }
 
-  /** To be called when the fault phase ends. */
+  /** Records the servers' states for `require.states`. Call this at the end of the fault phase. */
   noteStates(): void {
     for (const node of this.servers)
       this.required.onHeal(this.simulation.nameOf(node), this.describe(node));

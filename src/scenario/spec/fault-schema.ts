@@ -9,7 +9,10 @@ import type { KeyValues } from '../../sim/faults/fault-keys.ts';
 import { displayName } from '../../util/aliases.ts';
 import * as values from './schema-values.ts';
 
-/** How a scenario file writes what a key of a fault may hold. Keys of one name are written alike, whatever their kind. */
+/**
+ * The schema for each type of fault parameter. Parameters of the same name share a schema across
+ * fault kinds.
+ */
 const WRITTEN = {
   target: values.target,
   node: values.target,
@@ -29,12 +32,12 @@ const WRITTEN = {
   text: values.word,
 } satisfies Readonly<Record<keyof KeyValues, z.ZodType>>;
 
-/** What the file then has. */
+/** The type of each fault parameter as a scenario file writes it. */
 export type WrittenValues = { readonly [Type in keyof KeyValues]: z.infer<(typeof WRITTEN)[Type]> };
 
 type Kinds = typeof FAULT_KINDS;
 type KeyName = { [Kind in FaultKind]: keyof Kinds[Kind]['keys'] }[FaultKind];
-/** What a key of this name holds in the kinds that take it. */
+/** The value type of the parameter with this name, across the fault kinds that have it. */
 type TypeOf<Name> = {
   [Kind in FaultKind]: Name extends keyof Kinds[Kind]['keys']
     ? Extract<Kinds[Kind]['keys'][Name], { readonly type: unknown }>['type']
@@ -42,7 +45,7 @@ type TypeOf<Name> = {
 }[FaultKind];
 type KeyShape = { [Name in KeyName]: z.ZodOptional<(typeof WRITTEN)[TypeOf<Name>]> };
 
-/** The keys of all kinds of fault, each with what it means to whom. */
+/** Returns the parameters of all fault kinds. Each description lists its meaning for each kind. */
 export function faultKeyShape(): KeyShape {
   const shape: Record<string, z.ZodType> = {};
   for (const [, { keys }] of FAULT_DEFINITIONS)

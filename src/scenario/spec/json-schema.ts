@@ -12,7 +12,8 @@ import { scenarioSchema } from './schema.ts';
 import { serviceSchema } from './service-schema.ts';
 
 /**
- * The schema for editors: JSON Schema draft 2020-12. A file has services, or names a protocol, whose keys are then those of `config:`.
+ * Returns the JSON Schema (draft 2020-12) for editors. A file either has `services`, or names a
+ * protocol, which determines the keys of `config`.
  */
 export function scenarioJsonSchema(): unknown {
   return {
@@ -67,7 +68,10 @@ function configSchema(table: ConfigTable): object {
   };
 }
 
-/** Some editors do not show a `default`, and one in words is none to them. */
+/**
+ * The default is part of the description, because some editors do not show `default`, and some
+ * defaults are prose.
+ */
 function keySchema(row: ConfigRow): object {
   return { description: `${meaningOf(row)} Default: ${row.preset}`, ...row.schema };
 }

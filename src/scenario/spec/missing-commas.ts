@@ -2,20 +2,20 @@ import { parseDocument, type YAMLParseError } from 'yaml';
 
 type YamlError = Pick<YAMLParseError, 'code' | 'message' | 'pos'>;
 
-/** Where a comma is missing, and before what. */
+/** The offset of a missing comma, and the token that follows it. */
 export interface MissingComma {
   readonly offset: number;
   readonly before: string;
 }
 
-/** Errors that a missing comma between two entries of `{ }` or `[ ]` leads to. */
+/** The YAML parser errors that a missing comma in `{ }` or `[ ]` can cause. */
 const CODES: readonly string[] = ['BLOCK_IN_FLOW', 'UNEXPECTED_TOKEN', 'MULTILINE_IMPLICIT_KEY'];
 const NEXT_ENTRY = /(?:^|\s)([\w.$-]+)\s*:(?=\s)|^([{["'])/u;
 const MOST = 10;
 
 /**
- * The places where a text becomes YAML, or is read farther, with a comma; and what is wrong in it with those commas, at its places
- * in the text as written.
+ * Finds missing commas by inserting one at each error and checking that the parser gets further.
+ * Also returns the remaining errors, with their offsets in the original text.
  */
 export function missingCommas(
   text: string,

@@ -220,7 +220,7 @@ export function applyNumericSpec(
   const nodes = [...scenario.servers, ...scenario.clients];
   for (const name of Object.keys(capacity ?? {}))
     if (!nodes.includes(name))
-      problems.add(['capacity'], `no node is called "${name}"`, suggest(name, nodes), name);
+      problems.add(['capacity'], `unknown node "${name}"`, suggest(name, nodes), name);
   problems.throwIfAny();
   return {
     ...scenario,

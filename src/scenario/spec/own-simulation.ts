@@ -50,9 +50,12 @@ import type { Rule, Rules, RunningSimulation } from './rules.ts';
 
 /** A planted bug: faulty versions of some nodes, which show whether the rules detect it. */
 export interface PlantedNodes {
-  /** What they do wrong, one sentence. */
+  /** One sentence that describes the bug. */
   readonly mutation?: string;
-  /** In place of the nodes of these names; there are as many as without the bug, whatever a count says. */
+  /**
+   * Replacements for the nodes of the same names. A count is ignored: the number of nodes stays the
+   * same.
+   */
   readonly nodes: NodeSources;
 }
 
@@ -65,20 +68,22 @@ export interface SimulationDefinition extends SimulationSpec, ServiceOptions {
   /** The nodes by name, clients last. `c: [Client, 2]` creates the nodes c1 and c2. */
   readonly nodes?: NodeSources;
   /**
-   * Names of {@link nodes} that are clients: drawn faults spare them, except those of the profile `clients`. With `client`: how many
-   * run that, or a file that exports it.
+   * The names of the {@link nodes} that are clients; random faults spare them, except in the
+   * `clients` profile. For services: the number of clients that run `client`, or a file that
+   * exports it.
    */
   readonly clients?: number | readonly string[] | ClientFile;
-  /** Must hold after every event, from when all nodes have started. */
+  /** Rules that must hold after every event, once all nodes have started. */
   readonly always?: Rules;
-  /** Must be so at some time after the faults have ended; the run goes on for at most `liveness` (default 10 s) until it is. */
+  /** Rules that must become true within `liveness` (default 10 s) after the faults have ended. */
   readonly eventually?: Rules;
   /**
-   * The model that checks the recorded operations; `null`: none. By default it is inferred from the
-   * operations, except for `nodes` without services that have `always` or `eventually` rules.
+   * The model that checks the recorded operations, or `null` for none. By default it is inferred
+   * from the operations, except for `nodes` without services that have `always` or `eventually`
+   * rules.
    */
   readonly model?: ModelName | Model | null;
-  /** The consistency that clients are promised, by which the model judges them: `['sequential']`. Default: `linearizable`. */
+  /** The consistency levels that the history must satisfy. @defaultValue `['linearizable']` */
   readonly consistency?: readonly ConsistencyLevel[];
   /** Alias of `consistency`. */
   readonly promises?: readonly ConsistencyLevel[];
@@ -172,14 +177,17 @@ export function createSimulation(
   return { protocol, scenario };
 }
 
-/** Rules about one's own nodes often stand in for a model, because the nodes promise less than one. */
+/**
+ * Rules about user-defined nodes often replace a model, because the nodes guarantee less than any
+ * model.
+ */
 function chooseFallback(written: SimulationDefinition): 'infer' | 'note' {
   const { model, services, always, eventually } = written;
   const hasRulesInstead = services === undefined && (always ?? eventually) !== undefined;
   return model === null || hasRulesInstead ? 'note' : 'infer';
 }
 
-/** What {@link simulation} makes of nodes and rules. */
+/** Builds a protocol definition from user-defined nodes and rules. */
 export function nodesProtocol(
   definition: Pick<
     SimulationDefinition,
@@ -205,7 +213,7 @@ export function nodesProtocol(
   const planted = new Map(
     Object.entries(bugs).map(([id, bug]) => [id, nodeBuilders(withPlanted(nodes, bug))] as const),
   );
-  // Where a run is made smaller, nodes may get other names: then their places tell who they are.
+  // The shrinker may rename nodes. Such a node is identified by its position.
   const programOf = ({
     env,
     servers,
@@ -261,8 +269,8 @@ export function nodesProtocol(
 }
 
 /**
- * Nodes call each other by their numbers. So of nodes given with a count some may go, but for the first, where no node of a name
- * of its own comes after them.
+ * Lists the nodes that the shrinker must keep. Nodes address each other by id, so it may only
+ * remove replicas that no individually named node follows, and never the first of a group.
  */
 function fixedNodes(nodes: NodeSources): string[] {
   const entries = Object.entries(nodes);
@@ -273,7 +281,7 @@ function fixedNodes(nodes: NodeSources): string[] {
   });
 }
 
-/** The nodes with those of a bug in their places. */
+/** Replaces nodes with the planted bug's versions of them. */
 function withPlanted(nodes: NodeSources, { nodes: planted }: PlantedNodes): NodeSources {
   return Object.fromEntries(
     Object.entries(nodes).map(([name, entry]) => {
@@ -289,21 +297,21 @@ export function rulesOfRun(rules: Rules = {}): Readonly<Record<string, Rule>> {
   return typeof rules === 'function' ? rules() : rules;
 }
 
-/** Asks the rules of a simulation, in one run. */
+/** Evaluates the rules of a simulation during one run. */
 export class RuleWatch implements RunningSimulation {
-  /** The programs that run now, by name, in the order of the nodes. */
+  /** The running programs by name, in the order of the node ids. */
   running: ReadonlyMap<string, NodeProgram> = new Map();
-  /** What services must do, whatever they are for; null: there are none. */
+  /** The monitor of the service invariants, or null if there are no services. */
   readonly services: ServiceWatch | null;
   readonly #always: Readonly<Record<string, Rule>>;
   readonly #eventually: Readonly<Record<string, Rule>>;
-  /** By name; null: it is down, undefined: it has not started yet. */
+  /** Each node's program: null while it is down, and undefined before it first starts. */
   readonly #programs: Map<string, NodeProgram | null | undefined>;
   readonly #nameOf = new Map<NodeId, string>();
   readonly #report: ReportViolation;
   readonly #nowUs: () => number;
   #healedUs = -1;
-  /** Rules are asked when all have started. */
+  /** Rules are evaluated only after every node has started once. */
   #allStarted = false;
 
   constructor(
@@ -361,7 +369,7 @@ export class RuleWatch implements RunningSimulation {
   unfinished(): InvariantViolation[] {
     const ofServices = this.services?.unfinished(this.#healedUs) ?? [];
     if (Object.keys(this.#eventually).length === 0) return ofServices;
-    // Nodes that were down until the heal start at its very moment, after this question.
+    // Nodes that were down restart at the time of the heal, but after this check.
     const starting = this.nowUs === this.#healedUs && this.running.size < this.#nameOf.size;
     const broken = this.#broken(
       starting ? { 'all nodes run': () => 'some are starting' } : this.#eventually,
@@ -373,7 +381,7 @@ export class RuleWatch implements RunningSimulation {
     return Object.entries(rules).flatMap(([invariant, rule]) => {
       const answer = rule(this);
       if (answer === true) return [];
-      const sentence = answer === false ? `${invariant} does not hold` : answer;
+      const sentence = answer === false ? `the rule "${invariant}" returned false` : answer;
       return [{ invariant, sentence, because: [], nodes: [] }];
     });
   }

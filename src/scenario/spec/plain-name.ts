@@ -1,4 +1,7 @@
-/** People's words as the name of a scenario, at most `longest` letters; empty when no letter of theirs is of the alphabet. */
+/**
+ * Converts text to a valid scenario name of at most `maxLength` characters. Returns an empty string
+ * if the text has no Latin letters or digits.
+ */
 export function plainName(words: string, longest = Infinity): string {
   return words
     .normalize('NFD')

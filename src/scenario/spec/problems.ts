@@ -13,13 +13,13 @@ import { isMapping, pathText, type Path, type YamlSource } from './source-map.ts
 /** The checked value, and the text that it was parsed from, if there is one. */
 type Source = Pick<YamlSource, 'value'> & Partial<YamlSource>;
 
-/** Collects what is wrong with one file, each with its place; everything is reported at once. */
+/** Collects the errors of one file with their positions, so that all are reported at once. */
 export class Problems {
   readonly #file: string;
   readonly #source: Source;
   readonly #hasLines: boolean;
   readonly #found: ScenarioProblem[] = [];
-  /** What is worth saying of a file that can be run all the same. */
+  /** Problems that do not prevent the file from running. */
   readonly warnings: ScenarioProblem[] = [];
 
   /** @param hasLines False for generated text, whose line numbers would mislead. */
@@ -48,7 +48,11 @@ export class Problems {
     return { ...place, path: pathText(fullPath), message, fix };
   }
 
-  /** Takes over the complaints of the schema; `keysAt` lists the keys known at a path, `instead` what to do without a key that others have. */
+  /**
+   * Adds the errors that the schema found.
+   * @param keysAt Lists the known keys at a path, for suggestions.
+   * @param instead The fix for each top-level key that only other entry points support.
+   */
   addSchemaIssues(
     issues: readonly z.core.$ZodIssue[],
     keysAt: (path: Path) => readonly string[],
@@ -63,7 +67,7 @@ export class Problems {
           else this.add(path, `"${key}" is not supported here`, advice, key);
         }
       else if (issue.code === 'invalid_key')
-        // The path ends with the key itself: what is wrong is how it is written, not its value.
+        // The path ends with the invalid key, so report the key rather than its value.
         this.add(
           path.slice(0, -1),
           issue.issues[0]?.message ?? 'expected another key',
@@ -74,7 +78,10 @@ export class Problems {
     }
   }
 
-  /** Of a union the form that was meant, if it can be told: the only one whose keys are the ones written there. */
+  /**
+   * Narrows a union error to the alternative that the user meant: the only one whose keys match
+   * those written.
+   */
   #meant(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
     if (issue.code !== 'invalid_union') return [issue];
     const forms = issue.errors.map((form) =>
@@ -96,12 +103,13 @@ export class Problems {
   }
 
   #addKeyIssue(path: Path, key: string, known: readonly string[]): void {
-    // Known all the same: another form of this section has it, such as the `fault` of a trigger beside a `mark`.
+    // The key belongs to another alternative of this section, such as `fault` in a trigger that has
+    // `mark`.
     if (known.includes(key))
       this.add(
         path,
-        `"${key}" does not go with the other keys here`,
-        'remove one or the other',
+        `"${key}" cannot be combined with the other keys here`,
+        'remove it, or the keys that conflict with it',
         key,
       );
     else this.add(path, `unknown key "${key}"`, suggest(key, omitOldNames(known)), key);
@@ -160,16 +168,14 @@ const TYPE_WORDS: Readonly<Record<string, string>> = {
   int: 'a whole number',
 };
 
-/** What a schema expects that has no words of its own; for `safeParse`. */
+/** The `safeParse` options, with default messages for schemas that have none. */
 export const OWN_WORDS: z.core.ParseContext<z.core.$ZodIssue> = {
-  // To compile a parser for each kind of object takes longer than to check a file without.
+  // Compiling a parser for each object schema takes longer than validating one file without.
   jitless: true,
   error(issue) {
     if (issue.code === 'invalid_type')
       return `expected ${TYPE_WORDS[issue.expected] ?? issue.expected}`;
-    return issue.code === 'too_small'
-      ? `expected at least ${String(issue.minimum)} of them`
-      : undefined;
+    return issue.code === 'too_small' ? `expected at least ${String(issue.minimum)}` : undefined;
   },
 };
 
@@ -179,7 +185,7 @@ function expectation(issue: z.core.$ZodIssue): string {
     : issue.message;
 }
 
-/** A name as it may be, out of one that may not. */
+/** Suggests a valid name for an invalid one. */
 function nameFix(written: string): string {
   const name = plainName(written);
   return name === '' ? 'write a name such as my-scenario' : `write ${name}`;
@@ -191,7 +197,7 @@ function fixFor(
   written: string,
   usualUnit: string,
 ): string {
-  if (value === null) return 'nothing is written here: write a value, or remove the key';
+  if (value === null) return 'the value is empty: write a value, or remove the key';
   if (issue.code === 'invalid_value' && typeof value === 'string')
     return suggest(value, omitOldNames(issue.values.map(String)));
   const words = wordsIn(issue);
@@ -204,12 +210,12 @@ function fixFor(
     return `write "${written}" in quotes`;
   if (issue.message === PLAIN_NAME) return nameFix(written);
   if (issue.code === 'too_big' && issue.origin === 'string')
-    return 'shorten it: what there is to tell goes into the title or the claim';
-  // The message has said it.
+    return 'shorten it, and move the details to the title or the claim';
+  // The message already explains the fix.
   return '';
 }
 
-/** The words that may stand here, where a mapping may stand as well. */
+/** Lists the keywords that a union accepts. */
 function wordsIn(issue: z.core.$ZodIssue): string[] {
   if (issue.code !== 'invalid_union') return [];
   const whole = issue.errors.flat().filter(({ path }) => path.length === 0);
@@ -218,11 +224,11 @@ function wordsIn(issue: z.core.$ZodIssue): string[] {
   );
 }
 
-/** Also where a mapping or a word may stand instead. */
+/** Returns true if a duration is expected, including as one alternative of a union. */
 function wantsDuration(issue: z.core.$ZodIssue): boolean {
   if (issue.code === 'invalid_union') {
     const whole = issue.errors.flat().filter((inner) => inner.path.length === 0);
-    // Where one of the forms speaks for all of them, a plain number may be meant as such.
+    // If one alternative has the same message as the union, the union may accept a plain number.
     return !whole.some(({ message }) => message === issue.message) && whole.some(wantsDuration);
   }
   return issue.message === DURATION || issue.message === SIGNED_DURATION;
@@ -230,7 +236,7 @@ function wantsDuration(issue: z.core.$ZodIssue): boolean {
 
 function durationFix(value: unknown, signed: boolean, usualUnit: string): string {
   const isNegative = typeof value === 'number' ? value < 0 : String(value).startsWith('-');
-  if (isNegative && !signed) return 'durations here cannot be negative: write one of 0 or more';
+  if (isNegative && !signed) return 'this duration cannot be negative';
   const size = !isNegative ? value : typeof value === 'number' ? -value : String(value).slice(1);
   const meant = meantDuration(typeof size === 'number' ? `${size}${usualUnit}` : size);
   const sign = isNegative ? '-' : '';
@@ -238,7 +244,7 @@ function durationFix(value: unknown, signed: boolean, usualUnit: string): string
     return `write ${typeof value === 'number' ? 'the unit: ' : ''}${sign}${meant}`;
   if (typeof value === 'number') return 'write a number with its unit, such as 5s';
   if (typeof value === 'string' && /\d/.test(value))
-    return 'the units are us, ms, s and m, right behind the number';
+    return 'use one of the units us, ms, s and m, directly after the number';
   return 'write a duration';
 }
 

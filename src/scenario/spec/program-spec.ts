@@ -76,7 +76,10 @@ function copyDefined<Value>(value: Value): Value {
   return Object.fromEntries(entries.map(([key, inner]) => [key, copyDefined(inner)])) as Value;
 }
 
-/** The defaults of simulate() and simTest(): the run ends with its faults, unless more is asked. */
+/**
+ * Applies the defaults of simulate() and simTest(): no liveness phase, unless `idle` or an
+ * `eventually` rule needs one.
+ */
 export function withProgramDefaults(spec: WrittenSpec, eventualRules: object): CompleteSpec {
   const continues = spec.idle !== undefined || Object.keys(eventualRules).length > 0;
   return {
@@ -106,7 +109,7 @@ export function createDocument(
   const servers = names.filter((node) => !clients.includes(node));
   if (names.slice(servers.length).some((node) => !clients.includes(node)))
     throw new RangeError(
-      `nodes: clients come last, for nodes are numbered in this order: expected ${[...servers, ...clients].join(', ')}`,
+      `nodes: list the clients last, because node ids follow this order: expected ${[...servers, ...clients].join(', ')}`,
     );
   const topology = { servers, ...(clients.length > 0 && { clients }) };
   const hasFiles = Object.values(services).some((source) => typeof source !== 'function');

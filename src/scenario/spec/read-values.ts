@@ -11,31 +11,31 @@ import type { Path } from './source-map.ts';
 import * as stored from './stored-values.ts';
 import { DURATION_PATTERN, parseDurationUs, parsePercentPpm } from './units.ts';
 
-/** Where in a scenario file a value of a fault stands. */
+/** The context for reading one fault parameter from a scenario file. */
 export interface ValuePlace {
-  /** Of the value. */
+  /** The path of the value in the file. */
   readonly path: Path;
   readonly names: Names;
   readonly problems: Problems;
-  /** When the fault begins at the latest. */
+  /** The latest time at which the fault can start. */
   readonly beginsUs: number;
 }
 
-/** A node's name inside a value, and where it stands there. */
+/** A node name inside a value, and its path within that value. */
 export interface NamedNode {
   readonly name: string;
   readonly path: Path;
 }
 
 interface Reader<Value, Written> {
-  /** Its form in `schedule.json`. */
+  /** The schema of the value in `schedule.json`. */
   readonly stored: z.ZodType;
-  /** What the file says, as data; what cannot be is reported. */
+  /** Converts the value from the scenario notation, and reports it if it is invalid. */
   readonly read: (written: Written, place: ValuePlace) => Value;
   readonly nodes?: (value: Value) => readonly NamedNode[];
 }
 
-/** How each type of value is read; `write-values.ts` has the way back. */
+/** The reader for each parameter type. `write-values.ts` has the inverse. */
 const READERS: {
   readonly [Type in keyof KeyValues]: Reader<KeyValues[Type], WrittenValues[Type]>;
 } = {
@@ -91,7 +91,7 @@ const READERS: {
 };
 
 function readerOf({ type }: FaultKey): Reader<unknown, unknown> {
-  // Whoever asks passes a value of this very key.
+  // The cast is safe because callers pass the value that belongs to this key.
   return READERS[type] as Reader<unknown, unknown>;
 }
 
@@ -113,14 +113,18 @@ function namesInLists(lists: readonly (readonly string[])[]): readonly NamedNode
   );
 }
 
-/** A message has one sender and one receiver. */
+/** Reads the sender or receiver of a single message, which must be exactly one node. */
 function readNode(
   written: string | readonly string[],
   { path, names, problems }: ValuePlace,
 ): string {
   const known = [...names.servers, ...names.clients];
   if (typeof written === 'string' && known.includes(written)) return written;
-  problems.add(path, `"${String(written)}" is not one node`, `write one of ${known.join(', ')}`);
+  problems.add(
+    path,
+    `expected the name of one node, got "${String(written)}"`,
+    `write one of ${known.join(', ')}`,
+  );
   return '';
 }
 
@@ -133,7 +137,7 @@ function readGroups(groups: string[][], { path, names, problems }: ValuePlace): 
         problems.add(
           [...path, index, position],
           `"${name}" is in two groups`,
-          'keep it in one group (for overlapping reach use kind: links or bridge)',
+          'keep it in one group (for overlapping groups, use kind: links or bridge)',
         );
       seen.add(name);
     }
@@ -148,12 +152,16 @@ function readLinks(
   for (const [index, pair] of links.entries()) {
     compileTarget(pair, names, problems, path, index);
     if (pair[0] === pair[1])
-      problems.add([...path, index], `a link from "${pair[0]}" to itself`, 'name two nodes');
+      problems.add(
+        [...path, index],
+        `a link from "${pair[0]}" to itself`,
+        'use two different nodes',
+      );
   }
   return links;
 }
 
-/** A backup is older than the day it is needed. */
+/** Reads the time of a disk backup, which must be before the fault that restores it. */
 function readEarlierTime(
   written: string | readonly string[],
   { path, problems, beginsUs }: ValuePlace,
@@ -163,7 +171,7 @@ function readEarlierTime(
   };
   if (typeof written !== 'string' || !DURATION_PATTERN.test(written)) {
     refuse(
-      `"${String(written)}" is no time: a disk is put back as it was at some time of the run`,
+      `expected the time of the backup to restore, got "${String(written)}"`,
       'write a time, such as to: 2s',
     );
     return 0;
@@ -171,14 +179,14 @@ function readEarlierTime(
   const timeUs = parseDurationUs(written);
   if (timeUs >= beginsUs)
     refuse(
-      `there is no backup of ${written} yet when this begins`,
-      'write an earlier time, or begin later',
+      `the backup at ${written} does not exist yet when this fault starts`,
+      'use an earlier backup, or start the fault later',
     );
   return timeUs;
 }
 
 function readMessageType(type: string, path: Path, { names, problems }: ValuePlace): string {
   if (!isWordOf(names.messageTypes, type))
-    problems.add(path, `no message type "${type}"`, suggest(type, names.messageTypes));
+    problems.add(path, `unknown message type "${type}"`, suggest(type, names.messageTypes));
   return type;
 }

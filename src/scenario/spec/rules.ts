@@ -2,13 +2,14 @@ import type { NodeProgram } from '../../sim/engine/env.ts';
 
 /** The argument of a rule: the running programs and the true simulated time. */
 export interface RunningSimulation {
-  /** Virtual time in µs since the start, whatever the nodes' clocks say. */
+  /** The true virtual time in µs since the start, unaffected by clock faults. */
   readonly nowUs: number;
-  /** By name, in the order of the nodes. */
+  /** The running programs by node name, in the order of the node ids. */
   readonly running: ReadonlyMap<string, NodeProgram>;
   /**
-   * The running programs of this name, or of this name and a number: `c` means c1, c2, ... Of a class that is the object with its fields,
-   * of a service its process, whose variables stay its own.
+   * Returns the running programs with this name, or this name and a number: `c` matches c1, c2, ...
+   * For a class, that is the instance. For a service, it is the process, whose variables are not
+   * accessible.
    */
   nodes<T extends NodeProgram = NodeProgram>(name: string): T[];
 }

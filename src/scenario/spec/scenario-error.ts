@@ -1,16 +1,19 @@
-/** One thing wrong with a scenario file. Lines and columns count from 1; 0 when the place is the whole file. */
+/**
+ * One error in a scenario file. Lines and columns start at 1; they are 0 if it concerns the whole
+ * file.
+ */
 export interface ScenarioProblem {
   readonly line: number;
   readonly column: number;
-  /** Where in the file's structure: `faults[1].target`. */
+  /** The path of the value: `faults[1].target`. */
   readonly path: string;
-  /** What is wrong, and what was expected. */
+  /** The description of the error. */
   readonly message: string;
-  /** What to do. */
+  /** The suggested fix, or an empty string. */
   readonly fix: string;
 }
 
-/** `file:line:column: path: what is wrong`, and what to do on a line of its own. */
+/** Formats a problem as `file:line:column: path: message`, with the fix on a second line. */
 export function problemText(
   file: string,
   { line, column, path, message, fix }: ScenarioProblem,

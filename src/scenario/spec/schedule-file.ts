@@ -44,10 +44,10 @@ const trigger = z.discriminatedUnion('kind', [
 
 const moment = z.union(
   [z.strictObject({ atUs: us }), z.strictObject({ when: trigger, delayUs: us })],
-  'expected a moment: {"atUs": ...} or {"when": {...}, "delayUs": ...}',
+  'expected a start condition: {"atUs": ...} or {"when": {...}, "delayUs": ...}',
 );
 
-/** Each kind of fault with its fields. */
+/** One schema for each fault kind. */
 const [first, ...others] = FAULT_DEFINITIONS.map(([kind, { keys }]) =>
   z.strictObject({
     kind: z.literal(kind),
@@ -72,8 +72,8 @@ const schedule = z.array(
 );
 
 /**
- * The faults of a `schedule.json`, which people edit: by hand, or to try a run without one of them.
- * @throws ScenarioError listing everything that is wrong with it, each with line and column.
+ * Parses and validates a `schedule.json`, which users may edit, for example to remove a fault.
+ * @throws ScenarioError with every problem and its position.
  */
 export function parseSchedule(text: string, file: string, scenario: Scenario): readonly Fault[] {
   const source = new YamlSource(text, file);
@@ -90,17 +90,13 @@ export function parseSchedule(text: string, file: string, scenario: Scenario): r
     seen.add(fault.id);
     for (const { name, path } of namedNodes(fault))
       if (!known.includes(name))
-        problems.add(
-          [index, 'action', ...path],
-          `no node is called "${name}"`,
-          suggest(name, known),
-        );
+        problems.add([index, 'action', ...path], `unknown node "${name}"`, suggest(name, known));
   }
   problems.throwIfAny();
   return faults;
 }
 
-/** The nodes that a fault's action names, with the place of each name in it. */
+/** Lists the node names in a fault's action, each with its path. */
 function namedNodes({ action }: Fault): NamedNode[] {
   const fields = action as unknown as Readonly<Record<string, unknown>>;
   return Object.values(definitionOf(action.kind).keys).flatMap((key) =>

@@ -9,14 +9,14 @@ interface SchemaNode {
       readonly innerType?: SchemaNode;
       readonly element?: SchemaNode;
       readonly valueType?: SchemaNode;
-      /** Of a record: its keys, which an enumeration may name. */
+      /** The key schema of a record, which may be an enum. */
       readonly keyType?: { readonly _zod: { readonly def: object } };
       readonly options?: readonly SchemaNode[];
     };
   };
 }
 
-/** The keys that a schema knows at a path; for suggestions in errors. */
+/** Lists the keys that a schema accepts at a path, for suggestions in errors. */
 export function keysAt(path: Path, schema: SchemaNode = scenarioSchema): readonly string[] {
   let nodes: SchemaNode[] = [schema];
   for (const part of path)

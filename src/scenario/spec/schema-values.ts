@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { DURATION_PATTERN, LONGEST_US } from '../../protocols/kit/config/durations.ts';
 import { parseDurationUs, PERCENT_PATTERN, SIGNED_DURATION_PATTERN } from './units.ts';
 
-// The values that a scenario file is made of, as text that a person writes. What is exported in capitals is also the key
-// of a fix in `problems.ts`.
+// The schemas of the basic values in a scenario file. `problems.ts` compares an error with the
+// exported messages to choose its fix.
 
 export const DURATION = 'expected a duration with its unit, such as 500us, 150ms or 2s (0 or more)';
 export const SIGNED_DURATION = 'expected a duration with its unit, such as 150ms or -2s';
@@ -15,7 +15,7 @@ export const FAULTS =
   'expected a list of faults, a profile such as default, or {profile?, weights?, scheduled?, ...}';
 const NAME = 'expected a name: a letter, then letters, digits, - or _';
 
-/** What is no duration at all has been told so already. */
+/** Accepts text that is not a duration at all, because the pattern check reports that. */
 function isShort(text: string): boolean {
   return !SIGNED_DURATION_PATTERN.test(text) || Math.abs(parseDurationUs(text)) <= LONGEST_US;
 }
@@ -33,10 +33,10 @@ export const signedDuration = z
   .string(SIGNED_DURATION)
   .regex(SIGNED_DURATION_PATTERN, SIGNED_DURATION)
   .refine(isShort, TOO_LONG)
-  .describe('a duration, either sign: -2s');
+  .describe('a positive or negative duration: -2s');
 export const durationRange = z
-  .tuple([duration, duration], 'expected a range of two durations: [shortest, longest]')
-  .describe('[shortest, longest]');
+  .tuple([duration, duration], 'expected a range of two durations: [min, max]')
+  .describe('[min, max]');
 export const percent = z
   .string(PERCENT)
   .regex(PERCENT_PATTERN, PERCENT)
@@ -75,14 +75,14 @@ export const latency = z
 export const target = z
   .union(
     [z.string(), z.array(nodeName).min(1)],
-    'expected a node, a list of nodes, or a word such as leader, followers, minority, random 2',
+    'expected a node, a list of nodes, or a keyword such as leader, followers, minority, random 2',
   )
   .describe(
     'a node, a list of nodes, leader, follower, followers, servers, clients, minority, majority, random N, or random N clients',
   );
 
-// What only faults are made of.
-const FACTOR = 'expected how many times slower: a whole number of 2 or more';
+// Values that only faults use.
+const FACTOR = 'expected a slowdown factor: a whole number of 2 or more';
 export const factor = z.int(FACTOR).min(2, FACTOR);
 export const groups = z.array(z.array(nodeName).min(1)).min(2);
 export const links = z.array(z.tuple([nodeName, nodeName]));

@@ -1,3 +1,8 @@
+// Overview: This folder defines the scenario notation as Zod schemas: schema.ts for protocol
+// scenarios, service-schema.ts for services files, and spec-schema.ts for the keys that they share
+// with `simulation()`, `simulate()` and `simTest()`. problems.ts turns schema errors into messages
+// with a line and a fix. The write-*.ts files convert compiled values back to the notation.
+
 import { z } from 'zod';
 
 import { DECLARABLE_PROPERTIES } from '../checks/property-names.ts';
@@ -13,74 +18,80 @@ import {
 } from './schema-values.ts';
 import { moment, specShape, type FaultEntry } from './spec-schema.ts';
 
-/** File systems take no longer names. */
+/** The name becomes a file name, and file systems allow at most 255 characters. */
 const LONGEST_NAME = 255;
-const SERVERS = 'expected how many servers (1 to 64), or their names';
-const CLIENTS = 'expected how many clients (0 to 512), or their names';
+const SERVERS = 'expected the number of servers (1 to 64), or their names';
+const CLIENTS = 'expected the number of clients (0 to 512), or their names';
 
 const step = z.strictObject({
   id: id.optional(),
   ...moment,
-  client: nodeName.describe('who asks'),
+  client: nodeName.describe('the client that performs the operation'),
   do: z.string().describe('the operation: read, write, cas, ...'),
-  key: z.string().describe('default: x').optional(),
-  value: z.unknown().describe('what is written, or more that the operation needs').optional(),
+  key: z.string().describe('the key to operate on; default: x').optional(),
+  value: z.unknown().describe("the value to write, or the operation's arguments").optional(),
 });
 
-const RATE = 'expected how many a second: a number of 0 or more';
+const RATE = 'expected a rate per second: a number of 0 or more';
 const perSecond = z.number(RATE).nonnegative(RATE);
 const arrivals = z
   .union(
     [
       z.strictObject({
-        perSecond: perSecond.describe(
-          'how many operations begin in a second, of all clients together',
-        ),
+        perSecond: perSecond.describe('operations started per second, over all clients'),
         changes: z
           .array(z.strictObject({ at: duration, perSecond }))
-          .describe('other rates, each from a time on, counted from `from`')
+          .describe('later rates, as `{at, perSecond}`, with times relative to `from`')
           .optional(),
         spacing: z
           .enum(['random', 'even'])
-          .describe('random (default): independent of each other, a Poisson process')
+          .describe('random (default) is a Poisson process; even uses equal intervals')
           .optional(),
-        burst: count.describe('so many begin together; the rate counts each').optional(),
+        burst: count
+          .describe('operations that start together; each counts towards the rate')
+          .optional(),
       }),
-      z.strictObject({ at: z.array(duration).min(1).describe('as recorded, in order') }),
+      z.strictObject({
+        at: z.array(duration).min(1).describe('recorded arrival times, in ascending order'),
+      }),
     ],
     'expected {perSecond, changes?, spacing?, burst?} or {at: [times]}',
   )
-  .describe(
-    'when operations begin, whatever becomes of those before; without it clients ask again when they were answered',
-  );
+  .describe('open-loop arrivals; by default each client waits for its previous response');
 
 const workload = z.strictObject({
   operations: count
-    .describe('operations per client; without it, as many as fit the duration')
+    .describe('operations per client; default: as many as fit in `duration`')
     .optional(),
-  mix: z.record(z.string(), weight).describe('operation: weight'),
-  keys: count.describe('how many keys').optional(),
+  mix: z.record(z.string(), weight).describe('the weight of each operation, by name'),
+  keys: count.describe('number of keys; default 1').optional(),
   skew: z
     .number('expected a number from 0 to 10')
     .min(0, 'expected a number from 0 to 10')
     .max(10, 'expected a number from 0 to 10')
     .describe(
-      'how much more the first keys are wanted: the n-th 1 / n^skew times as often as x; default 0: all alike',
+      'Zipf exponent: the n-th key is used 1 / n^skew times as often as the first; default 0 (uniform)',
     )
     .optional(),
   values: z
-    .union([z.literal('unique'), count], 'expected unique, or how many different values')
-    .describe('unique: each write has its own value; N: values 1..N')
+    .union([z.literal('unique'), count], 'expected unique, or the number of distinct values')
+    .describe('unique (default): each write has a new value; N: values 1..N')
     .optional(),
-  think: durationRange.describe('pause between operations of a client').optional(),
+  think: durationRange
+    .describe('think time between the operations of a client; default [1ms, 30ms]')
+    .optional(),
   arrivals: arrivals.optional(),
-  from: duration.describe('when it begins; default 0s').optional(),
+  from: duration.describe('start time; default 0s').optional(),
 });
 
 const times = {
-  times: z.int().nonnegative().describe('exactly so often').optional(),
-  atLeast: z.int().nonnegative().describe('default 1').optional(),
-  atMost: z.int().nonnegative().optional(),
+  times: z.int().nonnegative().describe('exact number of occurrences').optional(),
+  atLeast: z
+    .int()
+    .nonnegative()
+    .describe('minimum number of occurrences; default 1, or 0 with `atMost`')
+    .optional(),
+  atMost: z.int().nonnegative().describe('maximum number of occurrences').optional(),
 };
 const requiredEvent = z.union(
   [
@@ -104,14 +115,14 @@ const BOUND = 'expected a whole number, or a duration: 7, 150ms';
 const bound = z.union([z.int(BOUND).nonnegative(BOUND), duration], BOUND);
 const requiredFigure = z
   .strictObject({ atLeast: bound.optional(), atMost: bound.optional() })
-  .describe('bounds of a figure, both included; none: it is only printed');
+  .describe('inclusive bounds of a metric; without bounds it is only printed');
 const metricBounds = z.record(z.string(), requiredFigure);
-const OUTCOME = 'expected ok, fail, info, unanswered, or {ok: the answer}';
+const OUTCOME = 'expected ok, fail, info, unanswered, or {ok: the returned value}';
 const required = z
   .strictObject({
     okDuringFaults: z
       .array(z.string())
-      .describe('operations of which one at least must succeed while a fault is on')
+      .describe('operations that must each succeed at least once while a fault is active')
       .optional(),
     outcomes: z
       .record(
@@ -121,40 +132,47 @@ const required = z
           OUTCOME,
         ),
       )
-      .describe('how scripted operations must end, by their id')
+      .describe(
+        'expected outcome of scripted operations, by id: ok, fail, info, unanswered or `{ok: value}`',
+      )
       .optional(),
-    events: z.array(requiredEvent).describe('what must have happened, how often').optional(),
+    events: z.array(requiredEvent).describe('marks or messages that must occur').optional(),
     states: z
       .record(nodeName, z.string())
-      .describe('how the state of a server begins when the fault phase ends: `leader t3`')
+      .describe(
+        "expected prefix of each server's state at the end of the fault phase, such as `leader t3`",
+      )
       .optional(),
     metrics: metricBounds
       .describe('bounds for metrics, by name; these metrics are printed with the result')
       .optional(),
     figures: metricBounds.meta({ description: 'alias of `metrics`', deprecated: true }).optional(),
   })
-  .describe('what must have happened, or the run does not show what it claims');
+  .describe('expectations that show that the run exercised what the scenario claims');
 
 const DECLARATIONS = ['holds', 'violated'] as const;
 
-/** The shape of a scenario file. What words mean together (names, triggers, topology) is compile.ts' business. */
+/**
+ * The schema of a scenario file. compile.ts checks the references between its parts, such as node
+ * names and triggers.
+ */
 export const scenarioSchema = z
   .strictObject({
     name: z
       .string()
       .regex(/^[a-z0-9][a-z0-9-]*$/, PLAIN_NAME)
-      .max(LONGEST_NAME, `expected a name of at most ${LONGEST_NAME} letters`)
-      .describe('what commands call it: lower case letters, digits and -'),
-    title: z.string().describe('one line for lists'),
-    claim: z.string().describe('what this run shows, in sentences').optional(),
-    source: z.string().describe('where the claim comes from').optional(),
-    tags: z.array(z.string()).describe('words to find it by').optional(),
-    protocol: z.string().describe('what runs: see splitbrain list --protocols'),
+      .max(LONGEST_NAME, `expected a name of at most ${LONGEST_NAME} characters`)
+      .describe('the name used on the command line: lower-case letters, digits and -'),
+    title: z.string().describe('a one-line summary for lists and reports'),
+    claim: z.string().describe('a description of what the scenario demonstrates').optional(),
+    source: z.string().describe('a citation for the claim').optional(),
+    tags: z.array(z.string()).describe('keywords for `splitbrain list`').optional(),
+    protocol: z.string().describe('the protocol to run; see `splitbrain list --protocols`'),
     protocolFile: z
       .string()
       .min(1)
       .describe(
-        'the program or services file that defines the protocol; looked up beside this file, above it, then in the working directory',
+        "the module or services file that defines the protocol; searched in this file's folder, its parents, then the working directory",
       )
       .optional(),
     bug: z
@@ -162,7 +180,7 @@ export const scenarioSchema = z
         [z.string(), z.array(z.string()).min(1)],
         'expected the id of a planted bug, or a list',
       )
-      .describe('run this planted bug, or these, instead of the correct code')
+      .describe('the planted bug, or list of bugs, to run in place of the correct code')
       .optional(),
     topology: z
       .strictObject({
@@ -174,31 +192,31 @@ export const scenarioSchema = z
             ],
             SERVERS,
           )
-          .describe('how many (n1, n2, ...), or their names'),
+          .describe('number of servers (n1, n2, ...), or their names'),
         clients: z
           .union(
             [z.int(CLIENTS).min(0, CLIENTS).max(512, CLIENTS), z.array(nodeName).max(512, CLIENTS)],
             CLIENTS,
           )
-          .describe('how many (c1, c2, ...), or their names; default: none')
+          .describe('number of clients (c1, c2, ...), or their names; default: none')
           .optional(),
       })
-      .describe('the nodes'),
+      .describe('the nodes of the simulation'),
     config: z
       .record(z.string(), z.unknown())
-      .describe('of the protocol; see splitbrain list --protocols')
+      .describe('settings of the protocol; see `splitbrain list --protocols`')
       .optional(),
     ...specShape,
     duration: specShape.duration.unwrap(),
-    workload: workload.describe('what clients do of their own accord').optional(),
-    script: z.array(step).describe('operations of clients, one by one').optional(),
+    workload: workload.describe('randomly generated client operations').optional(),
+    script: z.array(step).describe('scripted client operations').optional(),
     require: required.optional(),
     properties: z
       .record(z.string(), z.enum(DECLARATIONS))
       .meta({
         description:
-          'what this run shows: of the consistency levels, of every run and of the protocol (splitbrain list --properties); default: holds',
-        // Editors offer these; each protocol has more.
+          'expected verdict by property name: holds (default) or violated; see `splitbrain list --properties`',
+        // Editors complete these names. Each protocol adds its own invariants.
         properties: Object.fromEntries(
           [...DECLARABLE_PROPERTIES.map(displayName), ...DECLARABLE_PROPERTIES].map((known) => [
             known,

@@ -8,9 +8,9 @@ import { scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
 import { specSchema } from './spec-schema.ts';
 
-const SHARE = 'expected a share from 0 to 1, such as 0.1';
+const SHARE = 'expected a fraction from 0 to 1, such as 0.1';
 const share = z.number(SHARE).min(0, SHARE).max(1, SHARE);
-const MILLISECONDS = 'expected milliseconds, or the least and the greatest: [5, 50]';
+const MILLISECONDS = 'expected milliseconds, or a range: [5, 50]';
 const milliseconds = z.number(MILLISECONDS).nonnegative(MILLISECONDS);
 const TEXT = 'expected text';
 
@@ -24,7 +24,10 @@ const WRITTEN = {
   count,
   share,
   sql: z.string(TEXT),
-  installed: z.union([z.boolean(), z.string()], 'expected true, or a folder of programs'),
+  installed: z.union(
+    [z.boolean(), z.string()],
+    "expected true, or the folder that contains the server's executables",
+  ),
   times: z.union([milliseconds, z.tuple([milliseconds, milliseconds])], MILLISECONDS),
 } satisfies Readonly<Record<Exclude<OptionType, readonly string[]>, z.ZodType>>;
 
@@ -34,7 +37,7 @@ const answer = z
     headers: z.record(z.string(), z.string(TEXT)).optional(),
     body: z.unknown().optional(),
   })
-  .describe('what the request gets; default: status 200 and no body');
+  .describe('the response to this route; default: status 200 and no body');
 
 function optionSchema(type: OptionType): z.ZodType {
   return typeof type === 'string' ? WRITTEN[type] : z.enum(type);
@@ -57,19 +60,19 @@ const environment = z.record(
   z.union([z.string(), z.number(), z.boolean()], 'expected text'),
 );
 const program = z.strictObject({
-  entry: entry.describe('the file that `node` is given, relative to this one'),
+  entry: entry.describe('the Node.js entry file, relative to this file'),
   replicas: countUpTo(MAX_SERVERS, 'replicas')
-    .describe('under `api` the nodes api1, api2, ...')
+    .describe('number of replicas; those of `api` are api1, api2, ...')
     .optional(),
-  env: environment.describe('its environment variables; it has none of the host').optional(),
-  argv: z.array(z.string(TEXT)).optional(),
+  env: environment.describe("environment variables; the host's are not inherited").optional(),
+  argv: z.array(z.string(TEXT)).describe('command-line arguments').optional(),
 });
 
 const service = z
   .union([program, z.enum(names), ...servers], SERVER)
   .describe(
     [
-      'a program of your own, or a server',
+      'your own Node.js program, or a simulated server',
       ...Object.entries(SERVERS).map(([name, { says }]) => `${name}: ${says}`),
     ].join('\n'),
   );
@@ -81,7 +84,10 @@ const levels = z.array(z.enum(CONSISTENCY_LEVELS), LEVELS);
 const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
 const { name, title, claim, source, tags, require, properties } = scenarioSchema.shape;
 
-/** The shape of a scenario file with services: the keys of `simulation()`, and else those of every scenario file. */
+/**
+ * The schema of a services file: the keys of `simulation()`, and the descriptive keys of a scenario
+ * file.
+ */
 export const serviceSchema = z
   .strictObject({
     name,
@@ -89,17 +95,19 @@ export const serviceSchema = z
     claim,
     source,
     tags,
-    services: z.record(nodeName, service).describe('by the names under which they find each other'),
+    services: z.record(nodeName, service).describe('the services and servers, by host name'),
     clients: z
       .strictObject({
-        entry: entry.describe('a file that exports `client`, relative to this one'),
-        count: countUpTo(MAX_CLIENTS, 'clients').describe('how many clients; default 1').optional(),
+        entry: entry.describe('the file that exports `client`, relative to this file'),
+        count: countUpTo(MAX_CLIENTS, 'clients')
+          .describe('number of clients; default 1')
+          .optional(),
       })
-      .describe('who asks the services')
+      .describe('the test clients that send requests to the services')
       .optional(),
     model: z
       .enum([...MODEL_TABLE.map(({ name }) => name), 'none'])
-      .describe('checks the recorded operations; default: inferred from them')
+      .describe('the model that checks the recorded operations; default: inferred from them')
       .optional(),
     expectedStatuses: z
       .array(z.int(STATUSES).min(400, STATUSES).max(599, STATUSES), STATUSES)

@@ -20,9 +20,14 @@ import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 
 /** An unmodified Node.js program that runs in the simulation. */
 export interface Service {
-  /** Relative to the working directory, or a `file:` URL. JavaScript or TypeScript, no build needed. */
+  /**
+   * The entry file: a path relative to the working directory, or a `file:` URL. TypeScript needs no
+   * build.
+   */
   readonly entry: string | URL;
-  /** Under `api` the nodes api1, api2, ... Default: one node, api. */
+  /**
+   * The number of replicas. Those of `api` are api1, api2, ... By default there is one node, `api`.
+   */
   readonly replicas?: number;
   readonly env?: Readonly<Record<string, string>>;
   readonly argv?: readonly string[];
@@ -30,46 +35,46 @@ export interface Service {
 
 /** The argument of a `client` function, for sending requests and recording their results. */
 export interface ServiceClient {
-  /** Its number among the clients, from 0. */
+  /** The index of this client, starting at 0. */
   readonly id: number;
   readonly http: HttpClient;
-  /** Records what it asks and learns, for the history that is judged. */
+  /** Records an operation and its result in the history that the model checks. */
   readonly record: Recorder;
-  /** In simulated time: `'250ms'`, or a number of milliseconds. */
+  /** Waits in simulated time: `'250ms'`, or a number of milliseconds. */
   readonly wait: (time: string | number) => Promise<void>;
 }
 
 /** The services of a simulation and their clients. */
 export interface ServiceOptions {
-  /** Unmodified programs by the names under which they find each other, and servers beside them: `redis()`. */
+  /** The Node.js programs and backing services, such as `redis()`, by host name. */
   readonly services?: Readonly<
     Record<string, Service | NodeSource | readonly [NodeSource, number]>
   >;
   readonly nodes?: NodeSources;
-  /** What each client does. */
+  /** The function that each test client runs. */
   readonly client?: (client: ServiceClient) => Promise<void>;
   /**
-   * How many run {@link client} (default 1), or a file that exports `client` and how many run that, or the names of {@link nodes} that
-   * are clients.
+   * The number of clients that run {@link client} (default 1), a file that exports `client`, or the
+   * names of the {@link nodes} that are clients.
    */
   readonly clients?: number | readonly string[] | ClientFile;
   /** HTTP statuses of 400 and above that the test expects, such as `[409]`. They count as success. */
   readonly expectedStatuses?: readonly number[];
 }
 
-/** Clients as a file of their own. */
+/** Test clients whose code is in a separate file. */
 export interface ClientFile {
   /** A file that exports `client`: relative to the working directory, or a `file:` URL. */
   readonly entry: string | URL;
-  /** Default: 1. */
+  /** The number of clients. Defaults to 1. */
   readonly count?: number | undefined;
 }
 
-/** The same in nodes alone, clients last. */
+/** Services and clients converted to plain nodes, with the clients last. */
 export interface NodesOfServices {
   readonly nodes: NodeSources;
   readonly clients: readonly string[];
-  /** Absent: no services are among them. */
+  /** The nodes for the service monitor. It is missing if there are no services. */
   readonly watched?: Watched;
 }
 
@@ -78,20 +83,24 @@ const CLIENT = 'client';
 type Inside = typeof import('../../services/runtime/inside.ts');
 
 let inside: Inside | null = null;
-// What is loaded belongs to the thread, as modules do.
+// This state is per thread, like the module cache.
 const loading: Promise<void>[] = [];
 
-/** To be awaited before a simulation with services runs: their world is loaded only for them. */
+/**
+ * Await this before running a simulation with services, because their runtime is loaded on demand.
+ */
 export async function servicesReady(): Promise<void> {
   await Promise.all(loading);
 }
 
-/** The world of services; null: nobody has asked for any. */
+/** Returns the service runtime, or null if it has not been loaded. */
 export function insideOfServices(): Inside | null {
   return inside;
 }
 
-/** For a new run; null where no services have been asked for. */
+/**
+ * Creates the watchdog for a new run, or returns null if the service runtime has not been loaded.
+ */
 export function watchdogForServices(): Watchdog | null {
   return inside?.serviceWatchdog() ?? null;
 }
@@ -105,7 +114,10 @@ function loadInside(): void {
   );
 }
 
-/** The service runtime reads Node's own library while it loads, so a new release or a flag can break it. */
+/**
+ * The service runtime reads the Node.js standard library while it loads, so a new release or a flag
+ * can break it.
+ */
 function rejectRuntime(error: unknown): never {
   const feature = `Node.js ${process.version}`;
   const message =
@@ -114,7 +126,7 @@ function rejectRuntime(error: unknown): never {
   throw new UnsupportedFeatureError([{ node: '', feature, message }]);
 }
 
-/** A server of the catalogue, by its name there. */
+/** Creates the builder of a server from the catalogue, and starts loading its code. */
 export function serverNamed(name: string, options: object): NodeBuilder {
   loadInside();
   let server: Server | null = null;
@@ -144,7 +156,7 @@ export function nodesOfServices(options: ServiceOptions): NodesOfServices {
       ? undefined
       : takenByClient(names, typeof clients === 'number' ? clients : 1);
   if (taken !== undefined)
-    throw new TypeError(`"${taken}" is the name of a client: give the service another name`);
+    throw new TypeError(`"${taken}" is reserved for a client: rename the service`);
   if (Object.keys(services).length > 0 || client !== undefined) loadInside();
   const setup = createSetup(options, client !== undefined);
   const started = Object.entries(services).map(([name, source]) => {
@@ -183,14 +195,14 @@ function createSetup(
   return { hasClients, mocks, expectedStatuses };
 }
 
-/** The first of these names that one of `count` clients has already. */
+/** Returns the first name that collides with one of `count` clients. */
 export function takenByClient(names: readonly string[], count: number): string | undefined {
   return names.find(
     (name) => name === CLIENT || (/^client[1-9]\d*$/.test(name) && Number(name.slice(6)) <= count),
   );
 }
 
-/** What there is to look at; null: nothing. */
+/** Lists the nodes for the service monitor, or returns null if there are no user services. */
 function watchedOf(
   services: NonNullable<ServiceOptions['services']>,
   clients: readonly string[],
@@ -216,7 +228,7 @@ function hasRecords(source: object): source is { readonly requests: readonly Don
   return 'requests' in source;
 }
 
-/** The kernel of a node's machine, for who watches it. */
+/** Returns the TCP stack and file system of a node, for the service monitor. */
 export function kernelOf(env: NodeEnv): Kernel {
   const { tcp, files } = inside!.machinesOf(env);
   return { tcp: tcp.machineOf(env.id), files: files.machineOf(env.id) };
@@ -224,7 +236,7 @@ export function kernelOf(env: NodeEnv): Kernel {
 
 type Body = (client: ServiceClient, open: (file: string) => unknown) => Promise<void>;
 
-/** Who asks: a function, or a file that exports one. */
+/** Resolves the client code, which is a function or a file that exports one. */
 function askersIn({ client, clients = client === undefined ? [] : 1 }: ServiceOptions): {
   readonly client?: Body;
   readonly clients: number | readonly string[];
@@ -236,19 +248,22 @@ function askersIn({ client, clients = client === undefined ? [] : 1 }: ServiceOp
   return client === undefined ? { clients } : { client, clients };
 }
 
-/** Its module graph is that of the simulated client: what it imports sees simulated time, too. */
+/**
+ * Loads the file inside the simulated client, so the modules that it imports also use simulated
+ * time.
+ */
 function clientIn(file: string): Body {
   return async (doors, open) => {
     const exported = (await open(file)) as { readonly client?: unknown };
     if (typeof exported.client !== 'function')
       throw new TypeError(
-        `${relative(process.cwd(), file)} exports no function \`client\`: write \`export async function client({ http, record, wait }) { ... }\` there`,
+        `${relative(process.cwd(), file)} does not export a function \`client\`: add \`export async function client({ http, record, wait }) { ... }\``,
       );
     await (exported.client as (client: ServiceClient) => Promise<void>)(doors);
   };
 }
 
-/** Has the node's activity recorded, and returns the machines that it runs on. */
+/** Starts recording the node's activity, and returns the simulated machines. */
 function registerNode(env: NodeEnv, role: 'client' | 'service', setup: ServiceSetup): Machines {
   const machines = inside!.machinesOf(env);
   const activity = inside!.getActivity(machines.tcp.machineOf(env.id));

@@ -19,12 +19,13 @@ export interface SimulationSpec {
   /** The virtual time during which faults happen. At its end they are healed. @defaultValue `'5s'` */
   readonly duration?: string | undefined;
   /**
-   * How long the system may take to recover after `duration`, or `'none'` to end the run there.
+   * The time that the system may take to recover after `duration`, or `'none'` to end the run
+   * there.
    * @defaultValue `'10s'`. In `simulate()` and `simTest()` it is `'none'`, unless they have
    * `eventually` rules or `idle`.
    */
   readonly liveness?: WrittenScenario['liveness'];
-  /** How long the run continues after the system has recovered. @defaultValue `'0s'` */
+  /** The time for which the run continues after the system has recovered. @defaultValue `'0s'` */
   readonly idle?: string | undefined;
   /**
    * Stops the run after this many events.
@@ -32,30 +33,31 @@ export interface SimulationSpec {
    */
   readonly maxEvents?: number | undefined;
   /**
-   * How messages travel. By default they take 1 to 10 ms, and none is lost.
-   * @example `{ latency: ['1ms', '10ms'], loss: '1%', links: [{ from: 'a', to: 'b', loss: '50%' }] }`
+   * Network latency and loss. By default messages take 1 to 10 ms, and none is lost.
+   * @example `{ latency: ['1ms', '10ms'], loss: '1%', links: [{ from: 'a', to: 'b', loss: '50%' }]
+   * }`
    */
   readonly network?: WrittenScenario['network'];
   /**
-   * How disks behave. By default a sync takes 0.5 to 3 ms.
+   * Disk latency and crash behaviour. By default an fsync takes 0.5 to 3 ms.
    * @example `{ sync: '2ms', torn: '1%' }`
    */
   readonly disk?: WrittenScenario['disk'];
   /**
-   * How many messages a node processes at a time, and how fast. By default there is no limit.
+   * The concurrency and service time of nodes. By default there is no limit.
    * @example `{ nodes: { db: { slots: 4, service: '2ms' } } }`
    */
   readonly capacity?: WrittenScenario['capacity'];
   /**
-   * The clocks that are wrong from the start, by node.
+   * The initial clock offset and drift, by node.
    * @example `{ n1: { offset: '-2s', driftPpm: 500 } }`
    */
   readonly clocks?: WrittenScenario['clocks'];
   /** The order of events in the same microsecond. @defaultValue `'fifo'` */
   readonly ties?: 'fifo' | 'shuffled' | undefined;
   /**
-   * What breaks: a profile that draws random faults from the seed, a list of scheduled faults, or
-   * both. By default nothing does.
+   * The faults to inject: a profile of random faults, a list of scheduled faults, or
+   * both. By default there are none.
    *
    * @example
    * ```ts

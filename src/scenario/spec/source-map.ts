@@ -17,14 +17,14 @@ export type Path = readonly (string | number)[];
 const MOMENT_KEYS: readonly string[] = ['at', 'after', 'for', 'until'];
 const MOMENTS = new RegExp(`\\b(?:${MOMENT_KEYS.join('|')}): *\\d+(?:\\.\\d+)?(us|ms|s|m)\\b`, 'g');
 
-/** A YAML text as data, with the place of every part of it. */
+/** Parsed YAML that can map each value back to its line and column. */
 export class YamlSource {
   readonly value: unknown;
   readonly #text: string;
   readonly #lines = new LineCounter();
   #parsed: Document.Parsed | null = null;
 
-  /** @throws ScenarioError listing every place where the text is not YAML. */
+  /** @throws ScenarioError with every YAML syntax error. */
   constructor(text: string, file: string) {
     this.#text = text;
     this.value = writtenAsJson(text);
@@ -40,7 +40,8 @@ export class YamlSource {
     try {
       this.value = this.#document.toJS() as unknown;
     } catch (error) {
-      // An alias without its anchor, or aliases that unfold without bound: the library does not say where.
+      // An alias has no anchor, or aliases expand without bound. The library reports no position
+      // for these.
       throw new ScenarioError(file, [
         {
           line: 1,
@@ -57,7 +58,7 @@ export class YamlSource {
     return (this.#parsed ??= parseDocument(this.#text, {
       lineCounter: this.#lines,
       prettyErrors: false,
-      // Its warnings would go past the problems that we tell.
+      // Otherwise the library would print its warnings directly, bypassing our error list.
       logLevel: 'error',
     }));
   }
@@ -65,7 +66,7 @@ export class YamlSource {
   #commaProblem({ offset, before }: MissingComma): ScenarioProblem {
     const { line, col } = this.#lines.linePos(offset);
     const message = `a comma is missing before \`${before}\``;
-    return { line, column: col, path: '', message, fix: `write , before ${before}` };
+    return { line, column: col, path: '', message, fix: `add a comma before ${before}` };
   }
 
   #yamlProblem({
@@ -76,24 +77,33 @@ export class YamlSource {
     const { line, col } = this.#lines.linePos(pos[0]);
     const place = { line, column: col, path: '' };
     if (message.includes('call stack'))
-      return { ...place, message: 'brackets nested too deep', fix: 'is a bracket left open?' };
+      return {
+        ...place,
+        message: 'brackets are nested too deeply',
+        fix: 'check for an unclosed bracket',
+      };
     if (code !== 'DUPLICATE_KEY')
       return {
         ...place,
         message: `not valid YAML: ${message}`,
-        fix: 'correct the YAML at this place',
+        fix: 'correct the YAML syntax here',
       };
     const key = /^[^:\s]*/.exec(this.#text.slice(pos[0]))![0];
-    return { ...place, message: `the key "${key}" is written twice`, fix: 'remove one of the two' };
+    return { ...place, message: `duplicate key "${key}"`, fix: 'remove one of the two' };
   }
 
-  /** The text as written of the number or word at `path`: YAML numbers lose digits beyond 2^53. */
+  /**
+   * Returns the source text of the scalar at `path`, because YAML numbers lose digits beyond 2^53.
+   */
   sourceText(path: Path): string | undefined {
     const node: unknown = this.#document.getIn(path, true);
     return isScalar(node) ? node.source : undefined;
   }
 
-  /** The unit that moments and lengths of faults and steps have here: what one without a unit is likely to mean. */
+  /**
+   * Returns the unit to suggest for a number without one: for a fault or step time, the most common
+   * unit in the file.
+   */
   usualUnit(path: Path): string {
     if (!MOMENT_KEYS.includes(String(path.at(-1)))) return 'ms';
     const counts = new Map([['ms', 0]]);
@@ -102,7 +112,10 @@ export class YamlSource {
     return [...counts].reduce((most, one) => (one[1] > most[1] ? one : most))[0];
   }
 
-  /** Where the value at `path` begins; with `key`, where that key of it is written. Falls back to what encloses it. */
+  /**
+   * Returns the position of the value at `path`, or of its `key`. Falls back to the closest
+   * enclosing value.
+   */
   locate(path: Path, key?: string): { line: number; column: number } {
     let node: unknown = this.#document.contents;
     let offset = offsetOf(node);
@@ -126,14 +139,15 @@ export class YamlSource {
 }
 
 /**
- * The object of which `JSON.stringify` made this text; undefined for any other text. Searches compile one for each run, and YAML's
- * parser takes as long as a short run: it is left until somebody asks for a place.
+ * Parses text that `JSON.stringify` produced, and returns undefined for any other text. Searches
+ * compile one such text for each run, and the YAML parser takes as long as a short run, so it is
+ * deferred until a position is needed.
  */
 function writtenAsJson(text: string): unknown {
   if (!text.startsWith('{"')) return undefined;
   try {
     const value: unknown = JSON.parse(text);
-    // Then no key stands twice, and no number has lost digits.
+    // An exact round trip proves that no key is duplicated and no number has lost digits.
     return JSON.stringify(value) === text ? value : undefined;
   } catch {
     return undefined;
@@ -149,7 +163,7 @@ function offsetOf(node: unknown): number | undefined {
   return range?.[0];
 }
 
-/** `['faults', 1, 'target']` as `faults[1].target`. */
+/** Formats `['faults', 1, 'target']` as `faults[1].target`. */
 export function pathText(path: Path): string {
   return path
     .map((part, index) =>

@@ -23,27 +23,35 @@ import {
 const link = {
   latency: latency
     .describe(
-      'how long a message takes: constant (5ms), uniform ([1ms, 10ms], the default), exponential, lognormal or bimodal',
+      'one-way latency: constant (5ms), uniform ([1ms, 10ms], the default), exponential, lognormal or bimodal',
     )
     .optional(),
-  loss: percent.describe('how many messages get lost; default 0%').optional(),
+  loss: percent.describe('percentage of messages dropped; default 0%').optional(),
   burst: z
     .strictObject({ enter: percent, exit: percent, loss: percent })
-    .describe('Gilbert-Elliott bursts: chance to enter and leave the bad state, and loss in it')
+    .describe(
+      'Gilbert-Elliott burst loss: the probabilities of entering and leaving the bad state, and the loss in it',
+    )
     .optional(),
-  duplicate: percent.describe('how many arrive twice; default 0%').optional(),
-  reorder: percent.describe('how many are held back, so that later ones overtake').optional(),
-  reorderBy: duration.describe('for how long at most').optional(),
-  fifo: z.boolean().describe('true: nothing overtakes, as on one connection').optional(),
-  bytesPerSecond: count.describe('how much the link carries; default: any amount').optional(),
-  queueBytes: count.describe('how much may wait before it; more is lost').optional(),
+  duplicate: percent.describe('percentage of messages delivered twice; default 0%').optional(),
+  reorder: percent
+    .describe('percentage of messages delayed so that later ones overtake them')
+    .optional(),
+  reorderBy: duration
+    .describe('maximum extra delay of a reordered message; default 10ms')
+    .optional(),
+  fifo: z.boolean().describe('true: messages arrive in order, as on one connection').optional(),
+  bytesPerSecond: count.describe('bandwidth; default: unlimited').optional(),
+  queueBytes: count
+    .describe('size of the send queue; messages that do not fit are dropped')
+    .optional(),
 };
 
 const TRIGGER_EXPECTED =
   'expected one trigger: {mark, node?, where?, nth?}, {message, from?, to?, on?, nth?}, ' +
   '{request, from?, to?, on?, nth?}, {event}, ' +
   '{fault, is: started|ended} or {operation, is: invoked|completed, nth?}';
-const nth = count.describe('the how-many-th time, from 1').optional();
+const nth = count.describe('fire on the n-th occurrence; default 1').optional();
 const trigger = z
   .union(
     [
@@ -64,12 +72,14 @@ const trigger = z
         request: z
           .string()
           .min(1)
-          .describe('of services, as `POST /seats/*` or `SET lock *`; `*` stands for anything'),
+          .describe(
+            'a request to a service, such as `POST /seats/*` or `SET lock *`; `*` is a wildcard',
+          ),
         from: nodeName.optional(),
         to: nodeName.optional(),
         on: z
           .enum(['sent', 'delivered', 'answered'])
-          .describe('answered: its answer is sent')
+          .describe('the stage of the request; default: delivered; answered: its response is sent')
           .optional(),
         nth,
       }),
@@ -83,16 +93,16 @@ const trigger = z
     ],
     TRIGGER_EXPECTED,
   )
-  .describe('an event to wait for: a mark, a message, an event number, a fault or an operation');
+  .describe('a trigger: a mark, a message, a request, an event number, a fault or an operation');
 
 export const moment = {
-  at: duration.describe('virtual time since the start of the run').optional(),
+  at: duration.describe('start time, in virtual time since the start of the run').optional(),
   when: trigger.optional(),
-  after: duration.describe('with `when`: how long after it').optional(),
+  after: duration.describe('delay after the `when` trigger').optional(),
 };
 const until = z.union(
   [duration, z.strictObject(moment)],
-  'expected a time (2s) or a moment ({when: ..., after: ...})',
+  'expected a time (2s) or a trigger ({when: ..., after: ...})',
 );
 
 const FAULT_ALIAS_NAMES = Object.keys(FAULT_ALIASES) as (keyof typeof FAULT_ALIASES)[];
@@ -101,9 +111,11 @@ const fault = z.strictObject({
   id: id.describe('unique among the faults and steps; default: f1, f2, ... by position').optional(),
   ...moment,
   for: duration
-    .describe('how long it lasts; without for and until, to the end of the fault phase')
+    .describe(
+      'duration; without `for` or `until`, the fault lasts until the end of the fault phase',
+    )
     .optional(),
-  until: until.describe('a time, or a moment').optional(),
+  until: until.describe('end time, or `{when, after}` to end on a trigger').optional(),
   kind: z
     .enum([...FAULT_DEFINITIONS.map(([kind]) => kind), ...FAULT_ALIAS_NAMES])
     .describe(
@@ -113,7 +125,7 @@ const fault = z.strictObject({
   mayMiss: z
     .boolean()
     .describe(
-      'true: this fault may go without effect; by default such a run proves nothing (exit 2)',
+      'true: the fault need not have an effect; otherwise a run in which it has none is inconclusive (exit code 2)',
     )
     .optional(),
 });
@@ -121,19 +133,25 @@ const fault = z.strictObject({
 const profileNames = Object.keys(NEMESIS_PROFILES) as [string, ...string[]];
 const profileName = z.enum(profileNames);
 const profile = z.strictObject({
-  profile: profileName.describe('see splitbrain list --nemesis').optional(),
+  profile: profileName
+    .describe('a built-in fault profile; see `splitbrain list --nemesis`')
+    .optional(),
   weights: z
     .partialRecord(z.enum([...NEMESIS_KINDS, ...FAULT_ALIAS_NAMES]), weight)
-    .describe('how often each kind of fault is drawn')
+    .describe('relative frequency of each kind of random fault')
     .optional(),
-  gap: durationRange.describe('between two faults').optional(),
-  for: durationRange.describe('how long each lasts').optional(),
-  from: duration.describe('no fault begins earlier; default 0s').optional(),
-  until: duration.describe('no fault begins later; default: the end of the fault phase').optional(),
+  gap: durationRange.describe('range of the time between two random faults').optional(),
+  for: durationRange.describe('range of the duration of a random fault').optional(),
+  from: duration.describe('earliest start of a random fault; default 0s').optional(),
+  until: duration
+    .describe('latest start of a random fault; default: the end of the fault phase')
+    .optional(),
 });
 const faultList = z.array(fault);
 const profileWithList = profile.extend({
-  scheduled: faultList.describe('a list of faults that happen besides the random ones').optional(),
+  scheduled: faultList
+    .describe('scheduled faults to inject in addition to the random ones')
+    .optional(),
 });
 
 const LEFT = `expected ${LEFT_STATES.join(', ')}`;
@@ -142,24 +160,26 @@ const liveness = z.union(
     z.literal('none'),
     duration,
     z.strictObject({
-      within: duration.optional(),
+      within: duration
+        .describe('the time bound; default: derived from the configuration')
+        .optional(),
       heal: z
         .union(
           [z.literal('all'), z.literal('quorum-core'), z.array(nodeName).min(1)],
-          'expected all, quorum-core, or the servers that are healed',
+          'expected all, quorum-core, or a list of the servers to heal',
         )
         .describe(
-          'all; quorum-core: servers that suffice, drawn from the seed; or these servers. What touches any other stays broken',
+          'the servers to heal: all (default), quorum-core (a quorum picked from the seed) or a list; faults on the others continue',
         )
         .optional(),
       left: z
         .record(nodeName, z.enum(LEFT_STATES, LEFT))
-        .describe('with named servers: what becomes of the others for good, beside their faults')
+        .describe('with a `heal` list: a permanent fault for other servers (cut, down or paused)')
         .optional(),
       duringFaults: z
         .boolean()
         .describe(
-          'also while faults go on, a quorum that none of them touches must commit within a bound that follows from the configuration; default false',
+          'true: during faults, a quorum that no fault affects must commit within a bound derived from the configuration',
         )
         .optional(),
     }),
@@ -170,33 +190,41 @@ const liveness = z.union(
 /** The schema of each key of a `SimulationSpec`. Both kinds of scenario file include it. */
 export const specShape = {
   seed: z
-    .string('a seed is text: write it in quotes, because YAML numbers lose digits beyond 2^53')
-    .describe("what decides all chance, any text in quotes; default: '1'")
+    .string(
+      'the seed must be a string: put it in quotes, because YAML numbers lose digits beyond 2^53',
+    )
+    .describe("determines every random choice; any quoted string; default: '1'")
     .optional(),
   network: z
     .strictObject({
       ...link,
       links: z
-        .array(z.strictObject({ from: nodeName, to: nodeName, ...link }))
-        .describe('links of their own, each in one direction; what they leave out is as above')
+        .array(
+          z.strictObject({
+            from: nodeName.describe('the sending node'),
+            to: nodeName.describe('the receiving node'),
+            ...link,
+          }),
+        )
+        .describe('overrides for single directed links; omitted keys are inherited')
         .optional(),
     })
-    .describe('how messages travel')
+    .describe('network latency and loss')
     .optional(),
   disk: z
     .strictObject({
-      sync: latency.describe('how long it takes to force writes; default [500us, 3ms]').optional(),
+      sync: latency.describe('fsync latency; default [500us, 3ms]').optional(),
       unsynced: z
         .enum(['none', 'prefix', 'subset'])
         .describe(
-          'what a power loss leaves of writes that were not forced: nothing, the first ones (default), or any of them',
+          'the unsynced writes that survive a power loss: none, a prefix (default) or any subset',
         )
         .optional(),
       torn: percent
-        .describe('how often the last of these is half written then; default 0%')
+        .describe('probability that the last surviving unsynced write is torn; default 0%')
         .optional(),
     })
-    .describe('what servers keep')
+    .describe('disk latency and crash behaviour')
     .optional(),
   capacity: capacitySchema.optional(),
   clocks: z
@@ -204,31 +232,35 @@ export const specShape = {
       nodeName,
       z.strictObject({
         offset: signedDuration
-          .describe('how far it is ahead, or behind with -; default 0s')
+          .describe('offset from the true time, negative if behind; default 0s')
           .optional(),
-        driftPpm: ppm.describe('how much too fast it goes, in millionths; default 0').optional(),
+        driftPpm: ppm
+          .describe('drift in parts per million, negative if slow; default 0')
+          .optional(),
       }),
     )
-    .describe('clocks that are wrong from the start, by node')
+    .describe('initial clock offset and drift, by node name')
     .optional(),
   ties: z
     .enum(['fifo', 'shuffled'])
-    .describe('what comes first in one microsecond: as it was scheduled (default), or drawn')
+    .describe('order of events in the same microsecond: fifo (default) or shuffled')
     .optional(),
   duration: duration.describe('length of the fault phase').optional(),
   liveness: liveness
-    .describe('after the heal, every client must be served within this; none: not asked')
+    .describe(
+      'time within which every client must be served after the faults end; none skips this phase',
+    )
     .optional(),
   idle: duration
     .describe(
-      'how long the run continues without requests after that; no leader may change; default 0s',
+      'time without requests after the liveness phase, in which the leader must not change; default 0s',
     )
     .optional(),
-  maxEvents: count.describe('a run that has more of them ends there; default 1000000').optional(),
+  maxEvents: count.describe('stops the run after this many events; default 1000000').optional(),
   faults: z
     .union([faultList, profileName, profileWithList], FAULTS)
     .describe(
-      'what breaks: a list of scheduled faults, or a profile that draws random faults from the seed (`default`, or a mapping)',
+      'faults to inject: a list of scheduled faults, or a profile of random faults (`default`, or a mapping)',
     )
     .optional(),
   nemesis: z

@@ -57,7 +57,7 @@ export function takeFaultId(taken: Set<string | undefined>, index: number): stri
 }
 
 /**
- * The profile `default` aims at the leader of a consensus protocol. User-defined nodes get the
+ * The profile `default` targets the leader of a consensus protocol. User-defined nodes get the
  * profile `nodes` instead, and services get `services`, which also interrupts writes to files.
  */
 export function resolveDefaultProfile<Spec extends StoredFaults>(

@@ -1,10 +1,11 @@
 import { z } from 'zod';
 
-// The values that a `schedule.json` is made of: plain data, times in µs, chances in millionths.
+// The schemas of the values in a `schedule.json`. Times are in µs, and probabilities in parts per
+// million.
 
 const US = 'expected virtual microseconds: a whole number of 0 or more';
 export const us = z.int(US).nonnegative(US);
-const PPM = 'expected millionths: a whole number from 0 to 1000000';
+const PPM = 'expected parts per million: a whole number from 0 to 1000000';
 export const ppm = z.int(PPM).min(0, PPM).max(1_000_000, PPM);
 export const names = z.array(z.string()).min(1);
 export const nth = z.int().positive();

@@ -3,7 +3,7 @@ import type { OperationRequest, ProtocolDefinition } from '../../protocols/kit/p
 /** Drops the value of an operation that takes none: in a history it would mislead a checker. */
 export class HistoryValues {
   readonly #protocol: ProtocolDefinition;
-  /** Operations that are known to take a value, so the protocol need not be asked again. */
+  /** Caches the operations that are known to take a value, to avoid validating each call. */
   readonly #takesValue = new Set<string>();
 
   constructor(protocol: ProtocolDefinition) {

@@ -5,18 +5,18 @@ export { DURATION_PATTERN } from '../../protocols/kit/config/durations.ts';
 export const SIGNED_DURATION_PATTERN: RegExp = /^[+-]?\d+(\.\d+)?(us|ms|s|m)$/;
 export const PERCENT_PATTERN: RegExp = /^\d+(\.\d+)?%$/;
 
-/** `150ms` as whole µs; the text has passed {@link SIGNED_DURATION_PATTERN}. */
+/** Parses `150ms` to whole µs. The text must match {@link SIGNED_DURATION_PATTERN}. */
 export function parseDurationUs(text: string): number {
   const unit = /[a-z]+$/.exec(text)![0];
   return Math.round(Number(text.slice(0, -unit.length)) * UNIT_US[unit]!);
 }
 
-/** `2.5%` as millionths; the text has passed {@link PERCENT_PATTERN}. */
+/** Parses `2.5%` to parts per million. The text must match {@link PERCENT_PATTERN}. */
 export function parsePercentPpm(text: string): number {
   return Math.round(Number(text.slice(0, -1)) * 10_000);
 }
 
-/** Virtual time for people: `1.204 s`, `12.5 ms`, `80 us`. */
+/** Formats a virtual time for display: `1.204 s`, `12.5 ms`, `80 us`. */
 export function formatDuration(us: number): string {
   const abs = Math.abs(us);
   if (abs >= 1_000_000) return `${(us / 1_000_000).toFixed(3)} s`;
@@ -24,14 +24,14 @@ export function formatDuration(us: number): string {
   return `${us} us`;
 }
 
-/** The duration as a scenario file writes it; read back it is exactly `us`. */
+/** Formats a duration in the scenario notation. Parsing the result gives exactly `us`. */
 export function writeDuration(us: number): string {
   const abs = Math.abs(us);
   if (abs >= 1_000_000) return `${trim(us / 1_000_000, 6)}s`;
   return abs >= 1_000 ? `${trim(us / 1_000, 3)}ms` : `${us}us`;
 }
 
-/** Millionths as a scenario file writes them. */
+/** Formats parts per million as a percentage in the scenario notation. */
 export function writePercent(ppm: number): string {
   return `${ppm / 10_000}%`;
 }

@@ -4,7 +4,7 @@ import type { FaultEntry, MomentEntry } from './schema.ts';
 import { writeDuration } from './units.ts';
 import { writeValue } from './write-values.ts';
 
-/** A fault as a scenario file writes it: the compiler reads back the very same fault. */
+/** Converts a fault to the scenario notation. Compiling the result gives the same fault. */
 export function faultEntry(fault: Fault): FaultEntry {
   const end =
     fault.end === null

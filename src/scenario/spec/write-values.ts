@@ -11,13 +11,13 @@ import type { LatencyEntry, TargetEntry } from './schema-values.ts';
 import { writeDuration, writePercent } from './units.ts';
 
 interface Form<Value, Written> {
-  /** As a scenario file has it; `read-values.ts` reads it back. */
+  /** Converts the value to the scenario notation. `read-values.ts` has the inverse. */
   readonly write: (value: NonNullable<Value>) => Written;
-  /** For sentences; absent: as it is written. */
+  /** Formats the value for messages. Defaults to the scenario notation. */
   readonly tell?: (value: Value) => string;
 }
 
-/** How each type of value is written and told. */
+/** The writer and formatter for each parameter type. */
 const FORMS: { readonly [Type in keyof KeyValues]: Form<KeyValues[Type], WrittenValues[Type]> } = {
   target: { write: targetEntry, tell: (target) => [targetEntry(target)].flat().join(', ') },
   node: { write: itself },
@@ -54,11 +54,11 @@ function itself<Value>(value: Value): Value {
 }
 
 function formOf({ type }: FaultKey): Form<unknown, unknown> {
-  // Whoever asks passes a value of this very key.
+  // The cast is safe because callers pass the value that belongs to this key.
   return FORMS[type] as Form<unknown, unknown>;
 }
 
-/** Undefined: the file need not say it. Whom a fault is about it says always. */
+/** Returns undefined for a default value, which the file can omit. A target is always written. */
 export function writeValue(key: FaultKey, value: unknown): unknown {
   const goesWithoutSaying = value === key.fallback && key.type !== 'target';
   return goesWithoutSaying ? undefined : formOf(key).write(value!);
@@ -69,7 +69,7 @@ export function tellValue(key: FaultKey, value: unknown): string {
   return tell === undefined ? String(write(value!)) : tell(value);
 }
 
-/** A target as a scenario file writes it. */
+/** Converts a target to the scenario notation. */
 function targetEntry(target: TargetSelector): TargetEntry {
   switch (target.kind) {
     case 'nodes':
@@ -89,7 +89,10 @@ function targetEntry(target: TargetSelector): TargetEntry {
   }
 }
 
-/** A link as the `network:` section writes it; the compiler reads back the very same link. */
+/**
+ * Converts a link to the notation of the `network` section. Compiling the result gives the same
+ * link.
+ */
 export function linkEntry(link: LinkProfile): LinkEntry {
   const { burst, latency, lossPpm, duplicatePpm, reorderPpm, reorderByUs, fifo } = link;
   const { bytesPerSecond, queueLimitBytes } = link;
@@ -110,13 +113,13 @@ export function linkEntry(link: LinkProfile): LinkEntry {
   });
 }
 
-/** A disk as the `disk:` section writes it. */
+/** Converts disk options to the notation of the `disk` section. */
 export function diskEntry(disk: DiskOptions): NonNullable<ScenarioFile['disk']> {
   const { syncLatency, unsynced, tornPpm } = disk;
   return said({ sync: latencyEntry(syncLatency), unsynced, torn: percentEntry(tornPpm) });
 }
 
-/** What nodes can do, as the `capacity:` section writes it. */
+/** Converts capacities to the notation of the `capacity` section. */
 export function capacityEntry(capacities: Readonly<Record<string, Capacity>>): CapacityEntry {
   const nodes = Object.entries(capacities).map(([name, one]) => {
     const { slots, service, messages, queue, discipline, maxWaitUs } = one;
@@ -143,7 +146,6 @@ function percentEntry(ppm: number | undefined): string | undefined {
   return ppm === undefined ? undefined : writePercent(ppm);
 }
 
-/** Without what nobody said. */
 function said<Entry extends object>(entry: Entry): Entry {
   return Object.fromEntries(
     Object.entries(entry).filter(([, value]) => value !== undefined),
@@ -167,7 +169,7 @@ function latencyEntry(model: LatencyModel): LatencyEntry {
     case 'bimodal':
       return {
         bimodal: {
-          // A file can nest only constants and ranges here, so nothing else was ever read.
+          // The notation allows only constants and ranges here, so the casts are safe.
           fast: latencyEntry(model.fast) as string | [string, string],
           slow: latencyEntry(model.slow) as string | [string, string],
           slowShare: writePercent(model.slowPpm),

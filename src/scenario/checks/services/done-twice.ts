@@ -2,7 +2,7 @@ import { canonicalJson } from '../../../history/canonical-json.ts';
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Trace, TraceRow } from '../../../sim/engine/trace.ts';
 
-/** A request that a service of others has worked on. */
+/** A request that an HTTP stub has handled. */
 export interface DoneRequest {
   readonly method: string;
   readonly path: string;
@@ -12,24 +12,25 @@ export interface DoneRequest {
   readonly event: number;
   readonly status: number;
   readonly outcome: 'answered' | 'refused' | 'answer lost';
-  /** Whether the client has read the answer by now: a fault may have kept it. */
+  /** Returns whether the caller has read the response. A fault may have blocked it. */
   readonly isHeard?: () => boolean;
 }
 
-/** The same thing done two times, and what a client had asked for once. */
+/** Two executions of the same request, and the single client action that caused both. */
 export interface DoneTwice {
   readonly first: DoneRequest;
   readonly second: DoneRequest;
   readonly asked: TraceRow;
 }
 
-/** By their definition the others may be asked again. */
+/** The methods that are not idempotent. HTTP allows all others to be retried. */
 const NOT_REPEATABLE = ['POST', 'PATCH'];
 const KEYS = ['idempotency-key', 'x-idempotency-key', 'x-request-id'];
 
 /**
- * A request that was repeated because its answer was lost, and done again; both go back to one act of one client. Who asks for the
- * same on purpose has got the first answer, and who says that it is the same has a key for both.
+ * Finds a request that was executed twice because it was retried after its response was lost. Both
+ * executions must stem from one client action. A repeat is not reported if the first response
+ * arrived (it is then deliberate), or if both requests have the same idempotency key.
  */
 export function doneTwice(
   requests: readonly DoneRequest[],
@@ -56,7 +57,10 @@ function hasSameKey(a: DoneRequest, b: DoneRequest): boolean {
   return KEYS.some((key) => a.headers[key] !== undefined && a.headers[key] === b.headers[key]);
 }
 
-/** The act of a client that led to a request, by its row; -1: none did, or the run kept no rows. */
+/**
+ * Follows the causes of a request back to a client, and returns that trace row. Returns -1 if no
+ * client caused it, or if the run kept no trace.
+ */
 function askedBy(
   { event }: DoneRequest,
   trace: Trace,

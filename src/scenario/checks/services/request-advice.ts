@@ -38,7 +38,9 @@ export function adviseOnFailedRequests(
   if (advice.size === 0 && failedConnections.length > 0)
     advice.add('The service was not listening yet. Let the clients wait or retry.');
   if (advice.size === 0)
-    advice.add('No response arrived. `splitbrain show last --story` shows what the service did.');
+    advice.add(
+      'No response arrived. `splitbrain show last --timeline` shows what the service did.',
+    );
   return [...advice].slice(0, MAX_ADVICE);
 }
 

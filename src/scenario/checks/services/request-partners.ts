@@ -1,15 +1,16 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 
 /**
- * Which node each request was last talked about with: who answered it, or was asked in vain.
+ * Tracks which server each operation last exchanged a message with: the one that responded, or the
+ * last one that was tried.
  * @internal
  */
 export class RequestPartners {
-  /** By node: whom it last sent something to, or heard from. */
+  /** The peer that each node last sent to or received from. */
   readonly #partner: NodeId[] = [];
-  /** By node: the operation that it has under way; -1 or absent: none. */
+  /** Each node's pending operation. It is -1 or missing if there is none. */
   readonly #open: number[] = [];
-  /** By operation, of those that have ended. */
+  /** The last peer of each completed operation. */
   readonly #ended: NodeId[] = [];
 
   talks(node: NodeId, partner: NodeId): void {
@@ -27,7 +28,7 @@ export class RequestPartners {
     this.#open[node] = -1;
   }
 
-  /** By operation; -1 or absent: nobody. */
+  /** Returns the last peer of each operation. It is -1 or missing if there was none. */
   all(): readonly NodeId[] {
     const all = [...this.#ended];
     for (let node = 0; node < this.#open.length; node += 1) {

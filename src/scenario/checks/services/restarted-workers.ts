@@ -4,9 +4,11 @@ import type { PropertyResult, RunResult } from '../../run/run-result.ts';
 import { findFinalExit, ServiceActivity, type NodeExit } from './service-activity.ts';
 import { SERVICES_RETURN } from './service-watch.ts';
 import type { World } from '../../run/world.ts';
+import { formatDuration } from '../../spec/units.ts';
+import { quoteLogLine } from './service-notes.ts';
 
-// A worker has no port that shows whether it came back. If it exits after a restart, it has either
-// failed to recover or it is a script that has finished. Only a run without faults tells which.
+// A worker has no port that shows whether it recovered. If it exits after a restart, it has either
+// failed to recover or it is a script that has finished. Only a run without faults can tell which.
 
 /** Lists the services that a fault took down and that exited after their restart. */
 export function listExitsAfterRestart({ world, properties, failures }: RunResult): NodeExit[] {
@@ -24,7 +26,10 @@ export function listExitsAfterRestart({ world, properties, failures }: RunResult
   );
 }
 
-/** Returns the violation of `services-return` if one of these services survives the run without faults. */
+/**
+ * Returns a violation of `service-recovers` if one of these services survives the run without
+ * faults.
+ */
 export function judgeExitsAfterRestart(
   exits: readonly NodeExit[],
   { simulation, scenario }: World,
@@ -35,8 +40,8 @@ export function judgeExitsAfterRestart(
     .map(({ machine }) => machine.host.name);
   const exit = exits.find(({ node }) => survivors.includes(node));
   if (exit === undefined) return null;
-  const { node, code, event } = exit;
-  const anomaly = fact`${node} did not come back: it exited with code ${code} after its restart`;
+  const { node, code, event, atUs, lastLogLine } = exit;
+  const anomaly = fact`${node} exited with code ${code} at ${formatDuration(atUs)}, after a fault restarted it.${quoteLogLine(lastLogLine)}`;
   const proof = because('without faults', fact`Without faults, ${node} runs until the end.`);
   return propertyOf(
     SERVICES_RETURN,

@@ -27,7 +27,7 @@ export interface Traffic {
 
 export interface NodeExit extends ProcessExitRecord {
   readonly node: string;
-  /** The node is still down. */
+  /** True if the node is still down. */
   readonly isFinal: boolean;
 }
 
@@ -67,7 +67,7 @@ export class ServiceActivity {
     node.observe(role, role === 'client' || !setup.hasClients);
   }
 
-  /** The traffic of the clients. Without clients, that of the services. */
+  /** Returns the traffic of the clients, or that of the services if there are no clients. */
   collectTraffic(isIncluded: (peer: number, from: number) => boolean = () => true): Traffic {
     const senders = [...(this.setup.hasClients ? this.clients : this.services)];
     const connections = senders.flatMap(([from, { connections }]) =>
@@ -107,7 +107,7 @@ export class ServiceActivity {
   }
 }
 
-/** The exit of the node's last process. Undefined if that is running or was killed. */
+/** Returns the exit of the node's last process, or undefined if that is running or was killed. */
 export function findFinalExit({ exits, machine }: NodeActivity): ProcessExitRecord | undefined {
   return exits.find(({ incarnation }) => incarnation === machine.host.incarnation);
 }

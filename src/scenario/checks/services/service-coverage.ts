@@ -11,13 +11,16 @@ import type { World } from '../../run/world.ts';
 /** One thing that a run of services has to achieve before its pass means anything. */
 export interface CoverageCheck {
   readonly name: 'requests' | 'writes' | 'reads' | 'services';
-  /** Null: the run achieved it. */
+  /** The reason why the run did not achieve it, or null if it did. */
   readonly gap: { readonly reason: string; readonly advice: readonly string[] } | null;
 }
 
 const NOT_FOUND = [404, 410];
 
-/** Returns the checks that apply to the run, the most fundamental first. Null: it has no services. */
+/**
+ * Returns the checks that apply to the run, the most fundamental first, or null if it has no
+ * services.
+ */
 export function checkServiceCoverage(world: World): CoverageCheck[] | null {
   const activity = ServiceActivity.find(world.simulation);
   if (activity === null) return null;
@@ -34,7 +37,10 @@ export function checkServiceCoverage(world: World): CoverageCheck[] | null {
   ];
 }
 
-/** A client that calls `process.exit(1)` may be reporting a failed check. Null if none did. */
+/**
+ * Reports a client that exited with a non-zero code, which may signal a failed check. Returns null
+ * if none did.
+ */
 export function judgeClientExits({ simulation }: World): Judgement | null {
   const activity = ServiceActivity.find(simulation);
   const exit = activity?.listExits(activity.clients).find(({ code }) => code !== 0);

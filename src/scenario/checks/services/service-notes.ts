@@ -24,7 +24,7 @@ export function listServiceNotes({ simulation, scenario }: World): RunNote[] {
 
 function listExitNotes(activity: ServiceActivity): RunNote[] {
   const [crash] = activity.simulation.failures;
-  // The report of `no-exceptions` says more about the first crash.
+  // The `no-exceptions` property reports the first crash in more detail.
   const exits = activity.listExits(activity.services).filter(({ event }) => event !== crash?.event);
   const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
   return [...lastExits.values()].map(({ node, code, isFinal, lastLogLine }) => ({
@@ -33,7 +33,7 @@ function listExitNotes(activity: ServiceActivity): RunNote[] {
   }));
 }
 
-/** A sentence with a leading space, or nothing if the service logged nothing. */
+/** Returns a sentence with a leading space, or an empty string if the service logged nothing. */
 export function quoteLogLine(line: string | null): string {
   if (line === null) return '';
   const isLong = line.length > MAX_LOG_LINE_LENGTH;
@@ -87,7 +87,10 @@ function createUnfinishedNote(clients: string): RunNote {
   return { kind: UNFINISHED_CLIENTS, message };
 }
 
-/** A run's notes with one note for each unfinished client, because their set differs by seed. */
+/**
+ * Returns a run's notes with one note for each unfinished client, because their set differs by
+ * seed.
+ */
 export function listNotesForSum({ notes, world }: RunResult): RunNote[] {
   return notes.flatMap((note) =>
     note.kind === UNFINISHED_CLIENTS

@@ -2,9 +2,9 @@ import type { Simulation } from '../../../sim/engine/simulation.ts';
 import type { Exchange } from '../../../services/wire/exchanges/exchange.ts';
 import { ServiceActivity, type Traffic } from './service-activity.ts';
 
-/** How the requests of a run or a campaign ended. */
+/** The outcomes of the requests in a run or a campaign. */
 export interface RequestCounts {
-  /** By status class: `2xx`, `5xx`. Calls of gRPC are under `grpc-ok` and `grpc-error`. */
+  /** Responses by status class: `2xx`, `5xx`. gRPC calls are under `grpc-ok` and `grpc-error`. */
   readonly responses: Readonly<Record<string, number>>;
   /** Requests that were sent and got no response. */
   readonly unanswered: number;
@@ -55,7 +55,9 @@ function classifyResponse({ status, grpcStatus }: Exchange): string {
   return `${Math.floor(status! / 100)}xx`;
 }
 
-/** `2xx: 28, 5xx: 3, no response: 1`. Empty if there was no HTTP request and no failed connection. */
+/**
+ * Formats the counts as `2xx: 28, 5xx: 3, no response: 1`. Returns an empty string if all are 0.
+ */
 export function formatRequestCounts(counts: RequestCounts): string {
   const { responses, unanswered, failedConnections } = counts;
   const rows: (readonly [string, number])[] = [

@@ -1,3 +1,8 @@
+// Overview: This folder has the black-box checks for user services. service-monitor.ts reads the
+// simulated TCP state to find hung requests, services that did not recover and duplicated side
+// effects. service-activity.ts records requests and process exits, and service-coverage.ts uses
+// them to detect a run that tested nothing.
+
 import type {
   EndedRun,
   Figure,
@@ -13,7 +18,8 @@ import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../../sim/tcp/tcp-machine.ts';
 import { because, fact, type Fact } from '../../../checker/verdict/fact.ts';
 import { doneTwice, type DoneRequest } from './done-twice.ts';
-import { ServiceActivity } from './service-activity.ts';
+import { findFinalExit, ServiceActivity } from './service-activity.ts';
+import { quoteLogLine } from './service-notes.ts';
 import { formatDuration } from '../../spec/units.ts';
 
 export const REQUESTS_END = 'requests-end';
@@ -26,35 +32,40 @@ const invariant = (name: string, statement: string): InvariantDefinition => ({
   source: 'every simulation with services',
 });
 
-/** What every simulation with services is judged by. */
+/** The invariants that are checked in every simulation with services. */
 export const SERVICE_INVARIANTS: readonly InvariantDefinition[] = [
-  { ...invariant(REQUESTS_END, 'every request gets an answer, or an error'), from: 'healed' },
-  { ...invariant(SERVICES_RETURN, 'who was killed listens again as before'), from: 'healed' },
+  { ...invariant(REQUESTS_END, 'every request gets a response or an error'), from: 'healed' },
   {
-    ...invariant(DONE_ONCE, 'no service of others does twice what was asked for once'),
+    ...invariant(SERVICES_RETURN, 'a service that was killed listens on the same ports again'),
+    from: 'healed',
+  },
+  {
+    ...invariant(DONE_ONCE, 'a retry does not make an HTTP stub execute one client request twice'),
     atEnd: true,
   },
 ];
 
 const REQUEST = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
-/** Whoever has been waiting for less may just be served. */
+/** A request sent after the heal counts as hung only once it has waited this long. */
 const PATIENCE_US = 1_000_000;
-/** As `liveness` of a scenario by default. */
+/** The recovery time in a `simTest()`. It equals the default `liveness` bound of a simulation. */
 const TEST_PATIENCE_US = 10_000_000;
-/** The figure that counts requests of clients with an answer; where there are no clients, those of services. */
+/**
+ * The metric that counts the responses received by clients, or by services if there are no clients.
+ */
 export const ANSWERED = 'requests-answered';
 
-/** The services of a simulation, and who stands beside them. */
+/** The nodes that the service monitor observes. */
 export interface Watched {
-  /** Nodes that run people's own programs, clients not among them. */
+  /** The nodes that run user services, excluding clients. */
   readonly programs: ReadonlySet<string>;
-  /** Names of clients: `client` means client1, client2, ... */
+  /** The name prefixes of the clients: `client` matches client1, client2, ... */
   readonly clients: readonly string[];
-  /** What services of others have done so far, by their names. */
+  /** Returns the requests that each HTTP stub has handled so far, by stub name. */
   readonly done: ReadonlyMap<string, () => readonly DoneRequest[]>;
 }
 
-/** What one machine's kernel knows of its process. */
+/** The simulated TCP stack and file system of one machine. */
 export interface Kernel {
   readonly tcp: TcpMachine;
   readonly files: MachineFiles;
@@ -67,12 +78,12 @@ interface Waiting {
   readonly sinceUs: number;
 }
 
-/** Looks in one run whether services do what any service must, whatever it is for. */
+/** Checks {@link SERVICE_INVARIANTS} in one run. They apply to any service, whatever it does. */
 export class ServiceWatch {
   readonly #watched: Watched;
   readonly #machines = new Map<NodeId, TcpMachine>();
   readonly #files = new Map<NodeId, MachineFiles>();
-  /** Where each listened when it was last stopped. */
+  /** The ports that each node listened on when it last stopped. */
   readonly #listened = new Map<NodeId, readonly number[]>();
   #simulation: Simulation | null = null;
 
@@ -86,13 +97,15 @@ export class ServiceWatch {
     this.#simulation ??= tcp.host.simulation;
   }
 
-  /** Called while its ports are still open. */
+  /** Call this when a node crashes, while its ports are still open. */
   ends(node: NodeId): void {
     const ports = this.#machines.get(node)?.ports ?? [];
     if (ports.length > 0) this.#listened.set(node, ports);
   }
 
-  /** After the heal: what has not come to its end yet. */
+  /**
+   * Returns the services that have not recovered since the heal, and the requests that still hang.
+   */
   unfinished(healedUs: number): InvariantViolation[] {
     return [...this.#silent(), ...this.#unanswered(healedUs)];
   }
@@ -102,12 +115,12 @@ export class ServiceWatch {
       const { host, ports: now } = this.#machines.get(node)!;
       const missing = ports.filter((port) => !now.includes(port));
       if (missing.length === 0 || !this.#watched.programs.has(host.name)) return [];
-      // Of an exception the run tells already.
+      // The `no-exceptions` property already reports this crash.
       if (host.simulation.failures.some((failure) => failure.node === node)) return [];
       const isDown = host.program === null;
       const told = isDown
-        ? fact`${host.name} did not come back: it ended by itself, and nobody starts it again`
-        : fact`${host.name} came back, and no longer listens on port ${missing}`;
+        ? describeExit(host)
+        : fact`${host.name} restarted, but no longer listens on port ${missing}`;
       return [this.#violation(SERVICES_RETURN, told, [], [node])];
     });
   }
@@ -118,16 +131,16 @@ export class ServiceWatch {
     const late = all.filter(({ sinceUs }) => sinceUs <= healedUs || nowUs - sinceUs > PATIENCE_US);
     const [first] = late.sort((a, b) => a.sinceUs - b.sinceUs);
     if (first === undefined) return [];
-    // Who waits for one that waits itself is not the mistake.
+    // Blame the end of the wait chain: a service that is itself waiting is not the cause.
     const last = lastOf(first, all);
-    const told = fact`${this.#nameOf(last.from)} has waited for ${this.#nameOf(last.to)} since ${formatDuration(last.sinceUs)}, on ${last.request}`;
+    const told = fact`${this.#nameOf(last.to)} never responded to ${last.request}, which ${this.#nameOf(last.from)} sent at ${formatDuration(last.sinceUs)}`;
     const others = late.filter((one) => one !== last);
     const reasons = [
       because('what it did last', this.#lastAct(last.to)),
       ...others.map((one) =>
         because(
           'waits, too',
-          fact`${this.#nameOf(one.from)} waits for ${this.#nameOf(one.to)} since ${formatDuration(one.sinceUs)}, on ${one.request}.`,
+          fact`${this.#nameOf(one.from)} is also waiting for ${this.#nameOf(one.to)}: ${one.request}, sent at ${formatDuration(one.sinceUs)}.`,
         ),
       ),
     ];
@@ -153,20 +166,20 @@ export class ServiceWatch {
     return ServiceActivity.find(simulation)?.clients.get(id)?.hung ?? [];
   }
 
-  /** By what it asked for last, or called of its files, whichever came later. */
+  /** Describes the node's last outgoing request or file system call, whichever came later. */
   #lastAct(node: NodeId): Fact {
     const machine = this.#machines.get(node);
     const name = this.#nameOf(node);
     const asked = machine?.lastAsked ?? null;
     const called = this.#files.get(node)?.lastCall ?? null;
     if (called !== null && called.atUs > (asked?.atUs ?? -1))
-      return fact`${name} called ${called.name} of its files last, ${formatDuration(called.atUs)} into the run.`;
-    if (asked === null) return fact`${name} has asked nobody for anything.`;
-    const words = spokenIn(Buffer.from(asked.bytes).toString())?.words ?? 'something';
-    return fact`${name} asked ${this.#nameOf(asked.peer)} last, for ${words}, ${formatDuration(asked.atUs)} into the run.`;
+      return fact`The last action of ${name} was the file system call ${called.name}, at ${formatDuration(called.atUs)}.`;
+    if (asked === null) return fact`${name} has sent no requests.`;
+    const words = spokenIn(Buffer.from(asked.bytes).toString())?.words ?? 'unknown protocol';
+    return fact`The last action of ${name} was a request to ${this.#nameOf(asked.peer)} (${words}), at ${formatDuration(asked.atUs)}.`;
   }
 
-  /** Of a run without any fault the user sees by this that something happened. */
+  /** Counts the responses, which shows the user that a run without faults did something. */
   figures(): Figure[] {
     const { clients } = this.#watched;
     const asking = [...this.#machines.values()].filter(
@@ -176,7 +189,9 @@ export class ServiceWatch {
     return [{ name: ANSWERED, unit: 'count', value: answers }];
   }
 
-  /** What is wrong when a run ends that nobody prolongs after its faults, as one of a test. */
+  /**
+   * Returns the violations at the end of a run that has no liveness phase, such as a `simTest()`.
+   */
   atEndOf({ faults, virtualUs }: EndedRun): InvariantViolation[] {
     const ends = faults.flatMap(({ startUs, endUs }) =>
       startUs === null ? [] : [endUs ?? Infinity],
@@ -186,7 +201,7 @@ export class ServiceWatch {
     return [...(isOver ? this.unfinished(healedUs) : []), ...this.judgeEnd()];
   }
 
-  /** When the run is over. */
+  /** Checks for duplicated side effects. Call this when the run has ended. */
   judgeEnd(): InvariantViolation[] {
     const { trace } = this.#simulation ?? {};
     if (trace === undefined) return [];
@@ -198,19 +213,19 @@ export class ServiceWatch {
       if (twice === null) continue;
       const { first, second, asked } = twice;
       const what = `${first.method} ${first.path} ${JSON.stringify(first.body)}`;
-      const told = fact`${name} did ${what} twice for one request of ${this.#nameOf(asked.node)}`;
+      const told = fact`${name} executed ${what} twice for one request from ${this.#nameOf(asked.node)}`;
       const reasons = [
         because(
           'asked once',
-          fact`${this.#nameOf(asked.node)} asked at event ${asked.event}, ${formatDuration(asked.timeUs)} into the run.`,
+          fact`${this.#nameOf(asked.node)} sent the request at event ${asked.event}, ${formatDuration(asked.timeUs)} into the run.`,
         ),
         because(
           'done first',
-          fact`${name} did it at event ${first.event}, and its answer was lost.`,
+          fact`${name} executed it at event ${first.event}, but the response was lost.`,
         ),
         because(
           'done again',
-          fact`It was asked again without an idempotency-key that both have, and did it at event ${second.event}.`,
+          fact`The retry had no matching Idempotency-Key header, so it was executed again at event ${second.event}.`,
         ),
       ];
       return [this.#violation(DONE_ONCE, told, reasons, [asked.node])];
@@ -233,12 +248,19 @@ export class ServiceWatch {
   }
 }
 
+function describeExit({ id, name, simulation }: TcpMachine['host']): Fact {
+  const activity = ServiceActivity.find(simulation)?.services.get(id);
+  const exit = activity && findFinalExit(activity);
+  if (exit === undefined) return fact`${name} is down and was not restarted`;
+  return fact`${name} exited with code ${exit.code} at ${formatDuration(exit.atUs)} and was not restarted.${quoteLogLine(exit.lastLogLine)}`;
+}
+
 function requestOf({ unanswered }: TcpEnd): string | null {
   if (unanswered === null) return null;
   return REQUEST.exec(Buffer.from(unanswered.bytes).toString('latin1'))?.[1] ?? null;
 }
 
-/** Follows who waits for whom to the end, which a circle does not have. */
+/** Follows the chain of waiting requests to its end, or until it forms a cycle. */
 function lastOf(first: Waiting, all: readonly Waiting[]): Waiting {
   const seen = new Set([first]);
   for (let at = first; ;) {
