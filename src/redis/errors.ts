@@ -32,7 +32,9 @@ export function notModelled(what: string): ErrorReply {
   return error(`ERR ${what} is not simulated by splitbrain`);
 }
 
-/** Returns the argument of {@link notModelled} if that function made the error, and null otherwise. */
+/**
+ * Returns the argument of {@link notModelled} if that function made the error, and null otherwise.
+ */
 export function findNotModelled({ error: text }: ErrorReply): string | null {
   return /^ERR (.+) is not simulated by splitbrain$/.exec(text)?.[1] ?? null;
 }

@@ -39,7 +39,9 @@ export function integerReply(value: bigint): Reply {
   return Number.isSafeInteger(number) ? number : { integer: String(value) };
 }
 
-/** Casts a double to a 64-bit integer as C does on x86: a value out of range becomes the minimum. */
+/**
+ * Casts a double to a 64-bit integer as C does on x86: a value out of range becomes the minimum.
+ */
 export function castToInteger(number: number): bigint {
   if (!Number.isFinite(number)) return MIN_INTEGER;
   const whole = BigInt(Math.trunc(number));

@@ -13,9 +13,9 @@ const entryDirectories = new WeakMap<object, string>();
 const formatted = new WeakMap<object, { readonly portable: string; readonly full: string }>();
 
 /**
- * Makes `error.stack` the same for a service in every directory and under every command. Services send stacks in responses and store them
- * in queues and files, where their bytes change the run. Frames of splitbrain and Node.js are omitted, and paths are relative to the entry
- * file.
+ * Makes `error.stack` the same for a service in every directory and under every command. Services
+ * send stacks in responses and store them in queues and files, where their bytes change the run.
+ * Frames of splitbrain and Node.js are omitted, and paths are relative to the entry file.
  */
 export class PortableStacks {
   #hostFormatter: Formatter | undefined;
@@ -50,7 +50,8 @@ export class PortableStacks {
     const directory = ownGlobals === null ? undefined : entryDirectories.get(ownGlobals);
     if (directory === undefined)
       return this.#hostFormatter?.(error, sites) ?? formatHeader(error) + formatFrames(sites);
-    // Some packages find their own file by parsing `new Error().stack`, so an error without a message keeps its absolute paths.
+    // Some packages find their own file by parsing `new Error().stack`, so an error without a
+    // message keeps its absolute paths.
     const base = error.message ? directory : null;
     const portable = formatFrames(serviceSites(sites).map((site) => formatSite(site, base)));
     formatted.set(error, { portable, full: formatFrames(sites) });
@@ -80,7 +81,10 @@ function formatFrames(frames: readonly { toString(): string }[]): string {
   return frames.map((frame) => `\n    at ${frame.toString()}`).join('');
 }
 
-/** The frames of the service and its packages. Below the engine's call into the service, the stack depends on the command. */
+/**
+ * The frames of the service and its packages. Below the engine's call into the service, the stack
+ * depends on the command.
+ */
 function serviceSites(sites: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
   const end = sites.findIndex((site) => site.getFunctionName() === 'withOwnGlobals');
   const above = end < 0 ? sites : sites.slice(0, end);

@@ -1,7 +1,8 @@
 // All processes of a thread run in one JavaScript realm, because values made by Node.js would fail
 // `instanceof` in a separate `vm` context. So they share prototypes, and polyfills change those.
-// Whenever another process becomes active, the realm removes the changes of the last one and applies
-// those of the next one. Invariant: shared objects = baseline + patches of the active process.
+// Whenever another process becomes active, the realm removes the changes of the last one and
+// applies those of the next one. Invariant: shared objects = baseline + patches of the active
+// process.
 
 import type { Realm } from '../../sim/guard/run-guard.ts';
 import { pinDefaultLocale } from './isolation/default-locale.ts';

@@ -1,41 +1,49 @@
+// Overview: simulated servers that real client libraries connect to over simulated TCP. Each
+// subfolder implements one wire protocol (Redis, MongoDB, Kafka and others). PostgreSQL and MariaDB
+// run as real engines that `steps/` drives one request at a time. This file lists the servers and
+// their options, and `unsupported.ts` reports features that only the real server has.
+
 import { BALANCER_POLICIES } from '../../resilience/balancer.ts';
 import { BREAKER_PRESETS } from '../../resilience/breaker-presets.ts';
 import { EJECTION_PRESETS } from '../../resilience/outlier-ejection.ts';
 import type { Server } from './server.ts';
 
-/** What an option of a server may hold, as a scenario file writes it; a list: one of these words. */
+/** The type of a server option in a scenario file. An array lists the allowed values. */
 export type OptionType =
   | 'text'
   | 'count'
   | 'share'
   | 'times'
-  /** SQL, or a file of it. */
+  /** SQL text, or the path of an SQL file. */
   | 'sql'
-  /** true, or a folder of programs. */
+  /** `true`, or the directory of the server's binaries. */
   | 'installed'
   | readonly string[];
 
 /** A server that a scenario file can name. */
 export interface ServerEntry {
   readonly says: string;
-  /** What of the real one is not there; whoever asks for it gets an error that names it, where nothing else is said. */
+  /**
+   * Features of the real server that are not simulated. Unless noted otherwise, using one gives an
+   * error that names it.
+   */
   readonly lacks: string;
   readonly options: Readonly<Record<string, OptionType>>;
-  /** Beside its options it is told what to answer, by method and path. */
+  /** True if the server also takes routes, keyed by method and path. */
   readonly hasRoutes?: true;
-  /** Loads it: people who have none of it do not pay for it. */
+  /** Loads the server lazily, so that simulations that do not use it do not pay for it. */
   readonly load: () => Promise<(options: never) => Server>;
 }
 
 /**
- * Every server beside people's services, by its name; scenario files, their schema and errors follow from this. Where one has the
- * option `members`, each of them is a node: under `etcd` etcd1, etcd2, ...
+ * All simulated servers, by name. The scenario file schema and its validation errors are derived
+ * from this table. With the `members` option each member is a node, such as etcd1 and etcd2.
  */
 export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   redis: {
-    says: 'a Redis server, at redis://<its name>:6379',
+    says: 'a Redis server at redis://<name>:6379',
     lacks:
-      'cluster mode, replicas and Sentinel, modules and functions, geographic commands, bitmaps but `GETBIT` and `SETBIT`, HyperLogLog, access lists, SORT, MONITOR',
+      'cluster mode, replication, Sentinel, modules, functions, geospatial commands, bitmap commands other than `GETBIT` and `SETBIT`, HyperLogLog, ACLs, SORT, MONITOR',
     options: {
       persistence: ['snapshots', 'everysec', 'always', 'no', 'none'],
       password: 'text',
@@ -44,28 +52,28 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     load: async () => (await import('./redis/index.ts')).redis,
   },
   postgres: {
-    says: 'a PostgreSQL server, at postgres://<its name>',
+    says: 'a PostgreSQL server at postgres://<name>',
     lacks:
-      'with PGlite, of a real server: transactions side by side (they wait for each other), settings and advisory locks of one session alone. With `server: true`: time limits in simulated time (`lock_timeout`, `pg_sleep`). Both: replicas, and the loss of anything that was committed',
+      'replication, loss of committed data. With PGlite: concurrent transactions (they run one at a time), per-session settings and advisory locks. With `server: true`: timeouts in simulated time (`lock_timeout` and `pg_sleep` use real time)',
     options: { schema: 'sql', server: 'installed', password: 'text', port: 'count' },
     load: async () => (await import('./postgres/index.ts')).postgres,
   },
   mysql: {
-    says: 'a MariaDB server, at mysql://<its name>/test',
+    says: 'a MariaDB server at mysql://<name>/test',
     lacks:
-      "TLS, compression, `load data local`, a change of a connection's user; replicas. `uuid()` differs from run to run; `sleep`, `get_lock` and time limits of a session go by real time",
+      "TLS, compression, `load data local`, changing a connection's user, replication. `uuid()` is not deterministic, and `sleep`, `get_lock` and session timeouts use real time",
     options: { schema: 'sql', database: 'text', port: 'count' },
     load: async () => (await import('./mysql/index.ts')).mysql,
   },
   mongodb: {
-    says: 'a MongoDB server, at mongodb://<its name>',
+    says: 'a MongoDB server at mongodb://<name>',
     lacks:
-      'more than one member, change streams, logins, collations, views, schema validation, geographic and text search',
+      'multi-member replica sets, change streams, authentication, collations, views, schema validation, geospatial and text search',
     options: { replicaSet: 'text', port: 'count' },
     load: async () => (await import('./mongodb/index.ts')).mongodb,
   },
   http: {
-    says: 'a service of others, with its answers by method and path',
+    says: 'a mock of a third-party HTTP API, with responses by method and path',
     lacks: 'TLS',
     options: {
       latencyMs: 'times',
@@ -78,9 +86,9 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     load: async () => (await import('./http/index.ts')).httpFrom,
   },
   gateway: {
-    says: 'a gateway before a service, at http://<its name>, with a balancer, a limit, a circuit breaker and retries',
+    says: 'an API gateway at http://<name>, with load balancing, rate and concurrency limits, a circuit breaker and retries',
     lacks:
-      'TLS, WebSockets, bodies that are passed on before they have ended; the breaker is one for all servers behind it',
+      'TLS, WebSockets, streaming of request bodies, per-replica circuit breakers (all replicas share one)',
     options: {
       to: 'text',
       balancer: BALANCER_POLICIES,
@@ -96,29 +104,29 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     load: async () => (await import('./gateway/index.ts')).gateway,
   },
   etcd: {
-    says: 'an etcd server or cluster, at http://<its name>:2379; with `members: 3` at etcd1, etcd2, etcd3',
+    says: 'an etcd server at http://<name>:2379, or with `members: 3` a cluster at etcd1, etcd2 and etcd3',
     lacks:
-      "logins, compaction, changes of membership, nested transactions, earlier revisions within a transaction, lease numbers that clients choose, the services for locks and elections (clients' own recipes work)",
+      'authentication, compaction, membership changes, nested transactions, reads of earlier revisions in a transaction, client-chosen lease IDs, the Lock and Election services (client-side recipes work)',
     options: { members: 'count', port: 'count' },
     load: async () => (await import('./etcd/index.ts')).etcd,
   },
   kafka: {
-    says: 'a Kafka broker, at <its name>:9092',
-    lacks: 'more than one broker, transactions, settings of topics, an end to what it keeps',
+    says: 'a Kafka broker at <name>:9092',
+    lacks: 'multiple brokers, transactions, topic configuration, retention limits',
     options: { flush: ['system', 'always'], port: 'count' },
     load: async () => (await import('./kafka/index.ts')).kafka,
   },
   rabbitmq: {
-    says: 'a RabbitMQ server, at amqp://<its name>',
+    says: 'a RabbitMQ server at amqp://<name>',
     lacks:
-      'transactions, exchanges by headers, streams, priorities, `x-expires`, exclusive consumers, direct reply-to, virtual hosts but `/`; more than one member of a quorum queue',
+      'transactions, headers exchanges, streams, priorities, `x-expires`, exclusive consumers, direct reply-to, virtual hosts other than `/`, multi-member quorum queues',
     options: { password: 'text', port: 'count' },
     load: async () => (await import('./rabbitmq/index.ts')).rabbitmq,
   },
   zookeeper: {
-    says: 'a ZooKeeper server or ensemble, at <its name>:2181; with `members: 3` at zookeeper1, zookeeper2, zookeeper3',
+    says: 'a ZooKeeper server at <name>:2181, or with `members: 3` an ensemble at zookeeper1, zookeeper2 and zookeeper3',
     lacks:
-      'access lists but the open one, containers, nodes with a time to live, persistent watches, the node `/zookeeper`',
+      'ACLs other than the open ACL, container nodes, TTL nodes, persistent watches, the `/zookeeper` node',
     options: { members: 'count', port: 'count' },
     load: async () => (await import('./zookeeper/index.ts')).zookeeper,
   },

@@ -1,25 +1,31 @@
 import type { NodeEnv, NodeProgram, NodeId } from '../../sim/engine/env.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 
-/** What a server needs is not on this machine; the message names the command that installs it. */
+/** Thrown when a server's software is not installed. The message includes the install command. */
 export class NotInstalledError extends Error {
   override readonly name = 'NotInstalledError';
 }
 
-/** Runs a program of Node's as this node's. */
+/** Runs a Node.js program on this node. */
 type RunProgram = (start: {
   readonly entry: string;
   readonly env: Readonly<Record<string, string>>;
 }) => NodeProgram;
 
-/** A server beside the services: makes the program of each of a node's incarnations. */
+/**
+ * A simulated server that services can connect to. It creates the program for each incarnation of a
+ * node.
+ */
 export type Server = (
   machines: { readonly tcp: SimulatedTcp },
   env: NodeEnv,
   run?: RunProgram,
 ) => NodeProgram;
 
-/** The nodes of the cluster that this one is a member of: of `etcd2` of three, those of etcd1 to etcd3. */
+/**
+ * Returns the members of this node's cluster. For `etcd2` in a cluster of three, these are etcd1 to
+ * etcd3.
+ */
 export function membersOf(env: NodeEnv, count: number): readonly NodeId[] {
   if (count === 1) return [env.id];
   const cluster = env.name.replace(/\d+$/, '');

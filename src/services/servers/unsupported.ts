@@ -3,7 +3,7 @@ import type { UnsupportedFeature } from '../../sim/engine/limits.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 
-/** A server and one of its clients. A `TcpEnd` that the server accepted is one. */
+/** Identifies a server and one of its clients. An accepted `TcpEnd` satisfies this interface. */
 export interface ClientLink {
   readonly host: NodeHost;
   readonly peer: NodeId;

@@ -1,12 +1,17 @@
+// Overview: real threads and processes on the host. `host-thread.ts` and `serve-thread.ts` make
+// synchronous calls to a worker thread with `Atomics.wait`, so that asynchronous work such as a
+// database query takes no simulated time. `isolated-worker.ts` and `worker-host.ts` run a worker in
+// a child process, where running out of memory cannot abort the parent.
+
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import type { MessagePort } from 'node:worker_threads';
 
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 
-/** As it is outside of runs. */
+/** Captured at load time, because `Atomics.wait` is replaced during a run. */
 const { wait } = Atomics;
 
-/** What a thread is started with, and answers. */
+/** The `workerData` of the thread: its module URL and the channel for calls. */
 export interface ThreadDoor {
   readonly url: string;
   readonly port: MessagePort;
@@ -16,9 +21,9 @@ export type ThreadAnswer =
   { readonly value: unknown } | { readonly error: string } | { readonly exitCause: string };
 
 /**
- * Loads the thread's module, and sends a last answer if the thread ends. The caller blocks while it
- * waits, so it cannot receive the `error` and `exit` events of the worker. This is a string because
- * a file could be missing too.
+ * Loads the thread's module, and sends a final message if the thread exits. The caller is blocked
+ * while it waits, so it cannot receive the worker's `error` and `exit` events. This is a string
+ * because a file could be missing too.
  */
 const BOOTSTRAP = `
   const { url, port, answered } = process.getBuiltinModule('node:worker_threads').workerData;
@@ -37,8 +42,8 @@ const BOOTSTRAP = `
 `;
 
 /**
- * A thread of the host that does real work for a run. A call returns when the thread has answered: however long that takes, no simulated
- * time goes by, and nothing else happens meanwhile.
+ * A worker thread that does real work for a run. A call blocks until the thread responds. No
+ * simulated time passes and nothing else runs in the meantime.
  */
 export class HostThread {
   readonly #url: string;
@@ -54,7 +59,7 @@ export class HostThread {
       const { port1, port2 } = new MessageChannel();
       const workerData: ThreadDoor = { url: this.#url, port: port2, answered: this.#answered };
       const worker = new Worker(BOOTSTRAP, { eval: true, workerData, transferList: [port2] });
-      // The process may end while the thread waits for the next call.
+      // Let the process exit while the thread is idle.
       worker.unref();
       port1.unref();
       return port1;
@@ -76,7 +81,10 @@ export class HostThread {
     });
   }
 
-  /** The thread notifies after its answer has come: that may end the wait for the next one, too early. */
+  /**
+   * Loops because the thread notifies after it posts, so a late notification can wake the next call
+   * too early.
+   */
   #nextAnswer(): ThreadAnswer {
     for (;;) {
       const received = receiveMessageOnPort(this.#port);

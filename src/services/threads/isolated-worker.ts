@@ -27,8 +27,9 @@ const FATAL_ALLOCATION = /out of memory|Fatal JavaScript invalid (?:size|array l
 const MAX_LOG_CHARS = 16_384;
 
 /**
- * A worker thread in a child process. If one large allocation exceeds a thread's heap, V8 aborts its whole process
- * instead of ending the thread. Here that becomes an ordinary `error` event, followed by `exit`.
+ * A worker thread in a child process. If one large allocation exceeds a thread's heap, V8 aborts
+ * its whole process instead of ending the thread. Here that becomes an ordinary `error` event,
+ * followed by `exit`.
  */
 export class IsolatedWorker extends EventEmitter implements WorkerLike {
   readonly #child: ChildProcess;
@@ -43,9 +44,9 @@ export class IsolatedWorker extends EventEmitter implements WorkerLike {
     this.#child = fork(workerPath('worker-host'), {
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-      // The debugger's port is taken.
+      // The parent already uses the debugger's port.
       execArgv: process.execArgv.filter((flag) => !flag.startsWith('--inspect')),
-      // Ctrl-C is for the parent, which decides what to keep.
+      // Only the parent should receive Ctrl-C, because it decides what to save.
       detached: process.platform !== 'win32',
     });
     this.#child.stderr!.setEncoding('utf8').on('data', (text: string) => {

@@ -2,7 +2,7 @@ import { workerData } from 'node:worker_threads';
 
 import type { ThreadAnswer, ThreadDoor } from './host-thread.ts';
 
-/** In a thread that a `HostThread` has started: answers its calls, one after the other. */
+/** Serves the calls of the `HostThread` that started this thread, one at a time. */
 export function serveThread<T>(serve: (request: T) => unknown): void {
   const { port, answered } = workerData as ThreadDoor;
   const answer = (value: ThreadAnswer): void => {

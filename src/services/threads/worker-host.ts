@@ -2,7 +2,8 @@ import { Worker } from 'node:worker_threads';
 
 import type { HostEvent, HostRequest } from './isolated-worker.ts';
 
-// The child process of an `IsolatedWorker`. The work runs in a thread, so this one stays free to notice that the parent is gone.
+// The child process of an `IsolatedWorker`. The work runs in a thread, so this one stays free to
+// notice that the parent is gone.
 
 let worker: Worker | null = null;
 

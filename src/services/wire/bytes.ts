@@ -1,9 +1,12 @@
-// Numbers and pieces in network byte order, of which the older binary protocols are made.
+// Overview: codecs for wire protocols, independent of sockets and time. This file reads and writes
+// big-endian integers and byte strings for Kafka, AMQP and ZooKeeper. `http2/` implements HTTP/2
+// with HPACK, `protobuf.ts` encodes gRPC messages, and `exchanges/` passively pairs HTTP requests
+// with their responses for run summaries.
 
-/** A message that does not hold what it should. */
+/** Thrown for a message that is truncated or has invalid contents. */
 export class MalformedMessage extends Error {}
 
-/** @throws MalformedMessage where it is read past its end. */
+/** Reads big-endian values sequentially. Throws `MalformedMessage` on a read past the end. */
 export class BytesReader {
   readonly bytes: Buffer;
   #at = 0;
@@ -40,7 +43,7 @@ export class BytesReader {
     return this.bytes.readUInt32BE(this.#take(4));
   }
 
-  /** Exact up to 53 bits. */
+  /** Values beyond 53 bits lose precision. */
   int64(): number {
     return Number(this.bytes.readBigInt64BE(this.#take(8)));
   }
@@ -124,7 +127,7 @@ export class BytesWriter {
     return this.#bytes.subarray(0, this.#length);
   }
 
-  /** Makes room; the answer is where it begins. */
+  /** Reserves `length` bytes and returns their offset. */
   #grow(length: number): number {
     const start = this.#length;
     this.#length += length;

@@ -1,13 +1,14 @@
-// Protocol buffers, as far as gRPC services of servers need them (protobuf.dev/programming-guides/encoding).
-// Not protobufjs: it would add 4 MB to replace 200 lines, and lose the inferred message types.
+// The subset of Protocol Buffers that the simulated gRPC servers need
+// (protobuf.dev/programming-guides/encoding). protobufjs is not used because it would add 4 MB to
+// replace 200 lines, and would lose the inferred message types.
 
 const WIRE = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
 const SAFE_BYTES = 7;
 
-/** One field of a message: its number, and how its value is read and written. */
+/** The number and codec of one message field. */
 export interface Field<T> {
   readonly number: number;
-  /** Many of them may come in one piece. */
+  /** True for numeric types, whose repeated values may be packed. */
   readonly isNumber: boolean;
   readonly missing: () => T;
   readonly read: (reader: Reader, before: T) => T;
@@ -15,7 +16,7 @@ export interface Field<T> {
 }
 
 type Fields = Readonly<Record<string, Field<never>>>;
-/** All fields; those that were not sent are 0, '', false, null or []. */
+/** The decoded fields of a message. Absent fields are 0, '', false, null or []. */
 export type ValuesOf<F> = { readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never };
 
 class Reader {
@@ -41,7 +42,7 @@ class Reader {
     }
   }
 
-  /** Numbers below zero take all ten bytes. */
+  /** Decodes a long varint with BigInt. Negative numbers always take ten bytes. */
   #large(start: number): number {
     let number = 0n;
     this.#at = start;
@@ -54,14 +55,14 @@ class Reader {
 
   #byte(): number {
     const byte = this.#bytes[this.#at];
-    if (byte === undefined) throw new RangeError('the message breaks off');
+    if (byte === undefined) throw new RangeError('truncated protobuf message');
     this.#at += 1;
     return byte;
   }
 
   bytes(): Buffer {
     const end = this.varint() + this.#at;
-    if (end > this.#bytes.length) throw new RangeError('the message breaks off');
+    if (end > this.#bytes.length) throw new RangeError('truncated protobuf message');
     const bytes = this.#bytes.subarray(this.#at, end);
     this.#at = end;
     return bytes;
@@ -119,14 +120,14 @@ const varintTo =
     putVarint(bytes, Number(value));
   };
 
-/** Whole numbers of any size, and enumerations. */
+/** Defines an integer or enum field. */
 export const int = (number: number): Field<number> =>
   scalar(number, 0, (reader) => reader.varint(), varintTo(number));
 
 export const bool = (number: number): Field<boolean> =>
   scalar(number, false, (reader) => reader.varint() !== 0, varintTo(number));
 
-/** As text of Latin-1: a character for each byte. */
+/** Defines a bytes field, represented as a latin1 string. */
 export const bytes = (number: number): Field<string> => textOf(number, 'latin1');
 export const text = (number: number): Field<string> => textOf(number, 'utf8');
 
@@ -141,7 +142,7 @@ function textOf(number: number, encoding: BufferEncoding): Field<string> {
   );
 }
 
-/** A message within another. */
+/** Defines a nested message field. */
 export function part<F>(number: number, message: Message<F>): Field<Partial<ValuesOf<F>> | null> {
   return scalar<Partial<ValuesOf<F>> | null>(
     number,
@@ -160,7 +161,7 @@ export function many<T>(field: Field<T>): Field<readonly T[]> {
     missing: () => [],
     read: (reader, before) => {
       const values = [...before];
-      // Newer clients send numbers in one piece.
+      // Newer clients send repeated numbers packed.
       const from = field.isNumber ? new Reader(reader.bytes()) : reader;
       do values.push(field.read(from, field.missing()));
       while (field.isNumber && !from.isAtEnd);

@@ -11,8 +11,9 @@ import { AmbientGuard } from '../../../sim/guard/guard.ts';
 export type LoopDelayOptions = Parameters<typeof monitorEventLoopDelay>[0];
 
 /**
- * Node.js records the time between the ticks of an interval timer. This computes the same ticks from the
- * periods in which the process was blocked or paused, so that monitoring adds no events to the run.
+ * Node.js records the time between the ticks of an interval timer. This computes the same ticks
+ * from the periods in which the process was blocked or paused, so that monitoring adds no events to
+ * the run.
  */
 class LoopDelaySampler {
   readonly histogram: RecordableHistogram = createHistogram();

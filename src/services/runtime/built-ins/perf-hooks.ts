@@ -8,7 +8,9 @@ import { PerformanceTimeline } from '../globals/performance-timeline.ts';
 import { rejectFeature } from './refusals.ts';
 import type { Site } from '../site.ts';
 
-/** Creates the `perf_hooks` module of one process. Its times count from the start of the process. */
+/**
+ * Creates the `perf_hooks` module of one process. Its times count from the start of the process.
+ */
 export function createPerfHooks(site: Site, clocks: Clocks, loop: EventLoop): typeof hostPerfHooks {
   const timeline = new PerformanceTimeline({
     nowMs: () => clocks.uptimeUs / 1_000,

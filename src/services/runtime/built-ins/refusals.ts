@@ -15,8 +15,8 @@ const ADVICE = {
 export type Refused = keyof typeof ADVICE;
 
 /**
- * Records that the process used an unsupported feature, which makes the run inconclusive, and returns
- * the `ERR_NOT_SIMULATED` error to throw. The message names the user's calling line.
+ * Records that the process used an unsupported feature, which makes the run inconclusive, and
+ * returns the `ERR_NOT_SIMULATED` error to throw. The message names the user's calling line.
  * @param feature The API as the user would search for it: `node:sqlite`.
  * @param advice Full sentences that say what to do instead.
  */
@@ -65,7 +65,10 @@ export class Refusals {
     };
   }
 
-  /** Reports an attempt to start another program, which fails with `error` as if it were not installed. */
+  /**
+   * Reports an attempt to start another program, which fails with `error` as if it were not
+   * installed.
+   */
   reportProgram(api: string, program: string, error: Error): void {
     const feature = `child_process.${api}`;
     const advice =

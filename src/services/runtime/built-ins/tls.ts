@@ -1,4 +1,5 @@
-// Encryption is not simulated: both ends exchange a handshake, verify certificates, and then send plain bytes.
+// Encryption is not simulated: both ends exchange a handshake, verify certificates, and then send
+// plain bytes.
 
 import type * as nodeFs from 'node:fs';
 import type * as nodeNet from 'node:net';

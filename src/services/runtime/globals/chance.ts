@@ -73,7 +73,10 @@ export function mathOf({ fraction }: Chance): Math {
   });
 }
 
-/** Passes invalid arguments to the host's function, so that the error is that of this Node.js release. */
+/**
+ * Passes invalid arguments to the host's function, so that the error is that of this Node.js
+ * release.
+ */
 function throwAsNode(call: () => unknown): void {
   AmbientGuard.asTool(call);
 }

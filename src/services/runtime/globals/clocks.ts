@@ -45,7 +45,10 @@ export class Clocks {
     return this.#site.host.loop?.busyUs ?? 0;
   }
 
-  /** Like {@link busyUs}, but it counts as reading a clock, so that a loop that waits for CPU time ends. */
+  /**
+   * Like {@link busyUs}, but it counts as reading a clock, so that a loop that waits for CPU time
+   * ends.
+   */
   get cpuUs(): number {
     this.#look();
     return this.busyUs;

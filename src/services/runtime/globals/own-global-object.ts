@@ -3,7 +3,10 @@ import { SHARED_OBJECTS } from '../isolation/shared-objects.ts';
 
 type Names = Record<PropertyKey, unknown>;
 
-/** Finds a property that the active process has put on the host's global object, as `Function('x = 1')()` does. */
+/**
+ * Finds a property that the active process has put on the host's global object, as
+ * `Function('x = 1')()` does.
+ */
 function findAddition(key: PropertyKey): PropertyDescriptor | undefined {
   if (SHARED_OBJECTS.get(serviceGlobal)!.hasInBaseline(key)) return undefined;
   const property = Reflect.getOwnPropertyDescriptor(serviceGlobal, key);

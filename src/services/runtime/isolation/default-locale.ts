@@ -27,7 +27,9 @@ function withLocale(args: readonly unknown[], position: number): unknown[] {
   return filled;
 }
 
-/** ICU takes its default locale from the host's `LANG` at start-up, and it cannot be changed later. */
+/**
+ * ICU takes its default locale from the host's `LANG` at start-up, and it cannot be changed later.
+ */
 export function pinDefaultLocale(replacements: Replacements, global: typeof globalThis): void {
   hostLocale ??= new Intl.Collator().resolvedOptions().locale;
   if (hostLocale === LOCALE) return;

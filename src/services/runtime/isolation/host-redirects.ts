@@ -56,7 +56,9 @@ const REDIRECTED: readonly string[] = [
   // the services, `AmbientGuard` redirects `Date.now` and similar functions instead.
   ...(serviceGlobal === globalThis ? [] : ['Math', 'Date', 'Atomics']),
 ].filter((name) => name in serviceGlobal);
-/** Node.js prints these once per host process, so only the first simulated process would get them. */
+/**
+ * Node.js prints these once per host process, so only the first simulated process would get them.
+ */
 const HOST_WARNINGS: readonly unknown[] = ['DeprecationWarning', 'ExperimentalWarning'];
 
 const isServiceCode: IsCaller = (frame) => frame.isEval() || isServiceScript(frame.getFileName());

@@ -1,5 +1,6 @@
-// The service of the self-test. It uses each built-in module that runs on simulated bindings, and throws if one misbehaves.
-// `cli/doctor/self-test-process.ts` reads its progress from SELF_TEST_STEP.
+// The service of the self-test. It uses each built-in module that runs on simulated bindings, and
+// throws if one misbehaves. `cli/doctor/self-test-process.ts` reads its progress from
+// SELF_TEST_STEP.
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';

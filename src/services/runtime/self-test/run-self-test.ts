@@ -11,7 +11,10 @@ const PRELOAD_FLAG = /^(?:-r|--require|--import)(?:=|$)/;
 // Read before any run: simulated code sees other values.
 const { env, execArgv, execPath, version } = process;
 
-/** The result of the self-test in this thread: why it failed, null if it passed, undefined if it has not run. */
+/**
+ * The result of the self-test in this thread: why it failed, null if it passed, undefined if it has
+ * not run.
+ */
 let knownFailure: string | null | undefined;
 
 /**
@@ -52,7 +55,10 @@ export function describeSelfTestFailure(failure: string): string {
   );
 }
 
-/** Call when a process fails. On an untested release whose self-test also fails, this makes the run inconclusive. */
+/**
+ * Call when a process fails. On an untested release whose self-test also fails, this makes the run
+ * inconclusive.
+ */
 export function checkRuntimeAfterFailure(host: NodeHost): void {
   const { limits } = host.simulation;
   if (isTestedRelease(version) || limits.unsupported.length > 0) return;

@@ -5,11 +5,14 @@ import type { GatewayOptions, GatewaySettings } from './settings.ts';
 
 export type { GatewayOptions } from './settings.ts';
 
-/** A gateway before a service: its parts are those that scenarios have between their tiers. */
+/**
+ * Creates an API gateway and load balancer in front of a service. It uses the same resilience
+ * components as the `tiers` protocol.
+ */
 export function gateway({ to, ...options }: GatewayOptions): Server {
   if (!URL.canParse(to) || new URL(to).port === '')
     throw new TypeError(
-      `a gateway leads to ${JSON.stringify(to)}: write the name and the port of a service, as http://api:3000`,
+      `gateway(): to: expected a URL with a service name and a port, such as http://api:3000, got ${JSON.stringify(to)}`,
     );
   return (_machines, env, run) => {
     const settings: GatewaySettings = {
@@ -29,14 +32,14 @@ export function gateway({ to, ...options }: GatewayOptions): Server {
   };
 }
 
-/** Of a service with replicas each one: they are called api1, api2, ... */
+/** Returns the origin of the service, or one origin for each of its replicas (api1, api2, ...). */
 function originsOf({ hostname, port }: URL, env: NodeEnv): readonly string[] {
   const names = Array.from({ length: env.nodeCount }, (_, id) => env.nameOf(id));
   const replicas = names.filter((name) => name.replace(/\d+$/, '') === hostname);
   const found = names.includes(hostname) ? [hostname] : replicas;
   if (found.length === 0)
     throw new TypeError(
-      `${env.name} leads to ${hostname}, and there is no service of that name: there are ${names.join(', ')}`,
+      `${env.name}: to: unknown service '${hostname}'. Available names: ${names.join(', ')}`,
     );
   return found.map((name) => `http://${name}:${port}`);
 }

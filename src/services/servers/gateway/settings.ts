@@ -4,29 +4,43 @@ import type { EJECTION_PRESETS } from '../../../resilience/outlier-ejection.ts';
 
 /** The options of `gateway()`. */
 export interface GatewayOptions {
-  /** The service behind it, and its port: `http://api:3000`; with replicas each of them. */
+  /**
+   * The upstream service and its port, such as `http://api:3000`. Requests are balanced over its
+   * replicas.
+   */
   readonly to: string;
-  /** Which replica gets the next request. Default: `round-robin`. */
+  /** The policy that picks a replica for each request. Defaults to `round-robin`. */
   readonly balancer?: BalancerPolicy;
-  /** Whether replicas that fail get none for a while, by the defaults of Envoy or nginx. Default: `none`. */
+  /**
+   * Outlier ejection: temporarily removes failing replicas, using the defaults of Envoy or nginx.
+   * Defaults to `none`.
+   */
   readonly ejection?: keyof typeof EJECTION_PRESETS | 'none';
-  /** A circuit breaker, as this library has it by default. Default: `none`. */
+  /** A circuit breaker with the default settings of the named library. Defaults to `none`. */
   readonly breaker?: BreakerPreset | 'none';
-  /** How many requests it lets through in any second; others get 429. Default: any number. */
+  /**
+   * Maximum number of requests in any one-second window. Excess requests get 429. Unlimited by
+   * default.
+   */
   readonly perSecond?: number;
-  /** How many may be under way behind it; others get 503. Default: any number. */
+  /**
+   * Maximum number of concurrent upstream requests. Excess requests get 503. Unlimited by default.
+   */
   readonly maxConcurrency?: number;
   /** Alias of `maxConcurrency`. */
   readonly atATime?: number;
-  /** How often a request that changes nothing is tried in all, 100 ms apart at first. Default: 1. */
+  /**
+   * Maximum number of attempts for a GET, HEAD or OPTIONS request, with exponential backoff from
+   * 100 ms. Defaults to 1.
+   */
   readonly attempts?: number;
-  /** How long an answer is waited for. Default: 10,000. */
+  /** Timeout in ms for an upstream response. Defaults to 10,000. */
   readonly timeoutMs?: number;
-  /** Default: 80. */
+  /** Port to listen on. Defaults to 80. */
   readonly port?: number;
 }
 
-/** As the gateway's process is told. */
+/** The resolved options that are passed to the gateway's process. */
 export type GatewaySettings = Required<Omit<GatewayOptions, 'to' | 'maxConcurrency'>> & {
   readonly to: readonly string[];
 };

@@ -29,7 +29,9 @@ const ANSWER: readonly Header[] = [
 export interface Call {
   readonly send: (message: Uint8Array) => void;
   readonly end: (status?: number, text?: string) => void;
-  /** Reports that the call needs a feature that only the real server has. The caller still ends it. */
+  /**
+   * Reports that the call needs a feature that only the real server has. The caller still ends it.
+   */
   readonly reject: (feature: string) => void;
 }
 

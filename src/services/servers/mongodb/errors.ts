@@ -48,7 +48,9 @@ export const typeMismatch = (text: string): MongoFailure =>
 export const notSimulated = (what: string): MongoFailure =>
   new MongoFailure(NOT_IMPLEMENTED, 'NotImplemented', `${what} is not simulated by splitbrain`);
 
-/** Returns the argument of {@link notSimulated} if that function made the error, and null otherwise. */
+/**
+ * Returns the argument of {@link notSimulated} if that function made the error, and null otherwise.
+ */
 export function findNotSimulated(code: unknown, message: string): string | null {
   if (code !== NOT_IMPLEMENTED) return null;
   return (

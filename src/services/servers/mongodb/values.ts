@@ -20,8 +20,8 @@ export interface Special {
     | 'minKey'
     | 'maxKey';
   /**
-   * Milliseconds for a date; hex digits for an ObjectId, binary data (its subtype first) and a Decimal128; `pattern/flags` for a regular
-   * expression.
+   * Milliseconds for a date; hex digits for an ObjectId, binary data (its subtype first) and a
+   * Decimal128; `pattern/flags` for a regular expression.
    */
   readonly of: string | number;
 }

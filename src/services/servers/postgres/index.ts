@@ -11,7 +11,7 @@ export type { PostgresOptions } from './postgres-server.ts';
 
 const engines = new Engines<SimulatedTcp>();
 
-/** A PostgreSQL server for the services of a simulation, at `postgres://<node>:5432`. */
+/** Creates a PostgreSQL server for the simulation, reachable at `postgres://<node>:5432`. */
 export function postgres({
   schema = '',
   server = false,

@@ -1,4 +1,6 @@
-/** https://www.postgresql.org/docs/current/protocol-message-formats.html */
+/**
+ * PostgreSQL message formats: https://www.postgresql.org/docs/current/protocol-message-formats.html
+ */
 
 export function int32(...values: readonly number[]): Buffer {
   const bytes = Buffer.alloc(values.length * 4);
@@ -6,7 +8,7 @@ export function int32(...values: readonly number[]): Buffer {
   return bytes;
 }
 
-/** A message of the server or a client; a text ends with a zero byte. */
+/** Encodes a protocol message. String parts are NUL-terminated. */
 export function message(type: string, ...parts: readonly (string | Uint8Array)[]): Buffer {
   const body = parts.map((part) => (typeof part === 'string' ? Buffer.from(`${part}\0`) : part));
   const length = body.reduce((sum, part) => sum + part.length, 4);
@@ -26,18 +28,18 @@ export function errorResponse(severity: 'ERROR' | 'FATAL', code: string, text: s
 
 export const typeOf = (one: Buffer): string => String.fromCharCode(one[0]!);
 
-/** The text that begins at `at`. */
+/** Reads the NUL-terminated string at `offset`. */
 export const textAt = (bytes: Buffer, at: number): string =>
   bytes.toString('utf8', at, bytes.indexOf(0, at));
 
-/** What a client's message says in SQL; empty: nothing. */
+/** Returns the SQL of a Query or Parse message, and an empty string for any other message. */
 export function sqlOf(one: Buffer): string {
   const type = typeOf(one);
   if (type === 'Q') return textAt(one, 5);
   return type === 'P' ? textAt(one, one.indexOf(0, 5) + 1) : '';
 }
 
-/** Whole messages: what is left at the end is none yet. */
+/** Splits bytes into complete messages, ignoring an incomplete one at the end. */
 export function messagesIn(bytes: Buffer): Buffer[] {
   const found: Buffer[] = [];
   for (let at = 0; at + 5 <= bytes.length;) {
@@ -49,7 +51,7 @@ export function messagesIn(bytes: Buffer): Buffer[] {
   return found;
 }
 
-/** Takes messages out of what a client sends. The first ones have no type. */
+/** Splits a client's byte stream into messages. Startup messages have no type byte. */
 export class MessageReader {
   #rest = Buffer.alloc(0);
   isStarted = false;

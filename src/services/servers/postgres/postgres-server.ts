@@ -21,16 +21,20 @@ import { checkStartupParameters, describeTlsUse, TLS_FALLBACK_US } from './start
 
 /** The options of `postgres()`. */
 export interface PostgresOptions {
-  /** What the database has when a run begins: SQL, or a file of it (a path that ends with `.sql`, or a URL). */
+  /**
+   * Initial contents of the database in each run: SQL text, a path that ends in `.sql`, or a file
+   * URL.
+   */
   readonly schema?: string | URL;
   /**
-   * A real server in place of PGlite: transactions then interleave, wait for locks and end in deadlocks. `true`: the one that is installed;
-   * or the folder of its programs. It is started for the run, in a folder of its own.
+   * Uses a real PostgreSQL server instead of PGlite, so that transactions interleave, wait for
+   * locks and can deadlock. Pass `true` for the installed server, or the directory of its binaries.
+   * It runs in a temporary directory.
    */
   readonly server?: boolean | string;
-  /** Clients must say it. Default: whoever connects is let in, whatever they say. */
+  /** The password that clients must send. By default, any credentials are accepted. */
   readonly password?: string;
-  /** Default: 5432. */
+  /** Port to listen on. Defaults to 5432. */
   readonly port?: number;
 }
 
@@ -40,14 +44,17 @@ export interface PostgresSettings {
 }
 
 const BACKLOG = 200;
-/** Followed by the client's number. */
+/** Timer name prefix, followed by the client's ID. */
 const TLS_TIMER = 'tls ';
 
 const CANCEL_REQUEST = 80_877_102;
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
 const CLEARTEXT_PASSWORD = 3;
-/** Messages after which a client waits for an answer: a query, Sync, Flush, a function call, the end of what COPY reads. */
+/**
+ * Message types after which a client waits for a response: Query, Sync, Flush, FunctionCall,
+ * CopyDone and CopyFail.
+ */
 const ASKING = /[QSHFcf]/;
 
 interface Client extends Asker {
@@ -55,11 +62,14 @@ interface Client extends Asker {
   readonly secret: number;
   readonly reader: MessageReader;
   isWelcome: boolean;
-  /** Since the last one that asked for an answer. */
+  /** Messages received since the last one that expects a response. */
   messages: Buffer[];
 }
 
-/** One incarnation of a PostgreSQL server: its connections. What they ask, `engine` answers. */
+/**
+ * One incarnation of a PostgreSQL server. It handles the connections and forwards their queries to
+ * `engine`.
+ */
 export class PostgresServer implements NodeProgram {
   readonly #tcp: SimulatedTcp;
   readonly #env: NodeEnv;
@@ -67,7 +77,7 @@ export class PostgresServer implements NodeProgram {
   readonly #engine: DatabaseEngine;
   readonly #clients = new Map<number, Client>();
   readonly #turns: Turns;
-  /** Clients that asked for TLS and have not continued without it, by timer name. */
+  /** Clients that requested TLS and have not yet continued without it, by timer name. */
   readonly #declinedTls = new Map<string, SuspectPeriod>();
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, settings: PostgresSettings, engine: DatabaseEngine) {
@@ -97,7 +107,7 @@ export class PostgresServer implements NodeProgram {
     this.#declinedTls.delete(name);
   }
 
-  /** SIGTERM: a fast shutdown. */
+  /** Performs a fast shutdown on SIGTERM. */
   onStop(): void {
     for (const { connection } of this.#clients.values())
       connection?.write(
@@ -166,7 +176,10 @@ export class PostgresServer implements NodeProgram {
     }
   }
 
-  /** Clients that only prefer TLS continue without it. The others fail without telling the server. */
+  /**
+   * A client that only prefers TLS continues without it. One that requires it fails without
+   * notifying the server.
+   */
   #declineTls(client: Client): void {
     const timer = `${TLS_TIMER}${client.id}`;
     const { limits } = this.#tcp.simulation;

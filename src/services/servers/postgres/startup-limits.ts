@@ -1,7 +1,7 @@
 import type { UnsupportedFeature } from '../../../sim/engine/limits.ts';
 import { describeUse, rejectUse, TLS_ADVICE, type ClientLink } from '../unsupported.ts';
 
-/** Startup parameters that the server needs no support for, with the values for which that is true. */
+/** Startup parameters that are safe to ignore, with the values for which that is true. */
 const HARMLESS: ReadonlyMap<string, RegExp> = new Map([
   ['user', /^/],
   ['database', /^/],
@@ -13,7 +13,9 @@ const HARMLESS: ReadonlyMap<string, RegExp> = new Map([
   ['replication', /^(?:false|off|no|0)$/i],
 ]);
 
-/** A client that needs TLS gives up within this time after the server has declined it. */
+/**
+ * A client that has not continued within this time after TLS was declined is assumed to require it.
+ */
 export const TLS_FALLBACK_US = 1_000_000;
 
 /** Reports the parameters of a startup message that the server does not apply. */

@@ -7,11 +7,11 @@ import { Queue, type DeathReason, type QueueDoors, type QueueSettings } from './
 import { EXCHANGE_TYPES, isSame, route, type Binding, type Exchange } from './routing.ts';
 
 export interface BrokerDoors extends Pick<QueueDoors, 'nowMs' | 'wakeAt'> {
-  /** Keeps it on the disk. */
+  /** Appends an entry to the journal. */
   readonly write: (entry: Entry) => void;
 }
 
-/** Exchanges, queues and what binds them. */
+/** The broker's exchanges, queues and bindings. */
 export class Broker {
   readonly queues = new Map<string, Queue>();
   readonly #exchanges = new Map<string, Exchange>();
@@ -27,7 +27,7 @@ export class Broker {
     }
   }
 
-  /** What the disk has kept. */
+  /** Rebuilds the state from the journal. */
   restore(entries: readonly Entry[]): void {
     const messages = new Map<string, Map<number, Held>>();
     for (const entry of entries) {
@@ -59,7 +59,7 @@ export class Broker {
     for (const queue of this.queues.values()) queue.serve();
   }
 
-  /** The same in as few entries as possible. */
+  /** Returns the minimal journal entries that recreate the durable state, for compaction. */
   entries(): readonly Entry[] {
     const all: Entry[] = [];
     for (const exchange of this.#exchanges.values())
@@ -118,7 +118,7 @@ export class Broker {
     this.#unbind((one) => isSame(one, binding));
   }
 
-  /** An exchange that goes by itself goes with its last binding. */
+  /** An auto-delete exchange is deleted with its last binding. */
   #unbind(isMeant: (binding: Binding) => boolean): void {
     const gone = this.#bindings.filter(isMeant);
     this.#bindings = this.#bindings.filter((one) => !isMeant(one));
@@ -139,7 +139,7 @@ export class Broker {
 
   // --- queues ---
 
-  /** As `user` may see it. */
+  /** Returns the queue, or throws if it is missing or exclusive to another connection. */
   queue(name: string, user: object): Queue {
     const queue = this.queues.get(name);
     if (queue === undefined) throw new AmqpError('NOT_FOUND', `no queue '${name}' in vhost '/'`);
@@ -173,12 +173,12 @@ export class Broker {
     return length;
   }
 
-  /** A queue that goes by itself goes with its last consumer. */
+  /** An auto-delete queue is deleted with its last consumer. */
   consumerLeft(queue: Queue): void {
     if (queue.settings.isAutoDelete && queue.consumers === 0) this.deleteQueue(queue);
   }
 
-  /** The connection is gone, and what it alone could use. */
+  /** Deletes the exclusive queues of a closed connection. */
   left(user: object): void {
     for (const queue of [...this.queues.values()])
       if (queue.owner === user) this.deleteQueue(queue);
@@ -204,7 +204,7 @@ export class Broker {
 
   // --- messages ---
 
-  /** The queues that it came to. */
+  /** Routes a message and returns the queues that received it. */
   publish(message: Message): readonly Queue[] {
     const names = route(this.#exchanges, this.#bindings, message.exchange, message.key);
     const queues = names.flatMap((name) => this.queues.get(name) ?? []);

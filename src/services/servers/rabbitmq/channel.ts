@@ -10,19 +10,19 @@ import type { Consumer, Queue } from './queue.ts';
 import { queueSettingsOf } from './queue-settings.ts';
 import { AmqpReader, type Table } from './tables.ts';
 
-/** What a channel needs of its connection. */
+/** The parts of its connection that a channel uses. */
 export interface ChannelDoors {
   readonly broker: Broker;
-  /** Whose exclusive queues it may use. */
+  /** Identifies the connection, which owns exclusive queues. */
   readonly user: object;
   send<V>(method: Method<V>, values: V): void;
   sendMessage<V>(method: Method<V>, values: V, message: Message): void;
   whenSafe(act: () => void): void;
-  /** For names that the server gives. */
+  /** Generates a server-assigned queue name or consumer tag. */
   newName(prefix: string): string;
 }
 
-/** Given out, and not yet acknowledged. */
+/** A delivered message that has not been acknowledged yet. */
 interface Delivered {
   readonly held: Held;
   readonly queue: Queue;
@@ -41,21 +41,24 @@ interface Publishing {
 const PERSISTENT = 2;
 const NO_ROUTE = 312;
 
-/** One channel of a connection: its consumers, what they have not acknowledged, and its confirms. */
+/**
+ * One channel of a connection, with its consumers, unacknowledged deliveries and publisher
+ * confirms.
+ */
 export class Channel {
   readonly #doors: ChannelDoors;
   readonly #broker: Broker;
   readonly #consumers = new Map<string, ChannelConsumer>();
   readonly #unacked = new Map<number, Delivered>();
   #lastDelivery = 0;
-  /** Of each consumer that is still to come; 0: no limit. */
+  /** Prefetch limit of each new consumer. 0 means no limit. */
   #prefetch = 0;
-  /** Of all consumers together. */
+  /** Prefetch limit shared by all consumers of the channel. */
   #prefetchOfAll = 0;
-  /** The queue declared last, which an empty name means. */
+  /** The most recently declared queue, to which an empty queue name refers. */
   #latestQueue = '';
   #publishing: Publishing | null = null;
-  /** Messages published since confirms were asked for; null: they were not. */
+  /** Number of messages published in confirm mode, or null if confirms are off. */
   #published: number | null = null;
   #isOver = false;
   readonly #handlers: ReadonlyMap<number, (reader: AmqpReader) => void>;
@@ -100,7 +103,7 @@ export class Channel {
     this.#publishWhole();
   }
 
-  /** Closed, or lost: others get what was not acknowledged. */
+  /** Closes the channel and requeues its unacknowledged messages. */
   over(): void {
     if (this.#isOver) return;
     this.#isOver = true;
@@ -285,7 +288,10 @@ export class Channel {
     return this.#lastDelivery;
   }
 
-  /** Those that an answer of the client's is about: up to a delivery, 0 being the last, or this one alone. */
+  /**
+   * Removes and returns the deliveries that an ack or nack refers to. With `isMultiple` these are
+   * all up to the tag, and tag 0 means all.
+   */
   #settled(delivery: number, isMultiple: boolean): readonly Delivered[] {
     const all = [...this.#unacked];
     const meant = isMultiple
@@ -321,7 +327,7 @@ export class Channel {
     return queues;
   }
 
-  /** There may be room again. */
+  /** Dispatches more messages, since prefetch capacity may have become free. */
   #serve(): void {
     for (const { queue } of this.#consumers.values()) queue.serve();
   }

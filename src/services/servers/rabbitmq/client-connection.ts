@@ -14,29 +14,32 @@ const PROTOCOL = Buffer.from('AMQP\0\0\x09\x01', 'latin1');
 const AMQP_1 = /^AMQP.\x01\0\0/s;
 const FRAME = { method: 1, header: 2, body: 3, heartbeat: 8 } as const;
 const FRAME_END = 0xce;
-/** Its kind, its channel, its length, and the octet at its end. */
+/** Bytes for the frame type, channel, length and end marker. */
 const FRAME_OVERHEAD = 8;
 const TUNED = { channels: 2_047, frameBytes: 131_072, heartbeatS: 60 };
 const SECOND_US = 1_000_000;
 
-/** What a connection needs of the server. */
+/** The parts of the server that a connection uses. */
 export interface Doors extends Pick<ChannelDoors, 'broker' | 'whenSafe' | 'newName'> {
   readonly broker: Broker;
-  /** null: any. */
+  /** Null accepts any password. */
   readonly password: string | null;
   monotonicUs(): number;
-  /** `beat` is to be called after this time; null: no more. */
+  /** Schedules a call of `beat` after this delay. Null cancels it. */
   beatAfter(connection: ClientConnection, delayUs: number | null): void;
   closed(connection: ClientConnection): void;
 }
 
-/** One client's connection. */
+/** An AMQP 0-9-1 client connection. */
 export class ClientConnection {
   readonly number: number;
   readonly #doors: Doors;
   readonly #socket: Connection;
   readonly #channels = new Map<number, Channel>();
-  /** Channels that were closed by an error, and whose clients have not answered that. */
+  /**
+   * Channels that the server closed with an error, and for which the client has not yet sent
+   * close-ok.
+   */
   readonly #closing = new Set<number>();
   #rest: Buffer = Buffer.alloc(0);
   #hasBegun = false;
@@ -63,7 +66,10 @@ export class ClientConnection {
     });
   }
 
-  /** Half a heartbeat has passed: says that it is there, and gives up a client that has not for two of them. */
+  /**
+   * Runs every half heartbeat interval. Sends a heartbeat, or resets the connection if the client
+   * has been silent for two intervals.
+   */
   beat(): void {
     if (this.#doors.monotonicUs() - this.#heardUs > 2 * this.#heartbeatUs) {
       this.#socket.reset();
@@ -200,7 +206,7 @@ export class ClientConnection {
     };
   }
 
-  // --- the connection's own methods ---
+  // --- connection methods ---
 
   #method(id: number, reader: AmqpReader): void {
     const { startOk, tune, tuneOk, open, openOk, close, closeOk } = methods.connection;
@@ -237,7 +243,7 @@ export class ClientConnection {
     );
   }
 
-  // --- what it says ---
+  // --- sending ---
 
   #send<V>(channel: number, { id, write }: Method<V>, values: V): void {
     const writer = new AmqpWriter().uint32(id);

@@ -3,7 +3,10 @@ import { readProperties, writeProperties } from './properties.ts';
 import type { DeathReason, QueueSettings } from './queue.ts';
 import { plainIn, tableOf, type Table, type Value } from './tables.ts';
 
-/** The message for the dead-letter exchange, with what has befallen it in `x-death`, the latest first. */
+/**
+ * Builds the message for the dead-letter exchange. Its `x-death` header lists the most recent event
+ * first.
+ */
 export function deadLetterOf(
   { message }: Held,
   { name, deadLetterExchange, deadLetterKey }: QueueSettings,
@@ -42,7 +45,10 @@ export function deadLetterOf(
   };
 }
 
-/** A message that comes to a queue again in which it died, and that nobody has rejected since, would go round for ever. */
+/**
+ * Detects a dead-letter cycle: the message returns to a queue that dead-lettered it, with no
+ * rejection in between.
+ */
 export function goesRound(message: Message, queue: string): boolean {
   const deaths = deathsIn(readProperties(message.properties).headers ?? new Map());
   const at = deaths.findIndex((death) => plainIn(death, 'queue') === queue);

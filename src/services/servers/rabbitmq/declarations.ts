@@ -13,7 +13,7 @@ export function refuseReserved(kind: string, name: string): void {
 
 type Setting = string | number | boolean | null;
 
-/** What a declaration says of itself, by AMQP's names. */
+/** Maps declaration fields to their AMQP names. */
 const FLAGS: Readonly<Record<string, string>> = {
   type: 'type',
   isDurable: 'durable',
@@ -29,7 +29,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   isQuorum: 'x-queue-type',
 };
 
-/** Who declares what is there must want it as it is. */
+/** Throws if a redeclaration differs from the existing exchange or queue. */
 export function refuseOther<T extends { readonly name: string }>(
   kind: string,
   there: T,
@@ -47,7 +47,7 @@ export function refuseOther<T extends { readonly name: string }>(
   );
 }
 
-/** With the type that most clients send it as. */
+/** Formats an argument for an error message, with the type that most clients send it as. */
 function argumentOf(value: Setting): string {
   if (value === null) return 'none';
   if (typeof value === 'boolean') return argumentOf(value ? 'quorum' : 'classic');
@@ -59,7 +59,7 @@ function argumentOf(value: Setting): string {
   return `the value '${String(value)}' of type '${type}'`;
 }
 
-/** `direct`, and so on. */
+/** Parses an exchange type such as `direct`. */
 export function typeOf(name: string): Exchange['type'] {
   const type = EXCHANGE_TYPES.find((known) => known === name);
   if (type !== undefined) return type;

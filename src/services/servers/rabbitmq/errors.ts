@@ -1,4 +1,7 @@
-/** Reply codes of AMQP's by the words that RabbitMQ puts before its texts. Those of the second list end the connection. */
+/**
+ * AMQP reply codes, by the name that RabbitMQ prefixes to its error texts. These close the channel,
+ * and those in CONNECTION_CODES close the connection.
+ */
 const CHANNEL_CODES = {
   ACCESS_REFUSED: 403,
   NOT_FOUND: 404,
@@ -17,7 +20,7 @@ const CONNECTION_CODES = {
 } as const;
 const CODES = { ...CHANNEL_CODES, ...CONNECTION_CODES };
 
-/** What closes a channel, or the whole connection. */
+/** An error that closes a channel or the whole connection. */
 export class AmqpError extends Error {
   readonly code: number;
   readonly endsConnection: boolean;

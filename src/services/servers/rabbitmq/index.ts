@@ -3,12 +3,12 @@ import { RabbitmqServer } from './rabbitmq-server.ts';
 
 /** The options of `rabbitmq()`. */
 export interface RabbitmqServerOptions {
-  /** Of every user (default: any is good). */
+  /** The password of every user. By default, any password is accepted. */
   readonly password?: string;
   readonly port?: number;
 }
 
-/** A RabbitMQ server for the services of a simulation, at `amqp://<node>`. */
+/** Creates a simulated RabbitMQ server, reachable at `amqp://<node>`. */
 export function rabbitmq({ password, port = 5672 }: RabbitmqServerOptions = {}): Server {
   return ({ tcp }, env) => new RabbitmqServer(tcp, env, port, password ?? null);
 }

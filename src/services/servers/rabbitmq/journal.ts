@@ -3,7 +3,9 @@ import type { Binding, Exchange } from './routing.ts';
 import type { Message } from './messages.ts';
 import type { QueueSettings } from './queue.ts';
 
-/** What is to outlive the process. Messages by their queue and their number in it. */
+/**
+ * A durable state change. Messages are identified by their queue and their sequence number in it.
+ */
 export type Entry =
   | readonly ['exchange', Exchange]
   | readonly ['exchange gone', string]
@@ -16,14 +18,17 @@ export type Entry =
 
 const FILE = 'rabbitmq';
 const FLUSH = 'journal-flush';
-/** Messages are written in batches: what a killed server had not written yet is gone, and was not confirmed. */
+/**
+ * Entries are written in batches. A crash loses the unwritten ones, none of which have been
+ * confirmed.
+ */
 const FLUSH_AFTER_US = 5_000;
 const LEAST_TO_COMPACT = 2_000;
 
-/** The server's disk. Confirms wait until what they stand for is on it. */
+/** The server's on-disk journal. Publisher confirms wait until their messages are durable. */
 export class Journal {
   readonly #env: NodeEnv;
-  /** All that is still of interest. */
+  /** Returns the live state, for compaction. */
   readonly #snapshot: () => readonly Entry[];
   #unwritten: Entry[] = [];
   #waiting: (() => void)[] = [];
@@ -51,7 +56,7 @@ export class Journal {
     this.#unwritten.push(entry);
   }
 
-  /** Once all that was written so far is on the disk. */
+  /** Calls `act` once all earlier entries are durable. */
   whenSafe(act: () => void): void {
     if (this.#unwritten.length > 0) this.#waiting.push(act);
     else if (this.#syncing.size > 0)

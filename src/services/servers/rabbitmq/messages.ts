@@ -1,17 +1,19 @@
-/** A message as it was published; its properties as they came, one character a byte. Never changed. */
+/** An immutable published message. The encoded properties and the body are latin1 strings. */
 export interface Message {
   readonly exchange: string;
   readonly key: string;
   readonly properties: string;
   readonly body: string;
   readonly isPersistent: boolean;
-  /** Its own time to live, ms. */
+  /** The per-message TTL in ms. */
   readonly ttlMs: number | null;
 }
 
-/** A message in a queue, or on its way to a consumer. */
+/** A message that is in a queue, or delivered but not yet acknowledged. */
 export interface Held {
-  /** Its place in the queue, which it keeps when it comes back. */
+  /**
+   * The sequence number in the queue, which restores the message's position when it is requeued.
+   */
   readonly number: number;
   readonly message: Message;
   readonly expiresMs: number | null;

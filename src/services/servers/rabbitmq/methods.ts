@@ -1,4 +1,5 @@
-// Not amqplib's codec: it is no public API, and the tests use amqplib as an independent client.
+// The amqplib codec is not used because it is not a public API, and because the tests use amqplib
+// as an independent client.
 import { AmqpReader, AmqpWriter, type Table } from './tables.ts';
 
 interface Field<T> {
@@ -7,7 +8,7 @@ interface Field<T> {
 }
 type FieldsOf<V> = { readonly [K in keyof V]: Field<V[K]> };
 
-/** One of AMQP's methods: a class, a number in it, and its arguments. */
+/** The codec of one AMQP method. `id` combines the class ID and the method ID. */
 export interface Method<V> {
   readonly id: number;
   readonly read: (reader: AmqpReader) => V;
@@ -43,7 +44,7 @@ const table: Field<Table> = {
   write: (writer, value) => writer.table(value),
 };
 
-/** Neighbouring flags share an octet, the first in its lowest bit. */
+/** Adjacent flags are packed into one octet, starting at the lowest bit. */
 function flags<N extends string>(...names: readonly N[]): Field<Readonly<Record<N, boolean>>> {
   return {
     read: (reader) => {
@@ -79,7 +80,7 @@ const exchangeBinding = {
   with: table,
 };
 
-/** Those that a server reads or writes. */
+/** The AMQP methods that the server reads or writes, grouped by class. */
 export const connection = {
   start: method(10, 10, {
     major: octet,
@@ -196,7 +197,7 @@ export const confirm = {
   selectOk: method(85, 11, {}),
 };
 
-/** Classes by their numbers, for errors. */
+/** Classes by ID, for error messages. */
 const CLASSES: Readonly<Record<number, readonly [string, object]>> = {
   10: ['connection', connection],
   20: ['channel', channel],
@@ -210,7 +211,7 @@ const CLASSES: Readonly<Record<number, readonly [string, object]>> = {
   ],
 };
 
-/** `queue.declare` */
+/** Returns a name such as `queue.declare`. */
 export function nameOfMethod(id: number): string {
   const [name, methods] = CLASSES[id >>> 16] ?? [`class ${id >>> 16}`, {}];
   const known = Object.entries(methods).find(

@@ -1,6 +1,6 @@
 import { AmqpReader, AmqpWriter, type Table } from './tables.ts';
 
-/** A message's properties in the order of their flags, the highest first. */
+/** Message properties in the order of their flag bits, highest first. */
 const TYPES = {
   contentType: 'text',
   contentEncoding: 'text',

@@ -11,7 +11,7 @@ const KNOWN = new Set([
   'x-dead-letter-routing-key',
 ]);
 
-/** What queue.declare asks for. */
+/** Parses and validates the settings of a queue.declare. */
 export function queueSettingsOf(
   name: string,
   is: Readonly<Record<'durable' | 'exclusive' | 'autoDelete', boolean>>,

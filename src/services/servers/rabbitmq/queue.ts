@@ -5,12 +5,12 @@ export interface QueueSettings {
   readonly isDurable: boolean;
   readonly isExclusive: boolean;
   readonly isAutoDelete: boolean;
-  /** Of every message, ms. */
+  /** TTL of every message in ms. */
   readonly ttlMs: number | null;
   readonly maxLength: number | null;
   readonly deadLetterExchange: string | null;
   readonly deadLetterKey: string | null;
-  /** On one server that is a durable queue with persistent messages alone. */
+  /** On a single server, a quorum queue is a durable queue that persists every message. */
   readonly isQuorum: boolean;
 }
 
@@ -18,17 +18,17 @@ export interface Consumer {
   readonly tag: string;
   readonly hasRoom: boolean;
   take(held: Held): void;
-  /** The queue is gone. */
+  /** Called when the queue is deleted. */
   cancelled(): void;
 }
 
-/** Why a message leaves its queue for the dead letters. */
+/** The reason why a message was dead-lettered. */
 export type DeathReason = 'rejected' | 'expired' | 'maxlen';
 
-/** What a queue needs of the server. */
+/** The parts of the server that a queue uses. */
 export interface QueueDoors {
   readonly nowMs: () => number;
-  /** `onTimer` is to be called then. */
+  /** Schedules a call of the queue's `onTimer` at this time. */
   readonly wakeAt: (queue: Queue, timeMs: number) => void;
   readonly died: (queue: Queue, held: Held, reason: DeathReason) => void;
   readonly keeps: (event: 'message' | 'delivered' | 'gone', queue: Queue, held: Held) => void;
@@ -36,12 +36,12 @@ export interface QueueDoors {
 
 export class Queue {
   readonly settings: QueueSettings;
-  /** The connection that alone may use it. */
+  /** The connection that has exclusive use of the queue, or null. */
   readonly owner: object | null;
   readonly #doors: QueueDoors;
   #ready: Held[] = [];
   readonly #unacked = new Set<Held>();
-  /** Whose turn it is comes first. */
+  /** In round-robin order, with the next consumer first. */
   #consumers: Consumer[] = [];
   #lastNumber = 0;
   #wakesAtMs: number | null = null;
@@ -61,7 +61,7 @@ export class Queue {
     return this.#consumers.length;
   }
 
-  /** All that is not acknowledged. */
+  /** All ready and unacknowledged messages, in order. */
   get messages(): readonly Held[] {
     return [...this.#unacked, ...this.#ready].sort((one, other) => one.number - other.number);
   }
@@ -84,13 +84,13 @@ export class Queue {
     this.serve();
   }
 
-  /** Found on the disk. */
+  /** Adds a message that was recovered from disk. */
   restore(held: Held): void {
     this.#lastNumber = Math.max(this.#lastNumber, held.number);
     this.#ready.push(held);
   }
 
-  /** Gives out what there is to who has room for it, in turn. */
+  /** Dispatches ready messages round-robin to the consumers that have prefetch capacity. */
   serve(): void {
     this.#expire();
     while (this.#ready.length > 0) {
@@ -102,7 +102,7 @@ export class Queue {
     }
   }
 
-  /** The next message, which is on its way until it is settled or comes back. */
+  /** Takes the next message, which stays unacknowledged until it is settled or requeued. */
   take(): Held | null {
     this.#expire();
     const held = this.#ready.shift();
@@ -120,7 +120,7 @@ export class Queue {
     if (this.#unacked.delete(held)) this.#die(held, 'rejected');
   }
 
-  /** To where they were; the caller serves. */
+  /** Requeues messages at their original positions. The caller must then dispatch them. */
   putBack(all: readonly Held[]): void {
     if (this.#isGone) return;
     for (const held of all) {
@@ -158,7 +158,7 @@ export class Queue {
     this.serve();
   }
 
-  /** Messages expire where they would be taken next. */
+  /** Messages expire only at the head of the queue. */
   #expire(): void {
     for (;;) {
       const expiresMs = this.#ready[0]?.expiresMs ?? null;

@@ -71,7 +71,7 @@ export class RabbitmqServer implements NodeProgram {
     this.#journal.whenSafe(() => this.#env.exit('asked to end'));
   }
 
-  /** What reports show of it. */
+  /** Returns the state shown in reports. */
   describe(): string {
     const queues = [...this.#broker.queues.values()];
     const messages = queues.reduce((sum, { length }) => sum + length, 0);

@@ -24,7 +24,10 @@ export function isSame(one: Binding, other: Binding): boolean {
   );
 }
 
-/** The names of the queues that a message comes to, each once. The nameless exchange knows each queue by its name. */
+/**
+ * Returns the distinct names of the queues that a message is routed to. The default exchange routes
+ * by queue name.
+ */
 export function route(
   exchanges: ReadonlyMap<string, Exchange>,
   bindings: readonly Binding[],
@@ -34,7 +37,7 @@ export function route(
   if (exchange === '') return [key];
   const queues = new Set<string>();
   const passed = new Set([exchange]);
-  // What is added on the way is visited, too.
+  // Iterating a Set also visits the exchanges that are added during the loop.
   for (const name of passed) {
     const type = exchanges.get(name)?.type;
     for (const binding of bindings) {
@@ -51,7 +54,7 @@ function matches(type: Exchange['type'] | undefined, pattern: string, key: strin
   return type === 'fanout' || (type === 'direct' && pattern === key);
 }
 
-/** `*` is one word, `#` any number of them. */
+/** `*` matches exactly one word of the routing key, and `#` matches zero or more. */
 function matchesTopic(pattern: readonly string[], words: readonly string[]): boolean {
   const [first, ...rest] = pattern;
   if (first === undefined) return words.length === 0;

@@ -1,6 +1,9 @@
 import { BytesReader, BytesWriter, MalformedMessage } from '../../wire/bytes.ts';
 
-/** A field with its type, as RabbitMQ's list has them (rabbitmq.com/amqp-0-9-1-errata.html), so that it goes on as it came. */
+/**
+ * A field value with its type tag (rabbitmq.com/amqp-0-9-1-errata.html), so that it can be
+ * re-encoded unchanged.
+ */
 export type Value =
   | readonly [type: 'F', value: Table]
   | readonly [type: 'A', value: readonly Value[]]
@@ -78,7 +81,7 @@ const SCALARS: Readonly<Record<string, Scalar>> = {
   ),
 };
 
-/** Long texts are one character a byte: they may hold anything. */
+/** Long strings may hold binary data, so they are read as latin1. */
 export class AmqpReader extends BytesReader {
   shortText(): string {
     return this.piece(this.uint8()).toString('utf8');
@@ -142,7 +145,7 @@ export class AmqpWriter extends BytesWriter {
   }
 }
 
-/** A table of texts, flags and tables. */
+/** Builds a table from strings, booleans and nested tables. */
 export function tableOf(fields: Readonly<Record<string, string | boolean | Table>>): Table {
   return new Map(
     Object.entries(fields).map(([name, value]): [string, Value] => {
@@ -152,7 +155,7 @@ export function tableOf(fields: Readonly<Record<string, string | boolean | Table
   );
 }
 
-/** What a field holds, if it is of one piece. */
+/** Returns a field's value if it is a scalar, and null otherwise. */
 export function plainIn(table: Table, name: string): Plain {
   const value = table.get(name)?.[1] ?? null;
   return typeof value === 'object' ? null : value;

@@ -1,7 +1,7 @@
 import { globs } from '../../../redis/index.ts';
 import type { Session } from './session.ts';
 
-/** Who listens to what. */
+/** Pub/sub subscriptions, by channel and by pattern. */
 export class Channels {
   readonly #byChannel = new Map<string, Set<Session>>();
   readonly #byPattern = new Map<string, Set<Session>>();
@@ -19,13 +19,13 @@ export class Channels {
     if (listeners.get(name)?.size === 0) listeners.delete(name);
   }
 
-  /** Its client is gone, or wants to hear nothing any more. */
+  /** Removes all subscriptions of a session. */
   forget(session: Session): void {
     for (const kind of ['channels', 'patterns'] as const)
       for (const name of [...session[kind]]) this.remove(kind, name, session);
   }
 
-  /** How many were told. */
+  /** Returns the number of receivers. */
   publish(channel: string, text: string): number {
     let told = 0;
     for (const session of this.#byChannel.get(channel) ?? []) {

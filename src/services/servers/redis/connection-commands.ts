@@ -8,7 +8,7 @@ import type { Session } from './session.ts';
 const DATABASES = 16;
 const WRONG_PASSWORD = error('WRONGPASS invalid username-password pair or user is disabled.');
 
-/** The commands on a client's own connection. */
+/** Commands that affect the client's connection. */
 export const connectionCommands: Readonly<Record<string, ServerCommand>> = {
   AUTH: { arity: [1, 2], run: auth },
   HELLO: { arity: [0, Infinity], run: hello },
@@ -110,7 +110,7 @@ function hello(
   };
 }
 
-/** What CLIENT of Redis 7.0 knows besides. */
+/** CLIENT subcommands of Redis 7.0 that are not simulated. */
 const OTHER_CLIENT_WORDS = [
   'CACHING',
   'GETREDIR',

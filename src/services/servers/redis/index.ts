@@ -4,7 +4,7 @@ import { RedisServer } from './redis-server.ts';
 
 export type { Persistence, RedisServerOptions } from './options.ts';
 
-/** A Redis server for the services of a simulation, at `redis://<node>:6379`. */
+/** Creates a simulated Redis server, reachable at `redis://<node>:6379`. */
 export function redis({
   persistence = 'snapshots',
   password,

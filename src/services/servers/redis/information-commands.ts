@@ -3,7 +3,7 @@ import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
 import { VERSION, type ServerCommand } from './server-command.ts';
 
-/** What a server tells of itself, and what concerns all its databases. */
+/** Commands that report on the server or affect all its databases. */
 export const informationCommands: Readonly<Record<string, ServerCommand>> = {
   INFO: { arity: [0, Infinity], run: (server, _, sections) => ({ text: info(server, sections) }) },
   CONFIG: { arity: [1, Infinity], run: (server, _, args) => config(server, args) },

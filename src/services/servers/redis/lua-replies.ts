@@ -2,7 +2,10 @@ import { castToInteger, integerReply, type Reply } from '../../../redis/index.ts
 import { LuaTable } from '../lua/table.ts';
 import type { LuaValue } from '../lua/value.ts';
 
-/** A command's reply as a script sees it: nil is false, a status or an error a table. */
+/**
+ * Converts a command's reply to a Lua value. Nil becomes false, and a status or error becomes a
+ * table.
+ */
 export function toLua(reply: Reply): LuaValue {
   if (reply === null) return false;
   if (typeof reply === 'string' || typeof reply === 'number') return reply;
@@ -13,7 +16,7 @@ export function toLua(reply: Reply): LuaValue {
     : new LuaTable().with('err', reply.error);
 }
 
-/** What a client gets of what a script returns. */
+/** Converts a script's return value to a reply. */
 export function toReply(value: LuaValue): Reply {
   if (typeof value === 'string') return value;
   if (typeof value === 'number') return integerReply(castToInteger(value));

@@ -22,7 +22,7 @@ import { LuaError, type LuaFunction, type LuaValue } from '../lua/value.ts';
 import { toLua, toReply } from './lua-replies.ts';
 import { VERSION } from './server-command.ts';
 
-/** A script's text is compiled once for all servers of all runs. */
+/** Compiled scripts by source text, shared by all servers and runs. */
 // eslint-disable-next-line determinism/no-module-state -- caches a pure function
 const compiled = new Map<string, ReturnType<typeof compile>>();
 
@@ -33,7 +33,7 @@ export interface ScriptEvents {
   readonly onUnsupported: (feature: string) => void;
 }
 
-/** The Lua scripts of one server, by the SHA-1 of their text. */
+/** The Lua scripts of one server, by the SHA-1 of their source. */
 export class LuaScripts implements ScriptCommands {
   readonly #lua = new LuaState();
   readonly #loaded = new Map<string, LuaFunction>();
@@ -126,7 +126,7 @@ export class LuaScripts implements ScriptCommands {
     return error(`${text} script: ${hash}, on @user_script:${this.#lua.line}.`);
   }
 
-  /** The table `redis` that scripts see. */
+  /** Creates the `redis` table that scripts use. */
   #redis(): LuaTable {
     const call = (words: readonly LuaValue[]): LuaValue => {
       if (words.length === 0)

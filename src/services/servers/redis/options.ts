@@ -8,11 +8,11 @@ export type Persistence = 'snapshots' | 'everysec' | 'always' | 'no' | 'none';
 
 /** The options of `redis()`. */
 export interface RedisServerOptions {
-  /** Default: `snapshots`. */
+  /** How the data is persisted. Defaults to `snapshots`. */
   readonly persistence?: Persistence;
-  /** Clients must say it first (`requirepass`). Default: none. */
+  /** The password that clients must authenticate with (`requirepass`). By default there is none. */
   readonly password?: string;
-  /** Default: 6379. */
+  /** Port to listen on. Defaults to 6379. */
   readonly port?: number;
 }
 

@@ -10,7 +10,7 @@ import {
 } from '../../../redis/index.ts';
 import type { Persistence } from './options.ts';
 
-/** Redis' `save` as it is installed. */
+/** Redis' default `save` rules. */
 const SAVE_POINTS = [
   { afterS: 3_600, changes: 1 },
   { afterS: 300, changes: 100 },
@@ -18,7 +18,7 @@ const SAVE_POINTS = [
 ];
 const SNAPSHOT_TAKES_US = 10_000;
 
-/** What a server writes on its disk, and finds there. */
+/** The persistence of a server: an append-only file or RDB snapshots. */
 export class Persisted {
   readonly #aof: AppendOnlyFile;
   readonly #snapshots: Snapshots | null;
@@ -36,13 +36,13 @@ export class Persisted {
       : null;
   }
 
-  /** The error for whatever writes while it cannot be kept. */
+  /** The error for write commands while persistence is failing, or null. */
   get refusal(): ErrorReply | null {
     if (this.#aof.refuses) return FILE_FAILING;
     return this.#snapshots?.refuses === true ? SNAPSHOT_FAILING : null;
   }
 
-  /** Changes since the last snapshot. */
+  /** Number of changes since the last snapshot. */
   get changes(): number {
     return this.#snapshots?.changes ?? 0;
   }

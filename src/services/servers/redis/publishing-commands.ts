@@ -44,7 +44,10 @@ function subscribes(word: string, kind: Kind): ServerCommand {
   };
 }
 
-/** Without a name from all; who listened to none hears it once. */
+/**
+ * Without arguments, unsubscribes from everything. A client without subscriptions still gets one
+ * reply.
+ */
 function unsubscribes(word: string, kind: Kind): ServerCommand {
   return {
     arity: [0, Infinity],

@@ -38,7 +38,9 @@ const EXPIRY_EVERY_US = 100_000;
 const BACKLOG = 511;
 const SENTINEL_PORT = 26_379;
 
-/** A map, since a verb comes from a client and may be a word that every object has. */
+/**
+ * This is a Map because a client could send a name such as `constructor`, which every object has.
+ */
 const commands: ReadonlyMap<string, ServerCommand> = new Map(
   Object.entries({
     ...connectionCommands,
@@ -48,7 +50,7 @@ const commands: ReadonlyMap<string, ServerCommand> = new Map(
     ...waitingCommands,
   }),
 );
-/** What the server understands, in capitals. */
+/** Upper-case names of all commands that the server supports. */
 export const REDIS_COMMANDS: readonly string[] = [
   ...new Set([...commands.keys(), ...STORE_COMMANDS]),
 ].sort((a, b) => (a < b ? -1 : 1));
@@ -64,7 +66,7 @@ const WHILE_SUBSCRIBED = new Set([
   'RESET',
 ]);
 
-/** One incarnation of a Redis server that speaks to its clients over TCP. */
+/** One incarnation of a Redis server that speaks RESP over TCP. */
 export class RedisServer implements NodeProgram {
   readonly env: NodeEnv;
   readonly settings: RedisSettings;
@@ -73,13 +75,13 @@ export class RedisServer implements NodeProgram {
   readonly waiting: WaitingClients;
   readonly sessions = new Map<number, Session>();
   readonly startedUs: number;
-  /** By its wall clock. */
+  /** Start time on the server's wall clock. */
   readonly startedMs: number;
-  /** How many commands were carried out. */
+  /** Number of commands processed. */
   processed = 0;
   readonly #tcp: SimulatedTcp;
   readonly #stores: readonly RedisStore[];
-  /** What the command being carried out has changed so far. */
+  /** Changes made so far by the current command. */
   #effects: Effect[] = [];
   #nextClient = 1;
   /** The client whose command is running. */
@@ -156,7 +158,7 @@ export class RedisServer implements NodeProgram {
     this.persisted.onSynced(token, failure);
   }
 
-  /** SHUTDOWN, or SIGTERM: it saves what it would keep, and ends. */
+  /** Handles SHUTDOWN or SIGTERM: closes the connections, persists the data and exits. */
   onStop(): void {
     for (const session of this.sessions.values()) session.isClosing = true;
     this.#settle();
@@ -171,12 +173,15 @@ export class RedisServer implements NodeProgram {
     return EPOCH_MS + Math.floor(this.env.wallUs() / 1_000);
   }
 
-  /** Runs a command on the data that the client has selected. */
+  /** Executes a data command on the client's selected database. */
   execute(session: Session, words: readonly string[]): Reply {
     return this.store(session.database).execute(words, this.nowMs());
   }
 
-  /** Any command, as the client is now; undefined: it was answered already, or will be later. */
+  /**
+   * Executes any command. Returns undefined if the reply has already been sent or will be sent
+   * later.
+   */
   run(session: Session, words: readonly string[]): TypedReply | undefined {
     const [verb = '', ...args] = words;
     const name = verb.toUpperCase();
@@ -191,7 +196,9 @@ export class RedisServer implements NodeProgram {
     return reply;
   }
 
-  /** The error for a command that could not be carried out whatever the data. */
+  /**
+   * Returns the error for an unknown command or a wrong number of arguments, and null otherwise.
+   */
   complaintOf(words: readonly string[]): TypedReply | null {
     const [verb = '', ...args] = words;
     const command = commands.get(verb.toUpperCase());
@@ -224,7 +231,7 @@ export class RedisServer implements NodeProgram {
     });
   }
 
-  /** What has come from the client, until it must wait. */
+  /** Executes the client's buffered commands until one blocks. */
   #serve(session: Session): void {
     try {
       while (session.waiting === null && !session.isClosing) {
@@ -262,7 +269,10 @@ export class RedisServer implements NodeProgram {
     return { simple: 'QUEUED' };
   }
 
-  /** All that one command has changed is one record of the append-only file. Then come those who waited for it. */
+  /**
+   * Writes a command's changes as one AOF record, and then serves the clients that were blocked on
+   * those keys.
+   */
   #keep(): void {
     while (this.#effects.length > 0) {
       const effects = this.#effects;
@@ -278,7 +288,7 @@ export class RedisServer implements NodeProgram {
       if (session.watched.has(key)) session.isStale = true;
   }
 
-  /** Answers those whose waiting is over, and sends what was said: no earlier than it is as safe as it must be. */
+  /** Resumes unblocked clients, and sends pending replies once the fsync policy allows it. */
   #settle(): void {
     this.#keep();
     for (let next = this.waiting.next(); next !== undefined; next = this.waiting.next())

@@ -1,13 +1,14 @@
-// Not redis-parser: it parses replies for clients, and a server needs Redis's own request errors.
+// The redis-parser package is not used because it parses replies for clients, whereas a server must
+// produce Redis' errors for bad requests.
 
-/** More than this in one word is refused, as with Redis' `proto-max-bulk-len`. */
+/** Longer arguments are rejected, as with Redis' `proto-max-bulk-len`. */
 const LONGEST_WORD_BYTES = 512 * 1024 * 1024;
 const MOST_WORDS = 1_024 * 1_024;
 
-/** What no client of Redis sends; the connection ends with this. */
+/** A malformed request. The server sends the error and closes the connection. */
 export class ProtocolError extends Error {}
 
-/** Commands out of a client's bytes. A word has a character for each byte. */
+/** Parses commands from a client's byte stream. Arguments are latin1 strings. */
 export class RespReader {
   #bytes: Buffer = Buffer.alloc(0);
   #at = 0;
@@ -18,7 +19,10 @@ export class RespReader {
     this.#at = 0;
   }
 
-  /** The next whole command; null: it has not come yet. An empty line is an empty one. */
+  /**
+   * Returns the next command, or null if it has not fully arrived. An empty line gives an empty
+   * command.
+   */
   next(): readonly string[] | null {
     const from = this.#at;
     const command = this.#command();
@@ -61,7 +65,7 @@ function lengthOf(text: string, most: number, complaint: string): number {
   return length;
 }
 
-/** A command typed by hand: words between spaces, or in quotes. */
+/** Parses an inline command, whose arguments are separated by spaces and may be quoted. */
 function inlineWords(line: string): readonly string[] {
   const words = line.match(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\')*'|[^\s"']+/g) ?? [];
   return words.map((word) => {

@@ -1,25 +1,28 @@
 import type { Reply } from '../../../redis/index.ts';
 
-/** What only RESP 3 tells apart; RESP 2 has a list for each, and a text for a double. */
+/**
+ * A reply with the types that only RESP3 distinguishes. RESP2 encodes the aggregates as arrays and
+ * a double as a bulk string.
+ */
 export type TypedReply =
   | Reply
   | { readonly map: readonly (readonly [TypedReply, TypedReply])[] }
   | { readonly set: readonly TypedReply[] }
   | { readonly push: readonly TypedReply[] }
-  /** Lists of two, which RESP 2 has in one flat list. */
+  /** Pairs, which RESP2 flattens into one array. */
   | { readonly pairs: readonly (readonly TypedReply[])[] }
-  /** Entries by stream, which RESP 2 has as lists of two. */
+  /** Entries by stream name, which RESP2 encodes as an array of pairs. */
   | { readonly streams: readonly (readonly [string, TypedReply])[] }
-  /** A text for people. */
+  /** A verbatim string. */
   | { readonly text: string }
   | { readonly double: string }
-  /** A list that is not there. */
+  /** A null array. */
   | { readonly nilList: true }
   | readonly TypedReply[];
 
 export type Protocol = 2 | 3;
 
-/** The bytes of an answer, a character for each. */
+/** Encodes a reply as a latin1 string. */
 export function respText(reply: TypedReply, protocol: Protocol): string {
   if (reply === null) return protocol === 3 ? '_\r\n' : '$-1\r\n';
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`;

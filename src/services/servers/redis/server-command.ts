@@ -2,14 +2,14 @@ import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
 import type { Session } from './session.ts';
 
-/** The Redis that this one answers as. */
+/** The Redis version that the server reports. */
 export const VERSION = '7.0.15';
 
-/** A command that needs more than the data: the client, or the server. */
+/** A command that needs access to the client or the server, and not just the data. */
 export interface ServerCommand {
-  /** Its least and greatest number of arguments, the verb not counted. */
+  /** Minimum and maximum number of arguments, not counting the command name. */
   readonly arity: readonly [least: number, greatest: number];
-  /** Undefined: the answer was given, or comes later. */
+  /** Returns undefined if the reply has already been sent or will be sent later. */
   readonly run: (
     server: RedisServer,
     session: Session,

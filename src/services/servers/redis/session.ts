@@ -4,7 +4,7 @@ import { RespReader } from './resp-reader.ts';
 import { respText, type Protocol, type TypedReply } from './resp-writer.ts';
 import type { Waiting } from './waiting-clients.ts';
 
-/** What the server knows of one client. */
+/** The server's state for one client connection. */
 export class Session {
   readonly id: number;
   readonly link: ClientLink;
@@ -14,17 +14,17 @@ export class Session {
   name = '';
   database = 0;
   isAuthenticated: boolean;
-  /** Between MULTI and EXEC. */
+  /** The queued commands between MULTI and EXEC. */
   transaction: { readonly commands: (readonly string[])[]; isBroken: boolean } | null = null;
-  /** EXEC carries out its commands. */
+  /** True while EXEC is running the queued commands. */
   isExecuting = false;
-  /** Keys under WATCH, with their database before them. */
+  /** Keys under WATCH, each prefixed with its database index. */
   readonly watched = new Set<string>();
-  /** One of them has changed. */
+  /** True if a watched key has changed. */
   isStale = false;
   readonly channels = new Set<string>();
   readonly patterns = new Set<string>();
-  /** A blocking command that has no answer yet. */
+  /** The blocking command that the client is waiting on. */
   waiting: Waiting | null = null;
   isClosing = false;
   #unsent: string[] = [];
@@ -49,7 +49,10 @@ export class Session {
     this.#unsent.push(respText(reply, this.protocol));
   }
 
-  /** What was said since the last time, on its way once it may be sent; null: nothing. */
+  /**
+   * Takes the queued replies and returns a function that sends them, or null if there is nothing to
+   * send.
+   */
   take(): (() => void) | null {
     if (this.#unsent.length === 0 && !this.isClosing) return null;
     const bytes = Buffer.from(this.#unsent.join(''), 'latin1');

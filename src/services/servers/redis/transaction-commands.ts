@@ -28,7 +28,7 @@ export const transactionCommands: Readonly<Record<string, ServerCommand>> = {
     run: (server, session, keys) => {
       if (session.transaction !== null) return error('ERR WATCH inside MULTI is not allowed');
       for (const key of keys) {
-        // An overdue one goes now: that it goes later would be no change.
+        // Remove an expired key now, so that its later removal does not count as a change.
         server.store(session.database).live(key, server.nowMs());
         session.watched.add(`${session.database} ${key}`);
       }
@@ -50,7 +50,7 @@ function exec(server: RedisServer, session: Session): TypedReply {
   session.transaction = null;
   for (const watched of session.watched) {
     const [database = '', ...key] = watched.split(' ');
-    // Its time may be over since then.
+    // A watched key that has expired since WATCH counts as changed.
     server.store(Number(database)).live(key.join(' '), server.nowMs());
   }
   const { isStale } = session;

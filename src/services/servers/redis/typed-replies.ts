@@ -4,8 +4,8 @@ import type { TypedReply } from './resp-writer.ts';
 type Shape = (reply: Reply, args: readonly string[]) => TypedReply;
 
 /**
- * An answer of the data's, with what RESP 3 tells apart: maps, sets, doubles, and members with their scores in lists of their own.
- * RESP 2 has the flat lists that the data gives.
+ * Adds RESP3 types to a reply from the store, which uses the flat RESP2 format: maps, sets, doubles
+ * and member-score pairs.
  */
 export function typed([verb = '', ...args]: readonly string[], reply: Reply): TypedReply {
   const shape = shapes.get(verb.toUpperCase());
@@ -18,7 +18,7 @@ const asDouble: Shape = (reply) => (typeof reply === 'string' ? { double: reply 
 const asSet: Shape = (reply) => (isList(reply) ? { set: reply } : reply);
 const asMap: Shape = (reply) =>
   isList(reply) ? { map: pairsOf(reply) as readonly (readonly [TypedReply, TypedReply])[] } : reply;
-/** A list that is not there is told as one. */
+/** Encodes nil as a null array. */
 const orNilList: Shape = (reply) => reply ?? { nilList: true };
 
 function withDoubles(reply: Reply): TypedReply {
@@ -30,10 +30,10 @@ function has(args: readonly string[], option: string): boolean {
   return args.some((word) => word.toUpperCase() === option);
 }
 
-/** Members, and their scores when these were asked for. */
+/** Pairs members with their scores if WITHSCORES was given. */
 const scored: Shape = (reply, args) => (has(args, 'WITHSCORES') ? withDoubles(reply) : reply);
 
-/** Without a count it is one pair. */
+/** Without a count, the reply is a single pair. */
 const popped: Shape = (reply, args) => {
   if (args.length > 1 || !isList(reply) || reply.length === 0) return withDoubles(reply);
   return [reply[0]!, asDouble(reply[1]!, [])];
@@ -88,7 +88,7 @@ const shapes: ReadonlyMap<string, Shape> = new Map(
   } satisfies Record<string, Shape>),
 );
 
-/** By their names; nil when none has anything. */
+/** Returns entries by stream name, or a null array if there are none. */
 function streams(reply: Reply): TypedReply {
   if (!isList(reply)) return { nilList: true };
   return { streams: reply as readonly (readonly [string, Reply])[] };

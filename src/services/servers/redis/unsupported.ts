@@ -2,7 +2,7 @@ import { findNotModelled, type ErrorReply } from '../../../redis/index.ts';
 import { describeUse, rejectUse, type ClientLink } from '../unsupported.ts';
 
 export const SINGLE_SERVER_ADVICE =
-  'Connect to a single Redis server in simulations, for example redis://<its name>:6379.';
+  'Connect to a single Redis server in simulations, for example redis://<name>:6379.';
 
 const CLUSTER_COMMANDS = new Set(['CLUSTER', 'READONLY', 'READWRITE', 'ASKING']);
 const MODULE_COMMAND = /^(?:JSON|FT|TS|BF|CF|CMS|TOPK|TDIGEST)\.[A-Z_]+$/;
@@ -14,7 +14,10 @@ const NEWER_COMMANDS = new Set(
     'VINFO VLINKS VGETATTR VSETATTR VISMEMBER VRANDMEMBER'
   ).split(' '),
 );
-/** Likewise for options. CLIENT SETINFO is left out: clients send it on connect and ignore the error. */
+/**
+ * Options that Redis added after 7.0. CLIENT SETINFO is omitted, because clients send it on connect
+ * and ignore the error.
+ */
 const NEWER_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['CLIENT', ['NO-TOUCH']],
   ['SET', ['IFEQ', 'IFNE', 'IFDEQ', 'IFDNE']],
@@ -27,7 +30,10 @@ const NEWER_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 const NOT_UNDERSTOOD = /^ERR (?:unknown |syntax error|wrong number of arguments|Invalid stream ID)/;
 
-/** Records a limit if a real server would have run the command that failed with `reply`. */
+/**
+ * Reports an unsupported feature if a real server would have executed the command that failed with
+ * `reply`.
+ */
 export function reportIfUnsupported(
   link: ClientLink,
   [verb = '', ...args]: readonly string[],

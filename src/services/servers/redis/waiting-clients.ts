@@ -2,23 +2,23 @@ import type { NodeEnv } from '../../../sim/engine/env.ts';
 import type { Session } from './session.ts';
 import type { TypedReply } from './resp-writer.ts';
 
-/** A blocking command that found nothing so far. */
+/** A blocking command that is waiting for data. */
 export interface Waiting {
-  /** With their database before them. */
+  /** The awaited keys, each prefixed with its database index. */
   readonly keys: readonly string[];
-  /** Tries once more: null when there still is nothing. */
+  /** Retries the command. Returns null if there is still no data. */
   readonly attempt: () => TypedReply | null;
-  /** The answer when the time is over. */
+  /** The reply on timeout. */
   readonly missed: TypedReply;
 }
 
 const TIMER = 'waits ';
 
-/** Clients with a blocking command, in the order in which they began to wait. */
+/** Blocked clients, in the order in which they blocked. */
 export class WaitingClients {
   readonly #env: NodeEnv;
   readonly #sessions = new Set<Session>();
-  /** Keys that changed since somebody looked. */
+  /** Keys that have changed since blocked clients were last served. */
   readonly #touched = new Set<string>();
   #served: Session[] = [];
 
@@ -30,7 +30,7 @@ export class WaitingClients {
     return this.#sessions.size;
   }
 
-  /** `timeoutUs`: 0 for ever. */
+  /** A `timeoutUs` of 0 blocks indefinitely. */
   add(session: Session, waiting: Waiting, timeoutUs: number): void {
     session.waiting = waiting;
     this.#sessions.add(session);
@@ -53,14 +53,14 @@ export class WaitingClients {
     for (const session of this.#sessions) if (session.id === id) this.miss(session);
   }
 
-  /** Its time is over. */
+  /** Unblocks a client with its timeout reply. */
   miss(session: Session): void {
     session.say(session.waiting!.missed);
     this.forget(session);
     this.#served.push(session);
   }
 
-  /** Answers those for whom there is something now. */
+  /** Replies to the clients whose keys now have data. */
   serve(): void {
     for (const key of this.#touched) {
       this.#touched.delete(key);
@@ -75,7 +75,7 @@ export class WaitingClients {
     }
   }
 
-  /** The next client that has had its answer, and may go on with what it sent meanwhile. */
+  /** Returns the next unblocked client, whose buffered commands can now run. */
   next(): Session | undefined {
     return this.#served.shift();
   }

@@ -5,21 +5,21 @@ import type { ServerCommand } from './server-command.ts';
 import type { Session } from './session.ts';
 import { typed } from './typed-replies.ts';
 
-/** Waits for these keys until the attempt gives something else than nil. */
+/** A command that blocks on these keys until `attempt` returns a reply. */
 interface Blocking {
   readonly keys: readonly string[];
-  /** Null when there is nothing. */
+  /** Returns null if there is no data. */
   readonly attempt: () => TypedReply | null;
   readonly timeoutUs: number;
-  /** When the time is over. */
+  /** The reply on timeout. */
   readonly missed: TypedReply;
-  /** Within EXEC, where nothing waits; the same unless it is told. */
+  /** The reply inside EXEC, where commands never block. Defaults to `timeoutReply`. */
   readonly absent?: TypedReply;
 }
 
 const NIL_LIST: TypedReply = { nilList: true };
 
-/** Commands that wait until somebody brings what they ask for. */
+/** Commands that block until data is available. */
 export const waitingCommands: Readonly<Record<string, ServerCommand>> = {
   BLPOP: popping('LPOP'),
   BRPOP: popping('RPOP'),
@@ -33,7 +33,7 @@ export const waitingCommands: Readonly<Record<string, ServerCommand>> = {
   XREADGROUP: readingStreams('xreadgroup', 6),
   WAIT: {
     arity: [2, 2],
-    // There are no replicas, and there will be none.
+    // The server never has replicas, so a positive count can only time out.
     run: (server, session, [count, timeout]) => {
       const timeoutMs = Number(timeout);
       if (Number(count) === 0) return 0;
@@ -47,7 +47,7 @@ export const waitingCommands: Readonly<Record<string, ServerCommand>> = {
   },
 };
 
-/** `BLPOP key... timeout`: the first of the keys that has something. */
+/** `BLPOP key... timeout` pops from the first non-empty key. */
 function popping(verb: string): ServerCommand {
   return {
     arity: [2, Infinity],
@@ -76,7 +76,7 @@ function popping(verb: string): ServerCommand {
   };
 }
 
-/** `BLMOVE source destination ... timeout`. */
+/** Creates a command of the form `BLMOVE source destination ... timeout`. */
 function moving(verb: string, arity: number): ServerCommand {
   return {
     arity: [arity, arity],
@@ -91,7 +91,7 @@ function moving(verb: string, arity: number): ServerCommand {
   };
 }
 
-/** `BLMPOP timeout count key... LEFT`. */
+/** Creates a command of the form `BLMPOP timeout numkeys key... LEFT`. */
 function multiplePopping(verb: string): ServerCommand {
   return {
     arity: [4, Infinity],
@@ -105,7 +105,7 @@ function multiplePopping(verb: string): ServerCommand {
   };
 }
 
-/** With BLOCK it waits; `$` is the last entry of the moment in which it was asked. */
+/** Blocks if BLOCK is given. `$` is resolved to the stream's last ID when the command arrives. */
 function readingStreams(verb: string, least: number): ServerCommand {
   return {
     arity: [least, Infinity],
@@ -141,7 +141,7 @@ function typedOrNull(
   return reply === null ? null : typed(words, reply);
 }
 
-/** With a time in seconds. */
+/** Parses a timeout in seconds and runs the blocking command. */
 function blocking(
   server: RedisServer,
   session: Session,

@@ -1,31 +1,43 @@
-/** What one connection is told. */
+// Overview: runs real database engines deterministically. The engine lives in a worker thread and
+// executes one request at a time, while simulated time stands still. `turns.ts` orders client
+// requests and schedules responses in simulated time, `serve-steps.ts` is the worker's side, and
+// `engines.ts` reuses engines across runs.
+
+/** A response for one connection. */
 export interface Told {
   readonly connection: number;
   readonly bytes: Buffer;
-  /** Simulated time that it took, beyond what any answer takes. */
+  /** Simulated time that the request took, in addition to the base latency. */
   readonly tookUs: number;
 }
 
-/** A database behind a server's connections. Its calls take no simulated time by themselves. */
+/** The database engine behind a simulated server. Calls to it take no simulated time. */
 export interface DatabaseEngine {
   readonly version: string;
-  /** A run begins: the database is as the schema made it. */
+  /** Starts a run by resetting the database to its initial schema. */
   begin(seed: number, nowUs: number): void;
-  /** The server's process has ended: what was not committed is gone, and so are all connections. */
+  /** Simulates a crash: drops all connections and rolls back uncommitted transactions. */
   crash(nowUs: number): void;
   open(connection: number, nowUs: number): void;
   /**
-   * Messages of a client up to one that asks for an answer. Returns what came of it, also for others who waited for this; nothing for
-   * `connection` itself: it waits.
+   * Executes a client's messages, up to one that expects a response. The result includes responses
+   * for other connections that this unblocked. It has none for `connection` if the request is
+   * waiting.
    */
   run(connection: number, messages: readonly Buffer[], nowUs: number): readonly Told[];
   close(connection: number, nowUs: number): readonly Told[];
-  /** Who has what this connection waits for; null: it does not wait. */
+  /** Returns the connection that blocks this one, or null if it is not waiting. */
   holderFor(connection: number): number | null;
-  /** A connection that waits gets an error in place of what it has asked for. `code`, `reason`: why, if nobody else can say. */
+  /**
+   * Fails the connection's waiting request. `code` and `reason` are used if the engine has no error
+   * of its own.
+   */
   cancel(connection: number, code: string, reason: string): readonly Told[];
-  /** Why a connection that waits is there, as the end of "waits for n2, ...". */
+  /** The reason for a wait, worded to complete the sentence "n1 waits for n2, ...". */
   readonly whyWaiting: string;
-  /** After this time it waits no more, since it might for ever; null: the server itself sees to that. */
+  /**
+   * A waiting request fails after this time, since it might never be unblocked. Null if the server
+   * enforces its own limit.
+   */
   readonly longestWaitUs: number | null;
 }

@@ -3,18 +3,23 @@ import type { DatabaseEngine } from './engine.ts';
 
 interface Kept {
   readonly engine: DatabaseEngine;
-  /** Of the run that uses it, or was the last to. */
+  /** Token of the run that is using the engine or used it last. */
   run: object;
   node: string;
 }
 
-/** Starting an engine takes seconds, going back to its beginning far less: runs that follow each other use the same. `Run`: what stands for one. */
+/**
+ * A pool of engines that consecutive runs share, because starting an engine takes seconds and
+ * resetting it is much faster. `Run` is an object that identifies a run.
+ */
 export class Engines<Run extends object> {
   readonly #kept = new Map<string, Kept[]>();
-  /** Nothing here keeps a run in memory. */
+  /** Maps runs to tokens, so that the pool does not keep a run in memory. */
   readonly #runs = new WeakMap<Run, object>();
 
-  /** The engine of this node in this run. `kind`: those of one kind can take each other's place. */
+  /**
+   * Returns the engine of this node in this run. Engines of the same `kind` are interchangeable.
+   */
   of(run: Run, env: NodeEnv, kind: string, start: () => DatabaseEngine): DatabaseEngine {
     const known = this.#runs.get(run) ?? {};
     this.#runs.set(run, known);
@@ -24,7 +29,7 @@ export class Engines<Run extends object> {
     if (own !== undefined) return own.engine;
     if (env.incarnation > 1)
       throw new Error(
-        'another simulation has taken the database of this one: let them run one after the other',
+        "another simulation took over this simulation's database. Run simulations that use a database one at a time",
       );
     const free = alike.find((kept) => kept.run !== known);
     if (free !== undefined) {

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 import { recordInput } from '../../../sim/guard/host-inputs.ts';
 
-/** SQL itself, or what is in a file of it. */
+/** Returns the SQL text, reading it from a file if `schema` is a path or URL. */
 export function textOf(schema: string | URL): string {
   const isFile = schema instanceof URL || /^\S[^\n;]*\.sql$/i.test(schema);
   if (!isFile) return schema;

@@ -4,7 +4,7 @@ export interface StepAnswer {
   readonly connection: number;
   readonly bytes: Uint8Array;
 }
-/** What came of a step, and who waits for whom after it. */
+/** The responses that a step produced, and the lock waits that remain after it. */
 export interface Step {
   readonly answers: readonly StepAnswer[];
   readonly waits: readonly (readonly [connection: number, holder: number])[];
@@ -22,10 +22,10 @@ export type ServerCall =
       readonly nowUs: number;
     };
 
-/** A real server in one run: it does one thing at a time. */
+/** Drives a real server during one run, one request at a time. */
 export interface ServerSteps {
   start(): Promise<void>;
-  /** The server can end. */
+  /** Releases the server so that it can shut down. */
   end(): void;
   open(connection: number, nowUs: number): Promise<void>;
   run(connection: number, bytes: Uint8Array, nowUs: number): Promise<Step>;
@@ -34,7 +34,7 @@ export interface ServerSteps {
   cancel(connection: number): Promise<Step>;
 }
 
-/** In a thread of its own: starts a server when told how, and then takes its steps. */
+/** Runs in the worker thread. Starts the server on request and then executes its steps. */
 export function serveSteps<Start extends { readonly call: 'start' }>(
   /** Returns the server's version. */
   prepare: (request: Start) => Promise<string>,

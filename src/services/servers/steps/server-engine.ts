@@ -2,7 +2,7 @@ import type { HostThread } from '../../threads/host-thread.ts';
 import type { DatabaseEngine, Told } from './engine.ts';
 import type { ServerCall, Step } from './serve-steps.ts';
 
-/** A real server, which does one thing at a time. */
+/** A `DatabaseEngine` that forwards each call to a real server in a worker thread. */
 export class ServerEngine implements DatabaseEngine {
   readonly version: string;
   readonly whyWaiting = 'which holds a lock';

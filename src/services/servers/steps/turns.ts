@@ -4,22 +4,22 @@ import type { Connection } from '../connection.ts';
 import type { DatabaseEngine, Told } from './engine.ts';
 
 const ANSWER_US = 300;
-/** A wait that is worth telling. */
+/** A lock wait that lasts this long is logged. */
 const LONG_WAIT_US = 100_000;
 
-/** Timers, with a number behind. */
+/** Timer name prefixes, each followed by a number. */
 const ANSWER = 'answer';
 const WAIT = 'wait';
 const LONG_WAIT = 'long-wait';
 
-/** A client of a database's server. */
+/** A client connection of a database server. */
 export interface Asker {
   readonly id: number;
   readonly name: string;
   connection: Connection | null;
-  /** What it has sent while an earlier request waits. */
+  /** Requests that are queued behind a waiting one. */
   later: (readonly Buffer[])[];
-  /** Answers go out in their order, by the monotonic clock. */
+  /** Monotonic time at which the latest response is sent. It keeps responses in order. */
   answeredUs: number;
 }
 
@@ -33,12 +33,15 @@ export interface WaitObserver {
   onAnswer(client: Asker, bytes: Buffer): void;
 }
 
-/** Takes requests of clients to the engine, each client's in their order, and its answers back in simulated time. */
+/**
+ * Passes each client's requests to the engine in order, and delivers the responses in simulated
+ * time.
+ */
 export class Turns {
   readonly #env: NodeEnv;
   readonly #engine: DatabaseEngine;
   readonly #clients: ReadonlyMap<number, Asker>;
-  /** What the protocol calls a wait that lasted too long. */
+  /** The protocol's error code for a lock wait timeout. */
   readonly #tooLong: string;
   readonly #observer: WaitObserver | null;
   readonly #underWay = new Map<string, Told>();
@@ -58,13 +61,13 @@ export class Turns {
     this.#tooLong = tooLong;
   }
 
-  /** For a client, or an answer. */
+  /** Returns a unique number for a client or a response. */
   nextNumber(): number {
     this.#count += 1;
     return this.#count;
   }
 
-  /** What the server's clock says, since 1970. */
+  /** Returns the server's wall-clock time in µs since the Unix epoch. */
   nowUs(): number {
     return EPOCH_MS * 1_000 + this.#env.wallUs();
   }
@@ -98,7 +101,7 @@ export class Turns {
     }
   }
 
-  /** What the client has asked, until it must wait. */
+  /** Executes the client's queued requests until one has to wait. */
   #serve(client: Asker): void {
     while (client.later.length > 0 && this.#engine.holderFor(client.id) === null) {
       this.tell(this.#engine.run(client.id, client.later.shift()!, this.nowUs()));

@@ -1,26 +1,29 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface, type Interface } from 'node:readline';
 
-/** Stays beside the program: ends it when told how, or when the process that wanted it is gone, however that went. */
+/**
+ * A shell wrapper that stops the program with the signal named on stdin. If stdin closes because
+ * the parent died, it stops the program and removes its directory.
+ */
 const WATCH =
   'folder=$1; shift; "$@" & read -r how; kill -"${how:-QUIT}" $!; wait $!; [ -n "$how" ] || rm -rf "$folder"';
 
 export interface Program {
-  /** As people call it. */
+  /** Display name for error messages. */
   readonly name: string;
-  /** Its own; goes with it when nobody is left who wants it. */
+  /** The program's working directory, which is removed when this process exits. */
   readonly folder: string;
   readonly command: readonly string[];
-  /** Part of the line that it writes when it can be asked. */
+  /** Text that the program logs when it is ready for connections. */
   readonly ready: string;
   readonly user: { readonly uid?: number; readonly gid?: number };
 }
 
-/** A program of the host that never outlives this process. */
+/** A child process on the host that never outlives this process. */
 export class WatchedProgram {
   #running: ChildProcess | null = null;
 
-  /** Returns what it writes into its log, from when it is ready. */
+  /** Starts the program, waits until it is ready, and returns its subsequent log lines. */
   async start({ name, folder, command, ready, user }: Program): Promise<Interface> {
     const child = spawn('/bin/sh', ['-c', WATCH, 'sh', folder, ...command], {
       ...user,
@@ -39,7 +42,7 @@ export class WatchedProgram {
         resolve();
       });
       child.on('exit', () => {
-        reject(new Error(`${name} does not start: ${said.join('\n')}`));
+        reject(new Error(`${name} failed to start: ${said.join('\n')}`));
       });
     });
     return lines;

@@ -15,25 +15,28 @@ import {
   writeMulti,
 } from './operations.ts';
 
-/** A request as the server behind takes it; it adds the session and what has arrived. */
+/**
+ * A request to the protocol server, without the `session` and `received` fields that the member
+ * adds.
+ */
 export type Request = ZkMessage extends infer M
   ? M extends unknown
     ? Omit<M, 'session' | 'received'>
     : never
   : never;
 
-/** The server behind the connections. */
+/** The server that handles the connections' requests. */
 export interface Behind {
-  /** The last transaction applied. */
+  /** ID of the last applied transaction. */
   readonly zxid: number;
-  /** The answer comes once, now or later, or the connection is closed. */
+  /** Calls `respond` exactly once, now or later, unless the connection is closed first. */
   ask(connection: ClientConnection, request: Request, answer: (reply: ZkReply) => void): void;
-  /** A node's data, as they are now. */
+  /** Returns the current data length of a znode. */
   lengthAt(path: string): number;
   readonly leastTimeoutUs: number;
   readonly greatestTimeoutUs: number;
   log(text: string): void;
-  /** It speaks for its session from now on. */
+  /** Makes this the session's current connection. */
   opened(connection: ClientConnection): void;
   closed(connection: ClientConnection): void;
 }
@@ -49,10 +52,10 @@ const REAL_SCHEMES = new Set(['sasl', 'x509']);
 
 type Body = (writer: JuteWriter) => void;
 
-/** One client's connection. Requests are answered in their order: each waits for the one before. */
+/** A client connection. Requests are processed sequentially, so responses are in order. */
 export class ClientConnection {
   readonly number: number;
-  /** 0: none yet. */
+  /** The session ID, or 0 before the handshake. */
   session = 0;
   readonly #behind: Behind;
   readonly #requests: FramedConnection;
@@ -71,11 +74,13 @@ export class ClientConnection {
         word.writeInt32BE(bytes);
         if (/^[a-z]{4}$/.test(word.toString('latin1')))
           this.#requests.reject(`the four-letter command ${word.toString('latin1')} (ZooKeeper)`);
-        behind.log(`a request of ${bytes} bytes, or a four-letter word: not understood`);
+        behind.log(
+          `closed the connection: invalid request length of ${bytes} bytes, or an unsupported four-letter command`,
+        );
         this.close();
       },
       unreadable: (why) => {
-        behind.log(`a request that cannot be read: ${why}`);
+        behind.log(`closed the connection: malformed request: ${why}`);
         this.close();
       },
       closed: () => {
@@ -202,7 +207,7 @@ export class ClientConnection {
         if (!SCHEMES.has(scheme))
           throw new Refusal(
             'AuthFailed',
-            `the simulated ZooKeeper has no ${scheme} authentication`,
+            `the simulated ZooKeeper does not support ${scheme} authentication`,
             REAL_SCHEMES.has(scheme) ? `${scheme} authentication` : null,
           );
         this.#say(AUTH_XID, this.#behind.zxid, ERROR.ok);
@@ -242,7 +247,7 @@ export class ClientConnection {
   }
 }
 
-/** Whoever takes a session up again must know it. */
+/** Derives the password that a client must present to resume a session. */
 function passwordOf(session: number): string {
   const bytes = Buffer.alloc(16);
   if (session !== 0) bytes.writeBigInt64BE(BigInt(session) * 0x9e37n, 8);

@@ -3,12 +3,15 @@ import { ZookeeperMember } from './zookeeper-member.ts';
 
 /** The options of `zookeeper()`. */
 export interface ZookeeperServerOptions {
-  /** Under `zookeeper` the nodes zookeeper1, zookeeper2, ... (default: one node, zookeeper). */
+  /**
+   * Number of ensemble members. Under the name `zookeeper` they are zookeeper1, zookeeper2 and so
+   * on. Defaults to a single node.
+   */
   readonly members?: number;
   readonly port?: number;
 }
 
-/** One member of a ZooKeeper ensemble, at `<node>:2181`. */
+/** Creates a simulated ZooKeeper server, reachable at `<node>:2181`. */
 export function zookeeper({ members = 1, port = 2181 }: ZookeeperServerOptions = {}): Server {
   return ({ tcp }, env) => new ZookeeperMember(tcp, env, membersOf(env, members), port);
 }

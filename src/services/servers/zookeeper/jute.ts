@@ -2,7 +2,7 @@ import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { Stat } from '../../../protocols/locks/zookeeper/index.ts';
 import { BytesReader, BytesWriter } from '../../wire/bytes.ts';
 
-/** Reads ZooKeeper's records (jute). A node's data are text of one character a byte. */
+/** Reads ZooKeeper's Jute records. Znode data is returned as a latin1 string. */
 export class JuteReader extends BytesReader {
   bool(): boolean {
     return this.uint8() !== 0;
@@ -39,7 +39,9 @@ export class JuteWriter extends BytesWriter {
     return this.int32(bytes.length).piece(bytes);
   }
 
-  /** `dataLength`: the store would count the bytes of the text. */
+  /**
+   * `dataLength` is passed in because the store would count the UTF-8 bytes of the latin1 string.
+   */
   stat(stat: Stat, dataLength: number): this {
     this.int64(stat.czxid).int64(stat.mzxid);
     this.int64(EPOCH_MS + stat.ctime).int64(EPOCH_MS + stat.mtime);
@@ -48,7 +50,7 @@ export class JuteWriter extends BytesWriter {
     return this.int64(stat.pzxid);
   }
 
-  /** With its length before it. */
+  /** Returns the written bytes with a length prefix. */
   frame(): Buffer {
     const body = this.take();
     return new BytesWriter().int32(body.length).piece(body).take();

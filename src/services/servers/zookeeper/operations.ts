@@ -1,7 +1,7 @@
 import type { Operation, OperationResult } from '../../../protocols/locks/zookeeper/index.ts';
 import type { JuteReader, JuteWriter } from './jute.ts';
 
-/** Requests by ZooKeeper's numbers (ZooDefs.OpCode). */
+/** ZooKeeper request codes (ZooDefs.OpCode). */
 export const OP = {
   create: 1,
   delete: 2,
@@ -34,7 +34,7 @@ export const OP = {
   error: -1,
 } as const;
 
-/** ZooKeeper's errors by their numbers (KeeperException.Code). */
+/** ZooKeeper error codes (KeeperException.Code). */
 export const ERROR = {
   ok: 0,
   RuntimeInconsistency: -2,
@@ -49,7 +49,7 @@ export const ERROR = {
   AuthFailed: -115,
 } as const;
 
-/** A request that gets an error before the store hears of it. */
+/** An error for a request that is rejected before it reaches the store. */
 export class Refusal extends Error {
   readonly code: number;
   /** Set if a real ZooKeeper would have served the request. */
@@ -63,7 +63,7 @@ export class Refusal extends Error {
 }
 
 export function missing(what: string): Refusal {
-  return new Refusal('Unimplemented', `the simulated ZooKeeper has no ${what}`, what);
+  return new Refusal('Unimplemented', `the simulated ZooKeeper does not support ${what}`, what);
 }
 
 export function nameOfOp(type: number): string {
@@ -77,16 +77,16 @@ export function pathIn(reader: JuteReader): string {
   return checked(reader.text(), false);
 }
 
-/** Sequential paths may end in a slash: a number follows. */
+/** A sequential path may end in a slash, because a number is appended to it. */
 function checked(path: string, isSequential: boolean): string {
   const [start, ...names] = (isSequential ? `${path}1` : path).split('/');
   const isGood = start === '' && names.every((name) => !['', '.', '..'].includes(name));
   if (path !== '/' && (!isGood || path.includes('\0')))
-    throw new Refusal('BadArguments', `'${path}' is no path`);
+    throw new Refusal('BadArguments', `invalid path '${path}'`);
   return path;
 }
 
-/** A change as a request of its own or a part of a multi writes it; null: it is none. */
+/** Reads a write operation, standalone or within a multi. Returns null if `type` is not a write. */
 export function operationIn(type: number, reader: JuteReader): Operation | null {
   switch (type) {
     case OP.create:
@@ -115,8 +115,8 @@ function creationIn(reader: JuteReader): Operation {
     .vector(() => [reader.int32(), reader.text(), reader.text()] as const)
     .some(([permissions, scheme]) => permissions === ALL_PERMISSIONS && scheme === 'world');
   const flags = reader.int32();
-  if (!isOpen) throw missing('access lists other than the open one');
-  if (flags > 3) throw missing('containers and nodes with a time to live');
+  if (!isOpen) throw missing('ACLs other than the open ACL');
+  if (flags > 3) throw missing('container and TTL nodes');
   const sequential = (flags & 2) !== 0;
   const ephemeral = (flags & 1) !== 0;
   return { op: 'create', path: checked(path, sequential), ephemeral, sequential, data };
@@ -159,7 +159,7 @@ export function writeMulti(
   writer.int32(-1).bool(true).int32(-1);
 }
 
-/** Of the data that it brings. */
+/** Returns the length of the operation's data. */
 export function lengthOf(operation: Operation): number {
   return 'data' in operation ? (operation.data?.length ?? 0) : 0;
 }

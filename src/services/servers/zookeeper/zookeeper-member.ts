@@ -12,7 +12,10 @@ import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { ClientConnection, type Behind, type Request } from './client-connection.ts';
 
 const BACKLOG = 50;
-/** `syncLimit`, as it is installed: how long a server hears nothing before it gives its leader up. */
+/**
+ * ZooKeeper's default `syncLimit`: the number of ticks without contact after which a server
+ * abandons its leader.
+ */
 const GIVE_UP_TICKS = 5;
 const GIVE_UP = 'give up on connection ';
 
@@ -21,17 +24,17 @@ interface Asked {
   readonly answer: (reply: ZkReply) => void;
 }
 
-/** A member of a ZooKeeper ensemble that clients reach over TCP. */
+/** A ZooKeeper ensemble member that serves clients over TCP. */
 export class ZookeeperMember extends ZookeeperServer implements Behind {
   readonly leastTimeoutUs: number;
   readonly greatestTimeoutUs: number;
   readonly #tcp: SimulatedTcp;
   readonly #port: number;
-  /** By their numbers. */
+  /** Open connections, by number. */
   readonly #clients = new Map<number, ClientConnection>();
   readonly #asked = new Map<number, Asked>();
   #lastNumber = 0;
-  /** In which term it has a leader; 0: it has none. */
+  /** The term of the current leader, or 0 if there is none. */
   #ledIn = 0;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, members: readonly NodeId[], port: number) {
@@ -73,13 +76,13 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
     this.#closeAll();
   }
 
-  /** What reports show of it. */
+  /** Returns the state shown in reports. */
   describe(): string {
     const { role, currentTerm } = this.replica;
     return `${role} epoch=${currentTerm} clients=${this.#clients.size}`;
   }
 
-  // --- what connections ask ---
+  // --- Calls from the connections ---
 
   ask(connection: ClientConnection, request: Request, answer: (reply: ZkReply) => void): void {
     this.#lastNumber += 1;
@@ -100,7 +103,7 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
     this.env.log(() => text);
   }
 
-  /** A client that comes again has left its earlier connection, whether or not that was heard of. */
+  /** Closes the session's earlier connection, even if its loss has not been detected yet. */
   opened(latest: ClientConnection): void {
     for (const client of [...this.#clients.values()])
       if (client.session === latest.session && client !== latest) client.close();
@@ -113,7 +116,7 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
       if (asked.connection === connection) this.#asked.delete(number);
   }
 
-  // --- what the server behind them says ---
+  // --- Calls from the protocol server ---
 
   protected override answer(_client: NodeId, replyTo: number, reply: ZkReply): void {
     const asked = this.#asked.get(replyTo);
@@ -134,7 +137,7 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
     else connection?.close();
   }
 
-  /** Without its leader a server sends its clients away. */
+  /** Closes all client connections when the leader is lost or changes. */
   #followLeader(): void {
     const { leaderId, currentTerm } = this.replica;
     const ledIn = leaderId === null ? 0 : currentTerm;
@@ -148,7 +151,10 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
   }
 }
 
-/** The protocol's last server is the resource that a lock protects: nobody, here. */
+/**
+ * The ZooKeeper protocol expects the lock-protected resource as its last server. There is none
+ * here.
+ */
 const NOBODY = -1;
 
 function configOf(members: number): ZookeeperConfig {

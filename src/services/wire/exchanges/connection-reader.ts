@@ -11,10 +11,13 @@ const MAX_START_BYTES = 65_536;
 /** Recognizes the protocol of a client's connection and, for HTTP, reports each request. */
 export class ConnectionReader {
   readonly #onRequest: (exchange: Exchange) => void;
-  /** Null: the first bytes have not decided it yet. */
+  /** Null until the first bytes have identified the protocol. */
   #http: ExchangeReader | 'no' | null = null;
   #start: Buffer = Buffer.alloc(0);
-  /** Received before that: an HTTP/2 server may send its settings first. */
+  /**
+   * Bytes received before the protocol was identified. An HTTP/2 server may send its settings
+   * first.
+   */
   #early: Buffer = Buffer.alloc(0);
   #hasData = false;
   readonly #sentHandshake = new HandshakeFilter();

@@ -2,7 +2,7 @@
 export interface Exchange {
   readonly method: string;
   readonly path: string;
-  /** Null: no response has arrived. */
+  /** Null if no response has arrived. */
   status: number | null;
   /** Present on gRPC calls that have ended. 0 means OK. */
   grpcStatus?: number;

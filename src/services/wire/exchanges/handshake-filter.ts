@@ -3,7 +3,9 @@ const HEADER_BYTES = 5;
 
 /** Drops the handshake records at the start of a simulated TLS stream. Plain text follows them. */
 export class HandshakeFilter {
-  /** The part of a record that has arrived. Null: the handshake is over, or there was none. */
+  /**
+   * The incomplete handshake record so far. Null once the handshake is over, or if there was none.
+   */
   #pending: Buffer | null = Buffer.alloc(0);
 
   filter(bytes: Buffer): Buffer {

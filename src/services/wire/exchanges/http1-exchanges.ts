@@ -1,4 +1,5 @@
-// Not Node's HTTP parser: it is a private API, and this reader needs only a few headers.
+// Node's HTTP parser is not used because it is a private API, and this reader needs only a few
+// headers.
 import type { Exchange, ExchangeReader } from './exchange.ts';
 
 const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]\r\n/;
@@ -7,7 +8,7 @@ const CONTENT_LENGTH = /\r\ncontent-length:\s*(\d+)/i;
 const CHUNKED = /\r\ntransfer-encoding:[^\r]*chunked/i;
 const MAX_HEAD_BYTES = 1 << 20;
 
-/** The length of a body in bytes. Infinity: it takes the rest of the connection. */
+/** The length of a body in bytes. Infinity means that it extends to the end of the connection. */
 type BodyLength = number | 'chunked';
 
 /** Pairs HTTP/1 requests with their responses. */
@@ -63,7 +64,10 @@ function parseBodyLength(head: string): BodyLength | null {
   return length === undefined ? null : Number(length);
 }
 
-/** Finds the heads in one direction of a connection. It skips bodies, which may look like heads. */
+/**
+ * Finds the message heads in one direction of a connection. It skips bodies, whose content may
+ * resemble a head.
+ */
 class MessageSplitter {
   readonly #onHead: (head: string) => BodyLength;
   #expects: 'head' | 'chunk-size' | 'trailer' = 'head';
@@ -91,7 +95,7 @@ class MessageSplitter {
       rest = rest.subarray(end + delimiter.length);
     }
     if (rest.length > MAX_HEAD_BYTES) this.#skipBytes = Infinity;
-    // A copy, because the process may reuse its buffer.
+    // Copy the bytes, because the process may reuse its buffer.
     this.#rest = Buffer.from(rest);
   }
 

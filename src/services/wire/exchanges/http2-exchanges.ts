@@ -7,7 +7,9 @@ const PROMISED_STREAM_BYTES = 4;
 
 type Headers = ReadonlyMap<string, string>;
 
-/** Pairs HTTP/2 requests, including gRPC calls, with their responses. It starts after the preface. */
+/**
+ * Pairs HTTP/2 requests, including gRPC calls, with their responses. It starts after the preface.
+ */
 export class Http2Exchanges implements ExchangeReader {
   readonly #open = new Map<number, Exchange>();
   readonly #requests: HeaderStream;
@@ -81,7 +83,7 @@ class HeaderStream {
     try {
       this.#onHeaders(stream, new Map(this.#decoder.decode(block).headers));
     } catch (error) {
-      // The real receiver closes the connection for it.
+      // Ignore a decoding error, since the real receiver will close the connection.
       if (!(error instanceof CompressionError)) throw error;
     }
   }

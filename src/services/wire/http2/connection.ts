@@ -1,6 +1,6 @@
-// One end of an HTTP/2 connection (RFC 9113): bytes come in, are told as events, and go out when they are asked for. It knows no
-// sockets and no time.
-// Not node:http2: it is native code that does its own I/O on the real event loop.
+// One endpoint of an HTTP/2 connection (RFC 9113), without I/O or timers. It turns received bytes
+// into events, and the owner pulls the bytes to send. node:http2 is not used because it is native
+// code that does its I/O on the real event loop.
 
 import {
   ERROR,
@@ -23,21 +23,24 @@ import { Outgoing } from './outgoing.ts';
 import { Stream } from './stream.ts';
 
 export interface ConnectionEvents {
-  /** `isFirst`: the first ones that came on the stream. Those of a push name the stream that they belong to. */
+  /**
+   * `isFirst` marks the stream's first header block. For a push promise, `pushedBy` is the
+   * associated stream.
+   */
   headers(stream: number, block: DecodedHeaders & HeadersFacts): void;
   data(stream: number, bytes: Buffer): void;
-  /** The other end has said all, after data. */
+  /** The peer ended the stream with a DATA frame. */
   ended(stream: number): void;
-  /** Both ends have said all, or one has broken it off. */
+  /** Both sides have ended the stream, or one has reset it. */
   closed(stream: number, code: number): void;
-  /** All data is sent: now the trailers are due. */
+  /** All data has been sent, and the owner must now send the trailers. */
   trailersDue(stream: number): void;
   settings(isAck: boolean): void;
   ping(payload: Buffer, isAck: boolean): void;
   goaway(code: number, lastStream: number, data: Buffer): void;
-  /** Frames that only browsers know. */
+  /** Receives frames that this class does not interpret, such as ALTSVC and ORIGIN. */
   other(frame: Frame): void;
-  /** The other end speaks another protocol. */
+  /** The peer is not speaking HTTP/2. */
   foreign(): void;
 }
 
@@ -52,7 +55,7 @@ const LARGEST = 0xffff_ffff;
 const LARGEST_WINDOW = 0x7fff_ffff;
 const WINDOW = 65_535;
 const FRAME_BYTES = 16_384;
-/** How many streams a client opens before the server has said how many it takes. */
+/** Stream limit that a client assumes until the server's SETTINGS arrive. */
 const FIRST_STREAMS = 100;
 
 const DEFAULT_SETTINGS: Settings = [
@@ -74,7 +77,7 @@ class ConnectionError extends Error {
   }
 }
 
-/** A block of headers that goes on in further frames. */
+/** A header block that continues in CONTINUATION frames. */
 interface Unfinished {
   readonly frame: Frame;
   readonly parts: Buffer[];
@@ -82,7 +85,7 @@ interface Unfinished {
 
 export class Http2Connection {
   readonly streams = new Map<number, Stream>();
-  /** In force here, and at the other end. */
+  /** The settings in effect for this endpoint. `remote` holds the peer's. */
   readonly local = new Map(DEFAULT_SETTINGS);
   readonly remote = new Map(DEFAULT_SETTINGS);
   receiveWindow = WINDOW;
@@ -93,7 +96,7 @@ export class Http2Connection {
   readonly #reader = new FrameReader();
   readonly #out: Outgoing;
   readonly #decoder = new HeaderDecoder();
-  /** Settings that the other end has not confirmed. */
+  /** Settings that the peer has not acknowledged yet. */
   readonly #offered: Settings[] = [];
   #isGreeted: boolean;
   #hasSettings = false;
@@ -120,7 +123,7 @@ export class Http2Connection {
     if (!isServer) this.#out.atOnce(PREFACE);
   }
 
-  /** How much more the other end takes in all. */
+  /** The connection-level flow control window for sending. */
   get sendWindow(): number {
     return this.#out.window;
   }
@@ -133,23 +136,26 @@ export class Http2Connection {
     return this.#decoder.bytes;
   }
 
-  /** Whether anything more is expected of the other end. */
+  /** True if more frames are expected from the peer. */
   get wantsToRead(): boolean {
     if (this.#goaway === 'last') return false;
     return this.streams.size > 0 || this.#goaway === 'none';
   }
 
-  /** Whether `take` has something to give. */
+  /** True if `take` would return bytes. */
   get wantsToWrite(): boolean {
     return this.#out.isWaiting;
   }
 
-  /** All that may be sent now. Call `written` when the socket has it. */
+  /**
+   * Returns all bytes that may be sent now. Call the `written` callbacks once the socket has
+   * accepted them.
+   */
   take(): ReturnType<Outgoing['take']> {
     return this.#out.take();
   }
 
-  // --- what this end says ---
+  // --- sending ---
 
   settings(settings: Settings): void {
     this.#offered.push(settings);
@@ -160,7 +166,7 @@ export class Http2Connection {
     this.#out.atOnce(frame(FRAME.ping, 0, 0, payload));
   }
 
-  /** `isLast`: nothing is read after it. */
+  /** With `isLast`, no more frames are read afterwards. */
   goaway(code: number, lastStream: number, data: Uint8Array, isLast = false): void {
     const last = lastStream > 0 ? lastStream : this.lastRemoteStream;
     const say = (): Buffer => {
@@ -170,12 +176,12 @@ export class Http2Connection {
     this.#out.goaway(say, isLast);
   }
 
-  /** A frame without any meaning to this end. */
+  /** Sends a frame that this class does not interpret. */
   send(type: number, stream: number, payload: Uint8Array): void {
     this.#out.inTurn(() => frame(type, 0, stream, payload));
   }
 
-  /** A client's new stream. */
+  /** Opens a stream for a client's request. */
   request(headers: readonly Header[], isEnd: boolean, secret?: ReadonlySet<string>): Stream {
     const stream = this.#open(this.nextStream);
     this.nextStream += 2;
@@ -186,7 +192,7 @@ export class Http2Connection {
     return stream;
   }
 
-  /** An answer, news before it, or trailers after it. */
+  /** Sends response headers, informational headers or trailers. */
   headers(
     stream: Stream,
     headers: readonly Header[],
@@ -200,7 +206,7 @@ export class Http2Connection {
     });
   }
 
-  /** A server's stream that nobody asked for. */
+  /** Opens a stream for a server push. */
   push(parent: Stream, headers: readonly Header[], secret?: ReadonlySet<string>): Stream {
     const stream = this.#open(this.nextStream);
     this.nextStream += 2;
@@ -225,7 +231,10 @@ export class Http2Connection {
     });
   }
 
-  /** So much of a stream's data has been taken: the other end may send more. */
+  /**
+   * Records that the application consumed stream data, and sends WINDOW_UPDATE once half the window
+   * is used.
+   */
   consume(stream: Stream, bytes: number): void {
     stream.unread += bytes;
     if (stream.isRemoteOver || !this.#stands(stream)) return;
@@ -237,16 +246,19 @@ export class Http2Connection {
     );
   }
 
-  /** How much this end takes in all before it says that it takes more. */
+  /** Sets the connection-level receive window. */
   setWindow(bytes: number): void {
     const more = bytes - this.receiveWindow;
     this.receiveWindow = bytes;
     if (more > 0) this.#out.inTurn(() => frame(FRAME.windowUpdate, 0, 0, words(more)));
   }
 
-  // --- what the other end says ---
+  // --- receiving ---
 
-  /** `goesOn` is asked after each frame: what an event led to may have ended the connection. */
+  /**
+   * `shouldContinue` is checked after each frame, because an event handler may have closed the
+   * connection.
+   */
   receive(bytes: Uint8Array, goesOn: () => boolean = () => true): void {
     this.#reader.push(bytes);
     try {
@@ -263,7 +275,7 @@ export class Http2Connection {
         const length = this.#reader.nextLength;
         if (length === null) return;
         if (length > this.local.get(SETTING.maxFrameSize)!) {
-          // The first frame of a server that speaks HTTP/1 looks like a very long one.
+          // An HTTP/1 response parses as an oversized first frame.
           if (this.#hasSettings) throw new ConnectionError(ERROR.frameSize);
           this.#events.foreign();
           return;
@@ -357,7 +369,7 @@ export class Http2Connection {
     const block = this.#decoder.decode(isPush ? whole.subarray(4) : whole);
     const id = isPush ? whole.readUInt32BE(0) & LARGEST_WINDOW : first.stream;
     const known = this.streams.get(id);
-    // After the stream has been closed here, the other end may not know it yet.
+    // The peer may not know yet that the stream has been closed.
     if (known === undefined && this.#wasOpen(id)) return;
     if (known === undefined && !isPush && !this.#isServer)
       throw new ConnectionError(ERROR.protocol);
@@ -418,7 +430,7 @@ export class Http2Connection {
     const last = payload.readUInt32BE(0) & LARGEST_WINDOW;
     this.#events.goaway(payload.readUInt32BE(4), last, payload.subarray(8));
     if (this.#goaway === 'none') this.#goaway = 'said';
-    // These it has not worked on, and never will.
+    // The peer has not processed these streams and never will.
     for (const stream of this.streams.values())
       if (stream.id > last && this.#isOwn(stream.id)) this.#close(stream, ERROR.refused);
   }
@@ -474,7 +486,7 @@ export class Http2Connection {
   }
 }
 
-/** Headers without padding and priority. */
+/** Returns the header block fragment without padding and priority fields. */
 function blockOf(next: Frame): Buffer {
   const block = unpadded(next);
   const hasPriority = next.type === FRAME.headers && (next.flags & FLAG.priority) !== 0;

@@ -1,4 +1,4 @@
-// The frames of HTTP/2 (RFC 9113, sections 4 and 6).
+// HTTP/2 framing (RFC 9113, sections 4 and 6).
 
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 const FRAME_HEADER_BYTES = 9;
@@ -19,7 +19,7 @@ export const FRAME = {
 } as const;
 
 export const FLAG = {
-  /** Of settings and pings. */
+  /** Applies to SETTINGS and PING frames. */
   ack: 0x1,
   endStream: 0x1,
   endHeaders: 0x4,
@@ -52,7 +52,7 @@ export const SETTING = {
 export interface Frame {
   readonly type: number;
   readonly flags: number;
-  /** 0: the whole connection. */
+  /** Stream 0 refers to the whole connection. */
   readonly stream: number;
   readonly payload: Buffer;
 }
@@ -67,7 +67,7 @@ export function frame(type: number, flags: number, stream: number, payload: Uint
   return bytes;
 }
 
-/** Numbers of 32 bits. */
+/** Encodes 32-bit big-endian integers. */
 export function words(...numbers: readonly number[]): Buffer {
   const bytes = Buffer.alloc(4 * numbers.length);
   for (const [at, number] of numbers.entries()) bytes.writeUInt32BE(number >>> 0, 4 * at);
@@ -92,7 +92,7 @@ export function settingsOf(payload: Buffer): Settings {
   ]);
 }
 
-/** Cuts a stream of bytes into frames. */
+/** Splits a byte stream into frames. */
 export class FrameReader {
   #rest: Buffer = Buffer.alloc(0);
 
@@ -101,7 +101,10 @@ export class FrameReader {
     this.#rest = this.#rest.length === 0 ? given : Buffer.concat([this.#rest, given]);
   }
 
-  /** What a client begins with. Null: it has not all come; false: it is something else. */
+  /**
+   * Consumes the client's connection preface. Returns null if it is incomplete, and false if the
+   * bytes do not match.
+   */
   preface(): boolean | null {
     const length = Math.min(this.#rest.length, PREFACE.length);
     if (!this.#rest.subarray(0, length).equals(PREFACE.subarray(0, length))) return false;
@@ -110,7 +113,7 @@ export class FrameReader {
     return true;
   }
 
-  /** The length of the next frame's payload, if that much has come. */
+  /** The payload length of the next frame, or null if its header has not arrived. */
   get nextLength(): number | null {
     return this.#rest.length < FRAME_HEADER_BYTES ? null : this.#rest.readUIntBE(0, 3);
   }
@@ -130,7 +133,7 @@ export class FrameReader {
   }
 }
 
-/** A payload without its padding; null: there is more padding than payload. */
+/** Returns the payload without padding, or null if the padding length exceeds the payload. */
 export function unpadded({ flags, payload }: Frame): Buffer | null {
   if ((flags & FLAG.padded) === 0) return payload;
   const padding = payload[0] ?? 0;

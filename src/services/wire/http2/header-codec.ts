@@ -1,12 +1,15 @@
-// HPACK: headers as HTTP/2 sends them (RFC 7541).
-// Not hpack.js: it has been unmaintained since 2016, and it only offers an asynchronous stream API.
+// HPACK header compression (RFC 7541). hpack.js is not used because it has been unmaintained since
+// 2016 and offers only an asynchronous stream API.
 
 import { HeaderTable, type Header } from './header-table.ts';
 import { huffmanDecode, huffmanEncode, huffmanLength } from './huffman.ts';
 
 const TABLE_BYTES = 4_096;
 
-/** The kinds of entries: their first bits, and how many bits of the first byte are left for a number. */
+/**
+ * Header field representations: the bit pattern of the first byte, and the size of its integer
+ * prefix.
+ */
 const INDEXED = { first: 0x80, bits: 7 };
 const REMEMBERED = { first: 0x40, bits: 6 };
 const RESIZE = { first: 0x20, bits: 5 };
@@ -15,7 +18,7 @@ const NOT_REMEMBERED = { first: 0, bits: 4 };
 const HUFFMAN = 0x80;
 const LARGEST_SHIFT = 28;
 
-/** They differ each time, so that nobody gains when they are remembered. */
+/** These headers change with each message, so indexing them is pointless. */
 const CHANGING = new Set([
   ':path',
   'age',
@@ -57,7 +60,7 @@ export class HeaderEncoder {
     return this.#table.bytes;
   }
 
-  /** The other end has said how much it remembers. */
+  /** Applies the peer's SETTINGS_HEADER_TABLE_SIZE. */
   resize(limit: number): void {
     const next = Math.min(limit, TABLE_BYTES);
     if (next === this.#table.limit) return;
@@ -65,7 +68,7 @@ export class HeaderEncoder {
     this.#isResized = true;
   }
 
-  /** `secret`: names whose values nobody on the way may remember. */
+  /** Headers named in `secret` are sent as never-indexed literals. */
   encode(headers: readonly Header[], secret: ReadonlySet<string> = new Set()): Buffer {
     const bytes: number[] = [];
     if (this.#isResized) putNumber(bytes, RESIZE, this.#table.limit);
@@ -91,12 +94,12 @@ export class HeaderEncoder {
 
 export interface DecodedHeaders {
   readonly headers: readonly Header[];
-  /** Names of those that were sent as never to be remembered. */
+  /** Names of the headers that were sent as never-indexed literals. */
   readonly secret: readonly string[];
 }
 
 export class HeaderDecoder {
-  /** What this end has promised to remember. */
+  /** The maximum dynamic table size that this endpoint has advertised. */
   limit = TABLE_BYTES;
   readonly #table = new HeaderTable(TABLE_BYTES);
 
@@ -116,7 +119,8 @@ export class HeaderDecoder {
       }
       if ((first & 0xe0) === RESIZE.first) {
         const limit = block.number(RESIZE.bits);
-        if (limit > this.limit) throw new CompressionError('the table is larger than agreed');
+        if (limit > this.limit)
+          throw new CompressionError('dynamic table size update exceeds the advertised limit');
         this.#table.limit = limit;
         continue;
       }
@@ -133,12 +137,12 @@ export class HeaderDecoder {
 
   #at(index: number): Header {
     const header = this.#table.at(index);
-    if (header === undefined) throw new CompressionError(`no header ${index}`);
+    if (header === undefined) throw new CompressionError(`invalid header table index ${index}`);
     return header;
   }
 }
 
-/** The bytes of a block of headers, read from its beginning. */
+/** A sequential reader of a header block. */
 class Block {
   readonly #bytes: Uint8Array;
   #at = 0;
@@ -153,7 +157,7 @@ class Block {
 
   peek(): number {
     const byte = this.#bytes[this.#at];
-    if (byte === undefined) throw new CompressionError('the headers break off');
+    if (byte === undefined) throw new CompressionError('truncated header block');
     return byte;
   }
 
@@ -165,7 +169,7 @@ class Block {
     for (let shift = 0; ; shift += 7) {
       const byte = this.peek();
       this.#at += 1;
-      if (shift > LARGEST_SHIFT) throw new CompressionError('a number is too large');
+      if (shift > LARGEST_SHIFT) throw new CompressionError('integer is too large');
       number += (byte & 0x7f) * 2 ** shift;
       if (byte < 0x80) return number;
     }
@@ -175,11 +179,11 @@ class Block {
     const isHuffman = (this.peek() & HUFFMAN) !== 0;
     const length = this.number(7);
     const end = this.#at + length;
-    if (end > this.#bytes.length) throw new CompressionError('a text breaks off');
+    if (end > this.#bytes.length) throw new CompressionError('truncated string literal');
     const sent = this.#bytes.subarray(this.#at, end);
     this.#at = end;
     const text = isHuffman ? huffmanDecode(sent) : Buffer.from(sent);
-    if (text === null) throw new CompressionError('a text has no end');
+    if (text === null) throw new CompressionError('invalid Huffman encoding');
     return text.toString('latin1');
   }
 }

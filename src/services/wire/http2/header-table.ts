@@ -1,12 +1,14 @@
 import { STATIC_TABLE } from './static-table.ts';
 
-/** Names are in small letters; names and values are bytes as Latin-1 has them. */
+/** Names are in lower case. Names and values are latin1 strings. */
 export type Header = readonly [name: string, value: string];
 
-/** What an entry takes beside its text. */
+/** Overhead of each entry, in addition to its name and value. */
 const ENTRY_BYTES = 32;
 
-/** The headers that both ends remember: those of the standard, then the latest ones that were sent (RFC 7541, section 2.3). */
+/**
+ * The HPACK index space: the static table followed by the dynamic table (RFC 7541, section 2.3).
+ */
 export class HeaderTable {
   readonly #entries: Header[] = [];
   #bytes = 0;
@@ -41,7 +43,7 @@ export class HeaderTable {
     this.#evict();
   }
 
-  /** The index of the header, or of one with its name; 0: there is none. */
+  /** Returns the index of an exact match, or else of a header with the same name, or else 0. */
   find([name, value]: Header): { readonly index: number; readonly isWhole: boolean } {
     let named = 0;
     for (const [place, table] of [STATIC_TABLE, this.#entries].entries())

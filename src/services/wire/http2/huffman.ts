@@ -1,6 +1,6 @@
 /**
- * Bits of each byte's code, one digit of base 36 each, and of the end of the string (RFC 7541, Appendix B). Codes of one length are
- * in the order of their bytes.
+ * The code length of each byte and of EOS, as base-36 digits (RFC 7541, Appendix B). The code is
+ * canonical, so the lengths determine it.
  */
 const LENGTHS =
   'dnsssssssoussussssssssusssssssss6aacd68baa8b8666555666666678f6ca' +
@@ -14,7 +14,7 @@ const ROOT = 0;
 
 const lengths = Array.from(LENGTHS, (digit) => parseInt(digit, 36));
 const codes = new Uint32Array(BYTES + 1);
-/** A binary tree: two places for each node, with the next node, or `~byte` at a leaf. */
+/** The decoding tree. Each node has two slots, which hold a child's index or `~byte` for a leaf. */
 const tree: number[] = [0, 0];
 
 function assign(): void {
@@ -47,7 +47,7 @@ function plant(code: number, length: number, symbol: number): void {
 
 assign();
 
-/** How many bytes the text takes. */
+/** Returns the encoded length in bytes. */
 export function huffmanLength(text: Uint8Array): number {
   let bits = 0;
   for (const byte of text) bits += lengths[byte]!;
@@ -67,7 +67,7 @@ export function huffmanEncode(text: Uint8Array): Buffer {
   return encoded;
 }
 
-/** Null: these bytes are no text. */
+/** Returns null if the encoding is invalid. */
 export function huffmanDecode(encoded: Uint8Array): Buffer | null {
   const text: number[] = [];
   let node = ROOT;
@@ -89,6 +89,6 @@ export function huffmanDecode(encoded: Uint8Array): Buffer | null {
       depth = 0;
       onlyOnes = true;
     }
-  // What is left of the last byte is the beginning of the end's code.
+  // The padding must be a prefix of the EOS code that is shorter than 8 bits.
   return depth > 7 || !onlyOnes ? null : Buffer.from(text);
 }

@@ -1,38 +1,45 @@
-// What one end of an HTTP/2 connection has to say, in frames and in the order in which they go out (RFC 9113, 5.2 and 6).
+// Orders the outgoing frames of an HTTP/2 endpoint and applies flow control (RFC 9113, sections 5.2
+// and 6).
 
 import { FLAG, FRAME, SETTING, frame, type Settings } from './frames.ts';
 import { HeaderEncoder } from './header-codec.ts';
 import type { Header } from './header-table.ts';
 import type { Stream } from './stream.ts';
 
-/** Made when its turn comes; null: it has become void. */
+/** Builds a frame just before it is sent. Returns null if the frame is no longer needed. */
 type Say = () => Buffer | null;
 
 export interface OutgoingNeeds {
   readonly streams: ReadonlyMap<number, Stream>;
-  /** Settings of the other end. */
+  /** The peer's settings. */
   readonly remote: ReadonlyMap<Settings[number][0], number>;
-  /** How many streams of this end the other one takes at once. */
+  /** Returns the peer's limit on concurrent streams. */
   mostStreams(): number;
-  /** All data is sent: now the trailers are due. */
+  /** All data has been sent, and the owner must now send the trailers. */
   trailersDue(stream: number): void;
-  /** This end has said all there. */
+  /** This endpoint has sent END_STREAM. */
   localOver(stream: Stream): void;
 }
 
-/** First what is urgent, then the rest in its order, then as many new streams as the other end takes, then data. */
+/**
+ * The send queue. Urgent frames go first, then other control frames in order, then as many new
+ * streams as the peer allows, and then data.
+ */
 export class Outgoing {
   readonly encoder = new HeaderEncoder();
-  /** How much more data the other end takes in all. */
+  /** The connection-level flow control window for sending. */
   window: number;
   readonly #needs: OutgoingNeeds;
   readonly #urgent: Buffer[] = [];
   #regular: Say[] = [];
   readonly #goaways = new Set<Say>();
   readonly #requests: { readonly stream: Stream; readonly headers: () => Buffer }[] = [];
-  /** The last word is among what is to be sent: nothing but others like it goes before. */
+  /**
+   * True once a final GOAWAY is queued. Only other GOAWAY frames and urgent frames are sent before
+   * it.
+   */
   #isEnding = false;
-  /** Where the next stream with data is looked for, so that each has its turn. */
+  /** ID of the stream that sent data last, for round-robin scheduling. */
   #turn = 0;
 
   constructor(window: number, needs: OutgoingNeeds) {
@@ -40,7 +47,7 @@ export class Outgoing {
     this.#needs = needs;
   }
 
-  /** Whether `take` has something to give. */
+  /** True if `take` would return bytes. */
   get isWaiting(): boolean {
     if (this.#urgent.length > 0 || this.#regular.length > 0) return true;
     if (this.#isEnding) return false;
@@ -55,7 +62,7 @@ export class Outgoing {
     this.#regular.push(say);
   }
 
-  /** `isLast`: nothing is said after it but others like it. */
+  /** With `isLast`, all queued frames other than GOAWAY and urgent ones are dropped. */
   goaway(say: Say, isLast: boolean): void {
     if (this.#isEnding) return;
     this.#goaways.add(say);
@@ -69,14 +76,17 @@ export class Outgoing {
     this.#requests.push({ stream, headers });
   }
 
-  /** False: the other end has heard of the stream, or will. */
+  /** Cancels a request whose headers are still queued. Returns false if it is not in the queue. */
   withdraw(stream: Stream): boolean {
     const waiting = this.#requests.findIndex((request) => request.stream === stream);
     if (waiting >= 0) this.#requests.splice(waiting, 1);
     return waiting >= 0;
   }
 
-  /** All that may be sent now. Call `written` when the socket has it. */
+  /**
+   * Returns all bytes that may be sent now. Call the `written` callbacks once the socket has
+   * accepted them.
+   */
   take(): { readonly bytes: Buffer; readonly written: readonly (() => void)[] } {
     const frames: Buffer[] = [];
     const written: (() => void)[] = [];
@@ -128,7 +138,7 @@ export class Outgoing {
     const isEnd = stream.isEnding && !stream.hasData;
     if (isEnd && stream.hasTrailers) {
       stream.hasTrailers = false;
-      // Until its trailers are there it has nothing to send.
+      // The stream has nothing to send until its trailers are provided.
       stream.isEnding = false;
       this.#needs.trailersDue(stream.id);
       return bytes.length === 0 ? Buffer.alloc(0) : frame(FRAME.data, 0, stream.id, bytes);
@@ -150,7 +160,7 @@ export class Outgoing {
     return sent;
   }
 
-  /** As many frames as the other end's limit makes of it. */
+  /** Splits a header block into frames that fit the peer's maximum frame size. */
   block(type: number, flags: number, stream: number, block: Buffer): Buffer {
     const most = this.#mostBytes;
     const frames: Buffer[] = [];

@@ -1,4 +1,7 @@
-/** RFC 7541, Appendix A: name, or name and value, from index 1. */
+/**
+ * The HPACK static table (RFC 7541, Appendix A), starting at index 1. Each line has a name and an
+ * optional value.
+ */
 const ENTRIES = `:authority
 :method GET
 :method POST

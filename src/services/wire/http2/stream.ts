@@ -1,27 +1,29 @@
-/** Bytes that wait to be sent. */
+/** A chunk that is queued for sending. */
 interface Waiting {
   bytes: Uint8Array;
-  /** All of them are with the socket, or never will be. */
+  /**
+   * Called once the socket has accepted the whole chunk, or with false if it will never be sent.
+   */
   readonly written: (isSent: boolean) => void;
 }
 
-/** What one end of a connection knows of one stream. */
+/** The state of one HTTP/2 stream at one endpoint. */
 export class Stream {
   readonly id: number;
-  /** How much more the other end takes. */
+  /** The stream's flow control window for sending. */
   sendWindow: number;
-  /** How much has come that nobody has taken, or that the other end has not been told of. */
+  /** Bytes consumed since the last WINDOW_UPDATE for this stream. */
   unread = 0;
-  /** This end has said all, or the other one. */
+  /** True once this endpoint has ended the stream. `isRemoteEnded` is the same for the peer. */
   isLocalOver = false;
   isRemoteOver = false;
-  /** Headers of the other end have come: those that follow are trailers. */
+  /** True once the peer's headers have arrived. Any later block contains trailers. */
   hasHeaders = false;
-  /** Its first headers are sent. */
+  /** True once the initial headers have been sent. */
   isOpen = false;
-  /** No more is written. */
+  /** True once the application has finished writing. */
   isEnding = false;
-  /** Headers follow the data. */
+  /** True if trailers follow the data. */
   hasTrailers = false;
   readonly #waiting: Waiting[] = [];
 
@@ -38,7 +40,9 @@ export class Stream {
     return this.#waiting.length > 0;
   }
 
-  /** At most so many bytes. What is through with them is told by `written`, when they are on the socket. */
+  /**
+   * Takes at most `maxBytes` of data, and appends the callbacks of completed chunks to `written`.
+   */
   take(most: number, written: (() => void)[]): Buffer {
     const parts: Uint8Array[] = [];
     let room = most;
@@ -59,7 +63,7 @@ export class Stream {
     return Buffer.concat(parts);
   }
 
-  /** Nothing of it will be sent any more. */
+  /** Discards all queued data. */
   drop(): void {
     for (const { written } of this.#waiting.splice(0)) written(false);
   }

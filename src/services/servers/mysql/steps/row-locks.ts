@@ -1,12 +1,12 @@
-/** https://mariadb.com/kb/en/innodb-lock-modes/ */
+/** InnoDB lock modes: https://mariadb.com/kb/en/innodb-lock-modes/ */
 
-/** Locks of rows of one page, as InnoDB's status tells of them. */
+/** The record locks on one page, as listed by SHOW ENGINE INNODB STATUS. */
 interface RowLocks {
   readonly page: string;
   readonly isShared: boolean;
-  /** Of the gap before a row, of the row, or of both. */
+  /** Whether the lock covers the gap before a row, the row, or both (a next-key lock). */
   readonly covers: 'gap' | 'row' | 'both';
-  /** To insert into the gap. */
+  /** True for an insert intention lock. */
   readonly inserts: boolean;
   readonly isWaiting: boolean;
   readonly rows: readonly number[];
@@ -15,11 +15,14 @@ interface RowLocks {
 const LOCKS =
   /^RECORD LOCKS (space id \d+ page no \d+) .* lock[_ ]mode ([SX])(.*)\n((?:(?!RECORD LOCKS|TABLE LOCK|---).*\n)*)/gm;
 const ROW = /^Record lock, heap no (\d+)/gm;
-/** Behind the last row of a page there is only a gap. */
+/** Heap number of the supremum record, which represents only the gap after a page's last row. */
 const BEHIND_LAST = 1;
 const IS_CUT = /LOCKS PRINTED FOR THIS TRX: SUPPRESSING/;
 
-/** Which of these transactions keep `asker` waiting; null: the status does not tell. */
+/**
+ * Returns the transactions that block `waiter`, or null if the status output is insufficient to
+ * determine them.
+ */
 export function holdersIn(asker: string, others: readonly string[]): readonly string[] | null {
   const wanted = locksIn(asker).find(({ isWaiting }) => isWaiting);
   if (wanted === undefined || others.some((one) => IS_CUT.test(one))) return null;

@@ -7,9 +7,9 @@ import { ServerEngine } from '../../steps/server-engine.ts';
 import { workerUrl } from '../../../../util/package-paths.ts';
 import type { MysqlStart } from './thread.ts';
 
-/** Debian has the server where only root looks for programs. */
+/** Debian installs the server in directories that are only on root's PATH. */
 const BESIDE_PATH = ['/usr/sbin', '/usr/local/sbin'];
-/** As `innodb_lock_wait_timeout` is by default. */
+/** The default of `innodb_lock_wait_timeout`. */
 const LONGEST_WAIT_US = 50_000_000;
 
 export interface MariadbPrograms {
@@ -17,7 +17,7 @@ export interface MariadbPrograms {
   readonly server: string;
 }
 
-/** @throws Error that names the command which installs them. */
+/** @throws NotInstalledError with the command that installs MariaDB. */
 export function findPrograms(): MariadbPrograms {
   const folders = [...(process.env['PATH'] ?? '').split(delimiter), ...BESIDE_PATH];
   const [install, server] = ['mariadb-install-db', 'mariadbd'].map((name) =>
@@ -25,7 +25,7 @@ export function findPrograms(): MariadbPrograms {
   );
   if (install === undefined || server === undefined)
     throw new NotInstalledError(
-      'mysql() found no MariaDB server: sudo apt-get install mariadb-server',
+      'mysql() needs MariaDB, which is not installed. Install it with: sudo apt-get install mariadb-server',
     );
   return { install, server };
 }

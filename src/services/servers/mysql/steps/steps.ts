@@ -8,31 +8,35 @@ import { Client } from './client.ts';
 import { LockWaits } from './lock-waits.ts';
 import { RealSession } from './real-session.ts';
 
-/** Between two looks at who waits. */
+/** Interval at which lock waits are polled. */
 const LOOK_MS = 1;
-/** What makes a thread wait may be over at once: one look is not enough. */
+/** A wait may be only momentary, so it must be observed in this many consecutive polls. */
 const LOOKS = 2;
 const SOMEBODY = 0;
 
-/** A statement that was broken off since others had its rows. */
+/** A statement that was cancelled because other transactions hold its row locks. */
 interface Parked {
   readonly client: Client;
-  /** Whose transactions have them, and how many of theirs had ended; null: nobody can wait for this one, so it does not matter. */
+  /**
+   * Maps each blocking connection to its count of ended transactions. Null if the statement is
+   * outside a transaction, and so cannot be part of a deadlock.
+   */
   readonly holders: ReadonlyMap<number, number> | null;
-  /** How many transactions of all had ended. */
+  /** Total number of ended transactions when the statement was parked. */
   readonly ended: number;
 }
 
 /**
- * A real server that does one thing at a time. A statement that waits for a row is broken off, and done again when the row may be free: if
- * several waited within the server, they would race as soon as one transaction ends.
+ * Drives a real MariaDB server one request at a time. A statement that waits for a row lock is
+ * cancelled, and retried when the lock may be free. If several waited inside the server, they would
+ * race nondeterministically when a transaction ends.
  */
 export class Steps implements ServerSteps {
   readonly #socket: string;
   readonly #seed: number;
-  /** Who has logged in. */
+  /** The clients that have logged in. */
   readonly #clients = new Map<number, Client>();
-  /** In the order in which they began to wait. */
+  /** In the order in which they started waiting. */
   readonly #parked = new Map<number, Parked>();
   #left = 0;
   #monitor: RealSession | null = null;
@@ -46,7 +50,7 @@ export class Steps implements ServerSteps {
   async start(): Promise<void> {
     this.#monitor = await RealSession.open(this.#socket);
     this.#waits = new LockWaits(this.#monitor);
-    // As long as somebody could want to see old rows, none is taken away in the background, at a time of the server's own.
+    // An open snapshot prevents InnoDB from purging old row versions at nondeterministic times.
     await this.#monitor.query('start transaction with consistent snapshot');
   }
 
@@ -56,7 +60,7 @@ export class Steps implements ServerSteps {
   }
 
   async open(): Promise<void> {
-    // The server hears of a client when that has said what it wants.
+    // The real connection is opened when the client sends its login packet.
   }
 
   async run(connection: number, bytes: Uint8Array, nowUs: number): Promise<Step> {
@@ -85,7 +89,7 @@ export class Steps implements ServerSteps {
     for (const client of clients) await this.#leave(client);
   }
 
-  /** What has waited for too long is answered with an error. */
+  /** Fails a waiting statement with a lock wait timeout. */
   async cancel(connection: number): Promise<Step> {
     const client = this.#clients.get(connection);
     if (client === undefined) return this.#after();
@@ -107,7 +111,7 @@ export class Steps implements ServerSteps {
     return this.#after([{ connection, bytes: Buffer.concat(answer) }]);
   }
 
-  /** Whoever can go on does, one after the other. */
+  /** Retries the parked statements that may proceed, one at a time. */
   async #after(first: readonly StepAnswer[] = []): Promise<Step> {
     const answers = [...first, ...(await this.#settle())];
     for (let next = this.#next(); next !== undefined; next = this.#next()) {
@@ -121,7 +125,7 @@ export class Steps implements ServerSteps {
     };
   }
 
-  /** The first whose rows may be free. */
+  /** Returns the first parked statement whose locks may have been released. */
   #next(): Client | undefined {
     const ended = this.#ended();
     for (const [connection, parked] of this.#parked) {
@@ -137,7 +141,7 @@ export class Steps implements ServerSteps {
     return undefined;
   }
 
-  /** Until everybody is answered or waits. */
+  /** Waits until every pending request has a response or is blocked on a lock. */
   async #settle(): Promise<StepAnswer[]> {
     const asking = [...this.#clients].filter(([, { isAsking }]) => isAsking);
     const underWay = () =>
@@ -157,7 +161,10 @@ export class Steps implements ServerSteps {
     return answers;
   }
 
-  /** Returns an answer if it would wait for ever. */
+  /**
+   * Cancels and parks a statement that waits for a row. Returns a deadlock error if the wait is
+   * cyclic.
+   */
   async #park(connection: number, client: Client): Promise<StepAnswer[]> {
     const { session } = client;
     if (!(await this.#waits!.forRows()).has(session.thread)) return [];
@@ -206,7 +213,7 @@ export class Steps implements ServerSteps {
     client.isAsking = false;
   }
 
-  /** What it has not committed is rolled back when this returns. */
+  /** Closes a client's connection. Its open transaction has been rolled back when this resolves. */
   async #leave({ session, ended }: Client): Promise<void> {
     this.#left += ended + 1;
     session.close();

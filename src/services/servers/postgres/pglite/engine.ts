@@ -12,10 +12,10 @@ import {
 import type { PgliteAnswer, PgliteCall } from './thread.ts';
 
 interface Client {
-  /** Its latest statement without a name. */
+  /** The Parse message of the client's latest unnamed statement. */
   unnamed: Buffer | null;
   readonly channels: Set<string>;
-  /** It has asked for locks that outlive a transaction. */
+  /** True if the client has used advisory locks, which can outlive a transaction. */
   usesAdvisoryLocks: boolean;
 }
 
@@ -27,14 +27,15 @@ interface Waiting {
 const LISTENING = /^\s*(un)?listen\s+("[^"]+"|[\w$]+|\*)/i;
 const ADVISORY_HELD = "select 'held' from pg_locks where locktype = 'advisory' limit 1";
 const COPY_FROM_CLIENT = /^\s*copy\b[^;]*\bfrom\s+stdin\b/i;
-/** CopyInResponse: text, of any columns. */
+/** A CopyInResponse in text format, without column information. */
 const SEND_ROWS = message('G', Buffer.alloc(3));
 const OPEN_TRANSACTION = 'T';
 const FAILED_TRANSACTION = 'E';
 
 /**
- * Many connections on the one session that PGlite has. Whoever is in a transaction has it until that ends, and the others wait. Names of
- * prepared statements get the connection's number.
+ * Multiplexes many connections onto PGlite's single session. A connection holds the session until
+ * its transaction ends, and the others wait. Prepared statement names are prefixed with the
+ * connection number.
  */
 export class PgliteEngine implements DatabaseEngine {
   readonly version: string;
@@ -45,10 +46,10 @@ export class PgliteEngine implements DatabaseEngine {
   readonly #clients = new Map<number, Client>();
   #holder: number | null = null;
   #isInTransaction = false;
-  /** Whose statement without a name PGlite knows. */
+  /** The connection whose unnamed statement PGlite currently holds. */
   #unnamedOf: number | null = null;
   #waiting: Waiting[] = [];
-  /** A COPY whose rows are still to come. */
+  /** The messages of a COPY FROM STDIN that is waiting for its rows. */
   #copy: readonly Buffer[] | null = null;
 
   constructor(thread: HostThread, version: string) {
@@ -114,7 +115,10 @@ export class PgliteEngine implements DatabaseEngine {
     return [{ connection, bytes, tookUs: 0 }];
   }
 
-  /** PGlite reads what COPY reads in one go with the statement: this is kept until all is there. Null: it is not yet. */
+  /**
+   * PGlite needs a COPY statement and its rows in one batch, so the statement is buffered until
+   * they arrive. Returns null while it is waiting.
+   */
   #withCopied(connection: number, messages: readonly Buffer[]): readonly Buffer[] | null {
     if (this.#copy !== null) {
       const all = [...this.#copy, ...messages];
@@ -150,7 +154,7 @@ export class PgliteEngine implements DatabaseEngine {
     const answers = messagesIn(Buffer.from(bytes));
     if (isParsedAgain && answers[0] !== undefined && typeOf(answers[0]) === '1') answers.shift();
     const notices = answers.filter((one) => typeOf(one) === 'A');
-    // The client was asked for its rows already.
+    // Drop the CopyInResponse, which the client has already received.
     const answer = answers.filter((one) => !/[AG]/.test(typeOf(one)));
     this.#holds(connection, client, answer.at(-1), nowUs);
     return [
@@ -159,7 +163,10 @@ export class PgliteEngine implements DatabaseEngine {
     ];
   }
 
-  /** Whoever is not ready for another query has the session: in a transaction, or between the messages of one query. */
+  /**
+   * A connection keeps the session while it is in a transaction, in the middle of an extended
+   * query, or holding an advisory lock.
+   */
   #holds(connection: number, client: Client, last: Buffer | undefined, nowUs: number): void {
     const isReady = last !== undefined && typeOf(last) === 'Z';
     const status = isReady ? String.fromCharCode(last[5]!) : null;
@@ -180,7 +187,10 @@ export class PgliteEngine implements DatabaseEngine {
     return first !== undefined && typeOf(first) !== 'P' && first[statementAt(first)!] === 0;
   }
 
-  /** Of what a client sends, what concerns other connections. */
+  /**
+   * Tracks the client messages that affect other connections: unnamed statements, advisory locks
+   * and LISTEN.
+   */
   #notice(connection: number, client: Client, one: Buffer): void {
     const type = typeOf(one);
     const sql = sqlOf(one);
@@ -228,7 +238,7 @@ export class PgliteEngine implements DatabaseEngine {
   }
 }
 
-/** Where a message names a prepared statement; null: it does not. */
+/** Returns the offset of the prepared statement name in a message, or null if it has none. */
 function statementAt(one: Buffer): number | null {
   switch (typeOf(one)) {
     case 'P':
@@ -243,7 +253,7 @@ function statementAt(one: Buffer): number | null {
   }
 }
 
-/** The message, with the connection's number before the name of a prepared statement. */
+/** Prefixes the message's prepared statement name with the connection number. */
 function ownNames(one: Buffer, connection: number): Buffer {
   const at = statementAt(one);
   if (at === null || one[at] === 0) return one;

@@ -1,4 +1,4 @@
-/** What of Emscripten's file system is put back. */
+/** The parts of Emscripten's file system that are restored. */
 interface FileNode {
   contents?: Uint8Array | Record<string, FileNode> | null;
   usedBytes?: number;
@@ -24,12 +24,12 @@ export interface Emscripten {
 
 const PAGE = 65_536;
 const ZEROS = Buffer.alloc(PAGE);
-/** Emscripten keeps so many random bytes in hand. */
+/** Emscripten buffers this many random bytes. */
 const RANDOM_BYTES = 1_024;
 
 type Call = (...given: unknown[]) => unknown;
 
-/** A running PGlite as it was at one moment, to which it can be put back in place. */
+/** A snapshot of a running PGlite's memory and files, which can be restored in place. */
 export class PgliteImage {
   readonly #module: Emscripten;
   readonly #memory: Buffer;
@@ -37,7 +37,7 @@ export class PgliteImage {
     FileNode,
     { readonly own: FileNode; readonly contents: FileNode['contents'] }
   >();
-  /** Files that were written to since: a reset touches no others. */
+  /** Files written since the snapshot. A restore copies only these. */
   readonly #written = new Set<unknown>();
   readonly #names: readonly unknown[];
   readonly #streams: readonly (readonly [OpenFile, OpenFile, object] | null)[];
@@ -93,7 +93,10 @@ export class PgliteImage {
     this.#written.clear();
   }
 
-  /** Reads away the random bytes that are left from before; `fills` counts how often new ones came. */
+  /**
+   * Drains the random bytes that were buffered in an earlier run. `fills` returns the number of
+   * buffer refills so far.
+   */
   forgetRandom(fills: () => number): void {
     const { FS } = this.#module;
     const file = FS.open('/dev/urandom', 'r');
@@ -114,7 +117,7 @@ export class PgliteImage {
     });
     if (isFolder)
       for (const child of Object.values(contents))
-        // The contents of a device are no nodes.
+        // The contents of a device are not file nodes.
         if (child.node_ops != null) this.#keep(child);
     if (node.mounted != null) this.#keep(node.mounted.root);
   }

@@ -59,7 +59,7 @@ export class PgliteLimits implements WaitObserver {
     return {
       node: name,
       feature: 'concurrent sessions in PGlite',
-      message: `A query of ${name} waited for another connection to ${this.#host.name} to end its transaction or release its advisory lock, because PGlite has a single session. ${ADVICE}`,
+      message: `A query from ${name} waited for another connection to ${this.#host.name} to end its transaction or release its advisory lock, because PGlite has a single session. ${ADVICE}`,
     };
   }
 }

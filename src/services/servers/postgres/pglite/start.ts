@@ -16,7 +16,10 @@ export interface Pglite {
   readonly version: string;
 }
 
-/** As the project has it, else as this library finds it. @throws Error that names the command which installs it. */
+/**
+ * Finds PGlite in the user's project, or else relative to splitbrain.
+ * @throws NotInstalledError with the command that installs it.
+ */
 export function findPglite(): Pglite {
   for (const from of [join(process.cwd(), 'package.json'), import.meta.url]) {
     try {
@@ -26,7 +29,7 @@ export function findPglite(): Pglite {
       recordInput('content', manifest);
       return { file, version: about.version };
     } catch {
-      // The next place may have it.
+      // Try the next location.
     }
   }
   throw new NotInstalledError(`postgres() needs PGlite: npm install --save-dev ${PACKAGE}`);

@@ -1,17 +1,23 @@
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 
-/** So often a batch may look at the clock before each look takes time: `pg_sleep` looks until its time has come. */
+/**
+ * After this many clock reads in one batch, each read advances time. Otherwise `pg_sleep`, which
+ * polls the clock, would never return.
+ */
 const FREE_LOOKS = 1_000;
 const LOOK_US = 100;
 
-/** Time and chance as PGlite sees them: those of the simulated node. To be made before PGlite is loaded, in a thread of its own. */
+/**
+ * Replaces the clock and randomness that PGlite sees with those of the simulated node. It patches
+ * globals, so it must be created in a dedicated thread before PGlite is loaded.
+ */
 export class Surroundings {
-  /** By the node's wall clock. */
+  /** The node's wall-clock time. */
   #nowUs = 0;
   #looks = 0;
   #state = 1;
-  /** How often random bytes were asked for. */
+  /** Number of requests for random bytes so far. */
   fills = 0;
 
   constructor(epochMs: number) {
@@ -41,13 +47,13 @@ export class Surroundings {
     this.#state = state;
   }
 
-  /** Another batch begins, at this time of the node's. */
+  /** Starts a new batch at this wall-clock time. */
   at(nowUs: number): void {
     this.#nowUs = nowUs;
     this.#looks = 0;
   }
 
-  /** What the batch has taken by looking at the clock. */
+  /** Simulated time that the batch has consumed by polling the clock. */
   get spentUs(): number {
     return Math.max(0, this.#looks - FREE_LOOKS) * LOOK_US;
   }
@@ -57,7 +63,7 @@ export class Surroundings {
     return this.#nowUs + this.spentUs;
   }
 
-  /** Mulberry32. */
+  /** Returns the next value of a Mulberry32 generator. */
   #word(): number {
     this.#state = (this.#state + 0x6d2b79f5) | 0;
     let word = Math.imul(this.#state ^ (this.#state >>> 15), 1 | this.#state);

@@ -11,14 +11,17 @@ import { PgliteImage, type Emscripten } from './image.ts';
 import { Surroundings } from './surroundings.ts';
 
 export type PgliteCall =
-  /** `package`: PGlite's own module. `cache`: the file that keeps an initialised database. */
+  /**
+   * `package` is the path of the PGlite module, and `cache` is the file that stores an initialised
+   * database.
+   */
   | {
       readonly call: 'start';
       readonly package: string;
       readonly cache: string;
       readonly schema: string;
     }
-  /** Back to the schema, whatever was done since. */
+  /** Restores the database to its state just after the schema was loaded. */
   | { readonly call: 'reset'; readonly seed: number; readonly nowUs: number }
   | { readonly call: 'run'; readonly bytes: Uint8Array; readonly nowUs: number };
 
@@ -27,7 +30,7 @@ export interface PgliteAnswer {
   readonly tookUs: number;
 }
 
-/** Of PGlite what is used here. */
+/** The subset of PGlite's API that is used here. */
 interface Pglite {
   readonly waitReady: Promise<void>;
   readonly mod: Emscripten;
@@ -52,15 +55,16 @@ async function start({
   schema,
 }: PgliteCall & { call: 'start' }): Promise<string> {
   const { PGlite } = (await import(pathToFileURL(file).href)) as { PGlite: PgliteClass };
-  // Less memory to put back for each run.
+  // Smaller buffers leave less memory to restore for each run.
   const startParams = [...PGlite.defaultStartParams, '-c', 'shared_buffers=4MB'];
   if (!existsSync(cache)) await initialise(PGlite, startParams, cache);
   const extensions = extensionsBeside(file);
-  // Always from the file: a database that has just been initialised is in another state.
+  // Always load from the cache file, because a freshly initialised database has a different state.
   const loadDataDir = new Blob([gunzipSync(readFileSync(cache))]);
   database = new PGlite({ startParams, loadDataDir, extensions });
   await database.waitReady;
-  // Emscripten remembers outside of its memory that this library is loaded: it has to be before the image is taken.
+  // Emscripten tracks loaded libraries outside its memory, so they must be loaded before the
+  // snapshot is taken.
   await database.exec('do $$ begin perform 1; end $$');
   for (const name of LIBRARIES) await database.exec(`load '${name}'`);
   surroundings.at(EPOCH_MS * 1_000);
@@ -73,7 +77,7 @@ async function start({
   return shown!.rows[0]!['server_version']!;
 }
 
-/** What ORMs and schemas ask for most; each takes a moment of the start. */
+/** Loads the extensions that ORMs and schemas use most. Each one adds to the startup time. */
 function extensionsBeside(file: string): Record<string, unknown> {
   const contrib = createRequire(file);
   return Object.fromEntries(
@@ -95,7 +99,7 @@ async function initialise(
   const bytes = Buffer.from(await (await fresh.dumpDataDir('none')).arrayBuffer());
   await fresh.close();
   mkdirSync(dirname(cache), { recursive: true });
-  // Others may do the same at this moment.
+  // Write atomically, because other processes may be creating the same file.
   const unfinished = `${cache}.${process.pid}.${threadId}`;
   writeFileSync(unfinished, gzipSync(bytes, { level: 1 }));
   renameSync(unfinished, cache);

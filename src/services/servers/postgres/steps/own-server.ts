@@ -8,7 +8,7 @@ import { WatchedProgram } from '../../steps/watched-program.ts';
 import { RealSession } from './real-session.ts';
 import { HOST_FUNCTIONS, withSimulatedTime } from './simulated-functions.ts';
 
-/** Nothing that runs by itself in the background, and locks that are told of as soon as somebody waits for one. */
+/** These settings disable background activity and log lock waits promptly. */
 const SETTINGS = {
   listen_addresses: '',
   fsync: 'off',
@@ -28,15 +28,15 @@ const SETTINGS = {
 const READY = 'database system is ready to accept connections';
 
 export interface RunningServer {
-  /** Where its socket is. */
+  /** The directory of the Unix socket. */
   readonly folder: string;
-  /** Where its functions read the time. */
+  /** The directory from which the replaced time functions read the simulated time. */
   readonly clocks: string;
-  /** What it writes into its log. */
+  /** The server's log lines. */
   readonly lines: Interface;
 }
 
-/** A PostgreSQL server of our own, reached by a Unix socket alone. */
+/** A private PostgreSQL server that listens only on a Unix socket. */
 export class OwnServer {
   readonly #programs: string;
   readonly #folder: string;
@@ -51,7 +51,7 @@ export class OwnServer {
     this.#own(this.#folder);
   }
 
-  /** Makes the database that every run begins with; returns the server's version. */
+  /** Creates the database that every run starts from, and returns the server's version. */
   async prepare(schema: string): Promise<string> {
     const data = join(this.#folder, 'first');
     execFileSync(
@@ -81,7 +81,7 @@ export class OwnServer {
     return version!.split(' ')[0]!;
   }
 
-  /** As it was prepared, to the last number that it will give. */
+  /** Restarts from a copy of the prepared data, including its sequences. */
   async restart(): Promise<RunningServer> {
     await this.#program.stop('QUIT');
     const data = join(this.#folder, 'data');
@@ -116,7 +116,7 @@ export class OwnServer {
   }
 }
 
-/** Debian's, else one that owns nothing. */
+/** Returns Debian's `postgres` user, or else the unprivileged ID 65534. */
 function otherUser(): { readonly uid: number; readonly gid: number } {
   const line = readFileSync('/etc/passwd', 'utf8')
     .split('\n')

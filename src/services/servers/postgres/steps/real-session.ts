@@ -3,10 +3,10 @@ import { join } from 'node:path';
 
 import { int32, message, messagesIn, typeOf } from '../messages.ts';
 
-/** What ends the answer to one message of the extended protocol. */
+/** Message types that end the response to one message of the extended query protocol. */
 const ENDS_ONE = /[123nTCIs]/;
 
-/** A connection to a real server, by which one request is under way at a time. */
+/** A connection to the real server, with at most one request in flight. */
 export class RealSession {
   readonly #socket: Socket;
   #received: Buffer = Buffer.alloc(0);
@@ -14,9 +14,12 @@ export class RealSession {
   #notices: Buffer[] = [];
   #isAnswered: (answers: readonly Buffer[]) => boolean = endsReady;
   #onAnswer: () => void = () => undefined;
-  /** COPY reads; `Q`: a simple query began it. */
+  /**
+   * How the current COPY FROM STDIN was started: `Q` for a simple query, and `S` for the extended
+   * protocol.
+   */
   #copying: 'Q' | 'S' | null = null;
-  /** The backend's process. */
+  /** Process ID of the backend. */
   pid = 0;
   isAnswered = false;
 
@@ -25,7 +28,7 @@ export class RealSession {
     socket.on('data', (chunk) => {
       this.#take(chunk);
     });
-    // The server ends it with the run.
+    // The server closes the connection when the run ends.
     socket.on('error', () => undefined);
   }
 
@@ -36,7 +39,7 @@ export class RealSession {
     return session;
   }
 
-  /** Whole messages, of which the last asks for an answer. */
+  /** Sends complete messages, of which the last expects a response. */
   send(bytes: Buffer, asked: readonly Buffer[]): void {
     const last = typeOf(asked.at(-1)!);
     const wanted = asked.filter((one) => /[PBDEC]/.test(typeOf(one))).length;
@@ -53,7 +56,7 @@ export class RealSession {
     this.#socket.write(bytes);
   }
 
-  /** Calls `listener` once the answer is whole. */
+  /** Calls `listener` once the response is complete. */
   whenAnswered(listener: () => void): void {
     if (this.isAnswered) listener();
     else this.#onAnswer = listener;
@@ -65,9 +68,9 @@ export class RealSession {
     return answers;
   }
 
-  /** All that it was notified of up to now. */
+  /** Returns all notifications received so far. */
   async notices(): Promise<Buffer[]> {
-    // Whoever is asked says first what was to be told.
+    // An empty query makes the backend flush its pending notifications.
     await this.ask(message('Q', ''));
     const notices = this.#notices;
     this.#notices = [];
@@ -82,7 +85,7 @@ export class RealSession {
     return this.takeAnswer();
   }
 
-  /** @throws Error with what the server says. */
+  /** @throws Error with the server's error message. */
   async query(sql: string): Promise<Buffer[]> {
     const answers = await this.ask(message('Q', sql));
     const error = answers.find((one) => typeOf(one) === 'E');
@@ -91,7 +94,7 @@ export class RealSession {
     return answers;
   }
 
-  /** The first column of the first row; null: there is none. */
+  /** Returns the first column of the first row, or null if there are no rows. */
   async value(sql: string): Promise<string | null> {
     const row = (await this.query(sql)).find((one) => typeOf(one) === 'D');
     return row === undefined ? null : row.toString('utf8', 11, 11 + row.readInt32BE(7));
@@ -106,7 +109,7 @@ export class RealSession {
     const whole = messagesIn(this.#received);
     this.#received = this.#received.subarray(whole.reduce((sum, one) => sum + one.length, 0));
     for (const one of whole) if (typeOf(one) === 'K') this.pid = one.readInt32BE(5);
-    // Notifications come whenever the server has a moment.
+    // Notifications can arrive at any time, so they are kept apart from responses.
     this.#notices.push(...whole.filter((one) => typeOf(one) === 'A'));
     this.#answers.push(...whole.filter((one) => typeOf(one) !== 'A'));
     if (this.isAnswered || !this.#isAnswered(this.#answers)) return;
@@ -117,7 +120,7 @@ export class RealSession {
   }
 }
 
-/** Ready for another query, or for what COPY reads. */
+/** Returns true if the last message is ReadyForQuery or CopyInResponse. */
 function endsReady(answers: readonly Buffer[]): boolean {
   const last = answers.at(-1);
   return last !== undefined && /[ZG]/.test(typeOf(last));

@@ -1,6 +1,9 @@
 const TIMES = ['now', 'transaction_timestamp', 'statement_timestamp', 'clock_timestamp'];
 
-/** The time of the run: two lines that are written for each backend before it works, the transaction's and the statement's. */
+/**
+ * Defines a replacement that reads the simulated time from a per-backend file. Line 1 holds the
+ * transaction's start time and line 2 the statement's.
+ */
 const timeFunction = (name: string): string => {
   const line = name === 'now' || name === 'transaction_timestamp' ? 1 : 2;
   return `alter function pg_catalog.${name}() rename to host_${name};
@@ -8,13 +11,16 @@ const timeFunction = (name: string): string => {
     $$ select split_part(pg_read_file('clocks/' || pg_backend_pid()), e'\\n', ${line})::timestamptz $$;`;
 };
 
-/** Puts functions of the run's time and chance in the place of the server's own. `random()` follows `setseed`. */
+/**
+ * SQL that replaces the server's time and UUID functions with deterministic ones. `random()` is
+ * seeded with `setseed`.
+ */
 export const HOST_FUNCTIONS = `${TIMES.map(timeFunction).join('\n')}
   alter function pg_catalog.gen_random_uuid() rename to host_gen_random_uuid;
   create function pg_catalog.gen_random_uuid() returns uuid language sql volatile as
   $$ select overlay(overlay(md5(random()::text || random()::text) placing '4' from 13) placing '8' from 17)::uuid $$;`;
 
-/** Words of SQL that are no functions, and what says the same. */
+/** SQL time keywords, which cannot be redefined, and the equivalent function calls. */
 const WORDS: Readonly<Record<string, string>> = {
   current_timestamp: 'now()',
   localtimestamp: '(now()::timestamp)',
@@ -22,7 +28,7 @@ const WORDS: Readonly<Record<string, string>> = {
   current_time: '(now()::timetz)',
   localtime: '(now()::time)',
 };
-/** Texts and names in quotes stay as they are. */
+/** Also matches quoted strings and identifiers, so that they can be left unchanged. */
 const TOKENS = new RegExp(
   `'(?:[^']|'')*'|"[^"]*"|\\b(${Object.keys(WORDS).join('|')})\\b(?:\\s*\\(\\s*\\d\\s*\\))?`,
   'gi',

@@ -9,7 +9,11 @@ import type { PostgresStart } from './thread.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
 
-/** The folder of PostgreSQL's programs: the given one, else Debian's newest, else one of the PATH. @throws Error that names the command which installs them. */
+/**
+ * Returns the directory of PostgreSQL's binaries: the specified one, or else Debian's newest, or
+ * else one on the PATH.
+ * @throws NotInstalledError with the command that installs PostgreSQL.
+ */
 export function findPrograms(given: string | true): string {
   const newest = existsSync(DEBIAN)
     ? readdirSync(DEBIAN).sort((a, b) => Number(b) - Number(a))
@@ -27,7 +31,7 @@ export function findPrograms(given: string | true): string {
   if (found !== undefined) return found;
   const where = given === true ? '' : ` in ${given}`;
   throw new NotInstalledError(
-    `postgres({ server }) found no initdb and postgres${where}: sudo apt-get install postgresql`,
+    `postgres({ server }) could not find the initdb and postgres binaries${where}. Install them with: sudo apt-get install postgresql`,
   );
 }
 

@@ -9,23 +9,24 @@ import { withSimulatedTime } from './simulated-functions.ts';
 
 interface Client {
   readonly session: RealSession;
-  /** Its process stands still: it waits, or may go on only when its turn comes. */
+  /** True while its backend is suspended with SIGSTOP, waiting for a lock or for its turn. */
   isStopped: boolean;
   holder: number;
   isInTransaction: boolean;
-  /** When that began. */
+  /** Start time of the current transaction. */
   beganUs: number;
   listens: boolean;
 }
 
-/** The server says this when it has looked for a deadlock, and there is none. */
+/** The server logs this after a lock wait's deadlock check has found no deadlock. */
 const WAITS = /process (\d+) still waiting for/;
-/** Numbers of host processes, in what a deadlock is told with. */
+/** Matches the host's process IDs in deadlock messages. */
 const PROCESS = /(?<=[Pp]rocess )\d+/g;
 
 /**
- * A real server that does one thing at a time: a request is carried out until it is answered or waits for a lock. Those that wait are
- * stopped, and go on one after the other, or they would race for what becomes free.
+ * Drives a real PostgreSQL server one request at a time. A request runs until it completes or waits
+ * for a lock. Waiting backends are suspended and later resumed one at a time, so that they cannot
+ * race for a released lock.
  */
 export class Steps implements ServerSteps {
   readonly #server: RunningServer;
@@ -47,7 +48,7 @@ export class Steps implements ServerSteps {
     this.#monitor = await RealSession.open(this.#server.folder);
   }
 
-  /** Nobody stands still any more: the server can end. */
+  /** Resumes all suspended backends, so that the server can shut down. */
   end(): void {
     for (const client of this.#clients.values()) this.#goOn(client);
   }
@@ -92,7 +93,7 @@ export class Steps implements ServerSteps {
     for (const client of clients) await this.#leave(client);
   }
 
-  /** The server answers what waits with an error. */
+  /** Cancels a waiting query, which the server then fails with an error. */
   async cancel(connection: number): Promise<Step> {
     const client = this.#clients.get(connection);
     if (client?.isStopped !== true) return this.#after([]);
@@ -104,7 +105,10 @@ export class Steps implements ServerSteps {
     return this.#after([this.#answerOf(connection, client)]);
   }
 
-  /** Those go on whose lock was given to them, one after the other, until nobody can; then come notifications. */
+  /**
+   * Resumes the backends whose locks were granted, one at a time, until none can proceed. Then
+   * collects notifications.
+   */
   async #after(first: readonly StepAnswer[]): Promise<Step> {
     const answers = [...first];
     for (let goesOn = true; goesOn;) {
@@ -128,7 +132,7 @@ export class Steps implements ServerSteps {
     return { answers, waits };
   }
 
-  /** Answered, or found to wait for a lock. */
+  /** Waits until the request has a response or is blocked on a lock. */
   async #settle(connection: number, client: Client): Promise<StepAnswer[]> {
     const { session } = client;
     await new Promise<void>((resolve) => {

@@ -2,7 +2,7 @@ import { serveSteps } from '../../steps/serve-steps.ts';
 import { OwnServer } from './own-server.ts';
 import { Steps } from './steps.ts';
 
-/** `programs`: the folder of `initdb` and `postgres`. */
+/** `programs` is the directory that contains `initdb` and `postgres`. */
 export interface PostgresStart {
   readonly call: 'start';
   readonly programs: string;
