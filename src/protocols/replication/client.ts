@@ -11,19 +11,23 @@ const BROKEN: Answer = { type: 'Answer', status: 'closed', value: null, ask: nul
 type Asked = Omit<Request, 'type' | 'connection' | 'sequence'>;
 
 /**
- * An application with its connections to the store: it knows whom to write to, and from whom it reads by rule. A write is sent
- * once: none of these systems can tell a repeated one from a new one.
+ * Client that sends writes to the server that accepts them and routes reads by the `reads` setting.
+ * A write is never retried once sent, because none of the modeled systems deduplicates writes.
  */
 export class StoreClient implements ClientProgram {
   protected readonly context: ClientContext<StoreConfig, StoreMonitor>;
-  /** The server that it is near to. */
+  /** The nearest server. */
   readonly #home: NodeId;
-  /** Who took its last read, and its last write; null: it has to look. */
+  /**
+   * Servers that handled the last read and the last write, or null if the client must search again.
+   */
   readonly #serves: { read: NodeId | null; write: NodeId | null };
   #next: number;
-  /** By server: the connection, and how many requests it has carried. */
+  /** The open connection to each server and the number of requests sent on it. */
   readonly #connections = new Map<NodeId, { readonly id: number; sequence: number }>();
-  /** What its session has seen, in the words of the servers. */
+  /**
+   * Session token from the last response, which describes the writes that this session has seen.
+   */
   #seen: Seen | null = null;
   #wroteUs = -Infinity;
 
@@ -49,12 +53,18 @@ export class StoreClient implements ClientProgram {
     this.context.complete(token, this.outcome(outcome));
   }
 
-  /** What the application makes of it: silence is no failure. */
+  /**
+   * Hook for planted bugs. The correct client reports the outcome unchanged, so a timeout stays
+   * unknown.
+   */
   protected outcome(outcome: Outcome): Outcome {
     return outcome;
   }
 
-  /** Which copy is asked for a value by rule; null: whoever takes writes, or any that will do. */
+  /**
+   * Picks the replica for a read. Returns null to use the primary, or any server in a leaderless
+   * store.
+   */
   protected readFrom(): NodeId | null {
     const { env, config, servers } = this.context;
     if (config.writes === 'quorum' || config.writes === 'regions') return null;
@@ -69,7 +79,7 @@ export class StoreClient implements ClientProgram {
   ): Task<Outcome> {
     const { env, config } = this.context;
     const deadlineUs = env.monotonicUs() + config.operationTimeoutUs;
-    // One server takes writes and gives the newest values; of a chain these are two.
+    // A primary serves both writes and fresh reads, whereas a chain uses its head and its tail.
     const kind = isRead && config.writes !== 'primary' ? 'read' : 'write';
     let isCopyBehind = false;
     for (;;) {
@@ -100,12 +110,12 @@ export class StoreClient implements ClientProgram {
         case 'unknown':
           return { type: 'info', error: 'too few copies have it' };
         case 'lost':
-          // The application signs in again: a new session, and in the history another process.
+          // The application starts a new session, which the history records as a new process.
           this.#seen = null;
           return { type: 'info', error: 'what this session has seen was lost' };
         case 'refused':
           this.#serves[kind] = ask === server ? null : ask;
-          // A session whose copy is behind goes to the primary.
+          // A session read falls back to the primary if the replica is lagging.
           if (copy !== null && config.reads === 'session') isCopyBehind = true;
           else if (copy !== null || ask === null || ask === server)
             yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
@@ -113,7 +123,10 @@ export class StoreClient implements ClientProgram {
     }
   }
 
-  /** Null: the server cannot be reached, and nothing happened; a write that was sent and not answered is `closed`. */
+  /**
+   * Sends one request. Returns null if it had no effect and can be retried, and status `closed` for
+   * a write that was sent but got no response.
+   */
   *#ask(
     server: NodeId,
     { f, key, value, seen, isForPrimary }: Asked,
@@ -154,7 +167,10 @@ export class StoreClient implements ClientProgram {
   }
 }
 
-/** Of several regions none gives an order to all. */
+/**
+ * Returns the operation's log position. A multi-region store has none, because it has no total
+ * order.
+ */
 function placeOf(seen: Seen | null): Pick<Outcome, 'place'> {
   return seen === null || !('epoch' in seen) ? {} : { place: seen.length };
 }

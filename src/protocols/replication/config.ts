@@ -4,7 +4,10 @@ import { shownValue } from '../kit/config/durations.ts';
 import { ConfigError, type ConfigInput, type Unfit } from '../kit/protocol.ts';
 import { SYSTEM_NAMES, systemNamed } from './systems.ts';
 
-/** So many copies: a number, `majority`, or `all`. `of`: how many there are. */
+/**
+ * Defines a key whose value is a replica count: a number, `majority` or `all`. `of` returns the
+ * total.
+ */
 function copies(
   preset: number | string,
   sentence: string,
@@ -19,14 +22,14 @@ function copies(
       return value;
     throw new ConfigError(
       key,
-      `${key} is ${shownValue(value)}, not a number of copies from 1 to ${all}`,
-      'write a number, majority, or all',
+      `${key} is ${shownValue(value)}, not a number of replicas from 1 to ${all}`,
+      'use a number, majority or all',
     );
   };
   const schema = {
     anyOf: [{ enum: ['majority', 'all'] }, { type: 'integer', minimum: 1 }],
   };
-  const type = 'number of copies, majority, or all';
+  const type = 'number of replicas, majority, or all';
   return row({ type, unit: '', schema, parse }, preset, sentence, more);
 }
 
@@ -35,148 +38,160 @@ const ofEachKey = ({ config }: Above): number => config['copies'] as number;
 export const configTable = {
   system: choice(
     ['none', ...SYSTEM_NAMES],
-    'A real system, whose rules all other keys then have by default.',
+    'Preset that sets the defaults of all other keys to those of a real system.',
   ),
   writes: choice(
     ['primary', 'quorum', 'regions', 'chain'],
-    'Who takes writes: one server, which orders them for all; any server, which asks enough copies; each region by itself; or the head of a chain, whose first server of the topology is the master that links it.',
+    'Replication scheme: single primary, leaderless quorum, multi-region, or chain (the first server is the master of the chain).',
   ),
   acknowledge: copies(
     1,
-    'How many copies, with that of the primary, must have a write before its client is told.',
+    'Number of replicas, including the primary, that must have a write before it is acknowledged.',
   ),
   copyHas: choice(
     ['flushed', 'received', 'applied'],
-    'When a copy counts as having a write: on its disk, in its memory, or when it also shows it to readers.',
+    'When a replica counts as having a write: flushed to disk, received in memory, or applied and visible to reads.',
   ),
   acknowledgeWithin: duration(
     '0s',
-    'How long the primary waits for these copies; 0s for as long as it takes.',
+    'Time that the primary waits for replica acknowledgements; 0s waits forever.',
   ),
   afterThat: choice(
     ['unknown', 'asynchronous'],
-    'What it does then: it tells the client that the outcome is unknown, or goes on without the others until one has caught up.',
+    'Action after that timeout: report an unknown outcome, or replicate asynchronously until a replica catches up.',
     { needs: 'acknowledgeWithin' },
   ),
   primaryShows: choice(
     ['applied', 'acknowledged'],
-    'What the primary lets others read: each write at once, or only when enough copies have it.',
+    'Whether reads on the primary see every applied write or only acknowledged writes.',
   ),
   newPrimaryShows: choice(
     ['acknowledged', 'applied'],
-    'What a primary that begins, after a failover or a start of its own, lets others read of what it has then: only what enough copies have, or all of it.',
+    'Whether a new or restarted primary exposes only acknowledged writes or its whole log.',
     { needs: 'primaryShows: acknowledged' },
   ),
   copiesShow: choice(
     ['applied', 'acknowledged'],
-    'What other copies let people read: all that they have, or only what enough copies are known to have.',
+    'Whether reads on other replicas see every applied write or only acknowledged writes.',
   ),
   flush: choice(
     ['always', 'everySecond', 'never', 'buffered'],
-    'When a server forces its writes to the disk: before they count, each second, or never by itself; buffered: the primary keeps them in its own memory, and writes, forces and ships them each 200 ms.',
+    'When a server fsyncs: on every write, every second, or never; with buffered, the primary writes, fsyncs and ships every 200 ms.',
   ),
-  shipEvery: duration('0s', 'How long the primary collects writes before it ships them.'),
-  applyDelay: duration('0s', 'How long after its arrival a copy shows a write to readers.'),
+  shipEvery: duration('0s', 'Time for which the primary batches writes before it ships them.'),
+  applyDelay: duration(
+    '0s',
+    'Delay between a write reaching a replica and becoming visible to reads.',
+  ),
   leastReplicas: count(
     0,
-    'How many other copies must have answered within mostLag, or the primary refuses writes.',
+    'Minimum number of other replicas that must have responded within mostLag for the primary to accept writes.',
   ),
-  mostLag: delay('10s', 'See leastReplicas.', { needs: 'leastReplicas' }),
+  mostLag: delay(
+    '10s',
+    'Maximum time since its last response for which a replica counts toward leastReplicas.',
+    { needs: 'leastReplicas' },
+  ),
   reads: choice(
     ['primary', 'pinned', 'random', 'session'],
-    'Whom clients ask for a value: the primary (of a chain the tail), always the same server, any, or any that has what their session has seen.',
+    'Where clients read: the primary (or chain tail), one fixed replica, a random replica, or a replica that has caught up with their session.',
   ),
   primaryAfterWrite: duration(
     '0s',
-    'With other reads than primary: how long after a write of its own a client still reads from the primary.',
+    'Time after a write during which a client still reads from the primary.',
   ),
   failover: choice(
     ['automatic', 'none'],
-    'What happens when the primary is silent: another copy takes over if a majority agrees, or everybody waits.',
+    'Whether a replica takes over, with the votes of a majority, when the primary stops responding.',
   ),
-  failoverAfter: delay('500ms', 'Silence of the primary after which others may take over.'),
+  failoverAfter: delay(
+    '500ms',
+    'Time without a message from the primary after which a replica may take over.',
+  ),
   successor: choice(
     ['mostAdvanced', 'any'],
-    'Who may take over: only who has no fewer writes than those who agree, or anybody.',
+    'Which replica may take over: one at least as up to date as its voters, or any.',
   ),
   fenced: flag(
     true,
-    'Whether a primary that a majority does not answer stops serving before another can take over.',
+    'Whether a primary that loses contact with a majority stops serving before another can take over.',
   ),
   oldPrimaryServes: duration(
     '0s',
-    'How long a primary that was away goes on as one after another has taken over, until somebody tells it; 0s: it asks before it serves.',
+    'Time for which a returning primary keeps serving after a failover; with 0s it rejoins as a replica.',
   ),
-  heartbeat: delay('50ms', 'How often the primary says that it lives.'),
+  heartbeat: delay('50ms', 'Interval between heartbeats from the primary.'),
   copies: count(
-    workedOut('3, or all servers', ({ servers }) => Math.min(3, servers)),
-    'N: how many servers have each key.',
+    workedOut('3, or all servers if there are fewer', ({ servers }) => Math.min(3, servers)),
+    'Replication factor N: the number of servers that store each key.',
     [1],
     { needs: 'writes: quorum' },
   ),
   writeCopies: copies(
     'majority',
-    'W: how many of them must have a write before its client is told.',
+    'Write quorum W: the number of replicas that must have a write before it is acknowledged.',
     { needs: 'writes: quorum' },
     ofEachKey,
   ),
   readCopies: copies(
     'majority',
-    'R: how many of them must answer a reader; the newest answer counts.',
+    'Read quorum R: the number of replicas that must respond to a read; the newest version wins.',
     { needs: 'writes: quorum' },
     ofEachKey,
   ),
   clock: choice(
     ['hybrid', 'wall', 'asked', 'promised'],
-    'What makes a write newer than another: a clock that goes on from all it hears of, the plain clock of the server, or a question to enough copies; promised: these copies also take nothing older from then on (Paxos for each key).',
+    'Source of write versions: a hybrid logical clock, the wall clock, a quorum query (asked), or per-key Paxos ballots (promised).',
   ),
   repair: choice(
     ['afterwards', 'never', 'before'],
-    'When a reader that has found an old copy brings it up to date: after its answer, never, or before (ABD).',
+    'When read repair updates a stale replica: after the response, never, or before it (ABD).',
     { needs: 'writes: quorum' },
   ),
   hintsKept: duration(
     '10s',
-    'How long a server keeps a write for a copy that did not answer; 0s not at all.',
+    'Time for which a server keeps a hint for an unreachable replica; 0s disables hinted handoff.',
     { needs: 'writes: quorum' },
   ),
-  retryHints: delay('500ms', 'How often it tries to deliver them.', { needs: 'writes: quorum' }),
+  retryHints: delay('500ms', 'Interval between attempts to deliver hints.', {
+    needs: 'writes: quorum',
+  }),
   sloppy: flag(
     false,
-    'Whether other servers stand in for copies that do not answer (a sloppy quorum).',
+    'Whether other servers substitute for unreachable replicas (a sloppy quorum).',
   ),
   antiEntropy: duration(
     '500ms',
-    'How often a server compares all it has with another one; 0s never.',
+    'Interval between anti-entropy rounds with a random server; 0s disables them.',
     { needs: 'writes: quorum' },
   ),
-  deletedKept: duration('0s', 'After which time a copy forgets that a key was deleted; 0s never.', {
+  deletedKept: duration('0s', 'Time for which a replica keeps a tombstone; 0s keeps it forever.', {
     needs: 'writes: quorum',
   }),
   spread: choice(
     ['log', 'gossip'],
-    'How regions tell each other: each change in its order, or now and then all they have.',
+    'How regions exchange writes: as an ordered log, or by periodic gossip of their whole state.',
     { needs: 'writes: regions' },
   ),
   merge: choice(
     ['lastWriter', 'counters'],
-    'What becomes of two changes of one key: the later one stays, or what was added (operation add) adds up.',
+    'Conflict resolution for concurrent writes: last writer wins, or counters that sum add operations.',
     { needs: 'writes: regions' },
   ),
-  homes: flag(false, 'Whether each key has a region that alone writes it.'),
+  homes: flag(false, 'Whether each key can be written only in its home region.'),
   causal: flag(
     false,
-    'Whether a change waits in each region for what its writer had seen, and readers for what they have seen.',
+    'Whether regions enforce causal consistency by delaying writes and reads until their dependencies arrive.',
   ),
   operationTimeout: duration(
     '2s',
-    'Time after which a client gives an operation up; the effect of a write is then unknown.',
+    'Time after which a client abandons an operation; the outcome of a write is then unknown.',
   ),
-  attemptTimeout: delay('200ms', 'Time after which a client that has no answer asks again.'),
-  retryBackoff: duration('20ms', 'Pause of a client after a refusal.'),
+  attemptTimeout: delay('200ms', 'Time that a client waits for a response before it retries.'),
+  retryBackoff: duration('20ms', 'Time that a client waits before it retries a rejected request.'),
 };
 
-/** Durations in µs. */
+/** Resolved configuration. Durations are in microseconds. */
 export type StoreConfig = ConfigOf<typeof configTable>;
 
 /** Adds the settings of the system that `system:` names. Explicit keys take precedence. */
@@ -186,24 +201,30 @@ export function expandSystem(input: ConfigInput): ConfigInput {
   return { ...rules?.config, ...input };
 }
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if `failoverAfter` is too short for the heartbeat interval.
+ */
 export function resolveConfig(config: StoreConfig): StoreConfig {
   if (config.heartbeatUs * 3 > config.failoverAfterUs)
     throw new ConfigError(
       'failoverAfter',
-      'others take over from a primary whose heartbeats are only late: failoverAfter is less than three times heartbeat',
-      'write a longer failoverAfter, or a shorter heartbeat',
+      'it is less than three heartbeat intervals, so a late heartbeat would trigger a failover',
+      'increase failoverAfter, or decrease heartbeat',
     );
   return config;
 }
 
 const READ_FIRST = ['cas', 'append', 'add'];
 
-/** Registers that are only read and written need no consensus; what looks first and then writes does (Herlihy 1991). */
+/**
+ * Rejects read-modify-write operations on ABD registers: reads and writes need no consensus, but
+ * those do (Herlihy 1991).
+ */
 export function unfit({ writes, clock }: StoreConfig, operation: string): Unfit | null {
   if (writes !== 'quorum' || clock !== 'asked' || !READ_FIRST.includes(operation)) return null;
   return {
-    reason: `copies that are asked for versions can only be read and written: nobody decides between two that ${operation} at once`,
-    fix: 'use read, write and delete, or writes: primary',
+    reason: `clock: asked supports only reads and writes, because concurrent ${operation} operations would need consensus`,
+    fix: 'use read, write and delete, or set writes: primary',
   };
 }

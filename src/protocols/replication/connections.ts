@@ -1,14 +1,17 @@
 import type { NodeEnv } from '../../sim/engine/env.ts';
 
-/** More connections than any process accepts. */
+/**
+ * Size of the connection id range of one process incarnation. No process opens this many
+ * connections.
+ */
 const CONNECTIONS_A_LIFE = 1_000_000;
 
 /**
- * A server's ends of its clients' connections. As on TCP, what a network delivers twice is taken once, and what was sent to a
- * process that has died since is not taken by the next one.
+ * Server side of the client connections. As with TCP, a duplicated message is delivered only once,
+ * and a restarted process does not accept requests on its predecessor's connections.
  */
 export class Connections {
-  /** By connection: the last request that was taken. */
+  /** Sequence number of the last accepted request on each connection. */
   readonly #last = new Map<number, number>();
   readonly #first: number;
 
@@ -22,7 +25,7 @@ export class Connections {
     return connection;
   }
 
-  /** `closed`: nobody listens there any more. */
+  /** Classifies a request. `closed` means that the connection belongs to an earlier process. */
   take(connection: number, sequence: number): 'new' | 'repeated' | 'closed' {
     const last = this.#last.get(connection);
     if (last === undefined) return 'closed';

@@ -1,3 +1,9 @@
+// Overview: A replicated key-value store whose configuration selects the replication scheme: a
+// primary with log shipping (primary/), leaderless quorums (quorum/), multi-region writes
+// (regions/) or chain replication (chain/). systems.ts has presets that model Redis, MySQL,
+// PostgreSQL, Cassandra and others. promises.ts derives the consistency level of a configuration,
+// which the history checker then verifies.
+
 import { defineProtocol } from '../kit/define-protocol.ts';
 import { storeMisfit } from '../kit/operation-values.ts';
 import type { ProtocolDefinition } from '../kit/protocol.ts';
@@ -15,7 +21,7 @@ import { promises } from './promises.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** A store that keeps copies of its data, by the rules of the system that one wants to understand. */
+/** A replicated key-value store that can be configured to behave like many real systems. */
 export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = defineProtocol({
   name: 'replication',
   config: { options: configTable, expand: expandSystem, resolve: resolveConfig },
@@ -54,7 +60,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
             {
               property: 'copies-agree',
               reason:
-                'copies that missed a write are never compared with the others (antiEntropy: 0s)',
+                'anti-entropy is disabled (antiEntropy: 0s), so a replica that missed a write may never catch up',
             },
           ]
         : [],
@@ -64,9 +70,9 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   bugs: { planted: bugs },
   report: {
     product: {
-      says: 'a store of keys and values that keeps copies, by the rules of many products',
+      says: 'a replicated key-value store that can be configured to behave like many products',
       lacks:
-        'tables, and transactions over several keys; several servers for the master of a chain; Merkle trees: copies that are compared send all versions',
+        'tables and multi-key transactions; a replicated chain master; Merkle trees (anti-entropy sends all versions)',
     },
     view,
     createLaneReader: lane,

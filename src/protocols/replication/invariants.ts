@@ -1,6 +1,9 @@
 import type { InvariantDefinition } from '../kit/protocol.ts';
 
-/** Invariants of the replicas. If a configuration gives one up, the report shows the reason. */
+/**
+ * Invariants of the replicas. If a configuration does not guarantee one, the report shows the
+ * reason.
+ */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'one-primary',
@@ -9,18 +12,18 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'same-order',
-    statement: 'A write has the same place in the log of each copy that has it.',
+    statement: 'A write has the same log position on every replica that has it.',
     source: 'Schneider 1990, state machine approach; MySQL replica_preserve_commit_order',
   },
   {
     name: 'acknowledged-kept',
-    statement: 'A new primary has every write that a client was told of.',
+    statement: 'A new primary has every acknowledged write.',
     source: 'Raft §5.4; dev.mysql.com/doc: lossless semisynchronous replication',
   },
   {
     name: 'copies-agree',
     statement:
-      'Some time after the last write and the last fault, all copies have the same writes.',
+      'After the last write and the last fault, all replicas eventually have the same writes.',
     source: 'Terry et al. 1995 (Bayou), eventual consistency',
     from: 'healed',
     atEnd: true,

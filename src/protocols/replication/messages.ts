@@ -1,13 +1,13 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 
-/** A place in a log: the epoch tells two histories apart that a failover has made. */
+/** A log position. The epoch distinguishes histories that diverged in a failover. */
 export interface Position {
   readonly epoch: number;
-  /** How many writes there are up to here. */
+  /** Number of writes up to this position. */
   readonly length: number;
 }
 
-/** Of the writes of each region, how many. */
+/** A session token: a log position, or the number of writes seen from each region. */
 export type Seen = Position | readonly number[];
 
 interface Connect {
@@ -22,21 +22,25 @@ export interface Connected {
 export interface Request {
   readonly type: 'Request';
   readonly connection: number;
-  /** Counts the requests of the connection, from 1. */
+  /** Number of the request on its connection, starting at 1. */
   readonly sequence: number;
   readonly f: string;
   readonly key: string;
   readonly value: unknown;
-  /** A reader wants the word of whoever takes writes, and not of a copy. */
+  /** True if the read must be served by the primary, not by another replica. */
   readonly isForPrimary: boolean;
-  /** What the client's session has seen, as the last answer said it. */
+  /** The client's session token from its last response. */
   readonly seen: Seen | null;
 }
 
 /**
- * `ok`: done, `value` is the answer; `compare`: a compare-and-set that found another value; `refused`: nothing happened, ask
- * elsewhere; `lost`: what the session has seen is nowhere any more; `unknown`: it may or may not take effect; `closed`: the
- * process that the request was meant for has died.
+ * Status of a response.
+ * - `ok`: the operation succeeded, and `value` is its result.
+ * - `compare`: a compare-and-set found a different value.
+ * - `refused`: the request had no effect and should be sent to another server.
+ * - `lost`: a failover lost writes that the session had seen.
+ * - `unknown`: the operation may or may not take effect.
+ * - `closed`: the process that owned the connection has died.
  */
 export type Status = 'ok' | 'compare' | 'refused' | 'lost' | 'unknown' | 'closed';
 
@@ -44,7 +48,7 @@ export interface Answer {
   readonly type: 'Answer';
   readonly status: Status;
   readonly value: unknown;
-  /** Refused: who may do it. */
+  /** With status `refused`, the server to try instead. */
   readonly ask: NodeId | null;
   readonly seen: Seen | null;
 }

@@ -3,43 +3,48 @@ import type { FigureSeries, InvariantViolation, MetricValues } from '../kit/prot
 export const METRICS = {
   'window-median': {
     unit: 'us',
-    description: 'median time from the word that a write is done until all copies show it',
+    description:
+      'median time from the acknowledgement of a write until it is visible on all replicas',
   },
   'window-99th': {
     unit: 'us',
-    description: '99th percentile of the time until all copies show a write that is done',
+    description:
+      '99th percentile of the time until an acknowledged write is visible on all replicas',
   },
   'window-max': {
     unit: 'us',
-    description: 'longest time until all copies showed a write that was done',
+    description: 'longest time until an acknowledged write was visible on all replicas',
   },
   'lost-writes': {
     unit: 'count',
-    description: 'writes that were done, and that no copy has in the end',
+    description: 'acknowledged writes that were lost',
   },
-  failovers: { unit: 'count', description: 'how often another copy became the primary' },
+  failovers: { unit: 'count', description: 'number of times that another replica became primary' },
 } as const;
 
-/** How long a write that is done is not on all copies, and how many such writes are gone. */
+/** Metrics of replication lag, lost writes and failovers. */
 export type CopyFigures = MetricValues<typeof METRICS>;
 
-/** Judges and measures the copies, whoever takes the writes. */
+/** Checks and measures the replicas under any replication scheme. */
 export interface StoreMonitor {
   unfinished(): readonly InvariantViolation[];
-  /** The run is over. */
+  /** Runs the checks that apply at the end of the run. */
   ended(): void;
-  /** Why this configuration may break the property, or null. */
+  /** Returns the reason why this configuration may violate the property, or null. */
   excuse(property: string): string | null;
   measure(): CopyFigures;
-  /** How many writes that are done each copy does not show, over time. */
+  /**
+   * Returns each replica's lag over time, as the number of acknowledged writes that it does not
+   * expose.
+   */
   behind(): FigureSeries['nodes'];
 }
 
 export function series(monitor: StoreMonitor): readonly FigureSeries[] {
-  return [{ name: 'writes that a copy is behind', unit: 'count', nodes: monitor.behind() }];
+  return [{ name: 'replica lag in writes', unit: 'count', nodes: monitor.behind() }];
 }
 
-/** So many percent of the values are no greater; 0 when there are none. */
+/** Returns the given percentile of the values, or 0 if there are none. */
 export function quantile(values: readonly number[], percent: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? 0;

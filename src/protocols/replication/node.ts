@@ -32,7 +32,7 @@ export const CORRECT: StoreClasses = {
   master: Master,
 };
 
-/** A server by the rule that says who takes writes. */
+/** Creates the server for the replication scheme that `writes` selects. */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<StoreConfig, StoreMonitor>,
   classes: StoreClasses,

@@ -1,12 +1,15 @@
 import type { Consistency } from '../../checker/consistency/lattice/consistency.ts';
 import type { StoreConfig } from './config.ts';
 
-/** Whoever brings along what its session has seen keeps these, even when a failover costs writes: then it begins a new session. */
+/**
+ * Guarantees that session tokens preserve even if a failover loses writes, because the client then
+ * starts a new session.
+ */
 export const OF_SESSIONS: readonly Consistency[] = ['weak-causal', 'pram'];
 
 /**
- * What clients are promised as long as nobody has to take over; what a failover may cost is in `given-up.ts`. That all copies
- * agree in the end is an invariant of theirs.
+ * Returns the consistency levels that a configuration guarantees without a failover. `given-up.ts`
+ * lists the risks of a failover. Eventual convergence is checked separately, as an invariant.
  */
 export function promises(config: StoreConfig): readonly Consistency[] {
   switch (config.writes) {
@@ -27,7 +30,7 @@ function ofReads({ reads }: StoreConfig): readonly Consistency[] {
       return ['linearizable'];
     case 'session':
       return ['sequential', ...OF_SESSIONS];
-    // Each copy goes through the same states in the same order.
+    // Every replica passes through the same states in the same order.
     case 'pinned':
       return ['monotonic-reads'];
     case 'random':
@@ -37,10 +40,10 @@ function ofReads({ reads }: StoreConfig): readonly Consistency[] {
 
 function ofQuorum(config: StoreConfig): readonly Consistency[] {
   const { copies, readCopies, writeCopies, clock, repair, sloppy } = config;
-  // Stand-ins need not meet.
+  // Sloppy quorums may not intersect.
   if (readCopies + writeCopies <= copies || sloppy) return [];
   if (clock === 'promised') return ['linearizable'];
-  // Clocks may say that an older write is the newer one.
+  // Clock skew can give an older write the newer version.
   if (clock !== 'asked') return [];
   return repair === 'before' ? ['linearizable'] : ['read-your-writes'];
 }

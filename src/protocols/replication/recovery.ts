@@ -2,7 +2,10 @@ import type { Surroundings, Wait } from '../kit/protocol.ts';
 import { repetitions, wait } from '../kit/waits.ts';
 import type { StoreConfig } from './config.ts';
 
-/** Somebody takes over, the others catch up, and clients find both. */
+/**
+ * Recovery takes a failover, the replicas' catch-up, and the time for clients to find the right
+ * server.
+ */
 export function recovery(config: StoreConfig, around: Surroundings): readonly Wait[] {
   return [
     ...copiesWait(config, around),
@@ -18,7 +21,8 @@ function copiesWait(config: StoreConfig, around: Surroundings): readonly Wait[] 
   switch (config.writes) {
     case 'primary':
       return [
-        // Two may stand at once, and then each waits up to twice as long; a question for missing writes is asked again.
+        // Two replicas may campaign at once and then each wait up to twice as long. Catch-up
+        // requests may also need retries.
         wait('failoverAfter', failoverAfterUs, (config.failover === 'automatic' ? 8 : 0) + again),
         wait('oldPrimaryServes', config.oldPrimaryServesUs),
         wait('heartbeat', heartbeatUs, 2 * again),
@@ -26,7 +30,7 @@ function copiesWait(config: StoreConfig, around: Surroundings): readonly Wait[] 
       ];
     case 'quorum':
       return [
-        // One of the others is drawn each time.
+        // Each anti-entropy round picks one random server.
         wait('antiEntropy', config.antiEntropyUs, 4 * around.servers * again),
         wait('retryHints', config.retryHintsUs, again),
       ];
@@ -35,7 +39,7 @@ function copiesWait(config: StoreConfig, around: Surroundings): readonly Wait[] 
         wait('heartbeat', heartbeatUs, (config.spread === 'log' ? 2 : 4 * around.servers) * again),
       ];
     case 'chain':
-      // The dead are taken out one by one, and each joins anew.
+      // Failed servers are removed one at a time, and each must rejoin.
       return [
         wait('failoverAfter', failoverAfterUs, around.servers),
         wait('heartbeat', heartbeatUs, 4 * around.servers * again),

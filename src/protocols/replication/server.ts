@@ -4,14 +4,16 @@ import type { StoreConfig } from './config.ts';
 import { Connections } from './connections.ts';
 import type { Answer, ClientMessage, Connected, Request, Seen, Status } from './messages.ts';
 
-/** What there is to say beside the status. */
+/** Optional fields of a response. */
 interface More {
   readonly value?: unknown;
   readonly ask?: NodeId | null;
   readonly seen?: Seen | null;
 }
 
-/** A server of the store, whatever its rules: it has connections to clients, and a log on its disk. */
+/**
+ * Base class for the servers of all replication schemes, with client connections and a disk log.
+ */
 export abstract class StoreServer<R, Peer extends Message> extends LoggedNode<R> {
   protected readonly config: StoreConfig;
   readonly #connections: Connections;
@@ -24,7 +26,7 @@ export abstract class StoreServer<R, Peer extends Message> extends LoggedNode<R>
 
   protected abstract read(from: NodeId, request: Request, replyTo: number): void;
   protected abstract write(from: NodeId, request: Request, replyTo: number): void;
-  /** What other servers say. */
+  /** Handles a message from another server. */
   protected abstract hear(from: NodeId, message: Peer, replyTo: number): void;
 
   protected override receive(from: NodeId, message: Message, replyTo: number): void {

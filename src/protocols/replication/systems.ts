@@ -1,33 +1,45 @@
-/** A real system as rules of this store: what its own words for them are, and where it says so. */
+/** A preset that models a real system with this store's configuration keys. */
 export interface System {
   readonly name: string;
-  /** What it is and how it is set up, one sentence. */
+  /** One-sentence description of the system and its settings. */
   readonly says: string;
   readonly source: string;
-  /** What of the real system this store does not do. */
+  /** Features of the real system that the preset does not model. */
   readonly lacks: string;
-  /** The keys of the `config:` section that differ from the defaults. */
+  /** The `config:` keys that differ from the defaults. */
   readonly config: Readonly<Record<string, unknown>>;
 }
 
-/** Sentinel lets a primary that comes back be one for some 10 s before it makes a replica of it. */
+/**
+ * Sentinel lets a returning primary keep serving for about 10 s before it reconfigures it as a
+ * replica.
+ */
 const REDIS = { flush: 'everySecond', fenced: false, oldPrimaryServes: '10s' };
 
-/** A commit waits in its session, unseen by others; what a restart or a promotion finds in the log does not wait. */
+/**
+ * A commit is invisible to other sessions while it waits, but a restart or promotion exposes
+ * everything in the log.
+ */
 const SYNCHRONOUS = { acknowledge: 2, primaryShows: 'acknowledged', newPrimaryShows: 'applied' };
 
-/** What all of one family have not. Others take over after `failoverAfter` here, whoever does so there. */
+/**
+ * Limitations that all presets of a product share. Failover always happens after `failoverAfter`,
+ * whatever triggers it in the real system.
+ */
 const LACKS = {
   redis:
-    'commands on several keys, expiry, eviction; Sentinels apart from the servers, and their 30 s before a failover: `failoverAfter`',
-  mysql: 'tables, SQL, transactions; the tool that promotes a replica: a majority does',
-  postgres: 'tables, SQL, transactions; the tool that promotes a standby: a majority does',
-  mongodb: 'documents, transactions, sessions; files with what a failover rolled back',
+    'multi-key commands, expiry, eviction; separate Sentinel processes and their 30 s timeout (`failoverAfter` is used)',
+  mysql: 'tables, SQL, transactions; an external failover manager (a majority elects the primary)',
+  postgres:
+    'tables, SQL, transactions; an external failover manager (a majority elects the primary)',
+  mongodb: 'documents, transactions, sessions; rollback files',
   cassandra:
-    'tables, batches, times to live, racks, virtual nodes; hints are kept for `hintsKept`, and copies compared by themselves every `antiEntropy`',
+    'tables, batches, TTLs, racks, virtual nodes; manual repair (anti-entropy runs every `antiEntropy`, and hints expire after `hintsKept`)',
 } as const;
 
-/** Whoever adds a system says in what it differs from a primary that tells its clients at once. */
+/**
+ * Each preset lists only its differences from the default, a primary with asynchronous replication.
+ */
 export const SYSTEMS: readonly System[] = [
   {
     name: 'redis',
@@ -38,14 +50,14 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'redis-min-replicas',
-    says: 'The same with min-replicas-to-write 1 and min-replicas-max-lag 1.',
+    says: 'Redis with min-replicas-to-write 1 and min-replicas-max-lag 1.',
     source: 'redis.io/docs: Redis replication, Allow writes only with N attached replicas',
     lacks: LACKS.redis,
     config: { ...REDIS, leastReplicas: 1, mostLag: '1s' },
   },
   {
     name: 'redis-wait',
-    says: 'The same, and each write is followed by WAIT 1.',
+    says: 'Redis with WAIT 1 after each write.',
     source: 'redis.io/docs: WAIT',
     lacks: LACKS.redis,
     config: {
@@ -58,14 +70,14 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'mysql-async',
-    says: 'MySQL with its default, asynchronous replicas, and a manager that fails over.',
+    says: 'MySQL with default asynchronous replication and a failover manager.',
     source: 'dev.mysql.com/doc: Replication',
     lacks: LACKS.mysql,
     config: { fenced: false },
   },
   {
     name: 'mysql-semi-sync',
-    says: 'MySQL with rpl_semi_sync_source_wait_point AFTER_SYNC and its timeout of 10 s.',
+    says: 'MySQL with rpl_semi_sync_source_wait_point AFTER_SYNC and the 10 s timeout.',
     source: 'dev.mysql.com/doc: Semisynchronous Replication',
     lacks: LACKS.mysql,
     config: {
@@ -78,7 +90,7 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'mysql-semi-sync-after-commit',
-    says: 'MySQL with AFTER_COMMIT: others see a write before a replica has it.',
+    says: 'MySQL with AFTER_COMMIT: a write is visible before a replica has it.',
     source: 'dev.mysql.com/doc: Semisynchronous Replication',
     lacks: LACKS.mysql,
     config: {
@@ -91,14 +103,14 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'postgres-async',
-    says: 'PostgreSQL with synchronous_commit local: one server has it when the client is told.',
+    says: 'PostgreSQL with synchronous_commit local: a write is acknowledged once the primary has it.',
     source: 'postgresql.org/docs: synchronous_commit',
     lacks: LACKS.postgres,
     config: {},
   },
   {
     name: 'postgres-off',
-    says: 'PostgreSQL with synchronous_commit off: for a moment only the memory of one process has it.',
+    says: 'PostgreSQL with synchronous_commit off: an acknowledged write is briefly only in process memory.',
     source: 'postgresql.org/docs: synchronous_commit',
     lacks: LACKS.postgres,
     config: { flush: 'buffered' },
@@ -128,7 +140,7 @@ export const SYSTEMS: readonly System[] = [
     name: 'mongodb-w1',
     says: 'MongoDB with write concern 1 and read concern local.',
     source: 'mongodb.com/docs: Write Concern; Read Concern',
-    lacks: `${LACKS.mongodb}; a journal that is forced every 100 ms: each second`,
+    lacks: `${LACKS.mongodb}; the 100 ms journal flush (the preset flushes every second)`,
     config: { flush: 'everySecond', fenced: false },
   },
   {
@@ -145,7 +157,7 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'cassandra-one',
-    says: 'Cassandra with consistency level ONE for reads and writes, and a commit log that is synced now and then.',
+    says: 'Cassandra with consistency level ONE for reads and writes, and periodic commit log sync.',
     source: 'cassandra.apache.org/doc: Dynamo; Configuring commitlog_sync',
     lacks: LACKS.cassandra,
     config: {
@@ -158,38 +170,38 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'cassandra-quorum',
-    says: 'The same with QUORUM for both.',
+    says: 'Cassandra with consistency level QUORUM for reads and writes, and periodic commit log sync.',
     source: 'cassandra.apache.org/doc: Dynamo',
     lacks: LACKS.cassandra,
     config: { writes: 'quorum', clock: 'wall', repair: 'before', flush: 'everySecond' },
   },
   {
     name: 'cassandra-serial',
-    says: 'Cassandra with lightweight transactions alone, read with SERIAL, and a commit log that is synced before it answers.',
+    says: 'Cassandra with only lightweight transactions and SERIAL reads, and a commit log sync before each response.',
     source: 'cassandra.apache.org/doc: Guarantees, Lightweight transactions',
     lacks: LACKS.cassandra,
     config: { writes: 'quorum', clock: 'promised' },
   },
   {
     name: 'dynamo',
-    says: 'The Dynamo of the paper: sloppy quorums, hinted handoff, comparison of copies; but of two writes at once the later one stays, where Dynamo keeps both.',
+    says: 'Dynamo as in the paper, with sloppy quorums, hinted handoff and anti-entropy, except that the last writer wins instead of keeping both concurrent versions.',
     source: 'DeCandia et al. 2007, §4',
-    lacks: 'versions side by side that clients merge, virtual nodes, Merkle trees',
+    lacks: 'sibling versions that clients merge, virtual nodes, Merkle trees',
     config: { writes: 'quorum', sloppy: true, clock: 'wall' },
   },
   {
     name: 'dynamodb-global-tables',
-    says: 'DynamoDB global tables: each region takes writes, the last writer wins.',
+    says: 'DynamoDB global tables: every region accepts writes, and the last writer wins.',
     source: 'docs.aws.amazon.com: DynamoDB global tables',
     lacks:
-      'indexes, transactions, conditions on writes, the mode with strong consistency; several servers in a region',
+      'indexes, transactions, conditional writes, the strongly consistent mode; several servers per region',
     config: { writes: 'regions' },
   },
   {
     name: 'zookeeper',
-    says: 'ZooKeeper: a majority has each write, and a session reads from its server what is no older than it has seen.',
+    says: 'ZooKeeper: a majority has each write, and a session reads from its own server without going back in time.',
     source: 'zookeeper.apache.org/doc: Consistency Guarantees',
-    lacks: 'the tree of nodes, watches, sessions that end: `protocol: zookeeper` has them',
+    lacks: 'znodes, watches, session expiry (use `protocol: zookeeper` for those)',
     config: {
       acknowledge: 'majority',
       primaryShows: 'acknowledged',
@@ -199,7 +211,7 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'consul-stale',
-    says: 'Consul with the consistency mode stale: a majority has each write, and any server answers readers.',
+    says: 'Consul in the stale consistency mode: a majority has each write, and any server serves reads.',
     source: 'developer.hashicorp.com/consul: Consistency Modes',
     lacks: 'services, health checks, sessions, locks; the modes `default` and `consistent`',
     config: {
@@ -211,9 +223,9 @@ export const SYSTEMS: readonly System[] = [
   },
   {
     name: 'riak-last-write-wins',
-    says: 'Riak KV with last_write_wins and its default quorums, in which other servers may stand in.',
+    says: 'Riak KV with last_write_wins and its default sloppy quorums.',
     source: 'docs.riak.com: Buckets; Replication Properties',
-    lacks: 'siblings, data types that merge, virtual nodes, Merkle trees',
+    lacks: 'siblings, CRDTs, virtual nodes, Merkle trees',
     config: { writes: 'quorum', sloppy: true, clock: 'wall' },
   },
 ];

@@ -40,10 +40,12 @@ function valuesOf(records: ReadonlyMap<string, Stored>): Record<string, LaneValu
 const shownValues = (records: ReadonlyMap<string, Stored>): string =>
   [...records].map(([key, { value }]) => `${key} ${JSON.stringify(value ?? null)}`).join(', ');
 
-/** What a server of each kind has: a log, or the newest value of each key. */
+/**
+ * Displays each kind of server in timelines and reports: its log, or the newest value of each key.
+ */
 export const { view, lane } = tellPrograms([
   told(Replica, {
-    // Faults on "the leader" mean whoever takes writes.
+    // Faults that target `leader` must hit the server that accepts writes.
     role: ({ role }) => (role === 'primary' ? 'leader' : role),
     rank: ({ epoch }) => epoch,
     line: ({ role, epoch, writes, acknowledged }) =>

@@ -30,25 +30,26 @@ interface Waiter {
 }
 
 /**
- * A server of a chain: writes enter at the head and are done when they reach the tail, which answers readers (van Renesse &
- * Schneider, OSDI 2004). With `reads: random` any of them answers, after a word with the tail when it has writes of which it does
- * not know whether they are done (CRAQ: Terrace & Freedman, USENIX 2009).
+ * A server in chain replication (van Renesse & Schneider, OSDI 2004). Writes enter at the head and
+ * commit when they reach the tail, which serves reads. With `reads: random`, any server serves
+ * reads and first queries the tail if it has uncommitted writes (CRAQ: Terrace & Freedman, USENIX
+ * 2009).
  */
 export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
   chain: readonly NodeId[] = [];
   number = 0;
   readonly writes = new WriteLog();
   readonly applied = new KeysAt(this.writes);
-  /** What the tail has. */
+  /** State after the writes that are known to have reached the tail. */
   readonly done = new KeysAt(this.writes);
   readonly #master: NodeId;
   readonly #observer: StoreObserver | null;
-  /** In which chain this server has all that the one before it had. */
+  /** Number of the latest chain in which this server has caught up with its predecessor. */
   #joined = 0;
-  /** It will have, when so many writes are on its disk. */
+  /** The server has caught up in chain `number` once `length` writes are durable. */
   #joins = { number: 0, length: 0 };
   #flushed = 0;
-  /** The master has counted on this server since then. */
+  /** Start of the lease from the master: the send time of the last renewal that it confirmed. */
   #promisedUs = -Infinity;
   #waiters: Waiter[] = [];
 
@@ -87,7 +88,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
 
   protected override timeout(): void {
     this.#renew();
-    // What was lost on the way goes again.
+    // Retransmit anything that may have been lost.
     if (this.#isIn() && this.#joined !== this.number) this.#join();
     else this.#pass(this.done.length);
   }
@@ -120,20 +121,25 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     }
   }
 
-  // The rules.
+  // Rules that planted bugs override.
 
-  /** Whoever may have been replaced answers no readers. */
+  /**
+   * A server may serve reads only while its lease is valid, because the master may have replaced
+   * it.
+   */
   protected mayAnswer(): boolean {
     if (!this.#isIn() || this.#joined !== this.number) return false;
     return this.env.monotonicUs() < this.#promisedUs + leaseUs(this.config);
   }
 
-  /** True when this server alone knows that it shows what is newest. */
+  /**
+   * Returns true if this server knows without querying the tail that all its writes are committed.
+   */
   protected isClean(): boolean {
     return this.chain.at(-1) === this.env.id || this.done.length === this.writes.length;
   }
 
-  // Clients.
+  // Client requests.
 
   protected override read(from: NodeId, { key }: Request, replyTo: number): void {
     const tail = this.chain.at(-1) ?? null;
@@ -178,7 +184,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     }
   }
 
-  // Down the chain, and back.
+  // Propagation of writes to the tail and of acknowledgements to the head.
 
   #isIn(): boolean {
     return this.chain.includes(this.env.id);
@@ -199,7 +205,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     if (number !== this.number || this.#joined !== number || after > this.writes.length) return;
     const known = this.writes.length - after;
     this.#take(entries.slice(known));
-    // The one before this server has not heard that these are done.
+    // The predecessor resent committed writes, so it has missed the acknowledgement.
     if (known > 0 && this.done.length > after) this.#tellBefore();
   }
 
@@ -221,7 +227,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     });
   }
 
-  /** What is on the disk goes on to the next server, or is done. */
+  /** Forwards durable writes to the successor, or commits them if this server is the tail. */
   #onDisk(before: number): void {
     if (!this.#isIn() || this.#joined !== this.number) return;
     if (this.#next() === null) this.#isDone(this.#flushed);
@@ -241,7 +247,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     this.env.send<Done>(before, { type: 'Done', number: this.number, length: this.done.length });
   }
 
-  // The master and its chains.
+  // Leases and reconfiguration by the master.
 
   #renew(): void {
     this.env.send<Renew>(this.#master, {
@@ -266,7 +272,8 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
       this.#waiters = [];
     }
     if (isHead) {
-      // Not before it is on the disk: then all that a former tail had is done, too.
+      // The head is ready once its no-op is durable. Committing that entry also commits everything
+      // that a former tail had.
       this.#joins = { number, length: this.writes.length + 1 };
       this.#observer?.leads(this.env.id, number);
       if (!wasHead) this.env.mark('primary', { epoch: number });

@@ -6,9 +6,9 @@ import type { Chain, ChainMessage, Renew } from './messages.ts';
 
 interface Member {
   readonly id: NodeId;
-  /** Which of its processes is meant: the next one joins anew. */
+  /** Incarnation of the member's process. A restarted process must join again. */
   readonly life: number;
-  /** It has everything that clients were told of. */
+  /** True if the member has every acknowledged write. */
   readonly isComplete: boolean;
 }
 
@@ -18,8 +18,8 @@ export interface ChainRecord {
 }
 
 /**
- * Decides who stands in the chain (van Renesse & Schneider, OSDI 2004). It is one server here; a real one is replicated by a
- * consensus protocol.
+ * The master, which decides the chain's membership (van Renesse & Schneider, OSDI 2004). It is a
+ * single server here; a real master is replicated with a consensus protocol.
  */
 export class Master extends StoreServer<ChainRecord, ChainMessage> {
   readonly role = 'master';
@@ -41,7 +41,7 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
   }
 
   protected override resume(): void {
-    // Nobody knows when the members were last promised anything.
+    // After a restart the members' last renewals are unknown, so assume that they renewed just now.
     for (const { id } of this.chain.members) this.#heardUs.set(id, this.env.monotonicUs());
     this.env.setTimer('look', this.config.heartbeatUs);
   }
@@ -77,7 +77,7 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
     this.answer(from, replyTo, 'refused', { ask: this.chain.members[0]!.id });
   }
 
-  /** Somebody else must have all that clients were told of. */
+  /** A member may be removed only if another member has every acknowledged write. */
   protected mayRemove({ id }: Member): boolean {
     return this.chain.members.some((other) => other.id !== id && other.isComplete);
   }
@@ -88,7 +88,8 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
     const others = members.filter(({ id }) => id !== from);
     if (member === undefined) this.#change([...others, { id: from, life, isComplete: false }]);
     else if (member.life !== life) {
-      // The last that has everything keeps its place: all of it is on its disk.
+      // The last up-to-date member stays in the chain after a restart, because its disk has every
+      // write.
       const isNeeded = member.isComplete && !this.mayRemove(member);
       this.#change(
         isNeeded

@@ -2,17 +2,17 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Entry } from '../primary/entry.ts';
 import type { EpochStart } from '../primary/write-log.ts';
 
-/** A server of the chain tells the master that it lives. */
+/** Lease renewal (heartbeat) from a chain server to the master. */
 export interface Renew {
   readonly type: 'Renew';
-  /** Which of its processes. */
+  /** Incarnation of the sender's process. */
   readonly life: number;
-  /** It has all that its predecessor had in this chain. */
+  /** Number of the latest chain in which the sender has caught up with its predecessor. */
   readonly joined: number;
   readonly sentUs: number;
 }
 
-/** The master's word: who stands in the chain, from the head to the tail. */
+/** The master's current chain configuration, from head to tail. */
 export interface Chain {
   readonly type: 'Chain';
   readonly number: number;
@@ -20,7 +20,7 @@ export interface Chain {
   readonly sentUs: number;
 }
 
-/** Writes on their way to the tail. */
+/** Writes that travel toward the tail. */
 export interface Pass {
   readonly type: 'Pass';
   readonly number: number;
@@ -28,14 +28,14 @@ export interface Pass {
   readonly entries: readonly Entry[];
 }
 
-/** The tail has so many writes: on its way back to the head. */
+/** Acknowledgement that travels toward the head: the tail has `length` writes. */
 export interface Done {
   readonly type: 'Done';
   readonly number: number;
   readonly length: number;
 }
 
-/** A server asks the one before it, in a new chain, for what it lacks. */
+/** Catch-up request from a server to its predecessor in a new chain. */
 export interface Join {
   readonly type: 'Join';
   readonly number: number;
@@ -50,7 +50,7 @@ export interface Rest {
   readonly entries: readonly Entry[];
 }
 
-/** CRAQ: how many writes does the tail have? */
+/** CRAQ version query, which asks the tail how many writes it has. */
 export interface HowFar {
   readonly type: 'HowFar';
   readonly number: number;
@@ -58,7 +58,7 @@ export interface HowFar {
 
 export interface SoFar {
   readonly type: 'SoFar';
-  /** -1: it is not the tail of that chain. */
+  /** Number of committed writes, or -1 if the sender is not the tail of that chain. */
   readonly length: number;
 }
 

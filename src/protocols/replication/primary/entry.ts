@@ -1,14 +1,17 @@
-/** One write as it is shipped: not what the client asked for, but what the key has from here on, as row-based logs do. */
+/**
+ * A replicated write. As in row-based replication, it holds the key's new value, not the client's
+ * operation.
+ */
 export interface Entry {
   readonly kind: 'write';
-  /** Of the primary that took it. */
+  /** Epoch of the primary that accepted the write. */
   readonly epoch: number;
-  /** Null: the first entry of a new primary, which changes nothing. */
+  /** The key, or null for the no-op entry that a new primary writes first. */
   readonly key: string | null;
   readonly value: unknown;
 }
 
-/** `write x 7`, and `new primary` for the entry that changes nothing. */
+/** Formats an entry as `x 7`, or as `new primary` for the no-op. */
 export function describeEntry({ key, value }: Entry): string {
   return key === null ? 'new primary' : `${key} ${JSON.stringify(value ?? null)}`;
 }

@@ -5,24 +5,30 @@ import { epochAfter, type WriteLog } from './write-log.ts';
 
 export type Role = 'primary' | 'replica' | 'claimant';
 
-/** A copy, as far as its election goes. */
+/** The part of a replica that the election needs. */
 export interface Candidate {
   role: Role;
   readonly epoch: number;
   readonly writes: WriteLog;
-  /** Whether this copy, with its own log, agrees that another one takes over. */
+  /** Returns true if the claimant's log is good enough for this replica to vote for it. */
   isFit(claim: Claim): boolean;
-  /** Agrees to an epoch, for good, before it says so. */
+  /** Persists the epoch and then calls `then`. */
   agreeTo(epoch: number, then: () => void): void;
   lead(): void;
 }
 
-/** Clocks of two servers may differ by a quarter before a fenced primary serves longer than the others wait. */
+/**
+ * Returns the lease of a fenced primary. It is 3/4 of `failoverAfter`, which tolerates 25% clock
+ * drift.
+ */
 export function leaseUs({ failoverAfterUs }: StoreConfig): number {
   return Math.floor((failoverAfterUs * 3) / 4);
 }
 
-/** Who takes the place of a silent primary: as with Redis Sentinel or an election of MongoDB, a majority has to agree. */
+/**
+ * Elects a replacement for an unresponsive primary. As in Redis Sentinel and MongoDB, a majority
+ * must agree.
+ */
 export class Failover {
   readonly #env: NodeEnv;
   readonly #config: StoreConfig;
@@ -30,9 +36,9 @@ export class Failover {
   readonly #copy: Candidate;
   #heardUs = 0;
   #votes = new Set<NodeId>();
-  /** The latest epoch that anybody has claimed; who stands must ask for a later one. */
+  /** Highest epoch that any replica has claimed. A new claim must be higher. */
   #claimed = 0;
-  /** The epoch that this copy would claim, if enough agree; 0: it does not ask. */
+  /** Epoch of this replica's pre-vote in progress, or 0 if there is none. */
   #trial = 0;
 
   constructor(env: NodeEnv, config: StoreConfig, others: readonly NodeId[], copy: Candidate) {
@@ -42,21 +48,22 @@ export class Failover {
     this.#copy = copy;
   }
 
-  /** The primary lives, or has time to show that it does. */
+  /** Resets the failure detector, as after a message from the primary. */
   heard(): void {
     this.#trial = 0;
     this.#heardUs = this.#env.monotonicUs();
     if (this.#config.failover === 'automatic') this.#expectPrimary();
   }
 
-  /** This copy leads, and expects nobody. */
+  /** Stops the failure detector because this replica has become primary. */
   over(): void {
     this.#env.cancelTimer('silence');
   }
 
   /**
-   * Asks first who would agree. A copy that alone was cut off must not end a primary that all others hear: Sentinel's
-   * "objectively down", MongoDB's dry run of an election.
+   * Handles a primary timeout by starting a pre-vote, so that one partitioned replica cannot depose
+   * a healthy primary. This corresponds to Sentinel's "objectively down" state and MongoDB's
+   * dry-run election.
    */
   silent(): void {
     if (this.#copy.role === 'primary') return;
@@ -111,19 +118,19 @@ export class Failover {
     return epochAfter(Math.max(this.#copy.epoch, this.#claimed));
   }
 
-  /** Whoever hears the primary agrees to no other. */
+  /** A replica votes only if it has not heard from the primary either. */
   #isSilent(): boolean {
     return this.#env.monotonicUs() - this.#heardUs >= this.#config.failoverAfterUs;
   }
 
-  /** How long it waits before it asks is drawn, so that two rarely stand at once. */
+  /** The timeout is randomized, so that two replicas rarely campaign at the same time. */
   #expectPrimary(): void {
     const { failoverAfterUs } = this.#config;
     const drawnUs = this.#env.random('failover').below(failoverAfterUs);
     this.#env.setTimer('silence', failoverAfterUs + drawnUs);
   }
 
-  /** True when a majority agrees. */
+  /** Records a vote and returns true if a majority has voted. */
   #agreed(voter: NodeId): boolean {
     this.#votes.add(voter);
     return this.#votes.size > (this.#others.length + 1) >> 1;

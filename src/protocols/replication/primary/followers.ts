@@ -2,18 +2,21 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import { reachedBy } from '../../kit/reached-by.ts';
 
 interface Follower {
-  /** How many writes it counts for. */
+  /** Number of writes that the follower has acknowledged. */
   length: number;
-  /** How many were sent to it. */
+  /** Number of writes sent to the follower. */
   next: number;
-  /** When the last message was sent that it has answered, and when its answer came. */
+  /**
+   * Send time of the last message that the follower responded to. `heardUs` is when that response
+   * arrived.
+   */
   askedUs: number;
   heardUs: number;
 }
 
 const NEVER = -Infinity;
 
-/** What a primary knows of the other copies. */
+/** A primary's replication state for the other replicas. */
 export class Followers {
   readonly #all: ReadonlyMap<NodeId, Follower>;
 
@@ -23,13 +26,15 @@ export class Followers {
     );
   }
 
-  /** All that is known was said to an earlier primary. */
+  /** Resets the state for a new primary, because earlier acknowledgements do not count. */
   forget(length: number): void {
     for (const follower of this.#all.values())
       Object.assign(follower, { length: 0, next: length, askedUs: NEVER, heardUs: NEVER });
   }
 
-  /** How many writes were sent to it, before these. */
+  /**
+   * Records that `length` writes have been sent to the follower, and returns the previous count.
+   */
   sent(id: NodeId, length: number): number {
     const follower = this.#all.get(id)!;
     const { next } = follower;
@@ -37,17 +42,22 @@ export class Followers {
     return next;
   }
 
-  /** For how many writes it counts. */
+  /** Returns the number of writes that the follower has acknowledged. */
   lengthOf(id: NodeId): number {
     return this.#all.get(id)!.length;
   }
 
-  /** It begins anew from there, and may count for less than before. */
+  /**
+   * Restarts replication from the common prefix, which may be shorter than the acknowledged length.
+   */
   joined(id: NodeId, common: number, length: number): void {
     Object.assign(this.#all.get(id)!, { length: common, next: length });
   }
 
-  /** It has so many writes, and says so to what was sent then. */
+  /**
+   * Records that the follower acknowledged `length` writes in response to a message sent at
+   * `sentUs`.
+   */
   answered(
     id: NodeId,
     { length, sentUs }: { readonly length: number; readonly sentUs: number },
@@ -59,21 +69,27 @@ export class Followers {
     follower.heardUs = nowUs;
   }
 
-  /** How many writes `copies` copies have, the primary with `own` among them. */
+  /**
+   * Returns the number of writes that at least `replicas` replicas have. The primary has
+   * `primaryLength`.
+   */
   heldBy(copies: number, own: number): number {
     const lengths = [own];
     for (const { length } of this.#all.values()) lengths.push(length);
     return reachedBy(copies, lengths);
   }
 
-  /** Since when a majority, the primary among them, has surely followed nobody else. */
+  /**
+   * Returns the latest time at which a majority, including the primary, is known to have followed
+   * it.
+   */
   majorityAskedUs(nowUs: number): number {
     const asked = [nowUs];
     for (const { askedUs } of this.#all.values()) asked.push(askedUs);
     return reachedBy(((this.#all.size + 1) >> 1) + 1, asked);
   }
 
-  /** How many have answered since then. */
+  /** Returns the number of followers that have responded since `sinceUs`. */
   heardSince(sinceUs: number): number {
     return [...this.#all.values()].filter(({ heardUs }) => heardUs >= sinceUs).length;
   }

@@ -1,32 +1,33 @@
 import type { StoreConfig } from '../config.ts';
 
 /**
- * What this configuration gives up when the primary dies or is cut off, in words that go on after "not judged:"; null when it
- * keeps every write that a client was told of, and serves only fresh values.
+ * Returns the reason why this configuration may lose acknowledged writes or expose unsafe ones in a
+ * failover, or null if it cannot. The text follows "not checked:" in reports.
  */
 export function whatIsGivenUp(config: StoreConfig, servers: number): string | null {
   return whatMayBeLost(config, servers) ?? whatIsShownEarly(config);
 }
 
-/** The same of writes alone, whatever readers see. */
+/** Returns the reason why this configuration may lose acknowledged writes, or null. */
 export function whatMayBeLost(config: StoreConfig, servers: number): string | null {
   const majority = (servers >> 1) + 1;
   const { acknowledge, copyHas, flush, failover, successor, fenced, afterThat } = config;
   if (failover === 'automatic') {
     if (acknowledge + majority <= servers)
-      return `clients are told when ${acknowledge === 1 ? 'the primary alone has' : `${acknowledge} of ${servers} copies have`} a write (acknowledge), and a new primary may lack it`;
+      return `a write is acknowledged once ${acknowledge === 1 ? 'the primary alone has' : `${acknowledge} of ${servers} replicas have`} it (acknowledge), so a new primary may lack it`;
     if (successor === 'any')
-      return 'any copy may take over (successor: any), also one that lacks writes';
+      return 'any replica may take over (successor: any), even one that lacks writes';
     if (!fenced)
-      return 'a primary that is cut off serves on while another has taken over (fenced: false)';
+      return 'a partitioned primary keeps serving after another has taken over (fenced: false)';
     if (config.oldPrimaryServesUs > 0)
-      return 'a primary that comes back goes on with what its own disk has (oldPrimaryServes)';
+      return 'a returning primary keeps serving from its own disk (oldPrimaryServes)';
   }
   if (config.acknowledgeWithinUs > 0 && afterThat === 'asynchronous')
-    return 'after acknowledgeWithin the primary goes on without the other copies';
-  if (flush !== 'always') return `writes count before they are on a disk (flush: ${flush})`;
+    return 'the primary falls back to asynchronous replication after acknowledgeWithin';
+  if (flush !== 'always')
+    return `writes are acknowledged before they are synced to disk (flush: ${flush})`;
   if (acknowledge > 1 && copyHas === 'received')
-    return 'copies count for writes that they only have in memory (copyHas: received)';
+    return 'replicas acknowledge writes that they have only in memory (copyHas: received)';
   return null;
 }
 
@@ -39,10 +40,10 @@ function whatIsShownEarly({
 }: StoreConfig): string | null {
   if (acknowledge === 1) return null;
   if (primaryShows === 'applied')
-    return 'others read writes that too few copies have (primaryShows: applied)';
+    return 'the primary exposes writes before they are acknowledged (primaryShows: applied)';
   if (newPrimaryShows === 'applied')
-    return 'a new primary lets others read writes that too few copies have (newPrimaryShows: applied)';
+    return 'a new primary exposes writes before they are acknowledged (newPrimaryShows: applied)';
   if (reads !== 'primary' && copiesShow === 'applied')
-    return 'copies show writes that too few others have (copiesShow: applied)';
+    return 'replicas expose writes before they are acknowledged (copiesShow: applied)';
   return null;
 }

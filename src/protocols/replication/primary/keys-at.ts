@@ -1,6 +1,6 @@
 import type { WriteLog } from './write-log.ts';
 
-/** The keys and their values after the first writes of a log. */
+/** The key-value state after the first `length` writes of a log. */
 export class KeysAt {
   readonly #log: WriteLog;
   readonly #values = new Map<string, unknown>();
@@ -14,7 +14,7 @@ export class KeysAt {
     return this.#values.get(key) ?? null;
   }
 
-  /** Goes on to this place; never back. */
+  /** Applies the writes up to `length`. It never moves backward. */
   advance(length: number): void {
     for (; this.length < length; this.length += 1) {
       const { key, value } = this.#log.at(this.length);
@@ -22,7 +22,7 @@ export class KeysAt {
     }
   }
 
-  /** The log was cut. */
+  /** Rebuilds the state after the log was truncated to `length`. */
   rewind(length: number): void {
     if (length >= this.length) return;
     this.#values.clear();

@@ -13,23 +13,26 @@ import { Windows } from './windows.ts';
 const isOfSessions = (property: string): boolean =>
   (OF_SESSIONS as readonly string[]).includes(property);
 
-/** These hold whatever the configuration gives up. */
+/** Invariants that every configuration must satisfy. */
 const ALWAYS = ['one-primary', 'same-order', 'copies-agree'];
 
-/** Judges the copies at every step, and measures how far they are behind. */
+/**
+ * Checks the logs of primary-based and chain replication after every event, and measures
+ * replication lag.
+ */
 export class LogMonitor implements StoreMonitor, StoreObserver {
   readonly #judge: Judge;
   readonly #nowUs: () => number;
-  /** By copy: its log. */
+  /** The log of each replica. */
   readonly #logs = new Map<NodeId, Entry[]>();
-  /** Where each write stands. */
+  /** Log position of each write. */
   readonly #places = new Map<Entry, number>();
   readonly #acknowledged: { readonly entry: Entry; readonly length: number }[] = [];
-  /** Who took writes in each epoch. */
+  /** The primary of each epoch. */
   readonly #primaries = new Map<number, NodeId>();
   readonly #windows: Windows;
   #epoch = 0;
-  /** How often somebody else took over. */
+  /** Number of times that a different server became primary. */
   #failovers = 0;
 
   readonly config: StoreConfig;
@@ -81,10 +84,10 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
       this.#judge.violated(
         'one-primary',
         [other, primary],
-        fact`${this.#judge.name(primary)} takes writes in epoch ${epoch}, and so does ${this.#judge.name(other)}.`,
+        fact`${this.#judge.name(primary)} and ${this.#judge.name(other)} both accept writes in epoch ${epoch}.`,
       );
     this.#primaries.set(epoch, primary);
-    // An old one has come back, and nobody follows it.
+    // A deposed primary has returned in an old epoch, which is not a failover.
     if (epoch < this.#epoch) return;
     const before = this.#primaries.get(this.#epoch);
     if (before !== undefined && before !== primary) this.#failovers += 1;
@@ -95,16 +98,18 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     this.#judge.violated(
       'acknowledged-kept',
       [primary],
-      fact`${this.#judge.name(primary)} takes over without ${lost.length === 1 ? 'a write' : `${lost.length} writes`} that clients were told of: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : ', and later ones'}.`,
+      fact`${this.#judge.name(primary)} became primary without ${lost.length === 1 ? 'an acknowledged write' : `${lost.length} acknowledged writes`}: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : ' and later ones'}.`,
       [fact`It was write ${first!.length} of the log in epoch ${first!.entry.epoch}.`],
     );
   }
 
   ended(): void {}
 
-  /** Only when a primary has begun anew can something be lost. */
+  /**
+   * Exemptions apply only after a second epoch has begun, because nothing can be lost before that.
+   */
   excuse(property: string): string | null {
-    // A chain gives nothing up.
+    // Chain replication keeps all guarantees under failures.
     if (this.config.writes === 'chain' || ALWAYS.includes(property)) return null;
     if (this.config.reads === 'session' && isOfSessions(property)) return null;
     if (this.#primaries.size < 2) return null;
@@ -121,7 +126,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
       broken(
         'copies-agree',
         [one, other],
-        fact`${this.#judge.name(one)} has ${log.length} writes and ${this.#judge.name(other)} ${otherLog.length}, and they are not the same.`,
+        fact`The logs differ: ${this.#judge.name(one)} has ${log.length} writes and ${this.#judge.name(other)} has ${otherLog.length}.`,
       ),
     ];
   }
@@ -149,7 +154,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
       this.#judge.violated(
         'same-order',
         [copy],
-        fact`${describeEntry(entry)} is write ${place} of the log, and ${this.#judge.name(copy)} applies it as write ${length}.`,
+        fact`${describeEntry(entry)} is write ${place} of the log, but ${this.#judge.name(copy)} applied it as write ${length}.`,
       );
   }
 

@@ -2,20 +2,20 @@ import type { Position } from '../messages.ts';
 import type { Entry } from './entry.ts';
 import type { EpochStart } from './write-log.ts';
 
-/** New writes, or none: then it only says that the primary lives. */
+/** New writes from the primary. Without entries it is a heartbeat. */
 export interface Ship {
   readonly type: 'Ship';
   readonly epoch: number;
-  /** How many writes stand before these. */
+  /** Number of writes that precede these entries. */
   readonly after: number;
   readonly entries: readonly Entry[];
-  /** How many writes enough copies are known to have. */
+  /** Number of writes that are known to be on enough replicas. */
   readonly acknowledged: number;
-  /** The primary's clock: echoed. */
+  /** Send time on the primary's clock, which the replica echoes. */
   readonly sentUs: number;
 }
 
-/** How many writes a copy counts for. */
+/** A replica's acknowledgement of its first `length` writes. */
 export interface Have {
   readonly type: 'Have';
   readonly epoch: number;
@@ -23,7 +23,7 @@ export interface Have {
   readonly sentUs: number;
 }
 
-/** A copy asks for all that it lacks. */
+/** A replica's request for the writes that it is missing. */
 export interface Follow {
   readonly type: 'Follow';
   readonly epoch: number;
@@ -32,7 +32,10 @@ export interface Follow {
   readonly starts: readonly EpochStart[];
 }
 
-/** What two logs have in common stays, the rest of the copy's is thrown away. */
+/**
+ * Response to `Follow`. The replica keeps its first `common` writes and replaces the rest with
+ * `entries`.
+ */
 export interface Copy {
   readonly type: 'Copy';
   readonly epoch: number;
@@ -41,12 +44,12 @@ export interface Copy {
   readonly entries: readonly Entry[];
 }
 
-/** A copy that has not heard from the primary wants to take its place. */
+/** Vote request from a replica that has stopped hearing from the primary. */
 export interface Claim {
   readonly type: 'Claim';
   readonly epoch: number;
   readonly end: Position;
-  /** It only asks who would agree, and nobody is bound by the answer. */
+  /** True for a pre-vote, which does not bind the voter. */
   readonly isTrial: boolean;
 }
 

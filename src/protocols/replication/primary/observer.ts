@@ -1,18 +1,18 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Entry } from './entry.ts';
 
-/** What servers tell whoever measures and judges the copies. */
+/** Callbacks from the servers to the monitor of primary-based and chain replication. */
 export interface StoreObserver {
-  /** A copy has these writes from now on. */
+  /** Called when a replica appends these writes. */
   has(copy: NodeId, entries: readonly Entry[]): void;
-  /** It has them no longer: a failover or a lost disk took them. */
+  /** Called when a replica discards these writes after a failover or a disk loss. */
   lacks(copy: NodeId, entries: readonly Entry[]): void;
-  /** It has read its log again, and has these and no others. */
+  /** Called with the replica's whole log after it has recovered from disk. */
   recovered(copy: NodeId, entries: readonly Entry[]): void;
-  /** Its readers see this many writes. */
+  /** Called when reads on the replica can see the first `length` writes. */
   shows(copy: NodeId, length: number): void;
-  /** A client was told that its write, the so-many-th, is done. */
+  /** Called when the write at log position `length` is acknowledged to its client. */
   acknowledged(entry: Entry, length: number): void;
-  /** Takes writes from now on. */
+  /** Called when a server becomes primary. */
   leads(primary: NodeId, epoch: number): void;
 }

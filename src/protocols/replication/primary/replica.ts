@@ -11,60 +11,66 @@ import type { Claim, Copy, Follow, Have, ReplicaMessage, Ship } from './messages
 import type { StoreObserver } from './observer.ts';
 import { afterRestart, WriteLog } from './write-log.ts';
 
-/** What stands on the disk: writes, how many a failover left of them, the epochs that this server has agreed to, and led. */
+/**
+ * A disk record: a write, a truncation after a failover, or an epoch that this server voted in or
+ * led.
+ */
 export type StoreRecord =
   | Entry
   | { readonly kind: 'cut'; readonly length: number }
   | { readonly kind: 'epoch' | 'leads'; readonly epoch: number };
 
-/** A client that is told when enough copies have the first `length` writes. */
+/** A client that gets its response once enough replicas have the first `length` writes. */
 interface Waiter {
   readonly length: number;
   readonly from: NodeId;
   readonly replyTo: number;
   readonly status: Status;
-  /** Null: it changed nothing. */
+  /** The write, or null if the operation changed nothing. */
   readonly entry: Entry | null;
   readonly sinceUs: number;
 }
 
-/** How often the disk is forced, whoever waits. */
+/** Interval of the background fsync for each `flush` mode, or 0 if there is none. */
 const FLUSH_EVERY_US = { always: 0, everySecond: 1_000_000, never: 0, buffered: 200_000 };
 
 /**
- * A copy of the store. One of them, the primary, gives the writes their order and ships them as a log, which the others apply.
- * What makes one system differ from another are small rules, each a method: what a write waits for, what readers see,
- * who may take over.
+ * A server in primary-backup replication. The primary orders the writes and ships its log, and the
+ * other replicas apply it. Real systems differ in a few rules, each of which is a method here: what
+ * a write waits for, what reads see, and which replica may take over.
  */
 export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements Candidate {
   role: Role = 'replica';
-  /** The latest epoch that this server has agreed to: it obeys no primary of an earlier one. */
+  /** Highest epoch that this server has accepted. It ignores primaries of earlier epochs. */
   epoch = 0;
   primary: NodeId | null = null;
   readonly writes = new WriteLog();
   readonly applied = new KeysAt(this.writes);
-  /** Without what too few copies are known to have. */
+  /** State after only those writes that enough replicas are known to have. */
   readonly acknowledged = new KeysAt(this.writes);
-  /** After a timeout the primary waits for nobody, until enough copies have caught up. */
+  /**
+   * True after an acknowledgement timeout. The primary does not wait until enough replicas have
+   * caught up.
+   */
   isAsynchronous = false;
   protected readonly followers: Followers;
   readonly #servers: readonly NodeId[];
   readonly #others: readonly NodeId[];
   readonly #failover: Failover;
   readonly #observer: StoreObserver | null;
-  /** How many writes are on the disk for good. */
+  /** Number of durable writes. */
   protected flushed = 0;
-  /** How many were given to the disk; the others end with the process. */
+  /** Number of writes passed to the disk. Later ones are lost if the process dies. */
   #written = 0;
-  /** Writes that have come, and when readers see them. */
+  /** Received writes that are waiting for `applyDelay`, and the time when each becomes visible. */
   #arrivals: { readonly length: number; readonly atUs: number }[] = [];
   #waiters: Waiter[] = [];
-  /** The question for missing writes that is open; 0: none. */
+  /** Ticket of the pending catch-up request, or 0 if there is none. */
   #asking = 0;
   #ticket = 0;
-  /** The latest epoch that this server has led. */
+  /** Latest epoch in which this server was primary. */
   #led = 0;
-  /** Since when this primary could know that another has taken over. */
+  /** Time when this primary first saw a later epoch, or null if it has not. */
   #replacedUs: number | null = null;
 
   constructor(
@@ -163,25 +169,33 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     }
   }
 
-  // The rules.
+  // Rules that distinguish the systems and that planted bugs override.
 
-  /** The first server leads when the store is new, and always where nobody else may. */
+  /**
+   * The first server becomes primary when the store is new, and on every start if failover is
+   * disabled.
+   */
   protected mayBegin(): boolean {
     const isNew = this.env.incarnation === 1 && this.epoch === 0;
     return isNew || this.config.failover === 'none';
   }
 
-  /** A copy takes writes in their order, and asks for what it has missed. */
+  /** Returns true if there is a gap before these writes. A replica must then catch up first. */
   protected hasMissed({ after }: Ship): boolean {
     return after > this.writes.length;
   }
 
-  /** Whether this copy has what a session has seen: the same number of writes may be another history. */
+  /**
+   * Returns true if this replica has the session's writes. The epoch matters, because diverged logs
+   * can have equal lengths.
+   */
   protected hasSeen(seen: Position): boolean {
     return this.writes.has(seen);
   }
 
-  /** A fenced primary serves only while nobody else can have taken over. */
+  /**
+   * A fenced primary serves only while its lease guarantees that no other replica has taken over.
+   */
   protected mayServe(): boolean {
     if (this.role !== 'primary') return false;
     if (this.config.failover === 'none' || !this.config.fenced) return true;
@@ -189,12 +203,15 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return this.followers.majorityAskedUs(nowUs) + leaseUs(this.config) > nowUs;
   }
 
-  /** MySQL's semi-synchronous source does without its replicas when none answers in time. */
+  /**
+   * MySQL's semisynchronous source falls back to asynchronous replication when no replica responds
+   * in time.
+   */
   protected mayGoOnAlone(): boolean {
     return this.config.afterThat === 'asynchronous';
   }
 
-  /** Redis' min-replicas-to-write: without so many live replicas a write is refused. */
+  /** Models Redis's min-replicas-to-write: a write is rejected unless enough replicas are alive. */
   protected mayWrite(): boolean {
     const { leastReplicas, mostLagUs } = this.config;
     if (!this.mayServe()) return false;
@@ -202,14 +219,14 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return this.followers.heardSince(this.env.monotonicUs() - mostLagUs) >= leastReplicas;
   }
 
-  /** What readers of this server see. */
+  /** Returns the state that reads on this server see. */
   protected shown(): KeysAt {
     const { primaryShows, copiesShow } = this.config;
     const rule = this.role === 'primary' ? primaryShows : copiesShow;
     return rule === 'applied' ? this.applied : this.acknowledged;
   }
 
-  /** For how many writes this copy counts. */
+  /** Returns the number of writes that this replica may acknowledge. */
   protected heldHere(): number {
     const { copyHas, flush } = this.config;
     const kept = flush === 'always' ? this.flushed : this.writes.length;
@@ -218,11 +235,11 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return copyHas === 'flushed' ? kept : Math.min(kept, this.applied.length);
   }
 
-  /** How many writes clients may be told of: so many copies have them as the configuration asks for. */
+  /** Returns the number of writes that enough replicas have to acknowledge them to clients. */
   protected heldByEnough(): number {
     const copies = this.isAsynchronous ? 1 : this.config.acknowledge;
     const length = this.followers.heldBy(copies, this.heldHere());
-    // Writes of an earlier primary are safe when one of this epoch is, which stands after them (Raft §5.4.2).
+    // An earlier primary's writes are safe only once a later write of this epoch is (Raft §5.4.2).
     return this.writes.epochAt(length) === this.epoch ? length : 0;
   }
 
@@ -232,7 +249,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return end.epoch > own.epoch || (end.epoch === own.epoch && end.length >= own.length);
   }
 
-  // Clients.
+  // Client requests.
 
   protected override read(from: NodeId, request: Request, replyTo: number): void {
     const refusal = this.mayRead(request);
@@ -245,7 +262,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.answer(from, replyTo, 'ok', { value: keys.get(request.key), seen });
   }
 
-  /** A session goes on where everything is that it has seen. Who gives the order knows when that is nowhere any more. */
+  /**
+   * Returns null if this server has everything that the session has seen, and otherwise the error
+   * status. Only the primary can know that those writes are lost for good.
+   */
   protected mayGoOn(request: Request, isPrimary: boolean): Status | null {
     const seen = request.seen as Position | null;
     if (this.config.reads !== 'session' || seen === null || seen.length === 0) return null;
@@ -253,11 +273,11 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return isPrimary && seen.epoch <= this.epoch ? 'lost' : 'refused';
   }
 
-  /** Null: this server may answer. */
+  /** Returns null if this server may serve the read, and otherwise the error status. */
   protected mayRead(request: Request): Status | null {
     const isPrimary = this.role === 'primary';
     if (isPrimary ? !this.mayServe() : request.isForPrimary) return 'refused';
-    // A new primary does not know yet which writes of the old one were acknowledged.
+    // A new primary does not know yet which of its predecessor's writes were acknowledged.
     if (isPrimary && this.writes.epochAt(this.shown().length) !== this.epoch) return 'refused';
     return this.mayGoOn(request, isPrimary);
   }
@@ -290,7 +310,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return entry;
   }
 
-  /** Tells all clients whose writes enough copies have. */
+  /** Responds to every client whose write enough replicas have. */
   #settle(): void {
     if (this.role !== 'primary') return;
     if (this.isAsynchronous) this.#waitAgain();
@@ -319,7 +339,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.env.setTimer('overdue', Math.max(1, leftUs));
   }
 
-  /** The time for the first who waits may be over. */
+  /** Handles the acknowledgement timeout of the oldest waiting writes. */
   #overdue(): void {
     const { acknowledgeWithinUs } = this.config;
     const beforeUs = this.env.monotonicUs() - acknowledgeWithinUs;
@@ -339,7 +359,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return { epoch: this.writes.epochAt(length), length };
   }
 
-  // The log: at the primary.
+  // Log shipping on the primary.
 
   #ship(): void {
     const length = this.#shippable();
@@ -357,7 +377,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.env.setTimer('ship', this.#pauseUs());
   }
 
-  /** How many writes others may get: what is only in its memory a primary keeps to itself. */
+  /**
+   * Returns the number of writes that may be shipped. In `buffered` mode, unflushed writes are not
+   * shipped.
+   */
   #shippable(): number {
     return this.config.flush === 'buffered' ? this.flushed : this.writes.length;
   }
@@ -382,7 +405,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.env.send<Copy>(from, { type: 'Copy', epoch, ticket, common, entries });
   }
 
-  // The log: at the copies.
+  // Log shipping on the other replicas.
 
   #shipped(from: NodeId, ship: Ship): void {
     if (ship.epoch > this.epoch && !this.#isTold()) return;
@@ -392,7 +415,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
       if (this.#asking === 0 && this.hasMissed(ship)) this.#ask();
     }
     this.#sentUs = ship.sentUs;
-    // Until it knows what it has in common with the primary, a copy has nothing.
+    // A replica acknowledges nothing until it knows its common prefix with the primary.
     if (ship.epoch < this.epoch || this.#asking !== 0) {
       this.#have(from, 0);
       return;
@@ -402,7 +425,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     if (!isNews || this.heldHere() === this.writes.length) this.#have(from, this.heldHere());
   }
 
-  /** When the primary sent what came last; it goes by that to know who follows it. */
+  /**
+   * Send time of the last message from the primary. It is echoed so that the primary can extend its
+   * lease.
+   */
   #sentUs = 0;
 
   #have(to: NodeId, length: number): void {
@@ -418,7 +444,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.#ask();
   }
 
-  /** Asks for what is missing, and again as long as no answer comes. */
+  /** Requests the missing writes, and retries until a response arrives. */
   #ask(): void {
     if (this.primary === null) return;
     this.#ticket += 1;
@@ -441,7 +467,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.#have(this.primary!, this.heldHere());
   }
 
-  /** The primary has never had the others: whoever was told of them was told wrong. */
+  /** Discards the writes that the new primary does not have, even if they were acknowledged. */
   #cut(length: number): void {
     const gone = this.writes.cut(length);
     if (gone.length === 0) return;
@@ -456,9 +482,9 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.env.mark('discarded', { writes: gone.length });
   }
 
-  // At all of them.
+  // Log handling on all replicas.
 
-  /** True when there were any. */
+  /** Appends the entries. Returns false if there are none. */
   #take(entries: readonly Entry[]): boolean {
     if (entries.length === 0) return false;
     for (const entry of entries) this.writes.append(entry);
@@ -497,7 +523,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     });
   }
 
-  /** Shows the writes whose delay is over. */
+  /** Applies the writes whose delay has elapsed. */
   #apply(): void {
     const nowUs = this.env.monotonicUs();
     while (this.#arrivals.length > 0 && this.#arrivals[0]!.atUs <= nowUs)
@@ -511,13 +537,13 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.#observer?.shows(this.env.id, this.applied.length);
   }
 
-  /** This copy may count for more than before. */
+  /** Acknowledges the writes that have just become durable or visible. */
   #progress(): void {
     if (this.role === 'primary') this.#settle();
     else if (this.primary !== null && this.#asking === 0) this.#have(this.primary, this.heldHere());
   }
 
-  // Who is the primary.
+  // Elections.
 
   agreeTo(epoch: number, then: () => void): void {
     this.epoch = epoch;
@@ -528,7 +554,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     });
   }
 
-  /** Whether this server obeys a later primary. With Sentinel, an old one hears of it only when it has been back for a while. */
+  /**
+   * Returns true if this server now yields to a later primary. With Sentinel, a returning primary
+   * is reconfigured only after a delay.
+   */
   #isTold(): boolean {
     const { oldPrimaryServesUs } = this.config;
     if (this.role !== 'primary' || oldPrimaryServesUs === 0) return true;
@@ -557,7 +586,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.#ship();
   }
 
-  /** Another one has taken over: nobody knows what becomes of the writes that clients wait for. */
+  /** Steps down after a failover. The outcome of the pending writes is unknown. */
   #deposed(epoch: number): void {
     const waiters = this.#waiters;
     this.#waiters = [];

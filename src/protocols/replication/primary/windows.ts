@@ -8,13 +8,16 @@ interface Open {
 
 type Counted = readonly [timeUs: number, writes: number];
 
-/** The inconsistency window of each write: from the word that it is done until readers of every copy see it. */
+/**
+ * Measures the inconsistency window of each write, from its acknowledgement until it is visible on
+ * every replica.
+ */
 export class Windows {
   readonly #shown: Map<NodeId, number>;
   readonly #open: Open[] = [];
   readonly #closedUs: number[] = [];
   #everywhere = 0;
-  /** When how many writes were done, and how many each copy showed. */
+  /** Number of acknowledged writes over time. `#shownAt` has the number visible on each replica. */
   readonly #doneAt: Counted[] = [];
   readonly #shownAt: Map<NodeId, Counted[]>;
 
@@ -37,7 +40,10 @@ export class Windows {
       this.#closedUs.push(nowUs - this.#open.shift()!.sinceUs);
   }
 
-  /** How many writes that are done each copy does not show, over time. */
+  /**
+   * Returns each replica's lag over time, as the number of acknowledged writes that it does not
+   * expose.
+   */
   behind(): FigureSeries['nodes'] {
     return [...this.#shownAt].map(([node, shownAt]) => {
       const points: Counted[] = [[0, 0]];

@@ -1,30 +1,36 @@
 import type { Position } from '../messages.ts';
 import type { Entry } from './entry.ts';
 
-/** Where an epoch's entries begin: how many writes stand before it. */
+/** Start of an epoch in the log. `length` is the number of writes before it. */
 export type EpochStart = Position;
 
-/** Restarts of a primary that nobody has replaced; each begins an epoch of its own, before the next that others may claim. */
+/**
+ * Number of fractional epochs per election epoch. Each restart of an unreplaced primary uses one of
+ * them.
+ */
 const RESTARTS = 1_000;
 
-/** The next epoch that a copy may claim. */
+/** Returns the next epoch that a replica may claim in an election. */
 export function epochAfter(epoch: number): number {
   return Math.floor(epoch) + 1;
 }
 
-/** The epoch of a primary that comes back and goes on as one: what its disk has lost is no longer in the log. */
+/**
+ * Returns the epoch for a primary that restarts. It needs a new one because its disk may have lost
+ * writes.
+ */
 export function afterRestart(epoch: number): number {
   return (Math.round(epoch * RESTARTS) + 1) / RESTARTS;
 }
 
 /**
- * The writes of a store in their order. An epoch has one primary, which only appends: two logs that have entries of the same
- * epoch have the same ones, as far as both go.
+ * The ordered log of writes. Each epoch has one primary, which only appends, so two logs agree on
+ * all entries of an epoch that both have.
  */
 export class WriteLog {
   readonly #entries: Entry[] = [];
   readonly #starts: EpochStart[] = [];
-  /** As long as this is the same object, the log has only grown. */
+  /** Identity token that stays the same while entries are only appended. */
   lineage = {};
 
   get length(): number {
@@ -35,12 +41,11 @@ export class WriteLog {
     return this.#starts;
   }
 
-  /** The end of the log. */
   get end(): Position {
     return { epoch: this.epochAt(this.length), length: this.length };
   }
 
-  /** The epoch of the write at this place, from 1; 0 before the first. */
+  /** Returns the epoch of the write at this 1-based position, or 0 for position 0. */
   epochAt(length: number): number {
     return this.#entries[length - 1]?.epoch ?? 0;
   }
@@ -59,12 +64,12 @@ export class WriteLog {
     this.#entries.push(entry);
   }
 
-  /** The writes after the first `length`, up to there. */
+  /** Returns the writes after the first `length`, up to position `end`. */
   after(length: number, end?: number): readonly Entry[] {
     return this.#entries.slice(length, end);
   }
 
-  /** Keeps the first `length` writes, and gives the others. */
+  /** Truncates the log to `length` writes and returns the removed ones. */
   cut(length: number): readonly Entry[] {
     if (length >= this.length) return [];
     this.lineage = {};
@@ -72,7 +77,10 @@ export class WriteLog {
     return this.#entries.splice(length);
   }
 
-  /** How many writes this log has in common with one of that length whose epochs start there. */
+  /**
+   * Returns the length of the common prefix with another log, given its epoch starts and its
+   * length.
+   */
   commonWith(starts: readonly EpochStart[], length: number): number {
     let common = 0;
     for (const [at, start] of this.#starts.entries()) {

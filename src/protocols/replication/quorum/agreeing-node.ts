@@ -6,20 +6,23 @@ import type { Promised, QuorumMessage } from './messages.ts';
 import { QuorumNode, type QuorumRecord } from './quorum-node.ts';
 import { isLater, isNewer, isSame, newestOf, type Stored, type Version } from './stored.ts';
 
-/** A value on which copies have agreed, or may yet. */
+/** A value that has been proposed and may be chosen. */
 interface Agreed extends Stored {
-  /** By process of a server: the number of its last change that went into the value. */
+  /** For each server process, the number of its last change that the value includes. */
   readonly included: Readonly<Record<number, number>>;
 }
 
 const NOTHING = { kind: 'stored', value: null, isDeleted: true, included: {} } as const;
 
 interface Change {
-  /** An operation of a client; `agree`: the copies only come to have the same. */
+  /** A client operation, or `agree`, which only brings the replicas to the same value. */
   readonly f: string;
   readonly key: string;
   readonly value: unknown;
-  /** Counts the changes of this process: a ballot that failed may still have brought one in. */
+  /**
+   * Sequence number of the change in this process. It detects a change that a failed ballot applied
+   * anyway.
+   */
   readonly number: number;
   readonly untilUs: number;
   readonly then: (status: Status, value: unknown) => void;
@@ -28,13 +31,14 @@ interface Change {
 }
 
 /**
- * Consensus without a leader: Paxos for each key, in which whoever is asked takes a ballot and changes what the last one left
- * (Rystsov 2018, CASPaxos; Cassandra's lightweight transactions).
+ * Leaderless consensus with one Paxos instance per key. The server that receives a request starts a
+ * ballot and modifies the latest value (Rystsov 2018, CASPaxos; Cassandra's lightweight
+ * transactions).
  */
 export class AgreeingNode extends QuorumNode {
-  /** By key: the highest ballot that this copy has promised, or taken a value in. */
+  /** For each key, the highest ballot that this replica has promised or accepted. */
   readonly #promised = new Map<string, Version>();
-  /** By key: what clients want of it, one after another. */
+  /** For each key, the queue of pending changes, which run one at a time. */
   readonly #waiting = new Map<string, Change[]>();
   #changes = 0;
 
@@ -72,21 +76,23 @@ export class AgreeingNode extends QuorumNode {
     });
   }
 
-  // The rules.
+  // Rules that planted bugs override.
 
-  /** Phase 1b: only what is higher than every ballot before. */
+  /** Phase 1b: promises only a ballot that is higher than all earlier ones. */
   protected mayPromise({ key, version }: Pick<Stored, 'key' | 'version'>): boolean {
     const promised = this.#promised.get(key);
     return promised === undefined || isLater(version, promised);
   }
 
-  /** Phase 2b: nothing that is older than a promise. */
+  /** Phase 2b: accepts no ballot below the promised one. */
   protected mayTake({ key, version }: Stored): boolean {
     const promised = this.#promised.get(key);
     return promised === undefined || !isLater(promised, version);
   }
 
-  /** So many copies have it that nobody can pass it over: a reader needs no second phase. */
+  /**
+   * Returns true if a write quorum has the value, so it is chosen and a read needs no second phase.
+   */
   protected isSettled(found: readonly (Stored | null)[], newest: Stored | undefined): boolean {
     if (newest === undefined) return true;
     return (
@@ -103,7 +109,10 @@ export class AgreeingNode extends QuorumNode {
     super.take(stored, then);
   }
 
-  /** After a promise that led to nothing this copy takes none of the old values: a new ballot brings them all together. */
+  /**
+   * After an abandoned promise this replica rejects older values, so a new ballot is needed to
+   * converge.
+   */
   protected override catchUp(stored: Stored): void {
     this.take(stored, (isTaken) => {
       const isBehind = isNewer(stored, this.records.get(stored.key));
@@ -112,7 +121,7 @@ export class AgreeingNode extends QuorumNode {
     });
   }
 
-  // A change, from its first ballot to its last.
+  // The life cycle of a change.
 
   #enqueue(f: string, key: string, value: unknown, then: Change['then']): void {
     this.#changes += 1;
@@ -173,7 +182,8 @@ export class AgreeingNode extends QuorumNode {
     const status = effect === null ? 'compare' : 'ok';
     let stored: Agreed;
     if (isOnlyLook || effect === null) {
-      // A copy that was not asked may have what this change proposed before: a failure must pass that over for good.
+      // A replica outside this quorum may have this change's earlier proposal, so a failed compare
+      // must supersede it.
       const mustPassOver = status === 'compare' && change.proposed !== null;
       if (!mustPassOver && f !== 'agree' && this.isSettled(found, newest)) {
         this.#done(change, status, held);
@@ -198,7 +208,10 @@ export class AgreeingNode extends QuorumNode {
     this.#end(change, status, value);
   }
 
-  /** Two that outbid each other wait, each as long as it likes: longer than a ballot takes, sooner or later. */
+  /**
+   * Retries after a random, growing backoff, so that dueling proposers eventually stop preempting
+   * each other.
+   */
   #again(change: Change, beganUs: number): void {
     const nowUs = this.env.monotonicUs();
     if (nowUs >= change.untilUs) {

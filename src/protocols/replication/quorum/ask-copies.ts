@@ -4,19 +4,19 @@ import { andThen } from '../../kit/and-then.ts';
 export interface Round<M extends Message> {
   readonly copies: readonly NodeId[];
   readonly message: Message;
-  /** So many answers are enough. */
+  /** Number of responses that form a quorum. */
   readonly enough: number;
-  /** Which ones count for that; absent: all. */
+  /** Selects the responses that count toward the quorum. By default all do. */
   readonly counts?: (answer: M) => boolean;
   readonly timeoutUs: number;
-  /** Called once: with enough answers, or with all there are when the others had their time. */
+  /** Called once, when a quorum has responded or every request has completed or timed out. */
   readonly then: (answers: ReadonlyMap<NodeId, M>) => void;
-  /** An answer after that. */
+  /** Called for each response that arrives after `then`. */
   readonly late?: (copy: NodeId, answer: M) => void;
   readonly silent?: (copy: NodeId) => void;
 }
 
-/** Asks several copies at once. */
+/** Sends a request to several replicas in parallel and waits for a quorum. */
 export function askCopies<M extends Message>(env: NodeEnv, round: Round<M>): void {
   const answers = new Map<NodeId, M>();
   /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */

@@ -6,7 +6,7 @@ interface Hint {
   readonly sinceUs: number;
 }
 
-/** Writes that a server did not answer, until it does or their time is over. */
+/** Hinted handoff: stores writes for unreachable servers until they are delivered or expire. */
 export class Hints {
   readonly #keptUs: number;
   readonly #byServer = new Map<NodeId, Map<string, Hint>>();
@@ -28,7 +28,7 @@ export class Hints {
     if (hints?.get(stored.key)?.stored === stored) hints.delete(stored.key);
   }
 
-  /** What is still to be delivered, and to whom. Older ones are thrown away. */
+  /** Yields each undelivered hint with its destination, and drops the expired ones. */
   *due(nowUs: number): Iterable<readonly [NodeId, Stored]> {
     for (const [server, hints] of this.#byServer)
       for (const [key, { stored, sinceUs }] of hints)

@@ -4,17 +4,20 @@ import type { Stored, Version } from './stored.ts';
 export interface Store {
   readonly type: 'Store';
   readonly stored: Stored;
-  /** The receiver keeps it for a server that does not answer (Dynamo §4.6, hinted handoff); null: it is its own. */
+  /**
+   * The unreachable server for which the receiver keeps a hint (Dynamo §4.6), or null for a normal
+   * write.
+   */
   readonly keepFor: NodeId | null;
 }
 
 export interface HasStored {
   readonly type: 'HasStored';
-  /** False: it has promised to take nothing so old. */
+  /** False if the replica has promised a higher ballot. */
   readonly isTaken: boolean;
 }
 
-/** Phase 1 of Paxos for a key: `version` is the ballot. */
+/** Phase 1a of Paxos for one key. `version` is the ballot. */
 interface Prepare {
   readonly type: 'Prepare';
   readonly key: string;
@@ -23,7 +26,10 @@ interface Prepare {
 
 export interface Promised {
   readonly type: 'Promised';
-  /** False: another one was promised this version, which is not older. */
+  /**
+   * False if the replica had already promised `version`, which is at least as high as the requested
+   * ballot.
+   */
   readonly isPromised: boolean;
   readonly version: Version;
   readonly stored: Stored | null;
@@ -39,7 +45,10 @@ export interface Fetched {
   readonly stored: Stored | null;
 }
 
-/** Which version of each key the sender has (Dynamo §4.7; real ones send the hashes of a Merkle tree). */
+/**
+ * Anti-entropy request with the sender's version of each key (Dynamo §4.7). Real systems send
+ * Merkle tree hashes.
+ */
 interface Compare {
   readonly type: 'Compare';
   readonly versions: readonly (readonly [key: string, version: Version])[];

@@ -1,18 +1,21 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Stored } from './stored.ts';
 
-/** What servers of a store without a primary tell whoever measures and judges the copies. */
+/** Callbacks from the servers to the monitor of leaderless and multi-region replication. */
 export interface VersionObserver {
-  /** A write got its version. */
+  /** Called when a write is assigned its version. */
   began(stored: Stored): void;
   acknowledged(stored: Stored): void;
-  /** A copy has this write, or a newer one. */
+  /** Called when a replica has this write or a newer one. */
   has(copy: NodeId, stored: Stored): void;
   recovered(copy: NodeId, all: readonly Stored[]): void;
-  /** A region adds so much to a counter; each hears of it, and may say so more than once. */
+  /**
+   * Called when a region applies a counter increment. The same increment may be reported several
+   * times.
+   */
   added(stored: Stored, amount: number): void;
-  /** What a region has for a counter. */
+  /** Reports a region's current value of a counter. */
   counts(copy: NodeId, key: string, sum: number): void;
-  /** A copy has forgotten that the key was deleted. */
+  /** Called when a replica drops the key's tombstone. */
   collected(copy: NodeId, key: string): void;
 }

@@ -11,7 +11,7 @@ import { ringFrom } from './ring.ts';
 import { isNewer, isSame, newestOf, type Stored, type Version } from './stored.ts';
 import { VersionClock } from './version-clock.ts';
 
-/** What stands on the disk. */
+/** A record in a server's disk log. */
 export type QuorumRecord =
   | Stored
   | { readonly kind: 'collected'; readonly key: string }
@@ -20,9 +20,10 @@ export type QuorumRecord =
 const SECOND_US = 1_000_000;
 
 /**
- * A server of a store without a primary: whoever is asked writes to N copies and waits for W of them, reads from N and waits
- * for R, and the newest version counts (Dynamo, SOSP 2007; with versions asked for and reads written back: Attiya, Bar-Noy and
- * Dolev 1995).
+ * A server in a leaderless store (Dynamo, SOSP 2007). The server that receives a request
+ * coordinates it: it writes to N replicas and waits for W, or reads from N and waits for R, and the
+ * newest version wins. Version queries plus write-back on reads give the ABD algorithm (Attiya,
+ * Bar-Noy and Dolev 1995).
  */
 export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
   readonly role = 'server';
@@ -31,7 +32,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
   protected readonly clock: VersionClock;
   readonly #hints: Hints;
   protected readonly observer: VersionObserver | null;
-  /** Until when a server that did not answer is passed over. */
+  /** Time until which each unresponsive server is skipped. */
   readonly #silentUntilUs = new Map<NodeId, number>();
 
   constructor(
@@ -124,9 +125,12 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     }
   }
 
-  // The rules.
+  // Rules that distinguish the systems and that planted bugs override.
 
-  /** Who has the copies of a key; with `sloppy`, the first that seem to be alive (Dynamo §4.6). */
+  /**
+   * Returns the key's replicas. With `sloppy`, these are the first N servers that appear alive
+   * (Dynamo §4.6).
+   */
   protected copiesOf(key: string): readonly NodeId[] {
     const { copies, sloppy } = this.config;
     const ring = ringFrom(key, this.servers);
@@ -136,7 +140,10 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     return alive.length < copies ? ring.slice(0, copies) : alive.slice(0, copies);
   }
 
-  /** A copy takes a write if it is newer than what it has, and counts when that is on its disk. */
+  /**
+   * Stores a write if it is newer than the local version, and calls `then` once it may be
+   * acknowledged.
+   */
   protected take(stored: Stored, then: (isTaken: boolean) => void): void {
     this.clock.heard(stored);
     if (isNewer(stored, this.records.get(stored.key))) {
@@ -149,35 +156,38 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     });
   }
 
-  /** What others are told must be on the disk before, if the store is set up so. */
+  /** Calls `then` after an fsync if `flush` is `always`, and otherwise immediately. */
   protected whenKept(then: () => void): void {
     if (this.config.flush === 'always') this.log.force(then);
     else then();
   }
 
-  /** What another copy has of a key, and this one lacks. */
+  /** Stores a newer version that anti-entropy found on another replica. */
   protected catchUp(stored: Stored): void {
     this.take(stored, () => {});
   }
 
-  /** ABD: who has read a value first sees to it that no later reader finds an older one. */
+  /**
+   * ABD write-back: a read first propagates its value to a quorum, so that no later read returns an
+   * older one.
+   */
   protected mustWriteBack(answers: ReadonlyMap<NodeId, Fetched>, newest: Stored): boolean {
     if (this.config.repair !== 'before') return false;
     const having = [...answers.values()].filter(({ stored }) => isSame(stored, newest));
     return having.length < this.config.writeCopies;
   }
 
-  /** Deletions older than that should be known to every copy (Cassandra's gc_grace_seconds). */
+  /** Every replica is assumed to know a deletion of this age (Cassandra's gc_grace_seconds). */
   protected mayForget({ isDeleted, version }: Stored): boolean {
     return isDeleted && version.timeUs < this.env.wallUs() - this.config.deletedKeptUs;
   }
 
-  /** Readers and writers meet in at least one copy when R + W > N. */
+  /** Returns R. Read and write quorums intersect if R + W > N. */
   protected readersAsk(): number {
     return this.config.readCopies;
   }
 
-  // Clients.
+  // Client requests.
 
   protected override read(from: NodeId, { key }: Request, replyTo: number): void {
     this.#newest(key, (newest, answers) => {
@@ -201,7 +211,8 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
       this.#store(request, changeOf(f, null, value)!.value, undefined, from, replyTo);
       return;
     }
-    // Nobody decides between two that do so at once: as applications do it that read, and then write.
+    // This is an unprotected read-modify-write, as an application would do it, so concurrent ones
+    // can conflict.
     this.#newest(key, (held, answers) => {
       const change = changeOf(f, held?.value ?? null, value);
       if (answers === null) this.answer(from, replyTo, 'refused');
@@ -226,9 +237,11 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     });
   }
 
-  // The copies.
+  // Communication between replicas.
 
-  /** Null for the answers: there were too few. */
+  /**
+   * Reads the newest version from a read quorum. `responses` is null if too few replicas responded.
+   */
   #newest(
     key: string,
     then: (newest: Stored | undefined, answers: ReadonlyMap<NodeId, Fetched> | null) => void,
@@ -323,7 +336,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
         for (const stored of differences?.newer ?? []) this.catchUp(stored);
         for (const key of differences?.missing ?? []) {
           const stored = this.records.get(key);
-          // A deletion may have been forgotten meanwhile.
+          // The tombstone may have been collected in the meantime.
           if (stored !== undefined)
             this.env.send<Store>(other, { type: 'Store', stored, keepFor: null });
         }

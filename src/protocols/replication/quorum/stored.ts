@@ -1,11 +1,14 @@
-/** Orders all writes of a key: by time, then by who gave it. */
+/** Totally orders the writes to a key, by timestamp and then by writer. */
 export interface Version {
   readonly timeUs: number;
-  /** The server, and which of its processes: none gives the same version twice. */
+  /** Identifies the server and its incarnation, so that no version is issued twice. */
   readonly writer: number;
 }
 
-/** What a copy has of a key. A deletion is kept too, or an older copy would bring the value back. */
+/**
+ * A replica's version of a key. Deletions are stored as tombstones, or a stale replica would
+ * resurrect the value.
+ */
 export interface Stored {
   readonly kind: 'stored';
   readonly key: string;
@@ -18,7 +21,7 @@ export function isLater(one: Version, other: Version): boolean {
   return one.timeUs > other.timeUs || (one.timeUs === other.timeUs && one.writer > other.writer);
 }
 
-/** The merge rule: the last writer wins. */
+/** Implements last-writer-wins. */
 export function isNewer(one: Stored, other: Stored | undefined): boolean {
   return other === undefined || isLater(one.version, other.version);
 }

@@ -2,12 +2,15 @@ import type { NodeEnv } from '../../../sim/engine/env.ts';
 import type { Stored, Version } from './stored.ts';
 
 /**
- * By what a new version is later than others: the server's clock, that and all it has seen, or what the copies say. `promised`:
- * as `hybrid`, and copies promise to take nothing older.
+ * Source of a new version's timestamp.
+ * - `wall`: the server's wall clock.
+ * - `hybrid`: a hybrid logical clock.
+ * - `asked`: one more than the newest version on a read quorum.
+ * - `promised`: like `hybrid`, and the replicas promise to reject older versions (Paxos).
  */
 export type ClockRule = 'wall' | 'hybrid' | 'asked' | 'promised';
 
-/** Gives each write its version. */
+/** Assigns versions to writes. */
 export class VersionClock {
   readonly #env: NodeEnv;
   readonly #rule: ClockRule;
@@ -18,13 +21,13 @@ export class VersionClock {
     this.#rule = rule;
   }
 
-  /** Hybrid logical clocks go on from whatever they hear of (Kulkarni et al. 2014). */
+  /** A hybrid logical clock advances past every timestamp that it sees (Kulkarni et al. 2014). */
   heard({ version }: { readonly version: Version }): void {
     if (this.#rule === 'hybrid' || this.#rule === 'promised')
       this.#lastUs = Math.max(this.#lastUs, version.timeUs);
   }
 
-  /** `held`: the newest that enough copies have. */
+  /** Returns a new version. `held` is the newest version found on a read quorum. */
   next(held: Stored | undefined): Version {
     const { id, incarnation, nodeCount } = this.#env;
     const nowUs = this.#rule === 'asked' ? (held?.version.timeUs ?? 0) + 1 : this.#env.wallUs();

@@ -11,11 +11,11 @@ import { isNewer, newestOf, type Stored } from './stored.ts';
 interface Write {
   readonly stored: Stored;
   readonly beganUs: number;
-  /** Infinity: no client was told that it is done. */
+  /** Time of the acknowledgement, or Infinity if the write was not acknowledged. */
   doneUs: number;
 }
 
-/** Judges and measures the copies of a store without a primary. */
+/** Checks and measures the replicas of a leaderless or multi-region store. */
 export class VersionMonitor implements StoreMonitor, VersionObserver {
   readonly #judge: Judge;
   readonly #config: StoreConfig;
@@ -23,16 +23,16 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   readonly #nowUs: () => number;
   readonly #copies = new Map<NodeId, Map<string, Stored>>();
   readonly #writes = new Map<Stored, Write>();
-  /** By key: writes that are done, and not on all copies. */
+  /** For each key, the acknowledged writes that have not reached all replicas. */
   readonly #open = new Map<string, Write[]>();
   readonly #windowsUs: number[] = [];
-  /** By copy: how many of these it lacks, over time. */
+  /** For each replica, the number of acknowledged writes that it lacks, over time. */
   readonly #behind = new Map<NodeId, [timeUs: number, writes: number][]>();
-  /** What was added to each counter, and what each region makes of it. */
+  /** Expected total of each counter. `#sums` has each region's actual value. */
   readonly #added = new Map<string, number>();
   readonly #heardOf = new Set<Stored>();
   readonly #sums = new Map<NodeId, Map<string, number>>();
-  /** By key: the newest deletion that a copy no longer remembers. */
+  /** For each key, the newest tombstone that a replica has dropped. */
   readonly #forgotten = new Map<string, Stored>();
 
   constructor(
@@ -117,7 +117,7 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
             broken(
               'copies-agree',
               [copy],
-              fact`${this.#judge.name(copy)} counts ${sum} for ${key}, and ${added} was added.`,
+              fact`${this.#judge.name(copy)} has ${sum} for the counter ${key}, but the increments total ${added}.`,
             ),
           ];
       }
@@ -132,14 +132,17 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
           broken(
             'copies-agree',
             [behind],
-            fact`${this.#judge.name(behind)} has ${shown(this.#copies.get(behind)!.get(key))} for ${key}, and others ${shown(newest)}.`,
+            fact`${this.#judge.name(behind)} has ${shown(this.#copies.get(behind)!.get(key))} for ${key}, but other replicas have ${shown(newest)}.`,
           ),
         ];
     }
     return [];
   }
 
-  /** A copy that forgot a deletion too early lets an old value come back. */
+  /**
+   * Checks that no acknowledged write was replaced by an older value, as happens if a tombstone is
+   * dropped too early.
+   */
   ended(): void {
     for (const [key, writes] of this.#byKey()) {
       const newest = newestOf(writes.map(({ stored }) => stored))!;
@@ -148,7 +151,7 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
       this.#judge.violated(
         'acknowledged-kept',
         [],
-        fact`A client was told that ${key} is ${shown(newest)}; in the end it is ${shown(left)}, which is older.`,
+        fact`An acknowledged write to ${key} (${shown(newest)}) was lost: the final state is an older version (${shown(left)}).`,
       );
     }
   }
@@ -156,7 +159,7 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   excuse(property: string): string | null {
     const { flush } = this.#config;
     if (property === 'acknowledged-kept' && flush !== 'always')
-      return `writes count before they are on a disk (flush: ${flush})`;
+      return `writes are acknowledged before they are synced to disk (flush: ${flush})`;
     return null;
   }
 
@@ -174,7 +177,9 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     return [...this.#behind].map(([node, points]) => ({ node, points }));
   }
 
-  /** A deletion whose client got no answer may have come last, and be forgotten by now. */
+  /**
+   * An unacknowledged deletion may have been the last write, and its tombstone may be gone by now.
+   */
   #mayBeGone(newest: Stored): boolean {
     const forgotten = this.#forgotten.get(newest.key);
     return newest.isDeleted || (forgotten !== undefined && isNewer(forgotten, newest));
@@ -185,7 +190,7 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     points.push([this.#nowUs(), Math.max(0, points.at(-1)![1] + more)]);
   }
 
-  /** Writes that are done. */
+  /** Returns the acknowledged writes, grouped by key. */
   #byKey(): ReadonlyMap<string, readonly Write[]> {
     const byKey = new Map<string, Write[]>();
     for (const write of this.#writes.values()) {
@@ -209,7 +214,10 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   }
 }
 
-/** Writes that had no chance: when they began, one with a newer version was done already. */
+/**
+ * Counts the writes that were lost on arrival, because a write with a newer version was
+ * acknowledged before they began.
+ */
 function lostOf(writes: readonly Write[]): number {
   const done = writes.toSorted((a, b) => a.doneUs - b.doneUs);
   let at = 0;

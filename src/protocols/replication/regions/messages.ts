@@ -1,16 +1,16 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Stored } from '../quorum/stored.ts';
 
-/** One write of a region, as it goes to the others. */
+/** A write that a region replicates to the other regions. */
 export interface Change {
   readonly kind: 'change';
   readonly origin: NodeId;
-  /** Counts the changes of the region, from 1. */
+  /** Sequence number of the change in its region, starting at 1. */
   readonly number: number;
   readonly stored: Stored;
-  /** So much is added to a counter; null: the value is replaced. */
+  /** Increment for a counter, or null if the write replaces the value. */
   readonly adds: number | null;
-  /** Of each region's changes, how many its writer had seen; null: nobody keeps to that. */
+  /** Causal dependencies as a version vector, or null if causal consistency is off. */
   readonly after: readonly number[] | null;
 }
 
@@ -26,7 +26,7 @@ export interface HasChanges {
   readonly sentUs: number;
 }
 
-/** All that a region has, in one piece (a state-based CRDT). */
+/** A region's whole state, as in a state-based CRDT. */
 export interface State {
   readonly type: 'State';
   readonly all: readonly Stored[];

@@ -10,7 +10,7 @@ import { VersionClock } from '../quorum/version-clock.ts';
 import { StoreServer } from '../server.ts';
 import type { Change, Changes, HasChanges, RegionMessage, State } from './messages.ts';
 
-/** What stands on the disk: changes of all regions, and what came in one piece. */
+/** A disk record: a change from any region, or a whole state received by gossip. */
 export type RegionRecord = Change | (Omit<State, 'type'> & { readonly kind: 'state' });
 
 interface Waiter {
@@ -21,28 +21,28 @@ interface Waiter {
 }
 
 /**
- * A region that takes writes by itself and sends them to the others afterwards, in their order. What two regions write to one key
- * at once is settled by the merge rule.
+ * A region that accepts writes locally and replicates them asynchronously, in order. The `merge`
+ * setting resolves concurrent writes to the same key.
  */
 export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
   readonly role = 'region';
   readonly records = new Map<string, Stored>();
   readonly counters = new Map<string, number>();
-  /** The newest change of each key, of either kind. */
+  /** Newest change to each key, whether it is a write or a counter increment. */
   readonly #newest = new Map<string, Stored>();
-  /** Of each region's changes, how many are here. */
+  /** Version vector: the number of changes applied from each region. */
   applied: number[] = [];
   protected readonly servers: readonly NodeId[];
   protected readonly clock: VersionClock;
   readonly #others: readonly NodeId[];
   readonly #followers: Followers;
   readonly #observer: VersionObserver | null;
-  /** This region's own changes, which the others may still lack. */
+  /** This region's own changes, retained because other regions may still lack them. */
   #own: Change[] = [];
   #number = 0;
-  /** Keys with a change on its way to the disk, and who waits for them. */
+  /** Keys with a change that is being synced to disk, and the operations waiting for each. */
   readonly #locks = new Map<string, (() => void)[]>();
-  /** Changes that came before what they follow from. */
+  /** Changes that arrived before their dependencies. */
   readonly #early = new Map<string, Change>();
   #waiters: Waiter[] = [];
 
@@ -105,19 +105,22 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     }
   }
 
-  // The rules.
+  // Rules that planted bugs override.
 
-  /** With homes, each key is written in one region alone, and nothing has to be merged. */
+  /** With `homes`, each key is written in only one region, so there are no conflicts. */
   protected writerOf(key: string): NodeId {
     return this.config.homes ? ringFrom(key, this.servers)[0]! : this.env.id;
   }
 
-  /** Causal consistency: a change waits for what its writer had seen (COPS, SOSP 2011). */
+  /**
+   * Causal consistency: a change is applied only after everything that its writer had seen (COPS,
+   * SOSP 2011).
+   */
   protected mayFollow({ after }: Pick<Change, 'after'>): boolean {
     return after === null || after.every((length, at) => this.applied[at]! >= length);
   }
 
-  /** Last writer wins, or counters that everybody adds to. */
+  /** Merges a change by last-writer-wins, or by adding it to a counter. */
   protected mergeValue({ stored, adds }: Change): void {
     const { key } = stored;
     if (adds !== null) this.counters.set(key, (this.counters.get(key) ?? 0) + adds);
@@ -130,7 +133,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     return sum === undefined ? value : (typeof value === 'number' ? value : 0) + sum;
   }
 
-  // Clients.
+  // Client requests.
 
   protected override read(from: NodeId, { key, seen }: Request, replyTo: number): void {
     if (this.#hasSeen(seen))
@@ -152,7 +155,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
       });
   }
 
-  /** The key is locked until its change is on the disk: only then may anybody see it, here or elsewhere. */
+  /** Locks the key until the change is durable. No region may see the change before that. */
   #change(
     { f, key, value }: Pick<Request, 'f' | 'key' | 'value'>,
     from: NodeId,
@@ -191,7 +194,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     });
   }
 
-  /** The next one who wants to change the key may do so. */
+  /** Passes the key's lock to the next waiting operation. */
   #unlock(key: string): void {
     const next = this.#locks.get(key)?.shift();
     if (next === undefined) this.#locks.delete(key);
@@ -208,7 +211,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     return this.config.causal ? [...this.applied] : null;
   }
 
-  /** Tells clients whose writes enough regions have. */
+  /** Responds to every client whose write enough regions have. */
   #settle(): void {
     const length = this.#followers.heldBy(this.config.acknowledge, this.#own.length);
     while (this.#waiters.length > 0 && this.#waiters[0]!.length <= length) {
@@ -218,7 +221,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     }
   }
 
-  // The other regions.
+  // Replication between regions.
 
   #ship(to: NodeId, after: number): void {
     const changes = this.#own.slice(after);
@@ -226,7 +229,10 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     this.env.send<Changes>(to, { type: 'Changes', changes, sentUs: this.env.monotonicUs() });
   }
 
-  /** Takes the changes in their order; those that came too early are sent again. */
+  /**
+   * Applies the changes in order, buffers those that arrive early, and acknowledges the applied
+   * prefix.
+   */
   #hears(from: NodeId, { changes, sentUs }: Changes): void {
     const at = this.servers.indexOf(from);
     for (const change of changes)
@@ -238,7 +244,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     });
   }
 
-  /** False when nothing that came early can follow now. */
+  /** Applies one buffered change whose dependencies are met. Returns false if there is none. */
   #takeNext(): boolean {
     for (const [name, change] of this.#early) {
       const applied = this.applied[this.servers.indexOf(change.origin)]!;

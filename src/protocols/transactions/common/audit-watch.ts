@@ -1,9 +1,12 @@
 import { type Change, initialAmount, type Kind, kindOf } from './bank.ts';
 
-/** How much more than there was at the beginning a reader has found, by kind; negative: less. */
+/** Difference between an audit's total and the initial total, for money and for goods. */
 export type Surplus = Readonly<Record<Kind, number>>;
 
-/** Counts what readers of several accounts found: an audit that does not add up saw one side of a transfer and not the other. */
+/**
+ * Counts audits, which read several accounts. A torn audit saw only one side of a transfer, so its
+ * total is wrong.
+ */
 export class AuditWatch {
   readonly #balance: number;
   readonly #stock: number;
@@ -12,13 +15,16 @@ export class AuditWatch {
   audits = 0;
   torn = 0;
 
-  /** `balance`, `stock`: what accounts and the store begin with. */
+  /** `balance` and `stock` are the initial amounts of each account and of the inventory. */
   constructor(balance: number, stock: number) {
     this.#balance = balance;
     this.#stock = stock;
   }
 
-  /** A transaction changes these accounts: an audit must add up when it reads all of their kind. */
+  /**
+   * Records the accounts that a transaction changes. An audit must balance if it reads all of them
+   * of one kind.
+   */
   touches(changes: readonly Change[]): void {
     for (let at = 0; at < changes.length; at += 1) {
       const { account } = changes[at]!;
@@ -26,7 +32,10 @@ export class AuditWatch {
     }
   }
 
-  /** Null: the audit left out an account of each kind that was ever changed, and proves nothing. */
+  /**
+   * Returns the audit's surplus, or null if it omitted a changed account of each kind and so proves
+   * nothing.
+   */
   audited(amounts: Readonly<Record<string, number>>): Surplus | null {
     const money = this.#surplusOf('money', this.#touchedMoney, amounts);
     const goods = this.#surplusOf('goods', this.#touchedGoods, amounts);
@@ -37,7 +46,10 @@ export class AuditWatch {
     return surplus;
   }
 
-  /** Null: no account of this kind was read, or not all that were `touched`. */
+  /**
+   * Returns null if the audit read no account of this kind or omitted one of the `touched`
+   * accounts.
+   */
   #surplusOf(
     kind: Kind,
     touched: ReadonlySet<string>,
@@ -58,8 +70,9 @@ export class AuditWatch {
 }
 
 /**
- * Whether a reader of two services finds as much as there was: A's accounts began with `balance`, B's (their names end in
- * ` at B`) with nothing and its store with `stock`.
+ * Returns true if an audit of two services finds the initial totals. The accounts at A start with
+ * `balance`. Those at B, whose names end in ` at B`, start empty, and B's inventory starts with
+ * `stock`.
  */
 export function addsUp(
   amounts: Readonly<Record<string, number>>,
@@ -71,7 +84,7 @@ export function addsUp(
     const atB = name.endsWith(' at B');
     const account = atB ? name.slice(0, -' at B'.length) : name;
     const kind = kindOf(account);
-    // A has no store: what it says of goods is no amount.
+    // Service A has no inventory, so its values for goods are ignored.
     if (atB || kind === 'money')
       sums[kind] += amount - initialAmount(account, atB ? 0 : balance, stock);
   }

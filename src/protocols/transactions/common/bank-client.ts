@@ -11,21 +11,23 @@ import type {
 
 const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
 
-/** Told what an audit has read. */
+/** Receives the amounts that an audit has read. */
 interface Auditor {
   audited(amounts: Readonly<Record<string, number>>): void;
 }
 
 /**
- * A client of a bank of services, each with its own books, and a coordinator before them. `transfer` and `order` are asked of the coordinator with one request id until it answers; `read`
- * asks the owner what is available; `audit` reads several accounts one after the other, as any reader here must.
+ * Client of a bank that consists of a coordinator and services with separate databases. `transfer`
+ * and `order` go to the coordinator and are retried with the same request id. `read` gets the
+ * available amount from the account's service. `audit` reads several accounts one after another,
+ * because there is no snapshot read.
  */
 export class BankClient implements ClientProgram {
   readonly #context: ClientContext<Patience, Auditor>;
   readonly #success: string;
   readonly #services: readonly NodeId[];
 
-  /** `success`: the outcome that means that all of the operation was done. */
+  /** `success` is the outcome that means that the whole operation took effect. */
   constructor(context: ClientContext<Patience, Auditor>, success: string) {
     this.#context = context;
     this.#success = success;

@@ -1,20 +1,23 @@
 import type { Message } from '../../../sim/engine/env.ts';
 import type { Change } from './bank.ts';
 
-/** A client's business operation; `request` stays the same when the client asks again. */
+/**
+ * A client's request to run a transaction. `request` is an idempotency key that stays the same
+ * across retries.
+ */
 export interface Begin extends Message {
   readonly type: 'Begin';
   readonly request: string;
   readonly changes: readonly Change[];
 }
-/** How it ended, in the words of the protocol. */
+/** The outcome of a transaction, using the protocol's own outcome names. */
 export interface BeginReply<Outcome extends string = string> extends Message {
   readonly type: 'BeginReply';
   readonly gid: string;
   readonly outcome: Outcome;
   readonly reason: string;
 }
-/** What is available of an account: no lock, no transaction. */
+/** Reads an account's available amount, without a lock or a transaction. */
 export interface Read extends Message {
   readonly type: 'Read';
   readonly account: string;

@@ -3,7 +3,10 @@ import { noValue, READS, wrongValue, type Fit } from '../../kit/operation-values
 import type { ProtocolWorkload } from '../../kit/protocol.ts';
 import { bankValueFor, MERCHANT } from './bank.ts';
 
-/** The operations of a bank. The protocol's invariants check them, not a sequential model. */
+/**
+ * The bank operations. They are checked by the protocol's invariants, not against a sequential
+ * model.
+ */
 export const bankWorkload: ProtocolWorkload = {
   operations: ['transfer', 'order', 'audit', 'read'],
   generateValue: bankValueFor,
@@ -12,7 +15,10 @@ export const bankWorkload: ProtocolWorkload = {
 
 const TRANSFER = '{ to: y, amount: 30 }';
 
-/** The operations of the bank, in every protocol that moves money and goods. `twoBooks`: payer and payee are in two books. */
+/**
+ * Validates the value of a bank operation. With `separateLedgers`, payer and payee are in different
+ * services.
+ */
 function bankMisfit(f: string, key: string, value: unknown, twoBooks = false): Fit {
   switch (f) {
     case 'transfer': {
@@ -21,23 +27,27 @@ function bankMisfit(f: string, key: string, value: unknown, twoBooks = false): F
       return {
         path: ['to'],
         reason: `${key} cannot pay itself`,
-        fix: 'name another account in `to` or `key`',
+        fix: 'use a different account for `to` or `key`',
       };
     }
     case 'order':
       if (key === MERCHANT)
-        return { path: [], reason: `${key} sells, and cannot order`, fix: 'name another `key`' };
+        return {
+          path: [],
+          reason: `${key} is the seller and cannot place an order`,
+          fix: 'use a different `key`',
+        };
       return fieldsMisfit(f, value, { price: 'amount' }, '{ price: 7 }');
     case 'audit':
       return namesMisfit(value);
     case 'change':
-      return noValue(f, value, 'moves the key to its next version');
+      return noValue(f, value, 'increments the version of the key');
     default:
       return noValue(f, value, READS);
   }
 }
 
-/** As {@link bankMisfit}, for protocols in which accounts are with two services, each with books of its own. */
+/** Like {@link validateBankValue}, for protocols whose accounts are split between two services. */
 export function twoBooksMisfit(f: string, key: string, value: unknown): Fit {
   return bankMisfit(f, key, value, true);
 }
@@ -61,7 +71,7 @@ function fieldsMisfit(
       : {
           path: [],
           key: other,
-          reason: `${f} takes ${example}, and no "${other}"`,
+          reason: `${f} takes ${example}; "${other}" is not a known key`,
           fix: isMissing ? suggest(other, Object.keys(fields)) : `remove ${other}`,
         };
   if (isMissing && unknown !== null) return unknown;
@@ -69,14 +79,14 @@ function fieldsMisfit(
     if (!Object.hasOwn(written, key))
       return {
         path: [],
-        reason: `${f} takes ${example}, and ${key} is missing`,
-        fix: `write ${key}`,
+        reason: `${f} takes ${example}, but ${key} is missing`,
+        fix: `add ${key}`,
       };
     const misfit = field === 'name' ? nameMisfit(written[key]) : amountMisfit(written[key]);
     if (misfit !== null)
       return {
         path: [key],
-        reason: `${f} takes ${example}, and ${key} is ${JSON.stringify(written[key])}`,
+        reason: `${f} takes ${example}, but ${key} is ${JSON.stringify(written[key])}`,
         fix: misfit,
       };
   }
@@ -85,16 +95,18 @@ function fieldsMisfit(
 
 function nameMisfit(value: unknown): string | null {
   if (typeof value === 'string') return null;
-  return typeof value === 'number' ? `write "${value}" in quotes` : 'write the name of an account';
+  return typeof value === 'number' ? `put "${value}" in quotes` : 'use an account name';
 }
 
 function amountMisfit(value: unknown): string | null {
   if (typeof value === 'number' && Number.isSafeInteger(value) && value > 0) return null;
   const meant = typeof value === 'string' && /^[1-9]\d{0,14}$/.test(value) ? ` (${value})` : '';
-  return `write a whole number of 1 or more${meant}`;
+  return `use an integer of 1 or more${meant}`;
 }
 
-/** An audit without a list reads the account of its key. */
+/**
+ * Validates an audit's account list. Without a list, the audit reads the account named by its key.
+ */
 function namesMisfit(value: unknown): Fit {
   if (value === null || value === undefined) return null;
   if (!Array.isArray(value) || value.length === 0)
@@ -103,7 +115,7 @@ function namesMisfit(value: unknown): Fit {
   if (at < 0) return null;
   return {
     path: [at],
-    reason: `audit takes a list of accounts, and one is ${JSON.stringify(value[at])}`,
-    fix: 'write the name of an account',
+    reason: `audit takes a list of accounts, but one element is ${JSON.stringify(value[at])}`,
+    fix: 'use an account name',
   };
 }

@@ -1,7 +1,14 @@
+// Overview: Shared code of the distributed transaction protocols. They all run the same bank
+// workload (bank.ts, bank-workload.ts), in which transfers and orders move money and goods between
+// rows on different servers. The totals must be conserved, so a broken atomic commit shows up as
+// money that was created or destroyed.
+
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
 
-/** One row changed: the account (money) or store (goods) and by how much. Units: coins or pieces, whole numbers. */
+/**
+ * A change to one row, which is an account (money) or the inventory (goods). `delta` is an integer.
+ */
 export interface Change {
   readonly account: string;
   readonly delta: number;
@@ -11,14 +18,14 @@ export const MERCHANT = 'merchant';
 const STOCK = 'stock';
 const SOLD = 'sold';
 
-/** What is conserved by itself: goods are not money. */
+/** Money and goods are conserved separately. */
 export type Kind = 'money' | 'goods';
 
 export function kindOf(account: string): Kind {
   return account === STOCK || account === SOLD ? 'goods' : 'money';
 }
 
-/** An amount of each kind. */
+/** A total for each kind. */
 export type Sums = Record<Kind, number>;
 
 export function addTo(sums: Sums, account: string, amount: number): void {
@@ -26,38 +33,41 @@ export function addTo(sums: Sums, account: string, amount: number): void {
   else sums.goods += amount;
 }
 
-/** What these changes move of each kind. */
+/** Returns the net change of money and of goods. */
 export function sumsOf(changes: readonly Change[]): Sums {
   const sums: Sums = { money: 0, goods: 0 };
   for (const { account, delta } of changes) addTo(sums, account, delta);
   return sums;
 }
 
-/** Rows exist from the start: every account with `balance`, the store with `stock`, nothing sold. */
+/**
+ * Every row exists from the start: accounts hold `balance`, the inventory holds `stock`, and
+ * nothing is sold.
+ */
 export function initialAmount(account: string, balance: number, stock: number): number {
   if (account === STOCK) return stock;
   return account === SOLD ? 0 : balance;
 }
 
-/** Which of `owners` owns the row: neighbours in the alphabet are with different owners. */
+/** Returns the server that owns the row. Alphabetically adjacent names map to different servers. */
 export function ownerOf(account: string, owners: readonly NodeId[]): NodeId {
   let sum = 0;
   for (let at = 0; at < account.length; at += 1) sum += account.charCodeAt(at);
   return owners[sum % owners.length]!;
 }
 
-/** What an audit reads: the accounts of its list, or without one that of its key. */
+/** Returns the accounts that an audit reads: its list, or its key if it has no list. */
 export function auditedAccounts(key: string, value: unknown): string[] {
   return Array.isArray(value) ? value.map(String) : [key];
 }
 
-/** The changes to the rows of one owner. */
+/** The changes to the rows of one server. */
 export interface Share {
   readonly node: NodeId;
   readonly changes: readonly Change[];
 }
 
-/** The changes by whose rows they touch, in the order in which the owners come up. */
+/** Groups the changes by owning server, in order of first appearance. */
 export function sharesOf(changes: readonly Change[], owners: readonly NodeId[]): readonly Share[] {
   const shares: { readonly node: NodeId; readonly changes: Change[] }[] = [];
   for (const change of changes) {
@@ -70,8 +80,8 @@ export function sharesOf(changes: readonly Change[], owners: readonly NodeId[]):
 }
 
 /**
- * The changes of a business operation, or null when `f` or its value is no such thing. `twoBooks`: payer and payee are in
- * two books of accounts, where one name means two rows.
+ * Returns the row changes of an operation, or null if the operation or its value is invalid. With
+ * `separateLedgers`, payer and payee are in different services, so they may have the same name.
  */
 export function changesOf(
   f: string,
@@ -101,7 +111,7 @@ function isAmount(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0;
 }
 
-/** Workload values for {@link changesOf}; `audit` gets all accounts. */
+/** Generates a workload value for {@link toRowChanges}. An `audit` reads all accounts. */
 export function bankValueFor(
   f: string,
   key: string,

@@ -7,20 +7,20 @@ interface Asker {
 }
 
 interface Request<Outcome> {
-  /** Null while it is open. */
+  /** Null while the transaction is in progress. */
   outcome: Outcome | null;
-  /** Who waits for its end. */
+  /** Callers that are waiting for the outcome. */
   readonly askers: Asker[];
 }
 
 /**
- * Takes each request of a client once, however often it is asked: who asks again is answered with the others, or at once
- * when the outcome is known.
+ * Deduplicates client requests by request id. A retry waits with the original request, or gets the
+ * outcome immediately if it is known.
  */
 export class RequestDesk<Outcome extends string> {
   readonly #env: NodeEnv;
   readonly #requests = new Map<string, Request<Outcome>>();
-  /** What the names of this incarnation's transactions begin with. */
+  /** Prefix of the transaction ids of this incarnation. */
   readonly #prefix: string;
   #sequence = 0;
 
@@ -29,22 +29,24 @@ export class RequestDesk<Outcome extends string> {
     this.#prefix = `${env.name}.${env.incarnation}.`;
   }
 
-  /** After a restart all that it knows comes from the log. */
+  /** Forgets all requests, before they are rebuilt from the log after a restart. */
   clear(): void {
     this.#requests.clear();
   }
 
-  /** The log says that this request was begun. */
+  /** Restores a request that the log shows as started. */
   reopen(request: string): void {
     if (!this.#requests.has(request)) this.#requests.set(request, { outcome: null, askers: [] });
   }
 
-  /** The log, or the disk just now, says how this request ended, which was taken or reopened. */
+  /** Records the durable outcome of a request that was registered or restored. */
   decided(request: string, outcome: Outcome): void {
     this.#requests.get(request)!.outcome = outcome;
   }
 
-  /** The name of the transaction that this request begins; null when it has begun already. */
+  /**
+   * Registers a request and returns the id of its new transaction, or null if it is a duplicate.
+   */
   take(from: NodeId, request: string, replyTo: number): string | null {
     const asker = { from, replyTo };
     const known = this.#requests.get(request);
@@ -58,7 +60,7 @@ export class RequestDesk<Outcome extends string> {
     return null;
   }
 
-  /** Tells everybody who has asked. */
+  /** Sends the outcome to every waiting caller. */
   answer(gid: string, request: string, outcome: Outcome, reason: string): void {
     const { askers } = this.#requests.get(request)!;
     while (askers.length > 0) this.#answer(askers.shift()!, gid, outcome, reason);

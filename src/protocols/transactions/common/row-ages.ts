@@ -3,9 +3,12 @@ interface Write {
   readonly atUs: number;
 }
 
-/** When the rows of a table were written, for whoever cleans it. Times are of a clock that never goes back. */
+/**
+ * Tracks when each row of a table was written, so that old rows can be cleaned up. Times must be
+ * monotonic.
+ */
 export class RowAges {
-  /** The oldest first. */
+  /** Ordered from oldest to newest. */
   #writes: Write[] = [];
 
   clear(): void {

@@ -2,24 +2,21 @@ import { count, delay, duration } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 
-/** How a coordinator of services repeats what is not answered. */
+/** Configuration keys for a coordinator's retries of service calls. */
 export const serviceRows = {
   retry: delay(
     '100ms',
-    'Pause before a request to a service is repeated; it doubles with each repetition.',
+    'Initial delay before a request to a service is retried; it doubles with each retry.',
   ),
-  retryMax: duration('800ms', 'Longest pause between two repetitions.'),
+  retryMax: duration('800ms', 'Maximum delay between retries.'),
   alertAfter: count(
     3,
-    'Repetitions after which an operator is alarmed (mark `alert`); the repetitions go on.',
+    'Number of retries after which the coordinator emits the mark `alert`; it keeps retrying.',
     [1],
   ),
 };
 
-/**
- * Refuses a coordinator without services, and a longest pause that is none.
- * @throws ConfigError with the reason and the fix.
- */
+/** @throws ConfigError if the topology has no service, or `retryMax` is less than `retry`. */
 export function refuseUnworkableServices(
   { retryUs, retryMaxUs }: ConfigOf<typeof serviceRows>,
   serverCount: number,
@@ -27,13 +24,13 @@ export function refuseUnworkableServices(
   if (serverCount < 2)
     throw new ConfigError(
       'topology',
-      'one server is a coordinator without services',
-      'give the topology at least two servers: the first coordinates, the others are services',
+      'there is only one server, so the coordinator has no services',
+      'use at least two servers: the first is the coordinator, and the others are services',
     );
   if (retryMaxUs < retryUs)
     throw new ConfigError(
       'retryMax',
-      'the longest time between two repetitions is shorter than the first',
-      'write at least retry',
+      'it is shorter than retry, the initial delay',
+      'set it to at least retry',
     );
 }

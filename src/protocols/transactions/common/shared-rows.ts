@@ -1,16 +1,16 @@
 import { count, delay, duration } from '../../kit/config/config-rows.ts';
 
-/** What transactions move. */
+/** Configuration keys for the bank's initial state. */
 export const bankRows = {
-  balance: count(100, 'Money on each account at the start.'),
-  stock: count(100, 'Pieces in the store at the start.'),
+  balance: count(100, 'Initial balance of each account.'),
+  stock: count(100, 'Initial number of items in stock.'),
 };
 
-/** How long clients of a transaction service wait. */
+/** Configuration keys for client timeouts. */
 export const clientRows = {
-  operationTimeout: duration('4s', 'Time after which a client gives an operation up.'),
+  operationTimeout: duration('4s', 'Time after which a client abandons an operation.'),
   attemptTimeout: delay(
     '500ms',
-    'Time after which a client that has no answer asks again, with the same request id.',
+    'Time that a client waits for a response before it retries with the same request id.',
   ),
 };

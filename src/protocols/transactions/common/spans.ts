@@ -1,12 +1,15 @@
-/** How many spans there are by some time, and how long they are, in µs; those that have not ended count up to it. */
+/**
+ * Count and durations of time spans, in microseconds. Open spans count up to the time of
+ * measurement.
+ */
 export interface SpanMeasures {
   readonly count: number;
   readonly maxUs: number;
-  /** Rounded; 0 when there is none. */
+  /** Rounded mean, or 0 if there are no spans. */
   readonly meanUs: number;
 }
 
-/** What is kept of spans that have ended. */
+/** Aggregate statistics of completed spans. */
 export class EndedSpans {
   #count = 0;
   #totalUs = 0;
@@ -18,7 +21,7 @@ export class EndedSpans {
     this.maxUs = Math.max(this.maxUs, spanUs);
   }
 
-  /** `openUs`: how long each has lasted that goes on. */
+  /** Returns the statistics including open spans, whose durations so far are in `openUs`. */
   measureWith(openUs: readonly number[]): SpanMeasures {
     const count = this.#count + openUs.length;
     let totalUs = this.#totalUs;
@@ -31,22 +34,25 @@ export class EndedSpans {
   }
 }
 
-/** Spans of virtual time, by name. */
+/** Tracks named spans of virtual time. */
 export class Spans {
   readonly #open = new Map<string, number>();
   readonly #ended = new EndedSpans();
 
-  /** The longest of those that have ended. */
+  /** Duration of the longest completed span. */
   get maxUs(): number {
     return this.#ended.maxUs;
   }
 
-  /** Whether any span is open: a key need not be made to end one that cannot be. */
+  /**
+   * True if any span is open. Callers use this to avoid building a key when there is nothing to
+   * end.
+   */
   get isAnyOpen(): boolean {
     return this.#open.size > 0;
   }
 
-  /** Begins the span `key`; one that is open goes on. */
+  /** Starts the span `key`, unless it is already open. */
   begin(key: string, nowUs: number): void {
     if (!this.#open.has(key)) this.#open.set(key, nowUs);
   }
@@ -59,14 +65,16 @@ export class Spans {
     this.#ended.add(nowUs - sinceUs);
   }
 
-  /** `isOpen`: whether a span that nobody has ended still goes on; what a crash took away does not. */
+  /**
+   * `isOpen` excludes spans that were never ended but no longer apply, for example after a crash.
+   */
   measure(nowUs: number, isOpen: (key: string) => boolean = () => true): SpanMeasures {
     const openUs: number[] = [];
     for (const [key, sinceUs] of this.#open) if (isOpen(key)) openUs.push(nowUs - sinceUs);
     return this.#ended.measureWith(openUs);
   }
 
-  /** These were cut short, and are no spans of their kind. */
+  /** Discards the matching open spans without counting them. */
   forget(isMeant: (key: string) => boolean): void {
     for (const key of this.#open.keys()) if (isMeant(key)) this.#open.delete(key);
   }

@@ -2,17 +2,18 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import type { AcceptorRecord, Vote } from '../two-phase/index.ts';
 import type { Votes } from './messages.ts';
 
-/** What an acceptor knows of one transaction, all its instances together. */
+/** An acceptor's state for all Paxos instances of one transaction. */
 interface Instances {
   promised: number;
   accepted: { readonly ballot: number; readonly votes: Votes } | null;
-  /** Proposals of ballot 0 that have come in; accepted when all are there. */
+  /** Ballot 0 proposals received so far. They are accepted together once all have arrived. */
   readonly proposed: Votes[number][];
 }
 
 /**
- * An acceptor of Paxos Commit, in memory and without time: one instance of Paxos for each participant's vote, handled in
- * bundles (Gray & Lamport 2006, §4). What a method allows must be on disk before it is said.
+ * In-memory acceptor state of Paxos Commit. There is one Paxos instance per participant's vote, and
+ * a transaction's instances are bundled (Gray & Lamport 2006, §4). The caller must persist each
+ * change before it sends the response.
  */
 export class Acceptor {
   readonly #instances = new Map<string, Instances>();
@@ -33,7 +34,10 @@ export class Acceptor {
     return this.#of(gid).accepted;
   }
 
-  /** A participant proposes its vote at ballot 0. True: everybody's is here, and may be accepted. */
+  /**
+   * Records a participant's ballot 0 vote. Returns true if all votes have arrived and may be
+   * accepted.
+   */
   propose(gid: string, from: NodeId, vote: Vote['vote'], participants: readonly NodeId[]): boolean {
     const { proposed, promised, accepted } = this.#of(gid);
     if (voteOf(proposed, from) === null) proposed.push([from, vote]);
@@ -41,22 +45,22 @@ export class Acceptor {
     return participants.every((node) => (voteOf(proposed, node) ?? 'no') !== 'no');
   }
 
-  /** The proposals of ballot 0. */
+  /** Returns the ballot 0 proposals. */
   proposals(gid: string): Votes {
     return this.#of(gid).proposed.slice();
   }
 
-  /** Phase 1b: nothing below `ballot` will be accepted any more. */
+  /** Phase 1b: promises only a ballot that is higher than all earlier ones. */
   mayPromise(gid: string, ballot: number): boolean {
     return ballot > this.#of(gid).promised;
   }
 
-  /** Phase 2b. */
+  /** Phase 2b: accepts no ballot below the promised one. */
   mayAccept(gid: string, ballot: number): boolean {
     return ballot >= this.#of(gid).promised;
   }
 
-  /** Does what a record of the log says. */
+  /** Applies a log record. */
   redo(record: AcceptorRecord): void {
     const instances = this.#of(record.gid);
     instances.promised = Math.max(instances.promised, record.ballot);

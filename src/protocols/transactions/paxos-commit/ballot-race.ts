@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Phase1b, Votes } from './messages.ts';
 
-/** One attempt of one member to find or bring about the outcome of a transaction. */
+/** State of one ballot, in which a member tries to learn or decide a transaction's outcome. */
 export class BallotRace {
   readonly ballot: number;
   readonly participants: readonly NodeId[];
   readonly promises = new Map<NodeId, Phase1b['accepted']>();
-  /** What this ballot proposes; null in phase 1. */
+  /** The votes that this ballot proposes, or null during phase 1. */
   proposal: Votes | null = null;
   readonly accepts = new Set<NodeId>();
 
@@ -15,7 +15,10 @@ export class BallotRace {
     this.participants = participants;
   }
 
-  /** What the promises say was accepted last; null: nothing. */
+  /**
+   * Returns the votes that were accepted in the highest ballot among the promises, or null if there
+   * are none.
+   */
   latest(): Votes | null {
     let last: Phase1b['accepted'] = null;
     for (const accepted of this.promises.values())

@@ -45,11 +45,11 @@ class AcceptsBelowPromise extends Member {
   }
 }
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'free-choice',
-    mutation: 'A new leader proposes abort although its promises show an accepted yes.',
+    mutation: 'A new leader proposes abort although the promises report an accepted yes vote.',
     source: 'Gray & Lamport 2006, §4',
     caughtBy: ['stability', 'agreement', 'promise-kept'],
     needs: ['a leader that stops after acceptors have accepted'],
@@ -67,26 +67,25 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'aborts-alone',
-    mutation: 'The leader aborts when votes are missing, without a ballot.',
+    mutation: 'The leader aborts without running a ballot when votes are missing.',
     source: 'Gray & Lamport 2006, §4.2',
     caughtBy: ['chosen-before-told', 'stability'],
-    needs: ['a slow or dead manager'],
+    needs: ['a slow or crashed resource manager'],
     rarity: 'easy',
     classes: { member: AbortsAlone },
   },
   {
     id: 'promise-not-forced',
-    mutation: 'An acceptor promises before its disk has it.',
+    mutation: 'An acceptor sends its promise before it is synced to disk.',
     source: 'Gray & Lamport 2006, §3; Lamport 1998',
     caughtBy: ['durable-before-talk'],
-    needs: ['a ballot after the first; power loss makes it visible'],
+    needs: ['a ballot after the first; a power loss exposes it'],
     rarity: 'easy',
     classes: { member: PromiseNotForced },
   },
   {
     id: 'ballot-zero-for-ever',
-    mutation:
-      'A member numbers its ballots without regard to what it has promised, and accepts below its promise.',
+    mutation: 'A member ignores its own promises when it numbers ballots and accepts proposals.',
     source: 'two coordinators without an epoch',
     caughtBy: [
       'stability',
@@ -95,7 +94,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
       'durable-before-talk',
       'termination',
     ],
-    needs: ['two leaders at once'],
+    needs: ['two concurrent leaders'],
     rarity: 'medium',
     classes: { member: AcceptsBelowPromise },
   },

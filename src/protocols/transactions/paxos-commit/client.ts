@@ -3,7 +3,7 @@ import { CommitClient } from '../two-phase/index.ts';
 import type { ClientContext } from '../../kit/protocol.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
 
-/** A client of the bank; rows are with the servers behind the commit group. */
+/** Bank client for Paxos Commit, where the rows are on the servers that follow the commit group. */
 export class PaxosClient extends CommitClient {
   readonly #groupSize: number;
 

@@ -6,14 +6,14 @@ import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 const ownRows = {
   faults: count(
     1,
-    'F: the first 2F+1 servers are the commit group, and any F of them may fail.',
+    'Number of tolerated failures F; the first 2F+1 servers form the commit group.',
     [0, 2],
   ),
   takeoverTimeout: delay(
     '50ms',
-    'How long a member of the commit group waits before it takes over a transaction that it was asked about: the i-th member i times as long.',
+    'Time before a member takes over an in-doubt transaction, multiplied by its index in the commit group.',
     {
-      why: 'takeoverTimeout is over before it begins: members that take over at once outbid each other for ever',
+      why: 'takeoverTimeout must be positive; otherwise members take over at the same time and preempt each other forever',
     },
   ),
 };
@@ -25,27 +25,33 @@ export const configTable = {
 
 const allRows = { ...ownRows, ...commitTable };
 
-/** As in two-phase commit, with the commit group. Durations in µs of the node's monotonic clock. */
+/**
+ * The two-phase commit configuration plus the commit group. Durations are in microseconds of the
+ * node's monotonic clock.
+ */
 export type PaxosConfig = ConfigOf<typeof allRows>;
 
-/** How many servers the commit group has. */
+/** Returns the number of servers in the commit group. */
 export function groupSize({ faults }: Pick<PaxosConfig, 'faults'>): number {
   return 2 * faults + 1;
 }
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if there is no resource manager or the keys contradict each other.
+ */
 export function resolveConfig(
   _values: unknown,
   { input, serverCount }: ConfigContext,
 ): PaxosConfig {
-  // Read again with the keys of two-phase commit that are fixed at their defaults here.
+  // Parse again to include the two-phase commit keys that are fixed at their defaults here.
   const config = { ...readRows(allRows, input, serverCount), recoveryPeriodUs: 0 };
   const members = groupSize(config);
   if (serverCount <= members)
     throw new ConfigError(
       'topology',
-      `${serverCount} servers are a commit group of ${members} without resource managers`,
-      `give the topology at least ${members + 1} servers, or lower faults`,
+      `the commit group needs ${members} servers, so ${serverCount} servers leave no resource manager`,
+      `use at least ${members + 1} servers, or lower faults`,
     );
   refuseUnworkable(config);
   return config;

@@ -1,3 +1,7 @@
+// Overview: Paxos Commit (Gray & Lamport 2006), a non-blocking two-phase commit in which F+1 of
+// 2F+1 acceptors store each decision. member.ts extends the coordinator in ../two-phase with the
+// acceptor and leader roles. participant.ts sends its vote to the acceptors as a Paxos proposal.
+
 import { bankWorkload } from '../common/bank-workload.ts';
 import { METRICS, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -12,7 +16,6 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Paxos Commit: two-phase commit whose decisions F+1 of 2F+1 acceptors remember (Gray & Lamport 2006). */
 export const paxosCommit: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineProtocol({
   name: 'paxos-commit',
   config: { options: configTable, resolve: resolveConfig },

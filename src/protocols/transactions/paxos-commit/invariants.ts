@@ -1,16 +1,16 @@
 import { invariants as commitInvariants } from '../two-phase/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
-/** Nothing is presumed here, and nobody ends a branch alone. */
+/** Paxos Commit has no presumed outcome and no heuristic decisions. */
 const NOT_HERE = ['presumption-true', 'heuristics-reported', 'no-heuristic-damage'];
 
-/** What two-phase commit keeps, and what consensus adds. */
+/** The invariants of two-phase commit, plus one for consensus. */
 export const invariants: readonly InvariantDefinition[] = [
   ...commitInvariants.filter(({ name }) => !NOT_HERE.includes(name)),
   {
     name: 'chosen-before-told',
     statement:
-      'An outcome is told only when F+1 acceptors have it on disk at one ballot, or a participant has said no.',
+      'An outcome is sent only after F+1 acceptors have persisted it in one ballot, or a participant has voted no.',
     source: 'Gray & Lamport 2006, §4; TLA+ module PaxosCommit, action Decide',
   },
 ];

@@ -25,9 +25,10 @@ import {
 } from './messages.ts';
 
 /**
- * A member of the commit group: an acceptor, and a leader. The first one leads ballot 0 of every transaction, as the
- * coordinator of two-phase commit; any other may lead a higher ballot (Gray & Lamport 2006, §4). With F = 0 it sends what
- * two-phase commit with presumed abort sends.
+ * A member of the commit group, which is both an acceptor and a potential leader. The first member
+ * leads ballot 0 of every transaction like a two-phase commit coordinator, and any member may lead
+ * a higher ballot (Gray & Lamport 2006, §4). With F = 0, it sends the same messages as two-phase
+ * commit with presumed abort.
  */
 export class Member extends Coordinator {
   protected readonly group: readonly NodeId[];
@@ -36,11 +37,14 @@ export class Member extends Coordinator {
   readonly #index: number;
   readonly #takeoverUs: number;
   readonly outcomes = new Map<string, Outcome>();
-  /** Ballots of its own that it runs. */
+  /** Ballots that this member is leading, by transaction. */
   readonly races = new Map<string, BallotRace>();
-  /** Who has accepted ballot 0 of a transaction that this member leads. */
+  /** For each transaction that this member leads, the acceptors that have accepted ballot 0. */
   readonly #zero = new Map<string, NodeId[]>();
-  /** Asked for, not taken over yet: who takes part. */
+  /**
+   * Participants of the transactions that were inquired about and are waiting for the takeover
+   * timer.
+   */
   readonly #asked = new Map<string, readonly NodeId[]>();
 
   constructor(
@@ -57,7 +61,7 @@ export class Member extends Coordinator {
     this.acceptor = this.createAcceptor();
   }
 
-  /** The first member leads ballot 0 of every transaction. */
+  /** True for the first member, which leads ballot 0 of every transaction. */
   get isFirst(): boolean {
     return this.#index === 0;
   }
@@ -72,7 +76,7 @@ export class Member extends Coordinator {
     this.races.clear();
     this.#zero.clear();
     this.#asked.clear();
-    // Only commits are acknowledged, and only what is acknowledged ends.
+    // An `end` record implies commit, because only commits are acknowledged and then ended.
     for (const { kind, gid } of records) if (kind === 'end') this.outcomes.set(gid, 'commit');
   }
 
@@ -116,11 +120,15 @@ export class Member extends Coordinator {
     } else super.timeout(purpose, gid);
   }
 
-  /** Phase 2b of ballot 0: all votes are here, accepted in one forced write, told to the leader in one message. */
+  /**
+   * Handles a vote. Once all votes have arrived, phase 2b of ballot 0 takes one forced write and
+   * one message to the leader.
+   */
   #proposed(from: NodeId, { gid, vote, participants }: ProposedVote): void {
     const complete = this.acceptor.propose(gid, from, vote, participants);
     const transaction = this.transactions.get(gid);
-    // Nobody but the participant itself can propose yes for it: its no decides.
+    // Only the participant itself can propose yes in its instance, so its no vote decides the
+    // transaction.
     if (vote === 'no' && transaction?.state === 'voting') {
       takeVotes(transaction, this.acceptor.proposals(gid));
       this.decide(transaction, 'abort', 'a manager voted no');
@@ -128,7 +136,8 @@ export class Member extends Coordinator {
     if (!complete) return;
     const votes = this.acceptor.proposals(gid);
     if (countOf(votes, 'readOnly') === votes.length) {
-      // Nobody waits for an outcome: there is nothing to agree on.
+      // All participants are read-only, so none is waiting for an outcome and no consensus is
+      // needed.
       if (transaction?.state === 'voting') this.#decideAs(transaction, 'commit', votes);
       return;
     }
@@ -148,7 +157,10 @@ export class Member extends Coordinator {
     });
   }
 
-  /** Without a full count of votes the leader may not abort by itself: somebody may have accepted them all. */
+  /**
+   * The leader must not abort unilaterally when votes are missing, because other acceptors may have
+   * accepted all of them.
+   */
   protected override votesOverdue({ gid, participants }: Transaction): void {
     this.takeOver(gid, participants);
   }
@@ -165,13 +177,16 @@ export class Member extends Coordinator {
       );
       return;
     }
-    // What this member leads will be decided by it.
+    // This member is already working on the transaction and will send the outcome.
     if (this.transactions.has(gid) || this.races.has(gid) || this.#asked.has(gid)) return;
     this.#asked.set(gid, participants);
     this.env.setTimer(`takeover:${gid}`, 1 + this.#index * this.#takeoverUs);
   }
 
-  /** Phase 1 of a ballot of this member's own: higher than any it has seen, and never used before. */
+  /**
+   * Starts phase 1 with a new ballot that is unique to this member and higher than any that it has
+   * promised.
+   */
   protected takeOver(gid: string, participants: readonly NodeId[]): void {
     this.#asked.delete(gid);
     if (this.outcomes.has(gid) || this.races.has(gid)) return;
@@ -206,7 +221,7 @@ export class Member extends Coordinator {
     });
   }
 
-  /** A promise that a crash undoes is none. */
+  /** A promise must be durable before it is sent. */
   protected beforePromise(then: () => void): void {
     this.log.force(then);
   }
@@ -226,7 +241,10 @@ export class Member extends Coordinator {
     return this.faults + 1;
   }
 
-  /** What was accepted at the highest ballot; only when nothing was, the choice is free: abort. */
+  /**
+   * Proposes the votes accepted in the highest ballot. Only if there are none is the leader free to
+   * choose abort.
+   */
   protected choose(race: BallotRace): Votes {
     return race.latest() ?? race.participants.map((node) => [node, 'no'] as const);
   }
@@ -252,7 +270,10 @@ export class Member extends Coordinator {
     if (race.accepts.size >= this.quorum()) this.#chosen(gid, race.participants, race.proposal);
   }
 
-  /** A majority has it on disk: this is the outcome, whoever dies now. */
+  /**
+   * Decides the transaction once a majority has persisted the votes. No later failure can change
+   * the outcome.
+   */
   #chosen(gid: string, participants: readonly NodeId[], votes: Votes): void {
     this.races.delete(gid);
     this.#zero.delete(gid);
@@ -267,7 +288,8 @@ export class Member extends Coordinator {
   }
 
   #decideAs(transaction: Transaction, outcome: Outcome, votes: Votes): void {
-    // Who does not know that a ballot said no for it must be told: then nobody has voted.
+    // A ballot may have chosen no for a participant without its knowledge, so on abort every
+    // participant must be notified.
     if (transaction.votes.size > 0) transaction.votes.clear();
     if (outcome === 'commit') takeVotes(transaction, votes);
     this.decide(transaction, outcome, outcome === 'abort' ? 'votes are missing' : '');
@@ -278,7 +300,7 @@ export class Member extends Coordinator {
     super.decide(transaction, outcome, reason);
   }
 
-  /** The acceptors are the log of decisions. */
+  /** No decision record is needed, because the acceptors already store the decision. */
   protected override logDecision(
     transaction: Transaction,
     outcome: Outcome,
@@ -290,7 +312,7 @@ export class Member extends Coordinator {
   }
 
   #sendTo(to: NodeId, message: PaxosMessage): void {
-    // A member is its own acceptor: no message.
+    // A member delivers to its own acceptor directly, without a network message.
     if (to === this.env.id) this.receive(to, message, 0);
     else this.emit(to, message);
   }

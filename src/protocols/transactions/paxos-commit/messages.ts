@@ -1,21 +1,21 @@
 import type { Message, NodeId } from '../../../sim/engine/env.ts';
 import { messageTypes as commitTypes, type Inquiry, type Vote } from '../two-phase/index.ts';
 
-/** How each participant voted, all instances of a transaction together. */
+/** The vote of each participant, which covers all Paxos instances of a transaction. */
 export type Votes = readonly (readonly [node: NodeId, vote: Vote['vote']])[];
 
-/** How many have voted so. */
+/** Returns the number of participants that cast this vote. */
 export function countOf(votes: Votes, vote: Vote['vote']): number {
   let count = 0;
   for (let at = 0; at < votes.length; at += 1) if (votes[at]![1] === vote) count += 1;
   return count;
 }
 
-/** Phase 2a of ballot 0, from the participant itself: its vote is a proposal in its own instance. */
+/** Phase 2a of ballot 0: the participant proposes its own vote in its Paxos instance. */
 export interface ProposedVote extends Vote {
   readonly participants: readonly NodeId[];
 }
-/** In doubt: asked of every member of the commit group. */
+/** Inquiry that an in-doubt participant sends to every member of the commit group. */
 export interface GroupInquiry extends Inquiry {
   readonly participants: readonly NodeId[];
 }
@@ -28,7 +28,7 @@ export interface Phase1a extends Ballot {
 }
 export interface Phase1b extends Ballot {
   readonly type: 'Phase1b';
-  /** What was accepted before, at which ballot; null: nothing. */
+  /** The previously accepted votes and their ballot, or null if there are none. */
   readonly accepted: { readonly ballot: number; readonly votes: Votes } | null;
 }
 export interface Phase2a extends Ballot {
@@ -36,7 +36,7 @@ export interface Phase2a extends Ballot {
   readonly participants: readonly NodeId[];
   readonly votes: Votes;
 }
-/** Phase 2b, all instances in one message. */
+/** Phase 2b for all instances of a transaction. */
 export interface Accepted extends Ballot {
   readonly type: 'Accepted';
 }

@@ -14,11 +14,14 @@ import type { ReportViolation } from '../../kit/protocol.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
 import { countOf, type PaxosMessage } from './messages.ts';
 
-/** Judges what two-phase commit's monitor judges; a decision is what F+1 acceptors have on disk at one ballot. */
+/**
+ * Checks the two-phase commit invariants. A transaction counts as decided once F+1 acceptors have
+ * persisted its votes in one ballot.
+ */
 export class PaxosMonitor extends CommitMonitor {
   readonly #group: ReadonlySet<NodeId>;
   readonly #quorum: number;
-  /** Transactions whose votes were asked for. */
+  /** Transactions for which Prepare was sent. */
   readonly #asked = new Set<string>();
   readonly #accepted = new Map<string, NodeId[]>();
 
@@ -66,7 +69,7 @@ export class PaxosMonitor extends CommitMonitor {
     else if (type === 'Accepted') this.talk.ballotMustBeDurable(from, said, 'accepted');
   }
 
-  /** What a member tells is chosen, or follows from a no. */
+  /** An outcome that a member sends must be chosen or follow from a no vote. */
   protected override decisionBacked(from: NodeId, { gid, outcome }: Decision): void {
     const ghost = this.ghosts.get(gid);
     if (ghost !== undefined) this.#mustBeChosen(from, ghost, outcome);
@@ -77,7 +80,7 @@ export class PaxosMonitor extends CommitMonitor {
     this.judge.violated(
       'chosen-before-told',
       [node],
-      fact`${this.judge.name(node)} ends ${gid} with ${outcome}, and no ${this.#quorum} acceptors have that on disk at one ballot.`,
+      fact`${this.judge.name(node)} decided ${outcome} for ${gid} before ${this.#quorum} acceptors had persisted that outcome in one ballot.`,
     );
   }
 }

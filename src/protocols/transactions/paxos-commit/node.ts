@@ -11,7 +11,10 @@ export interface ServerClasses {
 
 export const CORRECT: ServerClasses = { member: Member, participant: PaxosParticipant };
 
-/** The first 2F+1 servers of the topology are the commit group; the others manage accounts. */
+/**
+ * The first 2F+1 servers of the topology form the commit group, and the others are resource
+ * managers.
+ */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<PaxosConfig, PaxosMonitor>,
   classes: ServerClasses,

@@ -3,7 +3,9 @@ import { type CommitObserver, Participant, type Prepare, type Vote } from '../tw
 import { groupSize, type PaxosConfig } from './config.ts';
 import type { PaxosMessage } from './messages.ts';
 
-/** A resource manager whose vote is a proposal to the acceptors (Gray & Lamport 2006, §4.2). */
+/**
+ * Resource manager that sends its vote to the acceptors as a proposal (Gray & Lamport 2006, §4.2).
+ */
 export class PaxosParticipant extends Participant {
   protected readonly group: readonly NodeId[];
   protected readonly faults: number;
@@ -25,14 +27,15 @@ export class PaxosParticipant extends Participant {
     super.prepare(from, message);
   }
 
-  /** F+1 acceptors are enough while nothing fails. */
+  /** Votes go to only F+1 acceptors, which is enough when nothing fails. */
   protected acceptors(): readonly NodeId[] {
     return this.group.slice(0, this.faults + 1);
   }
 
   /**
-   * A participant proposes one value in its instance, ever. What it does not know it may have voted read-only for: then it
-   * is silent. Its no is on disk, so that a late copy of the work cannot make a yes of it.
+   * A participant must never propose two different values in its instance. It stays silent about an
+   * unknown transaction, because it may have voted read-only. It persists a no vote first, so that
+   * a delayed duplicate of the work cannot lead to a yes.
    */
   protected override vote(_to: NodeId, gid: string, vote: Vote['vote']): void {
     if (vote !== 'no') this.#propose(gid, vote);
@@ -50,7 +53,7 @@ export class PaxosParticipant extends Participant {
     for (const member of this.acceptors()) this.#send(member, proposal);
   }
 
-  /** Any member can find the outcome, or bring it about. */
+  /** Inquires at every member, because any of them can learn or decide the outcome. */
   protected override whenUncertain(gid: string): void {
     for (const member of this.group)
       this.#send(member, { type: 'Inquiry', gid, participants: this.#participants(gid) });

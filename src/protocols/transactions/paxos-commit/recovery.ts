@@ -3,7 +3,10 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
 
-/** A prepared manager asks the group, whose members take its transaction over in turn. */
+/**
+ * A prepared resource manager inquires at the group, whose members take over the transaction in
+ * turn.
+ */
 export function recovery(config: PaxosConfig, around: Surroundings): readonly Wait[] {
   return [
     ...decisionWaits(config, around),

@@ -3,7 +3,7 @@ import type { LaneState } from '../../kit/lane.ts';
 import { tellPrograms, told } from '../../kit/program-view.ts';
 import { Member } from './member.ts';
 
-/** Members of the group with the transactions and ballots they lead; participants with what they have promised. */
+/** Displays the members' transactions and ballots, and the participants' prepared branches. */
 export const { view, lane } = tellPrograms([
   told(Member, {
     role: ({ isFirst }) => (isFirst ? 'leader' : 'acceptor'),

@@ -8,7 +8,8 @@ import { type End, Transaction } from './transaction.ts';
 
 class RollbackRecordUnprotected extends Store {
   protected override isRolledBack(): boolean {
-    // The record has been collapsed into a later one: a late request of the first phase finds nothing.
+    // Bug: the rollback record was collapsed into a later one, so a delayed prewrite does not find
+    // it.
     return false;
   }
 }
@@ -18,7 +19,7 @@ class LocksAgainAfterCommit extends Store {
     return false;
   }
   protected override conflicts(commitTs: number, startTs: number): boolean {
-    // Its own version is no conflict.
+    // The transaction's own version is not treated as a conflict.
     return super.conflicts(commitTs, startTs) && !this.#isOwn(commitTs, startTs);
   }
   #isOwn(commitTs: number, startTs: number): boolean {
@@ -27,7 +28,7 @@ class LocksAgainAfterCommit extends Store {
     );
   }
   protected override commitTsOf(row: string, startTs: number): number {
-    // There is a lock, so there was no commit yet.
+    // Bug: a lock is taken as proof that the transaction has not committed.
     return this.rows.row(row).lock?.startTs === startTs ? 0 : super.commitTsOf(row, startTs);
   }
 }
@@ -52,7 +53,7 @@ class NoConflicts extends Store {
 
 class OracleForgets extends Oracle {
   protected override afterRestart(reservedTs: number): number {
-    // As many as were reserved are left, it thinks.
+    // Bug: the oracle assumes that none of its last reserved timestamps were issued.
     return Math.max(0, reservedTs - 100);
   }
 }
@@ -66,33 +67,29 @@ class SecondariesFirst extends Transaction {
 
 class RollsBackWithoutThePrimary extends Transaction {
   protected override *resolveLock(lock: Lock): Task<boolean> {
-    // The lock looks old: it is taken off where it is met.
+    // Bug: an expired secondary lock is resolved as if it were the primary.
     return yield* super.resolveLock({ ...lock, primary: lock.row });
   }
 }
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<Parts>[] = [
   {
     id: 'rollback-record-unprotected',
-    mutation:
-      'A rollback leaves no record that a late request of the first phase must find: it locks the row again.',
+    mutation: 'A rollback leaves no record, so a delayed prewrite locks the row again.',
     source: 'tikv/tikv#7364, #16620',
     caughtBy: ['one-outcome', 'resolved-in-the-end', 'conservation'],
-    needs: [
-      'a delayed request of the first phase, and others that have ended the transaction meanwhile',
-    ],
+    needs: ['a delayed prewrite for a transaction that another client has rolled back'],
     rarity: 'hard',
     classes: { store: RollbackRecordUnprotected },
     setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
   },
   {
     id: 'locks-again-after-commit',
-    mutation:
-      'A late copy of a request of the first phase locks a row whose transaction is committed.',
+    mutation: 'A delayed duplicate prewrite locks a row after its transaction has committed.',
     source: 'pingcap/tidb#43540',
     caughtBy: ['one-outcome', 'conservation', 'first-committer-wins'],
-    needs: ['a duplicate that is late'],
+    needs: ['a delayed duplicate'],
     rarity: 'hard',
     classes: { store: LocksAgainAfterCommit },
     setup: {
@@ -115,10 +112,10 @@ export const bugs: readonly PlantedBug<Parts>[] = [
   {
     id: 'time-to-live-by-the-asker',
     mutation:
-      'Whether a lock is too old is told by two wall clocks: of the client that wrote it, and of the one that asks.',
+      'Lock expiry compares the wall clocks of two different clients: the lock owner and the caller.',
     source: 'Peng & Dabek 2010, §2.2',
     caughtBy: ['live-lock-kept'],
-    needs: ['clients whose clocks disagree, and two transactions on one row'],
+    needs: ['clock skew between clients, and two transactions on one row'],
     rarity: 'medium',
     classes: { store: TimeToLiveByTheAsker },
     setup: { faults: [{ id: 'ahead', at: '1ms', kind: 'clock-step', target: 'c1', by: '5s' }] },
@@ -126,7 +123,7 @@ export const bugs: readonly PlantedBug<Parts>[] = [
   {
     id: 'reads-through-locks',
     mutation:
-      'A reader takes the last version while a transaction that may have committed before it holds the lock.',
+      'A read ignores the lock of a transaction that may have committed before its snapshot.',
     source: 'Peng & Dabek 2010, §2.2: Get waits for locks in [0, start]',
     caughtBy: ['audits-add-up', 'first-committer-wins', 'conservation'],
     needs: ['an audit while a transfer commits'],
@@ -135,7 +132,7 @@ export const bugs: readonly PlantedBug<Parts>[] = [
   },
   {
     id: 'no-conflicts',
-    mutation: 'The first phase does not look for versions that are newer than the snapshot.',
+    mutation: 'Prewrite does not check for versions that are newer than the snapshot.',
     source: 'Peng & Dabek 2010, §2.2: abort on writes after our start timestamp',
     caughtBy: ['first-committer-wins', 'conservation', 'audits-add-up'],
     needs: ['two transactions on one row'],
@@ -144,7 +141,7 @@ export const bugs: readonly PlantedBug<Parts>[] = [
   },
   {
     id: 'oracle-forgets',
-    mutation: 'After a restart the oracle goes on below what it had reserved.',
+    mutation: 'After a restart, the timestamp oracle resumes below its reserved range.',
     source: 'Peng & Dabek 2010, §2.3',
     caughtBy: ['timestamps-grow'],
     needs: ['a crash of the oracle'],
@@ -156,17 +153,17 @@ export const bugs: readonly PlantedBug<Parts>[] = [
     mutation: 'Secondary rows are committed before the primary.',
     source: 'Peng & Dabek 2010, §2.2: commit the primary first',
     caughtBy: ['one-outcome', 'conservation'],
-    needs: ['a transaction that others end between its rows'],
+    needs: ['a transaction that another client rolls back during its commit'],
     rarity: 'medium',
     classes: { transaction: SecondariesFirst },
     setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
   },
   {
     id: 'rolls-back-without-the-primary',
-    mutation: 'Whoever meets an old lock decides by that lock, not by the primary.',
+    mutation: 'A client resolves an expired lock without consulting the primary lock.',
     source: 'Peng & Dabek 2010, §2.2: cleanup is performed on the primary',
     caughtBy: ['one-outcome'],
-    needs: ['a client that dies, or is slow, between its rows'],
+    needs: ['a client that crashes or stalls between rows'],
     rarity: 'medium',
     classes: { transaction: RollsBackWithoutThePrimary },
     setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },

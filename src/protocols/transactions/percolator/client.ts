@@ -10,7 +10,10 @@ import type { PercolatorConfig } from './config.ts';
 import type { PercolatorObserver } from './observer.ts';
 import type { End, Transaction } from './transaction.ts';
 
-/** A client that runs its own transactions: `transfer`, `order`, and as of one timestamp each, `read` and `audit`. */
+/**
+ * Client that coordinates its own `transfer` and `order` transactions, and runs `read` and `audit`
+ * as snapshot reads.
+ */
 export class PercolatorClient implements ClientProgram {
   readonly #context: ClientContext<PercolatorConfig, PercolatorObserver>;
   readonly #kind: typeof Transaction;

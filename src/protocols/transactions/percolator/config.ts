@@ -7,18 +7,21 @@ export const configTable = {
   ...bankRows,
   ttl: duration(
     '800ms',
-    'Time to live of a primary lock: others may end the transaction of an older one.',
+    'Time to live of a primary lock, after which other clients may roll back its transaction.',
   ),
-  sweepEvery: delay('500ms', 'How often a store looks for locks that were left behind.'),
-  window: count(100, 'Timestamps that the oracle reserves with one synced write.', [1]),
+  sweepEvery: delay('500ms', 'Interval at which a store scans for abandoned locks.'),
+  window: count(100, 'Number of timestamps that the oracle reserves with one fsync.', [1]),
   ...clientRows,
-  attemptTimeout: delay('200ms', 'Time after which a client that has no answer asks again.'),
+  attemptTimeout: delay('200ms', 'Time that a client waits for a response before it retries.'),
 };
 
-/** Durations in µs of the node's monotonic clock. */
+/** Resolved configuration. Durations are in microseconds of the node's monotonic clock. */
 export type PercolatorConfig = ConfigOf<typeof configTable>;
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if there is no store or `ttl` is too short.
+ */
 export function resolveConfig(
   config: PercolatorConfig,
   { serverCount }: ConfigContext,
@@ -26,14 +29,14 @@ export function resolveConfig(
   if (serverCount < 2)
     throw new ConfigError(
       'topology',
-      'percolator without stores has nothing to keep',
-      'name at least two servers: the timestamp oracle first, then the stores',
+      'percolator needs at least one store',
+      'use at least two servers: the first is the timestamp oracle, and the others are stores',
     );
   if (config.ttlUs <= config.attemptTimeoutUs)
     throw new ConfigError(
       'ttl',
-      'ttl is not longer than attemptTimeout: one lost message would cost a client its transaction',
-      `write more than ${config.attemptTimeoutUs / 1_000}ms`,
+      'ttl is not longer than attemptTimeout, so one lost message would abort a transaction',
+      `set it to more than ${config.attemptTimeoutUs / 1_000}ms`,
     );
   return config;
 }

@@ -6,9 +6,12 @@ interface Commit {
   readonly commitTs: number;
 }
 
-/** What became of a transaction, from the logs of all stores. Its lists name a row once, in the order in which it came up. */
+/**
+ * A transaction's locks, commits and rollbacks across the logs of all stores. Each list has a row
+ * at most once, in order of first appearance.
+ */
 export class Fate {
-  /** The how-many-th transaction that a store has heard of. */
+  /** Position of the transaction in the order in which the stores first saw transactions. */
   readonly order: number;
   readonly locks: Lock[] = [];
   readonly commits: Commit[] = [];
@@ -23,7 +26,7 @@ export class Fate {
     return at < 0 ? null : this.locks[at]!;
   }
 
-  /** 0: it is not committed there. */
+  /** Returns the commit timestamp at this row, or 0 if the transaction has not committed there. */
   commitTsAt(row: string): number {
     const at = placeOf(this.commits, row);
     return at < 0 ? 0 : this.commits[at]!.commitTs;
@@ -55,7 +58,7 @@ export class Fate {
   }
 }
 
-/** -1: none is about this row. */
+/** Returns the index of the item for this row, or -1. */
 function placeOf(items: readonly { readonly row: string }[], row: string): number {
   let at = items.length - 1;
   while (at >= 0 && items[at]!.row !== row) at -= 1;

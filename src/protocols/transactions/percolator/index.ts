@@ -1,3 +1,8 @@
+// Overview: Percolator (Peng & Dabek 2010): client-coordinated two-phase commit with snapshot
+// isolation. transaction.ts is the client's protocol, store.ts holds only locks and versions, and
+// oracle.ts issues timestamps. A transaction commits atomically at its primary lock, which other
+// clients consult to clean up after a crashed client.
+
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
@@ -11,7 +16,6 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Percolator: transactions that clients coordinate, with snapshot isolation, over stores that know locks and versions only. */
 export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor> = defineProtocol({
   name: 'percolator',
   config: { options: configTable, resolve: resolveConfig },

@@ -2,7 +2,10 @@ import type { InvariantDefinition } from '../../kit/protocol.ts';
 
 const SOURCE = 'Peng & Dabek 2010, Large-scale Incremental Processing (Percolator)';
 
-/** What `monitor.ts` judges at every event; the last is asked when the time after the heal is up. */
+/**
+ * Invariants that `monitor.ts` checks after every event. The last is checked at the end of the
+ * recovery period.
+ */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'one-outcome',
@@ -11,40 +14,40 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'timestamps-grow',
-    statement: 'Every timestamp is higher than all that were given out before, over restarts too.',
+    statement: 'Every timestamp is higher than all earlier ones, even across restarts.',
     source: `${SOURCE}, §2.3`,
   },
   {
     name: 'first-committer-wins',
     statement:
-      'Between the start and the commit of a transaction no other one commits a row that it changes.',
+      "No other transaction commits to a transaction's rows between its start and its commit.",
     source: `${SOURCE}, §2.2: snapshot isolation`,
   },
   {
     name: 'conservation',
-    statement: 'A committed transaction leaves as much as its snapshot had, by kind.',
+    statement: 'A committed transaction preserves the totals of money and goods in its snapshot.',
     source: 'bank transfer invariant',
   },
   {
     name: 'audits-add-up',
-    statement: 'What is read as of one timestamp adds up: no reader sees half of a transaction.',
+    statement: 'A snapshot read never sees part of a transaction, so its totals balance.',
     source: `${SOURCE}, §2.2: reads`,
   },
   {
     name: 'live-lock-kept',
     statement:
-      'Others end a transaction only when its primary lock has stood for its time to live, in true time.',
+      "A transaction is rolled back by others only after its primary lock's time to live has elapsed in real time.",
     source: `${SOURCE}, §2.2: cleanup`,
   },
   {
     name: 'durable-before-talk',
-    statement: 'A store answers with locks, commits and rollbacks only when they are on its disk.',
+    statement: 'A store reports a lock, commit or rollback only after it is synced to disk.',
     source: 'Gray 1978, §5.8.3.3',
   },
   {
     name: 'resolved-in-the-end',
     from: 'healed',
-    statement: 'When all is healed, no lock is left, whoever wrote it and died.',
+    statement: 'After the faults are healed, no lock remains, even from a crashed client.',
     source: `${SOURCE}, §2.2: cleanup`,
   },
 ];

@@ -1,15 +1,15 @@
 import type { Message } from '../../../sim/engine/env.ts';
 
-/** What stands in a row while a transaction is under way. */
+/** A lock that a transaction in progress holds on a row. */
 export interface Lock {
   readonly row: string;
-  /** The transaction: its start timestamp is its name. */
+  /** Start timestamp, which also identifies the transaction. */
   readonly startTs: number;
-  /** The row whose lock decides for all. */
+  /** The row whose lock decides the outcome of the whole transaction. */
   readonly primary: string;
-  /** The amount that the row will have. */
+  /** The row's new amount. */
   readonly value: number;
-  /** Of the writer's wall clock, in µs. */
+  /** The writer's wall-clock time, in microseconds. */
   readonly wallUs: number;
 }
 
@@ -20,13 +20,13 @@ export interface TsReply extends Message {
   readonly type: 'TsReply';
   readonly ts: number;
 }
-/** The amount of a row as of a timestamp. */
+/** Reads a row as of a timestamp. */
 export interface Get extends Message {
   readonly type: 'Get';
   readonly row: string;
   readonly ts: number;
 }
-/** `lock`: a transaction that began before may have changed the row by then; nobody knows yet. */
+/** `lock` is set if an earlier transaction, whose outcome is unknown, may have changed the row. */
 export interface GetReply extends Message {
   readonly type: 'GetReply';
   readonly value: number;
@@ -36,7 +36,10 @@ export interface Prewrite extends Message {
   readonly type: 'Prewrite';
   readonly lock: Lock;
 }
-/** `conflict`: the row was changed after the transaction began. `rolledBack`: others have ended the transaction. */
+/**
+ * `conflict` means that the row changed after the transaction began. `rolledBack` means that
+ * another client rolled the transaction back.
+ */
 export interface PrewriteReply extends Message {
   readonly type: 'PrewriteReply';
   readonly row: string;
@@ -50,19 +53,21 @@ export interface Commit extends Message {
   readonly startTs: number;
   readonly commitTs: number;
 }
-/** `gone`: there is no such lock, and there was no such commit. */
+/** `gone` means that the row has neither this transaction's lock nor its commit. */
 export interface CommitReply extends Message {
   readonly type: 'CommitReply';
   readonly row: string;
   readonly startTs: number;
   readonly status: 'ok' | 'gone';
 }
-/** Asked of the primary: how a transaction ended. It ends with this question when its time is up. */
+/**
+ * Queries the primary row for a transaction's outcome. If its lock has expired, this rolls it back.
+ */
 export interface CheckStatus extends Message {
   readonly type: 'CheckStatus';
   readonly primary: string;
   readonly startTs: number;
-  /** Of the asker's wall clock, in µs. */
+  /** The caller's wall-clock time, in microseconds. */
   readonly wallUs: number;
 }
 export interface StatusReply extends Message {
@@ -70,10 +75,10 @@ export interface StatusReply extends Message {
   readonly primary: string;
   readonly startTs: number;
   readonly status: 'alive' | 'committed' | 'rolledBack';
-  /** 0 unless committed. */
+  /** Commit timestamp, or 0 if the transaction has not committed. */
   readonly commitTs: number;
 }
-/** Takes the lock of a transaction whose end is known off a row; `commitTs`: 0 when it was rolled back. */
+/** Removes the lock of a transaction whose outcome is known. `commitTs` is 0 for a rollback. */
 export interface Resolve extends Message {
   readonly type: 'Resolve';
   readonly row: string;

@@ -15,32 +15,32 @@ import { Rows } from './rows.ts';
 
 export const METRICS = {
   'forced-writes': FORCED_WRITES,
-  commits: { unit: 'count', description: 'transactions that were committed' },
-  rollbacks: { unit: 'count', description: 'transactions that were rolled back' },
+  commits: { unit: 'count', description: 'committed transactions' },
+  rollbacks: { unit: 'count', description: 'rolled-back transactions' },
   'expired-rollbacks': {
     unit: 'count',
-    description: 'transactions that others rolled back when their time was over',
+    description: 'transactions that were rolled back because their lock expired',
   },
-  'lock-time-mean': { unit: 'us', description: 'how long a row was locked, on average' },
+  'lock-time-mean': { unit: 'us', description: 'mean time for which a row was locked' },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
 
-/** Clocks drift: a time to live by a store's clock may be shorter in true time, at most by this factor. */
+/** Because clocks drift, a time to live may elapse in this fraction of its real duration. */
 const DRIFT_ALLOWED = 0.9;
 
-/** A row in a transaction. */
+/** Identifies a row within a transaction. */
 interface Place {
   readonly row: string;
   readonly startTs: number;
 }
 
-/** A lock that no record has taken off, and since when it stands, in µs of true time. */
+/** A lock that is still held, and the real time in microseconds at which it was taken. */
 interface Standing extends Place {
   readonly sinceUs: number;
 }
 
-/** Judges the invariants at every event, from the disks and from what the servers say. */
+/** Checks the invariants after every event, using the servers' disk logs and responses. */
 export class PercolatorMonitor implements PercolatorObserver {
   readonly #config: PercolatorConfig;
   readonly #servers: readonly NodeId[];
@@ -50,12 +50,12 @@ export class PercolatorMonitor implements PercolatorObserver {
   readonly #stores = new Map<NodeId, { readonly log: ShadowLog<StoreRecord>; rows: Rows }>();
   #oracle: ShadowLog<OracleRecord> | null = null;
   readonly #fates = new Map<number, Fate>();
-  /** By row: the transactions that have ever locked it. */
+  /** For each row, all transactions that have ever locked it. */
   readonly #lockers = new Map<string, Fate[]>();
   readonly #standing: Standing[] = [];
   #lastTs = 0;
   readonly #counts = { commits: 0, rollbacks: 0, expired: 0 };
-  /** How long rows were locked, in µs of true time: in all, and by how many locks. */
+  /** Total lock time in microseconds of real time, and the number of locks that it covers. */
   readonly #locked = { sumUs: 0, locks: 0 };
 
   constructor(
@@ -106,7 +106,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     if (record.kind === 'write') this.#committed(rows, record);
   }
 
-  /** Since when the lock has stood, which does not any more; null: there was none. */
+  /** Removes a held lock and returns the time at which it was taken, or null if there was none. */
   #takeStanding(row: string, startTs: number): number | null {
     const standing = this.#standing;
     for (let at = standing.length - 1; at >= 0; at -= 1) {
@@ -151,11 +151,14 @@ export class PercolatorMonitor implements PercolatorObserver {
     if (commits.length > 0 && rollbacks.length > 0)
       this.#violated(
         'one-outcome',
-        fact`transaction ${startTs} is committed at ${commits[0]!.row} and rolled back at ${rollbacks[0]!}.`,
+        fact`Transaction ${startTs} is committed at row ${commits[0]!.row} but rolled back at row ${rollbacks[0]!}.`,
       );
   }
 
-  /** What is not in the log any more never happened. */
+  /**
+   * Rebuilds a store's state after a restart. Records that the crash lost are treated as never
+   * written.
+   */
   #recovered(node: NodeId, records: readonly StoreRecord[]): void {
     const store = this.#stores.get(node)!;
     store.rows.byName.forEach(({ versions, rolledBack }, name) => {
@@ -176,7 +179,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       this.#judge.violated(
         'live-lock-kept',
         [node],
-        fact`transaction ${record.startTs} is ended by others ${ageUs / 1_000} ms after its primary lock on ${record.row}; it may live for ${this.#config.ttlUs / 1_000} ms.`,
+        fact`Transaction ${record.startTs} was rolled back as expired ${ageUs / 1_000} ms after it took its primary lock on ${record.row}, but the time to live is ${this.#config.ttlUs / 1_000} ms.`,
       );
   }
 
@@ -187,7 +190,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       if (other.startTs !== startTs && overlaps(other, startTs, commitTs))
         this.#violated(
           'first-committer-wins',
-          fact`transactions ${startTs} and ${other.startTs} ran at the same time, and both have changed ${row}.`,
+          fact`Concurrent transactions ${startTs} and ${other.startTs} both committed a change to ${row}.`,
         );
     }
     const fate = this.#fate(startTs);
@@ -196,7 +199,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     this.#weigh(startTs, fate);
   }
 
-  /** The primary has committed: the transaction counts, at all its rows. */
+  /** Checks conservation across all rows of a transaction whose primary has just committed. */
   #weigh(startTs: number, { locks }: Fate): void {
     let money = 0;
     let goods = 0;
@@ -213,11 +216,14 @@ export class PercolatorMonitor implements PercolatorObserver {
   #notConserved(startTs: number, kind: Kind, surplus: number): void {
     this.#violated(
       'conservation',
-      fact`transaction ${startTs} ${surplus > 0 ? 'makes' : 'destroys'} ${Math.abs(surplus)} of ${kind}.`,
+      fact`Transaction ${startTs} ${surplus > 0 ? 'created' : 'destroyed'} ${Math.abs(surplus)} units of ${kind}.`,
     );
   }
 
-  /** What a row was worth at a timestamp, those transactions included that have committed at their primary only. */
+  /**
+   * Returns a row's amount at a timestamp, including transactions that have committed only their
+   * primary.
+   */
   #amountAt(row: string, ts: number): number {
     const lockers = this.#lockersOf(row);
     let amount = initialAmount(row, this.#config.balance, this.#config.stock);
@@ -227,7 +233,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       const fate = lockers[at]!;
       const { primary, value } = fate.lockOn(row)!;
       const commitTs = fate.commitTsAt(primary);
-      // Of two with one timestamp, which a broken oracle allows, the first counts.
+      // A buggy oracle can issue a timestamp twice. The earlier transaction then wins.
       const isLater = commitTs > latestTs || (commitTs === latestTs && fate.order < latestOrder);
       if (!isLater || commitTs > ts) continue;
       amount = value;
@@ -256,7 +262,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       this.#judge.violated(
         'timestamps-grow',
         [from],
-        fact`${this.#judge.name(from)} gives out timestamp ${ts} after ${this.#lastTs}.`,
+        fact`${this.#judge.name(from)} issued timestamp ${ts} after ${this.#lastTs}.`,
       );
     this.#lastTs = Math.max(this.#lastTs, ts);
   }
@@ -277,7 +283,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     this.#judge.violated(
       'durable-before-talk',
       [from],
-      fact`${this.#judge.name(from)} sends ${type} of ${place}, and that is not on its disk.`,
+      fact`${this.#judge.name(from)} sent ${type} for ${place} before syncing the record to disk.`,
     );
   }
 
@@ -290,7 +296,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     if (surplus !== null && (surplus.money !== 0 || surplus.goods !== 0))
       this.#violated(
         'audits-add-up',
-        fact`a reader finds ${surplus.money} of money and ${surplus.goods} of goods more than there are, as of one timestamp.`,
+        fact`A snapshot read does not balance: money is off by ${surplus.money} and goods by ${surplus.goods}.`,
       );
   }
 
@@ -323,8 +329,8 @@ export class PercolatorMonitor implements PercolatorObserver {
             broken(
               'resolved-in-the-end',
               [node],
-              fact`${lock.row} is still locked by transaction ${lock.startTs}.`,
-              [fact`Its primary is ${lock.primary}.`],
+              fact`Row ${lock.row} is still locked by transaction ${lock.startTs}.`,
+              [fact`Its primary row is ${lock.primary}.`],
             ),
           ];
     return [];
@@ -335,12 +341,12 @@ export class PercolatorMonitor implements PercolatorObserver {
   }
 }
 
-/** By its row, and a number: no name needs to be made. */
+/** Identifies a record by its row and a number, which avoids building a string. */
 function nameOf({ kind, row, startTs }: StoreRecord): RecordName {
   return [row, numberOf(kind, startTs)];
 }
 
-/** A transaction has up to three records at a row, one of each kind. */
+/** Numbers a record. A transaction has at most three records per row, one of each kind. */
 function numberOf(kind: StoreRecord['kind'], startTs: number): number {
   return 3 * startTs + (kind === 'lock' ? 0 : kind === 'write' ? 1 : 2);
 }

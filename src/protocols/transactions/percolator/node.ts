@@ -9,13 +9,13 @@ import { Transaction } from './transaction.ts';
 export interface Parts {
   readonly oracle: typeof Oracle;
   readonly store: typeof Store;
-  /** Runs in the clients. */
+  /** This class runs in the clients. */
   readonly transaction: typeof Transaction;
 }
 
 export const CORRECT: Parts = { oracle: Oracle, store: Store, transaction: Transaction };
 
-/** The first server is the timestamp oracle, the others are stores. */
+/** The first server is the timestamp oracle, and the others are stores. */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<PercolatorConfig, PercolatorMonitor>,
   parts: Parts,

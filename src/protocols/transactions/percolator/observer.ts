@@ -4,14 +4,14 @@ import type { LogObserver } from '../../kit/stable-log.ts';
 import type { PercolatorMessage } from './messages.ts';
 import type { OracleRecord, StoreRecord } from './records.ts';
 
-/** What the nodes tell a monitor, at the moment it happens. */
+/** Callbacks that the nodes invoke synchronously, so that the monitor can check the invariants. */
 export interface PercolatorObserver {
   storeLog(node: NodeId): LogObserver<StoreRecord>;
   oracleLog(): LogObserver<OracleRecord>;
-  /** A server answers. */
+  /** Called when a server sends a response. */
   replying(from: NodeId, message: PercolatorMessage): void;
-  /** A client begins to change these rows. */
+  /** Called when a client starts a transaction that changes these rows. */
   changing(changes: readonly Change[]): void;
-  /** A client has read all of this as of one timestamp. */
+  /** Called with the amounts that a client has read from one snapshot. */
   audited(amounts: Readonly<Record<string, number>>): void;
 }

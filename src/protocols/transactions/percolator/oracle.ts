@@ -4,12 +4,15 @@ import type { PercolatorConfig } from './config.ts';
 import type { PercolatorObserver } from './observer.ts';
 import type { OracleRecord } from './records.ts';
 
-/** Gives out timestamps, each higher than all before, over restarts too (Peng & Dabek 2010, §2.3). */
+/**
+ * Timestamp oracle. Its timestamps increase strictly, even across restarts (Peng & Dabek 2010,
+ * §2.3).
+ */
 export class Oracle extends LoggedNode<OracleRecord> {
   readonly #config: PercolatorConfig;
   readonly #observer: PercolatorObserver | null;
   protected lastTs = 0;
-  /** What the disk has reserved. */
+  /** Highest timestamp that is durably reserved. */
   #reservedTs = 0;
   #reserving = false;
   #waiting: { readonly from: NodeId; readonly replyTo: number }[] = [];
@@ -31,17 +34,17 @@ export class Oracle extends LoggedNode<OracleRecord> {
     this.#waiting = [];
   }
 
-  /** Whatever was reserved may have been given out. */
+  /** Resumes after the reserved range, because any timestamp in it may have been issued. */
   protected afterRestart(reservedTs: number): number {
     return reservedTs;
   }
 
   protected override resume(): void {
-    // Nothing was under way that clients would not ask for again.
+    // There is nothing to resume, because clients retry their requests.
   }
 
   protected override timeout(): void {
-    // There are no timers.
+    // The oracle has no timers.
   }
 
   protected override receive(from: NodeId, message: Message, replyTo: number): void {
@@ -68,7 +71,7 @@ export class Oracle extends LoggedNode<OracleRecord> {
     if (this.#waiting.length > 0 && !this.#reserving) this.#reserve();
   }
 
-  /** One forced write for many timestamps. */
+  /** Reserves a batch of timestamps with one fsync. */
   #reserve(): void {
     this.#reserving = true;
     const ts = this.#reservedTs + this.#config.window;

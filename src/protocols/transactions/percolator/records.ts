@@ -1,6 +1,9 @@
 import type { Lock } from './messages.ts';
 
-/** The three columns of Percolator: lock, write, and the data, which here stands in the lock. */
+/**
+ * A store's log record, for Percolator's lock and write columns. The data column is stored in the
+ * lock.
+ */
 export type StoreRecord =
   | { readonly kind: 'lock'; readonly row: string; readonly startTs: number; readonly lock: Lock }
   | {
@@ -9,7 +12,7 @@ export type StoreRecord =
       readonly startTs: number;
       readonly commitTs: number;
     }
-  /** `expired`: others have ended it, because its time was up. */
+  /** `expired` is true if the transaction was rolled back because its lock had expired. */
   | {
       readonly kind: 'rollback';
       readonly row: string;
@@ -17,7 +20,7 @@ export type StoreRecord =
       readonly expired: boolean;
     };
 
-/** Timestamps up to `ts` may have been given out. */
+/** Reserves the timestamps up to `ts`. */
 export interface OracleRecord {
   readonly kind: 'upTo';
   readonly ts: number;

@@ -2,7 +2,10 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { leasesLost, wait } from '../../kit/waits.ts';
 import type { PercolatorConfig } from './config.ts';
 
-/** A client that was at work may go on to the end of its time; what it leaves locked is found and ended by its stores. */
+/**
+ * A client may keep running until its operation times out. The stores then find and resolve its
+ * abandoned locks.
+ */
 export function recovery(config: PercolatorConfig, around: Surroundings): readonly Wait[] {
   const rounds = 1 + leasesLost(around, 2, config.attemptTimeoutUs);
   return [

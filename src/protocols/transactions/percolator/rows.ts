@@ -7,14 +7,16 @@ export interface Version {
   readonly value: number;
 }
 
-/** One row: at most one lock, its versions, and the transactions that were rolled back here. */
+/**
+ * A row with its lock, its committed versions, and the transactions that were rolled back on it.
+ */
 export interface Row {
   lock: Lock | null;
   readonly versions: Version[];
   readonly rolledBack: Set<number>;
 }
 
-/** The rows of a store as its log tells them. No I/O; the monitor keeps some too. */
+/** A store's rows, built from its log records. It does no I/O, so the monitor can use it too. */
 export class Rows {
   readonly byName = new Map<string, Row>();
 
@@ -42,7 +44,7 @@ export class Rows {
     }
   }
 
-  /** The version that a reader at `ts` sees; undefined: none was committed by then. */
+  /** Returns the version that is visible at `ts`, or undefined if none was committed by then. */
   versionAt(name: string, ts: number): Version | undefined {
     const { versions } = this.row(name);
     let seen: Version | undefined;

@@ -17,20 +17,20 @@ import type { PercolatorObserver } from './observer.ts';
 import type { StoreRecord } from './records.ts';
 import { Rows } from './rows.ts';
 
-/** The clocks at hand when a lock's age is in question, in µs. */
+/** Clock readings, in microseconds, that are available when a lock is checked for expiry. */
 export interface Clocks {
-  /** Of this store. */
+  /** This store's monotonic clock. */
   readonly monotonicUs: number;
   readonly askerWallUs: number;
 }
 
-/** A store of rows: it knows no transaction, only locks, versions and what was rolled back. */
+/** A storage server. It has no transaction state, only locks, versions and rollback records. */
 export class Store extends LoggedNode<StoreRecord> {
   protected readonly config: PercolatorConfig;
   readonly #stores: readonly NodeId[];
   readonly #observer: PercolatorObserver | null;
   rows = new Rows();
-  /** Since when a lock stands here, in µs of the monotonic clock; a restart begins it anew. */
+  /** Monotonic time in microseconds at which each row was locked. A restart resets it. */
   readonly #bornUs = new Map<string, number>();
 
   constructor(
@@ -82,7 +82,10 @@ export class Store extends LoggedNode<StoreRecord> {
       });
   }
 
-  /** Does what is asked; the answer is given when that is on disk. Null: no store is asked such a thing. */
+  /**
+   * Executes a mutating request and returns the response to send once it is durable, or null for an
+   * unknown request.
+   */
   #change(message: Exclude<ToStore, Get>): PercolatorMessage | null {
     switch (message.type) {
       case 'Prewrite':
@@ -106,7 +109,10 @@ export class Store extends LoggedNode<StoreRecord> {
     this.env.reply(to, replyTo, answer);
   }
 
-  /** A reader waits for locks of transactions that began before its snapshot: they may have committed before it, too. */
+  /**
+   * A read must wait for the lock of a transaction that began before its snapshot, which may also
+   * commit before it.
+   */
   protected get({ row, ts }: Get): PercolatorMessage {
     const { lock } = this.rows.row(row);
     const { balance, stock } = this.config;
@@ -128,7 +134,10 @@ export class Store extends LoggedNode<StoreRecord> {
     return { type: 'PrewriteReply', row, startTs, status, lock: other };
   }
 
-  /** First phase: the lock, unless the row is another's, or was changed since the transaction began. */
+  /**
+   * Phase 1 (prewrite): locks the row unless it is locked by another transaction or changed after
+   * this one began.
+   */
   protected prewrite(lock: Lock): 'ok' | 'locked' | 'conflict' | 'rolledBack' {
     const { row, startTs } = lock;
     const { lock: there, versions } = this.rows.row(row);
@@ -140,12 +149,12 @@ export class Store extends LoggedNode<StoreRecord> {
     return 'ok';
   }
 
-  /** A late copy of the request must not lock the row again. */
+  /** A delayed duplicate prewrite must not lock the row again. */
   protected isCommitted(row: string, startTs: number): boolean {
     return this.rows.committed(row, startTs) !== undefined;
   }
 
-  /** A record of the rollback stays: a late request of the first phase must find it. */
+  /** The rollback record is kept so that a delayed prewrite is rejected. */
   protected isRolledBack(row: string, startTs: number): boolean {
     return this.rows.row(row).rolledBack.has(startTs);
   }
@@ -155,14 +164,17 @@ export class Store extends LoggedNode<StoreRecord> {
     return commitTs > startTs;
   }
 
-  /** Second phase: at the primary this is the moment of commit. */
+  /** Phase 2. On the primary row, this is the commit point of the transaction. */
   protected commit({ row, startTs, commitTs }: Commit): 'ok' | 'gone' {
     if (this.rows.row(row).lock?.startTs === startTs)
       this.write({ kind: 'write', row, startTs, commitTs });
     return this.rows.committed(row, startTs) === undefined ? 'gone' : 'ok';
   }
 
-  /** How the transaction of this primary ended: what has no lock and no commit any more never will. */
+  /**
+   * Returns the status of a primary's transaction. One with an expired lock, or with neither lock
+   * nor commit, is rolled back.
+   */
   protected checkStatus({ primary, startTs, wallUs }: CheckStatus): StatusReply {
     const { lock } = this.rows.row(primary);
     const commitTs = this.commitTsOf(primary, startTs);
@@ -182,12 +194,15 @@ export class Store extends LoggedNode<StoreRecord> {
     return answer('rolledBack');
   }
 
-  /** 0: not committed here. */
+  /** Returns the commit timestamp at this row, or 0 if the transaction has not committed there. */
   protected commitTsOf(row: string, startTs: number): number {
     return this.rows.committed(row, startTs)?.commitTs ?? 0;
   }
 
-  /** By the clock of the store that holds the primary lock, since it has stood here. */
+  /**
+   * Measures the lock's age with only this store's clock, so that clock skew between nodes does not
+   * matter.
+   */
   protected expired({ row }: Lock, { monotonicUs }: Clocks): boolean {
     return monotonicUs - (this.#bornUs.get(row) ?? 0) >= this.config.ttlUs;
   }
@@ -208,7 +223,7 @@ export class Store extends LoggedNode<StoreRecord> {
       this.rollback(row, startTs, false);
   }
 
-  /** Locks that nobody comes back for: their primaries know. */
+  /** Resolves expired locks that no client has cleaned up, by querying their primaries. */
   protected sweep(): void {
     for (const { lock } of this.rows.byName.values())
       if (lock !== null && this.expired(lock, this.#clocks(this.env.wallUs())))

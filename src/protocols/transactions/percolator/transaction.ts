@@ -11,14 +11,14 @@ import type {
   TsReply,
 } from './messages.ts';
 
-/** `unknown`: the commit was sent, and nobody has said what became of it. */
+/** Outcome of a transaction. `unknown` means that the commit was sent but got no response. */
 export type End = 'committed' | 'refused' | 'aborted' | 'unknown';
 
 const BACKOFF_US = 20_000;
 
 /**
- * A client that coordinates its own transactions (Peng & Dabek 2010, §2.2): when it dies, whoever meets its locks ends them by
- * what the primary says.
+ * A transaction that its client coordinates (Peng & Dabek 2010, §2.2). If the client crashes, any
+ * client that encounters one of its locks resolves it according to the primary row.
  */
 export class Transaction {
   protected readonly env: NodeEnv;
@@ -35,7 +35,7 @@ export class Transaction {
     this.#untilUs = env.monotonicUs() + config.operationTimeoutUs;
   }
 
-  /** Null: no answer in time. */
+  /** Reads the rows from one snapshot. Returns null on timeout. */
   *read(rows: readonly string[]): Task<Record<string, number> | null> {
     const start = yield* this.#timestamp();
     if (start === null) return null;
@@ -49,7 +49,7 @@ export class Transaction {
     return amounts;
   }
 
-  /** Changes all rows or none; begins again after a conflict, as long as there is time. */
+  /** Changes the rows atomically, retrying after conflicts until the operation times out. */
   *change(changes: readonly Change[]): Task<End> {
     let end: End = 'aborted';
     while (this.#isTime() && end === 'aborted') {
@@ -87,7 +87,10 @@ export class Transaction {
     return yield* this.commit(locks, end.ts);
   }
 
-  /** The primary first: with its lock gone and its version there, the transaction is committed, whatever comes. */
+  /**
+   * Commits the primary row first. Once that succeeds, the transaction is committed regardless of
+   * later failures.
+   */
   protected *commit(locks: readonly Lock[], commitTs: number): Task<End> {
     const primary = locks[0]!;
     const reply = yield* this.commitRow(primary, commitTs);
@@ -120,7 +123,10 @@ export class Transaction {
     }
   }
 
-  /** False: the transaction cannot go on. It waits for no lock while it holds some: two that did would wait for each other. */
+  /**
+   * Returns false if the transaction must abort. It never waits for a lock while it holds others,
+   * which could deadlock.
+   */
   *#prewrite(lock: Lock): Task<boolean> {
     for (;;) {
       const reply = yield* this.#ask<PrewriteReply>(lock.row, { type: 'Prewrite', lock });
@@ -131,8 +137,8 @@ export class Transaction {
   }
 
   /**
-   * A lock of another: its primary knows whether it was committed, or rolls it back when its time is up. False: the other
-   * transaction lives.
+   * Resolves another transaction's lock by querying its primary, which rolls it back if it has
+   * expired. Returns false if that transaction may still be alive.
    */
   protected *resolveLock({ row, startTs, primary }: Lock): Task<boolean> {
     const wallUs = this.env.wallUs();
@@ -143,7 +149,10 @@ export class Transaction {
     return true;
   }
 
-  /** Its own locks, after a conflict: others need not wait for them. The primary last: until then it decides. */
+  /**
+   * Releases this transaction's locks after an abort. The primary goes last, because it decides the
+   * outcome until then.
+   */
   #forget(locks: readonly Lock[]): void {
     this.env.spawn(this.#takeOff(locks));
   }
@@ -157,7 +166,7 @@ export class Transaction {
     }
   }
 
-  /** Asks the store of a row until it answers; null when the operation's time is over. */
+  /** Calls the row's store, retrying until it responds. Returns null if the operation times out. */
   #ask<M extends PercolatorMessage>(row: string, message: PercolatorMessage): Task<M | null> {
     return this.#askServer<M>(ownerOf(row, this.#stores), message);
   }

@@ -2,7 +2,7 @@ import { tellPrograms, told } from '../../kit/program-view.ts';
 import { Oracle } from './oracle.ts';
 import { Store } from './store.ts';
 
-/** The oracle's last timestamp, a store's rows and locks. */
+/** Displays the oracle's last timestamp and each store's rows and locks. */
 export const { view, lane } = tellPrograms([
   told(Oracle, {
     role: 'oracle',
@@ -32,7 +32,7 @@ export const { view, lane } = tellPrograms([
   }),
 ]);
 
-/** `x@17`: a row and the transaction that has locked it. */
+/** Lists the locks as `row@startTs`, for example `x@17`. */
 function locksOf({ rows }: Store): string[] {
   return [...rows.byName].flatMap(([row, { lock }]) =>
     lock === null ? [] : [`${row}@${lock.startTs}`],

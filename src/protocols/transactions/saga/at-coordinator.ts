@@ -3,13 +3,16 @@ import { type Saga, SagaCoordinator } from './coordinator.ts';
 import { type CoordinatorRecord, type Step, stepKey } from './records.ts';
 
 /**
- * Seata's AT mode: every statement is a branch with an undo log of images, and the rows it writes are locked globally until the
- * whole transaction has ended. Who waits for a lock too long is taken back.
+ * Seata's AT mode. Each statement is a branch with an undo log of before and after images, and its
+ * rows hold global locks until the transaction ends. A transaction that waits too long for a lock
+ * is rolled back.
  */
 export class AtCoordinator extends SagaCoordinator {
-  /** Which transaction holds a row. Durable: a restart must not give a row away. */
+  /**
+   * The transaction that holds each row's global lock. Locks are logged, so they survive a restart.
+   */
   readonly #locks = new Map<string, string>();
-  /** Steps whose locks are on disk, and whose they are. */
+  /** Maps each step whose locks are durable to its transaction. */
   readonly #forced = new Map<string, string>();
   protected readonly tries = new Map<string, number>();
 
@@ -20,7 +23,7 @@ export class AtCoordinator extends SagaCoordinator {
     super.replay(records);
   }
 
-  /** One branch for each statement; the payer's fee is a statement of its own, on the row he has paid from. */
+  /** Creates one branch per statement. The fee is a separate statement on the payer's row. */
   protected override order(changes: readonly Change[]): readonly Step[] {
     const { fee } = this.config;
     const payer = changes.find(({ delta }) => delta < 0)?.account;
@@ -38,7 +41,10 @@ export class AtCoordinator extends SagaCoordinator {
     return changes.flatMap((change) => super.stepsOf([change]));
   }
 
-  /** The global lock, before the local transaction commits; what is locked stays locked until the end. */
+  /**
+   * Acquires the global locks before the local transaction commits. They are held until the
+   * transaction ends.
+   */
   protected override mayAct(saga: Saga): boolean {
     const { gid, at } = saga;
     const rows = saga.steps[at]!.changes.map(({ account }) => account);
@@ -53,7 +59,9 @@ export class AtCoordinator extends SagaCoordinator {
     return false;
   }
 
-  /** Another transaction has the row: tried again, with the same transaction's name, and not for ever. */
+  /**
+   * Handles a lock conflict by retrying under the same transaction id, up to `lockRetries` times.
+   */
   protected conflict(saga: Saga): boolean {
     const { gid } = saga;
     const tries = (this.tries.get(gid) ?? 0) + 1;

@@ -10,7 +10,7 @@ import { StepBook } from './step-book.ts';
 class SilenceIsRefusal extends SagaCoordinator {
   protected override unanswered(saga: Saga): void {
     if (saga.failed === null) {
-      // Somebody must take back what may have been done: the step that is silent, too.
+      // Bug: the unacknowledged step is compensated too, although it may still be running.
       saga.at += 1;
       this.fail(saga);
     } else super.unanswered(saga);
@@ -60,7 +60,7 @@ class AnswersBeforeDisk extends SagaService {
 
 class RetriesWithoutItsName extends AtCoordinator {
   protected override conflict(saga: Saga): boolean {
-    // The retry begins a local transaction that knows nothing of the global one: no lock is asked for.
+    // Bug: the retry runs as a local transaction outside the global one, so it requests no lock.
     const tried = this.tries.has(saga.gid);
     super.conflict(saga);
     return tried;
@@ -69,17 +69,17 @@ class RetriesWithoutItsName extends AtCoordinator {
 
 class UndoesBySeconds extends AtCoordinator {
   protected override stepAt({ at, failed }: Saga): number {
-    // ORDER BY gmt_create DESC: what happened in the same second comes in the order of insertion.
+    // Bug: with ORDER BY gmt_create DESC, records from the same second come back in insertion
+    // order.
     return failed === null ? at : failed - 1 - at;
   }
 }
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'silence-is-refusal',
-    mutation:
-      'An action that is not answered in time is taken back while it may still be under way.',
+    mutation: 'An action that times out is compensated while it may still be running.',
     source: 'compensation overlaps the action',
     caughtBy: ['compensation-order'],
     needs: ['a slow or lost action'],
@@ -88,27 +88,26 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'credits-first',
-    mutation:
-      'What can be refused comes last: what was given is spent before it can be taken back.',
+    mutation: 'Credits run before debits, so a credit can be spent before it is compensated.',
     source: 'Garcia-Molina & Salem 1987, §6: compensatable before retriable',
     caughtBy: ['conservation'],
-    needs: ['a refused debit after a credit that others have used'],
+    needs: ['a rejected debit after a credit that was already spent'],
     rarity: 'medium',
     classes: { coordinator: CreditsFirst },
     setup: { config: { balance: 12 } },
   },
   {
     id: 'acts-before-log',
-    mutation: 'Actions leave before the saga is on disk.',
+    mutation: 'Actions are sent before the saga is synced to disk.',
     source: 'classic',
     caughtBy: ['began-first'],
-    needs: ['nothing; a crash makes it visible'],
+    needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { coordinator: ActsBeforeLog },
   },
   {
     id: 'gives-up',
-    mutation: 'A step is repeated once and dropped in silence.',
+    mutation: 'A step is retried once and then silently abandoned.',
     source: 'Hmily retryMax',
     caughtBy: ['every-saga-ends'],
     needs: ['a long outage'],
@@ -117,26 +116,26 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'no-fence',
-    mutation: 'Repeated actions and compensations take effect again.',
+    mutation: 'Duplicate actions and compensations take effect again.',
     source: 'classic',
     caughtBy: ['idempotence', 'conservation'],
-    needs: ['a lost or repeated message'],
+    needs: ['a lost or duplicated message'],
     rarity: 'easy',
     classes: { service: NoFence },
   },
   {
     id: 'answers-before-disk',
-    mutation: 'A service answers before its local transaction is on disk.',
+    mutation: 'A service responds before its local transaction is synced to disk.',
     source: 'Gray 1978',
     caughtBy: ['durable-before-talk'],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { service: AnswersBeforeDisk },
   },
   {
     id: 'retries-without-its-name',
     mutation:
-      'A statement that is repeated after a lock conflict is no longer part of the global transaction.',
+      'A statement that is retried after a lock conflict is no longer part of the global transaction.',
     source: 'seata/seata#3387, #3518',
     caughtBy: ['no-dirty-write', 'undo-finds-its-image'],
     needs: ['AT mode; two transactions on one row'],
@@ -147,7 +146,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'undoes-by-seconds',
     mutation:
-      'Undo logs are sorted by a time in whole seconds: two of one row are undone in the wrong order.',
+      'Undo logs are sorted by a timestamp in whole seconds, so two for the same row are undone in the wrong order.',
     source: 'seata/seata#5666',
     caughtBy: ['compensation-order', 'undo-finds-its-image'],
     needs: ['AT mode; two statements on one row, and a third that fails'],

@@ -3,7 +3,7 @@ import type { ClientContext } from '../../kit/protocol.ts';
 import type { SagaConfig } from './config.ts';
 import type { SagaObserver } from './observer.ts';
 
-/** A client of the bank, to which `committed` means done. */
+/** Bank client that treats the outcome `committed` as success. */
 export class SagaClient extends BankClient {
   constructor(context: ClientContext<SagaConfig, SagaObserver>) {
     super(context, 'committed');

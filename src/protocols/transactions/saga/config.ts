@@ -8,29 +8,29 @@ export const configTable = {
   ...bankRows,
   undo: choice(
     ['compensation', 'image'],
-    'How a step is undone: by a compensating transaction, or by writing back what its rows were before it (the AT mode of Seata).',
+    'How a step is undone: by a compensating transaction, or by restoring before images (Seata AT mode).',
   ),
   globalLocks: flag(
     workedOut('true with undo: image', ({ config }) => config['undo'] === 'image'),
-    'Whether the rows that a step changed stay locked until the whole transaction has ended; only with undo: image.',
+    'Whether changed rows stay locked until the whole transaction ends; requires undo: image.',
   ),
-  lockRetry: delay('20ms', 'Pause before a step asks again for a row that is locked.'),
-  lockRetries: count(
-    10,
-    'Refused requests for a locked row after which the transaction is undone.',
-  ),
+  lockRetry: delay('20ms', 'Delay before a step retries a locked row.'),
+  lockRetries: count(10, 'Number of lock retries after which the transaction is rolled back.'),
   fee: count(
     0,
-    'What a payer pays to the merchant besides the price, by a statement of its own; only with undo: image.',
+    'Fee that the payer pays to the merchant in a separate statement; requires undo: image.',
   ),
   ...serviceRows,
   ...clientRows,
 };
 
-/** Durations in µs of the node's monotonic clock. */
+/** Resolved configuration. Durations are in microseconds of the node's monotonic clock. */
 export type SagaConfig = ConfigOf<typeof configTable>;
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if the keys contradict each other or the topology.
+ */
 export function resolveConfig(config: SagaConfig, { serverCount }: ConfigContext): SagaConfig {
   for (const [key, set] of [
     ['globalLocks', config.globalLocks],
@@ -39,8 +39,8 @@ export function resolveConfig(config: SagaConfig, { serverCount }: ConfigContext
     if (set && config.undo === 'compensation')
       throw new ConfigError(
         key,
-        `${key} belongs to transactions that are taken back by images`,
-        `write undo: image, or leave ${key} out`,
+        `${key} applies only to AT mode (undo: image)`,
+        `set undo: image, or remove ${key}`,
       );
   refuseUnworkableServices(config, serverCount);
   return config;

@@ -7,16 +7,19 @@ import type { ActionReply, Begin, SagaMessage, ToCoordinator } from './messages.
 import type { SagaObserver } from './observer.ts';
 import type { CoordinatorRecord, SagaOutcome, Step } from './records.ts';
 
-/** A saga that has not ended. */
+/** A saga in progress. */
 export interface Saga {
   readonly gid: string;
   readonly request: string;
   readonly steps: readonly Step[];
-  /** Forwards: the step that is to be answered. Backwards: the one that is being taken back. */
+  /**
+   * Index of the current step: the one being executed, or after a failure the one being
+   * compensated.
+   */
   at: number;
-  /** Null while it goes forwards; else the step that could not be done. */
+  /** Index of the step that failed, or null while the saga moves forward. */
   failed: number | null;
-  /** The record of the direction is on disk. */
+  /** True once the record for the current direction is durable. */
   settled: boolean;
   attempts: number;
   retryUs: number;
@@ -24,9 +27,10 @@ export interface Saga {
 }
 
 /**
- * The saga coordinator (Garcia-Molina & Salem 1987): one local transaction after the other, each visible at once; when one
- * cannot be done, those before it are taken back in reverse order. Each step is repeated until it is answered: no
- * compensation begins while the outcome of an action is open.
+ * Saga coordinator (Garcia-Molina & Salem 1987). It runs local transactions one after another, and
+ * each is visible immediately. If one fails, the earlier ones are compensated in reverse order.
+ * Each step is retried until it gets a response, so compensation never starts while an action's
+ * outcome is unknown.
  */
 export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   protected readonly config: SagaConfig;
@@ -85,7 +89,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     };
   }
 
-  /** Which actions were answered is not on disk: they are repeated, and know it. */
+  /** Progress is not logged, so the steps are repeated after a restart. They are idempotent. */
   protected override resume(): void {
     for (const saga of [...this.sagas.values()]) this.proceed(saga);
   }
@@ -125,14 +129,14 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     });
   }
 
-  /** A saga that a crash makes us forget would stay half done. */
+  /** The saga must be durable before its first action, or a crash would leave it half done. */
   protected afterBegin(then: () => void): void {
     this.log.force(then);
   }
 
   /**
-   * What may be refused comes first, what cannot fail comes last: compensations only give back, and can always be carried
-   * out (compensatable steps before retriable ones).
+   * Orders compensatable steps (debits, which can be rejected) before retriable ones (credits).
+   * Compensations then only refund, so they always succeed.
    */
   protected order(changes: readonly Change[]): readonly Step[] {
     const debits: Change[] = [];
@@ -141,12 +145,12 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     return [...this.stepsOf(debits), ...this.stepsOf(credits)];
   }
 
-  /** One step for each service. */
+  /** Creates one step per service. */
   protected stepsOf(changes: readonly Change[]): readonly Step[] {
     return sharesOf(changes, this.services);
   }
 
-  /** Sends the step at hand, or ends. */
+  /** Sends the current step, or ends the saga if none is left. */
   protected proceed(saga: Saga): void {
     const { gid, steps, at, failed } = saga;
     if (failed === null && at === steps.length) {
@@ -165,27 +169,32 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     this.env.setTimer(saga.retryTimer, saga.retryUs);
   }
 
-  /** The step at hand: forwards in order, backwards in reverse order. */
+  /** Returns the index of the step to send. Compensations run in reverse order. */
   protected stepAt({ at }: Saga): number {
     return at;
   }
 
-  /** A step is visible at once, and waits for nobody. */
+  /** A plain saga takes no locks, so a step may always run. */
   protected mayAct({ failed }: Saga): boolean {
     return failed === null;
   }
 
-  /** The log says that the rows of this step are locked. */
+  /** Restores a step's locks from the log. Only AT mode has locks. */
   protected relock(saga: Saga, step: number): void {
-    throw new TypeError(`${saga.gid} has a lock on step ${step}, and no locks are kept here`);
+    throw new TypeError(
+      `${saga.gid} has a lock record for step ${step}, but this coordinator does not use locks`,
+    );
   }
 
-  /** The saga has ended. */
+  /** Called when the saga has ended. */
   protected released(gid: string): void {
     this.env.log(() => `${gid} holds nothing any more`);
   }
 
-  /** Silence says nothing about the action: it is repeated, never taken for refused. */
+  /**
+   * A timeout does not reveal the step's outcome, so the step is retried with backoff and never
+   * treated as failed.
+   */
   protected unanswered(saga: Saga): void {
     saga.attempts += 1;
     saga.retryUs = Math.min(2 * saga.retryUs, this.config.retryMaxUs);
@@ -207,7 +216,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     this.proceed(saga);
   }
 
-  /** From here on backwards. */
+  /** Logs the failure and starts compensating. */
   protected fail(saga: Saga): void {
     const { gid, at } = saga;
     saga.failed = at;

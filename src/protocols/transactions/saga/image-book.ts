@@ -2,9 +2,12 @@ import type { Change } from '../common/bank.ts';
 import type { Image, ServiceRecord } from './records.ts';
 import { StepBook } from './step-book.ts';
 
-/** A book that takes steps back by what the rows were before, as Seata's AT mode does with its undo log. */
+/**
+ * Account store that undoes a step by restoring before images, like the undo log of Seata's AT
+ * mode.
+ */
 export class ImageBook extends StepBook {
-  /** The undo log of a step that is about to act. */
+  /** Returns the undo log for a step that is about to run. */
   imagesOf(changes: readonly Change[]): readonly Image[] {
     return changes.map(({ account, delta }) => {
       const before = this.amount(account);
@@ -12,7 +15,10 @@ export class ImageBook extends StepBook {
     });
   }
 
-  /** The image after the step is no longer what is there: somebody else has written the row, and his write would be lost. */
+  /**
+   * Returns a row that no longer matches the step's after image, or null. Undoing the step would
+   * lose another transaction's write to that row.
+   */
   dirty(key: string): string | null {
     const known = this.fence.get(key);
     if (known?.kind !== 'acted') return null;

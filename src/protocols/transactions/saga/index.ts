@@ -1,3 +1,7 @@
+// Overview: Sagas (Garcia-Molina & Salem 1987): a sequence of local transactions, with compensating
+// transactions on failure. coordinator.ts orchestrates the steps and service.ts executes them
+// idempotently. at-coordinator.ts adds Seata's AT mode, which uses undo images and global locks.
+
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
@@ -11,7 +15,6 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Sagas: local transactions one after the other, and compensations (Garcia-Molina & Salem 1987). */
 export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol({
   name: 'saga',
   config: { options: configTable, resolve: resolveConfig },

@@ -9,18 +9,18 @@ interface Stepped extends Message {
   readonly gid: string;
   readonly step: number;
 }
-/** One local transaction, at once visible to everybody. */
+/** A local transaction, whose effect is visible immediately. */
 export interface Action extends Stepped {
   readonly type: 'Action';
   readonly changes: readonly Change[];
 }
-/** Takes the action of the step back. */
+/** Undoes the action of a step. */
 export interface Compensate extends Stepped {
   readonly type: 'Compensate';
 }
 export interface ActionReply extends Stepped {
   readonly type: 'ActionReply';
-  /** False: it could not be done, and will not be done later. */
+  /** False if the action was rejected and will never take effect. */
   readonly ok: boolean;
 }
 export interface CompensateReply extends Stepped {

@@ -84,7 +84,7 @@ export class Decisions {
       this.#judge.violated(
         'agreement',
         [],
-        fact`"${valueText(value)}" is chosen for slot ${slot} in ballot ${ballot}, where "${valueText(known.value)}" was chosen before.`,
+        fact`"${valueText(value)}" was chosen for slot ${slot} in ballot ${ballot}, but "${valueText(known.value)}" was already chosen for that slot.`,
         [this.#told(known)],
       );
       return;
@@ -95,7 +95,7 @@ export class Decisions {
       this.#judge.violated(
         'validity',
         [],
-        fact`"${valueText(value)}" is chosen for slot ${slot}, and no client has asked for that.`,
+        fact`"${valueText(value)}" was chosen for slot ${slot}, but no client requested it.`,
       );
   }
 
