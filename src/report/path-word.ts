@@ -1,19 +1,27 @@
 import { createHash } from 'node:crypto';
 
-/** Words for a recorded run: files of these names beside the runs' folders name one of them. */
+/**
+ * Aliases for recorded runs. Each is a file in the runs directory that contains the path of a run.
+ */
 export const POINTERS = ['last', 'last-failed'] as const;
 
-/** Longer names are cut for paths: with a seed, an ending and a temporary suffix behind them, file systems take 255 bytes. */
+/**
+ * Longer names are shortened, so that a seed, an extension and a temporary suffix still fit in the
+ * 255-byte file name limit.
+ */
 const LONGEST = 100;
 const DIGEST_DIGITS = 12;
 
 /**
- * Words that a folder cannot be called: the two files that stand beside the runs' folders, and the devices that Windows
- * sees in every folder.
+ * Names that a directory cannot have: the two pointer files, and the reserved device names of
+ * Windows.
  */
 const TAKEN = /^(last|last-failed|con|prn|aux|nul|com\d|lpt\d)$/;
 
-/** What a scenario's files and folders are called: its name, or, where that would not do, one that no scenario has. */
+/**
+ * Returns the file name for a scenario. A reserved or overlong name is changed to one that no
+ * scenario can have.
+ */
 export function pathWord(name: string): string {
   if (TAKEN.test(name)) return `${name}_`;
   if (name.length <= LONGEST) return name;

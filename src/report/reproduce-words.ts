@@ -1,7 +1,7 @@
 import { visible } from '../util/text/visible.ts';
 import { SHORT_HASH_DIGITS } from './text/format.ts';
 
-/** The line that repeats a run; `scenario`: the word or path by which a command finds it. */
+/** Returns the command that replays a run. `scenario` is a scenario name or path. */
 export function reproduceWords(
   scenario: string,
   seed: string,
@@ -14,7 +14,10 @@ export function reproduceWords(
   return `npx splitbrain replay ${words.map(shellWord).join(' ')}`;
 }
 
-/** A text as one word of a shell; what is not visible is spelled out, as bash, zsh and POSIX 2024 read it. */
+/**
+ * Quotes text as one shell argument. Control characters are escaped with `$'...'`, which bash, zsh
+ * and POSIX 2024 support.
+ */
 export function shellWord(text: string): string {
   if (visible(text) !== text)
     return `$'${text

@@ -1,3 +1,8 @@
+// Overview: Turns the results of runs into output. `text/` formats a run for the terminal, `show/`
+// and `diff/` inspect traces, `campaign/` summarizes searches, `export/` writes other tools'
+// formats, and `html/` and `page/` build the HTML report. This file builds the command that
+// reproduces a run, and `run-files.ts` saves a run to disk.
+
 import { fileOfProtocol, isSelfContained } from '../scenario/registry.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
 import { isInside, nodePath, realPath } from '../util/text/paths.ts';
@@ -5,8 +10,8 @@ import { packagePath } from '../util/package-paths.ts';
 import { reproduceWords, shellWord } from './reproduce-words.ts';
 
 /**
- * How to get this very run again from the working directory: printed with every failure, always on one line. `without`: the
- * faults that were left out of it.
+ * Returns the one-line command that reproduces this run from the working directory. `without` lists
+ * the faults that were omitted from the run.
  */
 export function reproduceCommand(
   result: RunResult,
@@ -21,14 +26,18 @@ export function reproduceCommand(
   );
 }
 
-/** As {@link reproduceCommand} in a file for others, who run it where the scenario lies in the same place. */
+/**
+ * Like {@link reproduceCommand}, for files that are shared: it reveals no directories of this
+ * machine.
+ */
 export function sharedReproduceCommand(result: RunResult): string {
   return reproduceCommand(result, [], sharedPath);
 }
 
 /**
- * What a command needs besides the scenario when its protocol is people's own: where that is. Empty for shipped protocols, and
- * for a scenario that is in that file or names it under `protocolFile`.
+ * Returns the `--protocol` option for a user-defined protocol. Returns an empty string for a
+ * built-in protocol, and for a scenario that is defined in the protocol's file or names it under
+ * `protocolFile`.
  */
 export function protocolOption(
   protocol: string,
@@ -42,18 +51,24 @@ export function protocolOption(
   return ` --protocol ${shellWord(written(code))}`;
 }
 
-/** Whether a scenario stands in the file of its protocol's code: `seats.sim.ts:full` stands in `seats.sim.ts`. */
+/**
+ * Returns whether a scenario is defined in its protocol's file, as `seats.sim.ts:full` is in
+ * `seats.sim.ts`.
+ */
 export function isInFile(code: string, scenarioFile: string): boolean {
   const file = nodePath().resolve(scenarioFile);
   return file === code || file.startsWith(`${code}:`);
 }
 
-/** How to get a run again whose schedule stands in its folder. */
+/** Returns the command that replays a saved run with the schedule in its directory. */
 export function reproduceFolderCommand(folder: string): string {
   return `npx splitbrain replay ${shellWord(projectPath(folder))}`;
 }
 
-/** How a command names a scenario: those of the package by their name, others by their path. */
+/**
+ * Returns the command-line argument for a scenario: the name of a bundled scenario, or else its
+ * path.
+ */
 export function scenarioWord(
   name: string,
   file: string | null,
@@ -71,22 +86,31 @@ export function scenarioWord(
     .join('/');
 }
 
-/** As {@link scenarioWord} in a file for others: it holds no path of this machine. */
+/**
+ * Like {@link formatScenarioArgument}, for files that are shared: it reveals no directories of this
+ * machine.
+ */
 export function sharedScenarioWord(name: string, file: string | null): string {
   return scenarioWord(name, file, sharedPath);
 }
 
-/** How a line writes the path of a file, given whole. */
+/** Formats an absolute path for display. */
 export type PathStyle = (path: string) => string;
 
-/** Relative to the working directory, so that a command works in every checkout of the project. */
+/**
+ * Returns the path relative to the working directory, so that a command works in every checkout of
+ * the project.
+ */
 export function projectPath(file: string): string {
   const paths = nodePath();
   const path = paths.relative(process.cwd(), realPath(file)).split(paths.sep).join('/');
   return path.startsWith('-') ? `./${path}` : path;
 }
 
-/** As {@link projectPath}, but only the name where the path would climb to the root and so reveal this machine's directories. */
+/**
+ * Like {@link projectPath}, but returns only the file name if the relative path would pass through
+ * the root and reveal this machine's directories.
+ */
 export function sharedPath(file: string): string {
   const paths = nodePath();
   const cwd = process.cwd();

@@ -13,33 +13,35 @@ import { pathWord, POINTERS } from './path-word.ts';
 import { projectPath } from './reproduce.ts';
 import { runJson } from './export/run-json.ts';
 
-/** Where runs are kept, below the working directory. */
+/** The directory of saved runs, relative to the working directory. */
 export const RUNS = join('.splitbrain', 'runs');
 
-/** What `run.json` keeps: enough to run it again, and to see whether anything it depends on has changed. */
+/**
+ * The contents of `run.json`: enough to replay the run and to detect that its inputs have changed.
+ */
 export interface RunRecord {
   readonly splitbrain: string;
   readonly node: string;
   readonly scenarioFile: string | null;
-  /** The scenario's own text: a replay does not depend on the file. */
+  /** The text of the scenario, so that a replay does not depend on the original file. */
   readonly scenarioText: string;
   readonly seed: string;
   readonly hash: string;
-  /** Of schedule.json as written: tells whether somebody has edited it since. */
+  /** The digest of the original `schedule.json`, used to detect edits. */
   readonly scheduleDigest: string;
   readonly outcome: string;
-  /** Modules of people's own that the scenario's protocol comes from. */
+  /** The user modules that define the scenario's protocol. */
   readonly modules?: readonly string[];
-  /** The clients' names: process i of the history is client i, modulo their number. */
+  /** The client names. Process `i` of the history is client `i % clients.length`. */
   readonly clients?: readonly string[];
   readonly checkpoints: RunResult['checkpoints'];
   readonly run: Record<string, unknown>;
 }
 
 /**
- * Writes the files of a run and returns their folder. Each file appears whole or not at all. `modules`: files of people's own that
- * the protocol comes from.
- * @throws an Error of node:fs
+ * Saves a run and returns its directory. Each file is written atomically.
+ * @param modules The user modules that define the protocol.
+ * @throws The error from `node:fs` if a file cannot be written.
  */
 export function writeRunFiles(
   result: RunResult,
@@ -72,7 +74,6 @@ export function writeRunFiles(
   return folder;
 }
 
-/** Where the files of a run go. */
 export function runFolderOf({
   scenario,
   seed,
@@ -82,14 +83,17 @@ export function runFolderOf({
   return join(RUNS, pathWord(scenario.name), run);
 }
 
-/** Once, the runs of a scenario called `last` were kept where the pointer stands: they go where those of today are. */
+/**
+ * Earlier versions saved the runs of a scenario named `last` at the path of the pointer file. This
+ * moves them to their current directory.
+ */
 function freePointers(): void {
   for (const name of POINTERS)
     if (statSync(join(RUNS, name), { throwIfNoEntry: false })?.isDirectory() === true)
       renameSync(join(RUNS, name), join(RUNS, pathWord(name)));
 }
 
-/** A digest of data, whatever the white space of the file it came from. */
+/** Hashes parsed JSON, so that whitespace in the file does not matter. */
 export function digestOf(data: unknown): string {
   return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 16);
 }

@@ -77,7 +77,7 @@ const OPTION_KEYS: KeySet<CampaignTestOptions> = {
 const ADVICE = Object.fromEntries(
   ['duration', 'faults', 'nemesis', 'network', 'model'].map((key) => [
     key,
-    `write it under \`change\`: { change: { ${key}: ... } }`,
+    `set it under \`change\`: { change: { ${key}: ... } }`,
   ]),
 );
 

@@ -25,12 +25,12 @@ export function explainSeed(
   maxMs: number,
 ): ExplainedSeed | string {
   const { seed, result } = world;
-  if (result === null) return 'it failed before its run';
+  if (result === null) return 'the test failed before it called sim.run()';
   try {
     const subject = testSubject(test, world, file);
     const run = runScenario(compileDocument(subject), { seed });
     if (run.hash !== result.hash || outcomeOf(run.properties) !== 'failed')
-      return 'its body waits for something besides the simulation';
+      return 'the test body awaits something other than the simulation';
     const limits = { maxMs: maxMs * 0.6, explainMs: maxMs * 0.4 };
     return { subject, run, shrunk: maxMs === 0 ? null : shrink({ subject, seed, limits }) };
   } catch (error) {

@@ -97,7 +97,7 @@ async function loadModuleSubject(file: string, wanted?: string): Promise<Subject
   const [text] = own.scenarios.values();
   if (text === undefined)
     throw new Error(
-      `${file} has a protocol and no scenario: export \`scenarios\`, or name a scenario's file and give \`protocols\``,
+      `${file} defines a protocol but no scenario: export \`scenarios\`, or pass a scenario file and set the \`protocols\` option`,
     );
   return readSubject(text, file);
 }

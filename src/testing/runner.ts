@@ -77,8 +77,8 @@ export function shortfallOf(
 ): string | null {
   if (ran >= asked || asked === Infinity) return null;
   const text =
-    `${name}: ${ran} of ${asked} seeds ran in the ${(timeoutMs * SEED_SHARE) / 1_000} s that the test has for them. ` +
-    'Raise timeoutMs, ask for fewer seeds, or make the run shorter.';
+    `${name}: only ${ran} of ${asked} seeds ran within the time budget of ${(timeoutMs * SEED_SHARE) / 1_000} s. ` +
+    'Raise timeoutMs, use fewer seeds, or shorten the run.';
   if (isCi(env) && ran < asked / 2) return `? INCOMPLETE  ${text}`;
   console.warn(text);
   return null;

@@ -105,7 +105,7 @@ const SIM_TEST: EntryPoint = {
   keys: { ...OPTION_KEYS, name: true, title: true },
   advice: {
     sometimes: 'call sim.sometimes(name, rule) in the body',
-    bugs: 'plant them with simulation(), and test that with campaign()',
+    bugs: 'define planted bugs with simulation(), and test them with campaign()',
   },
   olderKeys: ['seed', 'network', 'disk', 'capacity', 'faults'],
 };
@@ -176,7 +176,7 @@ export function createSimTest(
       const missed = [...reached].filter(([, was]) => !was).map(([goal]) => goal);
       if (missed.length > 0)
         throw errorAt(
-          `? VACUOUS  ${name}: never so in any seed: ${missed.join(', ')}. The test was not put to the test: give it more time, more seeds, or other faults.`,
+          `? NOT EXERCISED  ${name}: no seed satisfied these sim.sometimes() conditions: ${missed.join(', ')}. Use a longer run, more seeds or different faults.`,
           declared,
         );
       const shortfall = shortfallOf(name, ran, seeds.count, timeoutMs, env);
@@ -234,7 +234,7 @@ async function runSeed(
     verify.reached.set(goal, was || (verify.reached.get(goal) ?? false));
   if (error === null && result === null)
     return {
-      text: `${name}: the body ended without \`await sim.run(...)\`: nothing was simulated`,
+      text: `${name}: the test body returned without \`await sim.run(...)\`, so nothing was simulated`,
       thrown: null,
     };
   if (divergence !== null)
@@ -259,5 +259,5 @@ function divergenceOf(one: Attempt, other: Attempt): string | null {
   const [a, b] = [one.world.result, other.world.result];
   if (a === null || b === null || a.hash === b.hash) return null;
   const divergence = firstDivergence(a.trace, b.trace);
-  return divergence === null ? 'in their hashes' : divergenceText(divergence, a.nodes);
+  return divergence === null ? 'their trace hashes are different' : divergenceText(divergence, a.nodes);
 }

@@ -208,7 +208,7 @@ export class SimWorld implements RunningSimulation {
   /** Must become true within `liveness` (default 10 s) after the faults have ended. Call it before {@link run}. */
   eventually(name: string, holds: Rule): void {
     if (this.hasRun)
-      throw new Error(`sim.eventually('${name}') came too late: call it before sim.run()`);
+      throw new Error(`sim.eventually('${name}') must be called before sim.run()`);
     this.eventualRules[name] = this.#catchErrors(name, holds);
   }
 
@@ -284,7 +284,7 @@ export class SimWorld implements RunningSimulation {
    * @throws BrokenRule for an `always` that was false, an exception that left a node, and answers that the model does not allow.
    */
   async run(time: string = this.#duration ?? SIMULATION_DEFAULTS.duration): Promise<SimulatedRun> {
-    if (this.hasRun) throw new Error('this world has run already: one run for each seed');
+    if (this.hasRun) throw new Error('sim.run() was already called: a test body can run the simulation only once');
     this.hasRun = true;
     this.durationUs = durationUs(time);
     if (this.#duration !== undefined && durationUs(this.#duration) !== this.durationUs)
@@ -328,6 +328,6 @@ export class SimWorld implements RunningSimulation {
 
 /** An assertion says what is wrong; any other error is the rule's own. */
 function thrownText(error: unknown): string {
-  const isAssertion = error instanceof Error && 'actual' in error;
-  return isAssertion ? error.message : `the rule itself threw: ${String(error)}`;
+  const isAssertion = error instanceof Error && ('actual' in error || 'matcherResult' in error);
+  return isAssertion ? error.message : `the rule threw ${String(error)}`;
 }

@@ -58,9 +58,9 @@ export class TestCoverage {
   describeProblem(): string | null {
     const [idle] = this.#idleFaults ?? [];
     if (idle !== undefined)
-      return `? VACUOUS  ${this.#test.name}: fault ${idle} had no effect in any seed. Change its time or target, or add \`mayMiss: true\` to it.`;
+      return `? NOT EXERCISED  ${this.#test.name}: fault ${idle} had no effect in any seed. Change its time or target, or add \`mayMiss: true\` to it.`;
     const [gap] = listCoverageGaps(this.#tally);
     if (gap === undefined) return this.#undecided;
-    return `? VACUOUS  ${this.#test.name}: no seed put it to the test. Seed ${gap.seed}: ${gap.reason}`;
+    return `? NOT EXERCISED  ${this.#test.name}: no seed exercised the checks. Seed ${gap.seed}: ${gap.reason}`;
   }
 }

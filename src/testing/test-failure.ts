@@ -8,12 +8,13 @@ import { userFrames } from './user-frames.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
 import { fileOfProtocol, PROTOCOLS } from '../scenario/registry.ts';
 import { formatDuration } from '../scenario/spec/units.ts';
-import { PLAIN, wrap, SHORT_HASH_DIGITS } from '../report/text/format.ts';
+import { wrapMessage, PLAIN, wrap, SHORT_HASH_DIGITS } from '../report/text/format.ts';
 import { shellWord } from '../report/reproduce-words.ts';
 import { writeRunFiles } from '../report/run-files.ts';
 import { runStory } from '../report/text/run-text.ts';
 import { chainLines } from '../report/show/chain-lines.ts';
 import { shrinkStory } from '../report/campaign/shrink-text.ts';
+import { formatFailureName } from '../report/text/verdict-text.ts';
 
 const WIDTH = 100;
 
@@ -23,7 +24,7 @@ export type RerunTest = (name: string) => string;
 /** A failed campaign in the frame of every failure: what, how it came, the smallest run, the passing twin, how to repeat it. */
 export function campaignFailure(failed: FailedCampaign, rerun: RerunTest): string {
   const { name, subject, result, bucket, shrunk, run } = failed;
-  const count = `${bucket.signature}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
+  const count = `${formatFailureName(bucket.signature, bucket.sentence)}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
   // People's own protocols were given as objects: no command could find them again.
   const isKnown =
     PROTOCOLS[subject.document.protocol] === subject.protocols[subject.document.protocol];
@@ -97,11 +98,11 @@ function openingLines(run: RunResult, { document }: Subject, modules: readonly s
     const copy = { ...run, scenario, figures: run.figures };
     const folder = writeRunFiles(copy, writeScenario(document), modules);
     return [
-      `  Look        npx splitbrain report ${shellWord(folder)}`,
-      '              (or last-failed; show, replay --step, diff and export take it, too)',
+      `  Inspect     npx splitbrain report ${shellWord(folder)}`,
+      '              (replay -v, show, diff and export also accept this path, or last-failed)',
     ];
   } catch (error) {
-    return [`  (its files could not be written: ${(error as Error).message})`];
+    return [`  (could not save the run: ${(error as Error).message})`];
   }
 }
 
@@ -117,21 +118,21 @@ function plainFailure(
       ? []
       : [
           `${formatDuration(result.virtualUs)} virtual`,
-          `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}, 2 runs equal`,
+          `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}, reproduced twice`,
         ];
-  const rule = error instanceof BrokenRule ? ` › ${error.rule}` : '';
+  const rule = error instanceof BrokenRule ? ` › ${formatFailureName(error.rule, error.message)}` : '';
   const broken = result?.broken ?? null;
   const stack = error.cause instanceof Error ? userFrames(error.cause)[0] : undefined;
   return [
     [`✗ ${name}${rule}`, `seed ${seed}`, ...facts].join('   '),
     '',
-    ...wrap(error.message, WIDTH - 2, '').map((line) => `  ${line}`),
+    ...wrapMessage(error.message, WIDTH - 2).map((line) => `  ${line}`.trimEnd()),
     ...(broken === null
       ? []
       : [`    At event ${broken.event}, ${formatDuration(broken.timeUs)} into the run.`]),
     ...(stack === undefined ? [] : [`    ${stack.trim()}`]),
     '',
-    ...wrap(`No story of this run: ${reason}`, WIDTH - 2, '').map((line) => `  ${line}`),
+    ...wrap(`The run was not shrunk or traced: ${reason}`, WIDTH - 2, '').map((line) => `  ${line}`),
     `  Reproduce   ${reproduce}`,
   ].join('\n');
 }

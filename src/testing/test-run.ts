@@ -21,7 +21,7 @@ import { EXPECTATIONS, testProtocol, type TestRun } from './test-protocol.ts';
 import { compileTest, writeTestDocument } from './test-scenario.ts';
 import { userFrames } from './user-frames.ts';
 
-const LONGEST_SENTENCE = 300;
+
 
 /** What came of a test's body under one seed. */
 export interface Attempt {
@@ -139,7 +139,7 @@ class CarriedBody implements TestRun {
       this.#error = error;
     });
     if (!this.world.hasRun)
-      throw new Error(`${name}: the body does not come to \`sim.run(...)\` without waiting`);
+      throw new Error(`${name}: the test body must not await anything before \`sim.run(...)\``);
   }
 
   end(run: EndedRun): readonly InvariantViolation[] {
@@ -151,11 +151,7 @@ class CarriedBody implements TestRun {
   }
 }
 
-/** Runners lay out what they compared over many lines. */
-function oneLine(message: string): string {
-  const text = stripVTControlCharacters(message).replaceAll(/\s+/g, ' ').trim();
-  return text.length <= LONGEST_SENTENCE ? text : `${text.slice(0, LONGEST_SENTENCE)}...`;
-}
+
 
 /** An expectation at the end of a body, by its line: others of the same body are other mistakes. */
 function unmet(thrown: unknown): InvariantViolation {
@@ -165,7 +161,7 @@ function unmet(thrown: unknown): InvariantViolation {
   return {
     invariant: EXPECTATIONS,
     ...tell(
-      { ...fact`${oneLine(error.message)}`, kind: `${error.name} at line ${line}` },
+      { ...fact`${stripVTControlCharacters(error.message).trim()}`, kind: `${error.name} at line ${line}` },
       frame === undefined ? [] : [because('stack frame', fact`${frame.trim()}`)],
     ),
     nodes: [],

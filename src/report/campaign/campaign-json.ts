@@ -10,7 +10,10 @@ import { fileOfProtocol } from '../../scenario/registry.ts';
 import { reproduceBucket } from './campaign-text.ts';
 import { isInFile, projectPath, scenarioWord } from '../reproduce.ts';
 
-/** What adding up needs of a scenario on a machine that has neither its file nor its protocol's code. */
+/**
+ * Records what `merge` needs to know about a scenario on a machine that has neither its file nor
+ * its protocol's code.
+ */
 function recordedSubject({ document, file, protocols, recorded }: Subject): RecordedSubject {
   if (recorded !== undefined) return recorded;
   const word = scenarioWord(document.name, file, projectPath);
@@ -27,7 +30,9 @@ function recordedSubject({ document, file, protocols, recorded }: Subject): Reco
   };
 }
 
-/** A campaign as data, the shape of docs/reference/output.md and more. Seeds and hashes are strings. */
+/**
+ * Converts a campaign to the JSON format in docs/reference/output.md. Seeds and hashes are strings.
+ */
 export function campaignJson(
   result: CampaignResult,
   requireCoverage: boolean,

@@ -1,25 +1,28 @@
-// Not log-update: redrawing a few lines does not justify its six dependencies.
+// This does not use log-update, because redrawing a few lines does not justify its six
+// dependencies.
 import type { CampaignProgress } from '../../search/campaign/campaign.ts';
 import { bucketsOf } from '../../search/campaign/tally.ts';
 import { missedGoals } from '../../search/campaign/verdict.ts';
 import { formatDuration } from '../text/format.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const BAR = 14;
 const MAX_KINDS = 6;
 
-/** One line that tells how far a campaign is, for logs. */
+/** Formats the progress of a campaign as one line, for logs. */
 export function progressLine({ tally, done, total, elapsedMs, workers }: CampaignProgress): string {
   const share = total === Infinity ? '' : ` / ${total}`;
   const kinds = Object.keys(tally.buckets).length;
   return (
     `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${share} seeds   ${rate(done, elapsedMs)}/s   ` +
-    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${kinds} kinds of failure in ${tally.failed} runs   ${tally.inconclusive} inconclusive`
+    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${kinds} distinct failures in ${tally.failed} runs   ${tally.inconclusive} inconclusive`
   );
 }
 
 /**
- * The display of a terminal, six lines. Time left is told only when the number of seeds is fixed; a time
- * budget shows how long nothing new has been seen, which answers whether to go on.
+ * Formats the six-line progress display for a terminal. The remaining time appears only if the
+ * number of seeds is fixed. The time since the last new behaviour helps the user decide whether to
+ * continue.
  */
 export function progressDisplay(progress: CampaignProgress): string[] {
   const { tally, done, total, elapsedMs, workers, subjects, timeMs, sinceNewMs } = progress;
@@ -38,7 +41,7 @@ export function progressDisplay(progress: CampaignProgress): string[] {
     `  faults   ${faults(progress)}`,
     `  ${goals(progress)}   last new behaviour ${clock(sinceNewMs)} ago`,
     `  failures ${failures(progress)}`,
-    `  inconclusive ${tally.inconclusive}   non-deterministic ${tally.divergenceCount}   not judged ${tally.errorCount}`,
+    `  inconclusive ${tally.inconclusive}   non-deterministic ${tally.divergenceCount}   not checked ${tally.errorCount}`,
   ];
 }
 
@@ -60,11 +63,11 @@ function operations({ tally }: CampaignProgress): string {
 function faults({ tally }: CampaignProgress): string {
   const kinds = Object.entries(tally.faults).sort(([, a], [, b]) => b.bit - a.bit);
   if (kinds.length === 0) return 'none';
-  const never = kinds.filter(([, { bit }]) => bit === 0).map(([kind]) => kind);
+  const never = kinds.filter(([, { bit }]) => bit === 0).map(([kind]) => displayName(kind));
   const shown = kinds
     .filter(([, { bit }]) => bit > 0)
     .slice(0, MAX_KINDS)
-    .map(([kind, { bit }]) => `${kind} ${short(bit)}`);
+    .map(([kind, { bit }]) => `${displayName(kind)} ${short(bit)}`);
   const more = kinds.length - never.length - shown.length;
   return [
     ...shown,
@@ -85,15 +88,15 @@ function failures({ tally }: CampaignProgress): string {
   if (buckets.length === 0) return 'none';
   const shown = buckets
     .slice(0, 2)
-    .map(({ signature, count, seed }) => `${signature} (${count}x, shortest seed ${seed})`);
-  return `${buckets.length} kinds / ${tally.failed} runs   ${shown.join('   ')}`;
+    .map(({ signature, count, seed }) => `${displayName(signature)} (${count}x, shortest seed ${seed})`);
+  return `${buckets.length} distinct in ${tally.failed} runs   ${shown.join('   ')}`;
 }
 
 function rate(done: number, elapsedMs: number): string {
   return (done / (elapsedMs / 1_000)).toFixed(1);
 }
 
-/** `42s`, `6m12s`, `3h05m`. */
+/** Formats a duration as `42s`, `6m12s` or `3h05m`. */
 function clock(ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   const two = (value: number): string => String(value).padStart(2, '0');
@@ -102,7 +105,7 @@ function clock(ms: number): string {
   return `${Math.floor(seconds / 3_600)}h${two(Math.floor(seconds / 60) % 60)}m`;
 }
 
-/** `412 k`, `1.9 G`. */
+/** Abbreviates a count as `412 k` or `1.9 G`. */
 function short(value: number): string {
   if (value < 1_000) return String(Math.round(value));
   const units = ['k', 'M', 'G', 'T'];

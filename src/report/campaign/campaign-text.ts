@@ -1,3 +1,7 @@
+// Overview: Terminal text and JSON for the commands that run many simulations: `fuzz` (this file
+// and `campaign-json.ts`), `shrink`, `explore`, `likelihood` and `mutants` (`kill-table.ts`). The
+// modules only format results that `src/search` has computed.
+
 import type { CampaignComparison } from '../../search/campaign/compare.ts';
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import type { Subject } from '../../search/documents/document.ts';
@@ -8,7 +12,7 @@ import { formatRequestCounts } from '../../scenario/checks/services/service-summ
 import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-watch.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
 import { figureTallyLines } from './figure-tally-lines.ts';
-import {
+import { counted, grouped, wrapMessage,
   formatDuration,
   paint,
   verdictSign,
@@ -20,10 +24,15 @@ import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
 import { projectPath, protocolOption, scenarioWord, type PathStyle } from '../reproduce.ts';
 import { shellWord } from '../reproduce-words.ts';
 import { alignLeft, formatTable } from '../../util/text/table.ts';
+import { displayName } from '../../util/aliases.ts';
+import { formatFailureName } from '../text/verdict-text.ts';
+import { describeTotalEffect } from '../text/describe-fault.ts';
 
 const WIDTH = 100;
 
-/** A campaign's end for people; the last line is always `N passed, N failed, N inconclusive`. */
+/**
+ * Formats the result of a campaign. The last line is always `N passed, N failed, N inconclusive`.
+ */
 export function campaignText(
   result: CampaignResult,
   style: Style,
@@ -50,7 +59,7 @@ export function campaignText(
       lines.push(...wrap(`  ${signOf(judgement.verdict, style)} ${reason}`, WIDTH, '      '));
   }
   const more = result.tally.divergenceCount - result.tally.divergences.length;
-  if (more > 0) lines.push(`    and ${more} more runs that differ when run again`);
+  if (more > 0) lines.push(`    and ${more} more non-deterministic runs`);
   if (result.ended !== 'complete') lines.push('', `  ${endText(result, hasState)}`);
   lines.push('', campaignSummary(result));
   return lines;
@@ -58,7 +67,7 @@ export function campaignText(
 
 export function campaignSummary(result: Pick<CampaignResult, 'tally' | 'subjects'>): string {
   const { tally } = result;
-  const errors = tally.errorCount === 0 ? '' : `, ${tally.errorCount} not judged`;
+  const errors = tally.errorCount === 0 ? '' : `, ${tally.errorCount} not checked`;
   const { passed, failed, inconclusive } = outcomeCounts(result);
   return `${passed} passed, ${failed} failed, ${inconclusive} inconclusive${errors}`;
 }
@@ -71,26 +80,29 @@ function signOf(verdict: string, style: Style): string {
 }
 
 function endText(result: CampaignResult, hasState: boolean): string {
-  const done = `${result.seedsDone} of ${result.seedsAsked === Infinity ? 'endless' : String(result.seedsAsked)} seeds`;
-  if (result.ended === 'time') return `The time is up after ${done}.`;
+  const done = `${result.seedsDone}${result.seedsAsked === Infinity ? '' : ` of ${result.seedsAsked}`} seeds`;
+  if (result.ended === 'time') return `Reached the time limit after ${done}.`;
   if (result.ended === 'state-file')
-    return `Stopped after ${done}: the state file cannot be written (${result.stateError ?? ''}). Free some space, name another with --state, or go without: --no-state.`;
-  return `Interrupted after ${done}${hasState ? '; --resume goes on from here' : ''}.`;
+    return `Stopped after ${done}: cannot write the state file (${result.stateError ?? ''}). Free some disk space, choose another file with --state, or pass --no-state.`;
+  return `Interrupted after ${done}${hasState ? '; continue with --resume' : ''}.`;
 }
 
 function bucketText(result: CampaignResult, bucket: Bucket, style: Style): string[] {
-  const head = `${verdictSign(style, 'violated')} ${bucket.scenario}: ${bucket.signature}`;
+  const head = `${verdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(bucket.signature, bucket.sentence)}`;
   const facts = `${bucket.count} of ${result.tally.runs} runs   shortest: seed ${bucket.seed}, ${bucket.events} events, trace ${bucket.hash.slice(0, 8)}`;
   return [
     paint(style, 'red', head),
-    paint(style, 'dim', `    ${facts}`),
-    ...wrap(`  ${bucket.sentence}`, WIDTH, '    ').map((line) => `  ${line}`),
+    ...wrapMessage(bucket.sentence, WIDTH - 4).map((line) => `    ${line}`.trimEnd()),
+ paint(style, 'dim', `    ${facts}`),
     `    Reproduce   ${reproduceBucket(result, bucket)}`,
-    `    Smaller     ${shrinkCommand(result, bucket)}`,
+    `    Shrink      ${shrinkCommand(result, bucket)}`,
   ];
 }
 
-/** The run of a bucket again; `written` says how paths are written. */
+/**
+ * Returns the command that replays the shortest run of a failure bucket. `formatPath` formats its
+ * file paths.
+ */
 export function reproduceBucket(
   result: CampaignResult,
   bucket: Bucket,
@@ -117,7 +129,10 @@ function wordsOf(
   return [shellWord(word), '--seed', shellWord(seed), ...flags].join(' ') + option;
 }
 
-/** How a command names a scenario, and what it needs besides: with a space before it, or empty. */
+/**
+ * Returns the command-line argument that identifies a scenario, and any option that it needs (with
+ * a leading space).
+ */
 function namesOf(
   scenario: string,
   subject: Subject | undefined,
@@ -126,7 +141,8 @@ function namesOf(
   const file = subject?.file ?? null;
   const protocol = subject?.document.protocol ?? '';
   if (subject?.recorded !== undefined) {
-    // Where the campaign ran is another place: its own words hold there, and in every checkout of that project.
+    // The campaign ran on another machine. The paths that it recorded are valid in every checkout
+    // of the project.
     const { word, protocol: own } = subject.recorded;
     return { word, option: own?.file === undefined ? '' : ` --protocol ${shellWord(own.file)}` };
   }
@@ -141,11 +157,12 @@ function tallyText(result: CampaignResult, style: Style): string[] {
   const rate = (result.seedsDone - result.resumed) / (elapsedMs / 1_000);
   const lines = [
     `  ${tally.runs} runs in ${(elapsedMs / 1_000).toFixed(1)} s (${rate.toFixed(1)} seeds/s, ${workers} ${workers === 1 ? 'worker' : 'workers'})   ` +
-      `${formatDuration(tally.virtualUs)} virtual   ${tally.events} events   ${tally.verified} runs repeated, ${tally.divergenceCount} differ`,
+      `${formatDuration(tally.virtualUs)} virtual   ${grouped(tally.events)} events`,
+`  determinism check: ${counted(tally.verified, 'run')} repeated, ${tally.divergenceCount} diverged`,
   ];
   const pairs = Object.keys(tally.pairs).length;
   lines.push(
-    `  last new behaviour ${(result.sinceNewMs / 1_000).toFixed(1)} s before the end (${pairs} pairs of marks, faults with an effect, outcomes and verdicts seen in one run)`,
+    `  last new behaviour ${(result.sinceNewMs / 1_000).toFixed(1)} s before the end (${pairs} distinct pairs of marks, faults, outcomes and verdicts)`,
     ...propertyTable(result),
   );
   const requests = tally.requests === undefined ? '' : formatRequestCounts(tally.requests);
@@ -167,14 +184,11 @@ function tallyText(result: CampaignResult, style: Style): string[] {
   const faults = Object.entries(tally.faults).sort(([a], [b]) => (a < b ? -1 : 1));
   if (faults.length > 0) {
     const warning = paint(style, 'yellow', '  <- never had an effect');
-    const rows = faults.map(([kind, { drawn, began, bit, effect }]) => [
-      kind,
-      drawn,
-      began,
+    const rows = faults.map(([kind, { drawn, began, bit, effect }]) => [displayName(kind), drawn, began,
       bit,
-      `${effect}${bit === 0 ? warning : ''}`,
+      bit === 0 ? `0${warning}` : describeTotalEffect(kind, effect),
     ]);
-    lines.push('', ...formatCounts(['faults', 'drawn', 'began', 'acted', 'effect'], rows));
+    lines.push('', ...formatCounts(['faults', 'scheduled', 'injected', 'effective', 'total effect'], rows));
   }
   const marks = markCounts(result);
   if (marks.length > 0)
@@ -183,7 +197,10 @@ function tallyText(result: CampaignResult, style: Style): string[] {
   return lines;
 }
 
-/** A row for each property that did not hold everywhere, and one for all the others. */
+/**
+ * Formats one row for each property that did not pass in every run, and one line for all the
+ * others.
+ */
 function propertyTable({ tally, subjects }: CampaignResult): string[] {
   const rows = Object.entries(tally.verdicts);
   if (rows.length === 0) return [];
@@ -193,11 +210,11 @@ function propertyTable({ tally, subjects }: CampaignResult): string[] {
   const told = rows.filter((row) => !isPlain(row) && !never.includes(row));
   const nameOf = ([name]: (typeof rows)[number]): string =>
     subjects.length === 1 ? name.slice(name.indexOf('/') + 1) : name;
-  const names = told.map(nameOf);
+  const names = told.map(nameOf).map(displayName);
   const others = rows.length - told.length - never.length;
   const excused = told.some(([, { notJudged = 0 }]) => notJudged > 0);
-  const head = ['properties', 'held', 'violated', 'inconclusive', 'vacuous'];
-  if (excused) head.push('not judged');
+  const head = ['properties', 'passed', 'violated', 'inconclusive', 'not exercised'];
+  if (excused) head.push('not checked');
   const counts = told.map(([, verdicts], index) => {
     const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0, notJudged = 0 } = verdicts;
     const cells = [names[index]!, holds - notJudged, violated, inconclusive, vacuous];
@@ -205,13 +222,13 @@ function propertyTable({ tally, subjects }: CampaignResult): string[] {
   });
   const lines = ['', ...formatCounts(head, counts)];
   if (others > 0)
-    lines.push(`    ${others} ${told.length > 0 ? 'others' : 'properties'} held in every run`);
+    lines.push(`    ${counted(others, `${told.length > 0 ? 'other ' : ''}property`, `${told.length > 0 ? 'other ' : ''}properties`)} passed in every run`);
   if (Object.keys(tally.operations).length === 0 && isOnlyServices(rows.map(nameOf)))
-    lines.push('    answers were not judged: clients `record` nothing');
+    lines.push('    responses were not checked: the clients do not call `record()`');
   if (never.length > 0)
     lines.push(
       ...wrap(
-        `${never.map(nameOf).join(', ')}: not judged in any run; \`splitbrain run --verbose\` says why`,
+        `${never.map(nameOf).map(displayName).join(', ')}: not checked in any run; \`splitbrain run -v\` shows why`,
         WIDTH - 4,
         '  ',
       ).map((line) => `    ${line}`),
@@ -219,7 +236,7 @@ function propertyTable({ tally, subjects }: CampaignResult): string[] {
   return lines;
 }
 
-/** Services without a rule or a model: only what any service must do is looked for. */
+/** Returns whether only the built-in service checks ran, with no user-defined rule or model. */
 function isOnlyServices(properties: readonly string[]): boolean {
   const known = [NO_EXCEPTIONS, COVERAGE, ...SERVICE_INVARIANTS.map(({ name }) => name)];
   return properties.length === known.length && known.every((name) => properties.includes(name));
@@ -227,31 +244,37 @@ function isOnlyServices(properties: readonly string[]): boolean {
 
 function comparisonText({ appeared, ongoing, gone }: CampaignComparison): string[] {
   const kinds = (names: readonly string[], word: string): string[] =>
-    names.map((name) => `    ${alignLeft(word, 8)} ${name}`);
+    names.map((name) => `    ${alignLeft(word, 8)} ${displayName(name)}`);
   const all = [...kinds(appeared, 'new'), ...kinds(ongoing, 'ongoing'), ...kinds(gone, 'gone')];
-  return all.length === 0 ? [] : ['', '  against the previous campaign', ...all];
+  return all.length === 0 ? [] : ['', '  compared with the previous campaign', ...all];
 }
 
-/** What the corpus expects, and whether it was seen: that a seed did not show it does not say that it is mended. */
+/**
+ * Lists the known failures from the corpus and whether each occurred. A failure that did not occur
+ * is not necessarily fixed.
+ */
 function knownText({ tally, plan: { known = [] } }: CampaignResult): string[] {
   if (known.length === 0) return [];
   const seen = bucketsOf({ buckets: tally.known ?? {} });
   const unseen = known.filter(({ signature }) => seen.every((one) => one.signature !== signature));
   return [
     '',
-    '  known failures, which fail no run',
+    '  known failures (these do not fail the campaign)',
     ...seen.map(
       ({ scenario, signature, count, seed }) =>
-        `    ${scenario}: ${signature}   ${count} of ${tally.runs} runs, as seed ${seed}`,
+        `    ${scenario}: ${displayName(signature)}   ${count} of ${tally.runs} runs, for example seed ${seed}`,
     ),
     ...unseen.map(
       ({ signature }) =>
-        `    ${signature}   in no run: \`splitbrain corpus verify\` says whether it is mended`,
+        `    ${displayName(signature)}   not seen: \`splitbrain corpus verify\` checks whether it is fixed`,
     ),
   ];
 }
 
-/** Formats a table whose rows are a name and its counts, with the names indented below the head. */
+/**
+ * Formats a table in which each row is a name and its counts. The names are indented below the
+ * header.
+ */
 function formatCounts(
   head: readonly string[],
   rows: readonly (readonly (string | number)[])[],

@@ -2,23 +2,24 @@ import { describeBounds } from '../../search/explore/bounds.ts';
 import type { ExploredViolation, Exploring } from '../../search/explore/explore.ts';
 import type { SmallWorld } from '../../search/explore/small-world.ts';
 import type { ScenarioNotes } from '../../search/documents/write-scenario.ts';
-import { counted, paint, verdictSign, wrap, type Style } from '../text/format.ts';
+import { counted, paint, verdictSign,  wrapMessage,  type Style } from '../text/format.ts';
 import { projectPath, protocolOption } from '../reproduce.ts';
 import { shellWord } from '../reproduce-words.ts';
+import { displayName } from '../../util/aliases.ts';
 
-/** An exploration that is over. */
+/** The result of a finished exploration. */
 export interface ToldExploration {
   readonly world: SmallWorld;
   readonly end: 'covered' | 'violated' | 'states' | 'time' | 'interrupted';
   readonly reached: Exploring;
   readonly elapsedMs: number;
-  /** Where the story of each violation was written. */
+  /** The scenario file that was written for each violation. */
   readonly files: readonly string[];
 }
 
 const WIDTH = 100;
 
-/** What was visited, what was found, and what that proves. */
+/** Formats the states visited, the violations found, and whether the search was exhaustive. */
 export function explorationText(told: ToldExploration, style: Style): string[] {
   const { world, reached, files } = told;
   const { document } = world.subject;
@@ -31,9 +32,9 @@ export function explorationText(told: ToldExploration, style: Style): string[] {
   for (const [index, violation] of reached.violations.entries())
     lines.push(...violationLines(violation, files[index]!, document.protocol, style), '');
   lines.push(
-    `  ${counted(reached.states, 'different state')}, ${counted(reached.transitions, 'step')}, the longest story ${counted(reached.depth, 'step')}`,
+    `  ${counted(reached.states, 'distinct state')}, ${counted(reached.transitions, 'step')}, longest path ${counted(reached.depth, 'step')}`,
     ...cutLines(reached).map((line) => `  ${line}`),
-    `  ${rate(told)} steps a second; to come back to a state ${replayShare(reached)} steps were executed again for each`,
+    `  ${rate(told)} steps/s; ${replayShare(reached)} steps replayed per new step to restore states`,
     '',
     conclusion(told, style),
   );
@@ -51,9 +52,9 @@ function violationLines(
     paint(
       style,
       'red',
-      `${verdictSign(style, 'violated')} ${property} violated, in ${path.length} steps`,
+      `${verdictSign(style, 'violated')} ${displayName(property)} violated in ${counted(path.length, 'step')}`,
     ),
-    ...wrap(sentence, WIDTH - 2, '').map((line) => `  ${line}`),
+    ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`),
     `  Written to  ${file}`,
     `  Reproduce   npx splitbrain run ${shellWord(projectPath(file))} -v${protocolOption(protocol, file)}`,
   ];
@@ -61,43 +62,45 @@ function violationLines(
 
 function cutLines({ ends, cutByDepth, cutByMessages, frontier }: Exploring): string[] {
   return [
-    `${counted(ends, 'state')} in which nothing more can happen within the bounds`,
+    `${counted(ends, 'terminal state')} (no further step is possible within the bounds)`,
     ...(cutByDepth > 0
-      ? [`${counted(cutByDepth, 'state')} not followed: the story is as long as allowed`]
+      ? [`${counted(cutByDepth, 'state')} not expanded: depth limit reached`]
       : []),
     ...(cutByMessages > 0
-      ? [`${counted(cutByMessages, 'state')} not followed: more messages under way than allowed`]
+      ? [`${counted(cutByMessages, 'state')} not expanded: too many messages in flight`]
       : []),
-    ...(frontier > 0 ? [`${counted(frontier, 'state')} not followed yet`] : []),
+    ...(frontier > 0 ? [`${counted(frontier, 'state')} not expanded yet`] : []),
   ];
 }
 
 function conclusion({ end, reached }: ToldExploration, style: Style): string {
   const found = reached.violations.length;
   if (reached.transitions === 0)
-    return 'nothing shown: these bounds allow no step. Give wider --bounds';
+    return 'nothing was checked: these bounds allow no step. Widen --bounds';
   switch (end) {
     case 'covered':
       return `${paint(style, 'green', verdictSign(style, 'holds'))} covered: every state within these bounds was visited, and no property is violated${lost(reached)}`;
     case 'violated':
       return reached.frontier === 0
         ? `covered: every state within these bounds was visited; ${found} ${found === 1 ? 'property is' : 'properties are'} violated`
-        : 'stopped at the first violation; --all goes on';
+        : 'stopped at the first violation; use --all to continue';
     case 'states':
-      return 'not covered: --states were visited first';
+      return 'not covered: reached the --states limit';
     case 'time':
-      return 'not covered: --time was over first';
+      return 'not covered: reached the --time limit';
     case 'interrupted':
-      return 'interrupted: this is what was covered by then';
+      return 'interrupted: the results above are partial';
   }
 }
 
-/** What a hash of the state may have cost. */
+/** States are compared by hash, so a collision could have hidden a state. */
 function lost({ states }: Exploring): string {
-  return ` (chance that two states were taken for one: below ${collisionBound(states)})`;
+  return ` (probability of a state hash collision: below ${collisionBound(states)})`;
 }
 
-/** An upper bound, by the birthday argument, of any two of `states` 53-bit hashes being equal. */
+/**
+ * Returns the birthday bound on the probability that any two of `states` 53-bit hashes are equal.
+ */
 function collisionBound(states: number): string {
   const bound = (states * states) / 2 / 2 ** 53;
   return bound === 0 ? '1e-15' : bound.toExponential(0);
@@ -111,7 +114,6 @@ function replayShare({ replayed, transitions }: Exploring): string {
   return (replayed / Math.max(1, transitions)).toFixed(1);
 }
 
-/** As data. */
 export function explorationJson(told: ToldExploration): Record<string, unknown> {
   const { world, end, reached, elapsedMs, files } = told;
   const { violations, ...counts } = reached;
@@ -135,14 +137,14 @@ export function explorationJson(told: ToldExploration): Record<string, unknown> 
   };
 }
 
-/** Comments for the file that a violation is written to. */
+/** Returns the header comments for the scenario file that reproduces a violation. */
 export function storyNotes(violation: ExploredViolation, bounds: string): ScenarioNotes {
   return {
     head: [
-      `A story of ${violation.path.length} steps that shows: ${violation.property}`,
-      ...wrap(violation.sentence, WIDTH, ''),
+      `Violates ${displayName(violation.property)} in ${violation.path.length} steps.`,
+      ...wrapMessage(violation.sentence, WIDTH),
       `Found by exploring every order of steps within ${bounds}.`,
-      'One step every 20us; what is not named here stays on its way, and timers fire only when told to.',
+      'Steps are 20us apart. Messages that are not listed stay in flight, and only the listed timers fire.',
     ],
   };
 }

@@ -4,25 +4,28 @@ import { figureText } from '../../scenario/metrics/figure-text.ts';
 import { figureTableOf } from '../../scenario/metrics/run-figures.ts';
 import { wrap } from '../text/format.ts';
 import { formatTable } from '../../util/text/table.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const WIDTH = 100;
-const HEAD = ['figures', 'median', '99% within', 'worst', 'seed'] as const;
+const HEAD = ['metrics', 'median', 'p99', 'worst', 'seed'] as const;
 
 interface SummedFigure {
   readonly scenario: string;
   readonly name: string;
   readonly unit: FigureTally['unit'];
-  /** Runs in which it had a value. */
+  /** Number of runs that measured this metric. */
   readonly runs: number;
   readonly median: number;
-  /** 99 of 100 runs were so good or better. */
+  /** The value that 99% of the runs matched or bettered. */
   readonly p99: number;
   readonly worst: number;
-  /** Of the worst run. */
+  /** The seed of the worst run. */
   readonly seed: string;
 }
 
-/** What the runs of a campaign measured, as data; without counts of which neither more nor less is better. */
+/**
+ * Summarizes the metrics of a campaign. Metrics for which neither direction is better are omitted.
+ */
 export function summedFigures({ tally, subjects }: CampaignResult): SummedFigure[] {
   const { figures = {} } = tally;
   return subjects.flatMap(({ document, protocols }) => {
@@ -46,12 +49,12 @@ export function summedFigures({ tally, subjects }: CampaignResult): SummedFigure
   });
 }
 
-/** The same as a table; empty when nobody asked. */
+/** Formats the metric summary as a table. Returns no lines if metrics were not collected. */
 export function figureTallyLines(result: CampaignResult): string[] {
   const all = summedFigures(result);
   if (all.length === 0) return [];
   const nameOf = ({ scenario, name }: SummedFigure): string =>
-    result.subjects.length === 1 ? name : `${scenario}/${name}`;
+    result.subjects.length === 1 ? displayName(name) : `${scenario}/${displayName(name)}`;
   const isZero = ({ median, worst }: SummedFigure): boolean => median === 0 && worst === 0;
   const zeros = all.filter(isZero).map(nameOf);
   const rows = all
@@ -59,7 +62,7 @@ export function figureTallyLines(result: CampaignResult): string[] {
     .map((figure) => {
       const { unit, runs, median, p99, worst, seed } = figure;
       const values = [median, p99, worst].map((value) => figureText({ name: '', unit, value }));
-      // Most runs have no partition, say.
+      // Some metrics apply only to some runs, such as those with a partition.
       const note = runs === result.tally.runs ? '' : `   (measured in ${runs} runs)`;
       return [nameOf(figure), ...values, seed + note];
     });

@@ -1,13 +1,17 @@
 import type { HuntSummary, ZooBug, ZooResult } from '../../search/mutants/zoo.ts';
 import { paint, verdictSign, type Style } from '../text/format.ts';
 import { formatTable } from '../../util/text/table.ts';
+import { displayName } from '../../util/aliases.ts';
 
-/** Found by some search, or at least by the scenario made for it. */
+/** Returns whether a search or the bug's dedicated scenario detected it. */
 export function isFound(bug: ZooBug): boolean {
   return bug.hunts.some(({ foundIn }) => foundIn > 0) || (bug.scripted?.by ?? null) !== null;
 }
 
-/** The zoo as a table: what caught each bug, after how many seeds and events, and what clients alone would have seen. */
+/**
+ * Formats the mutation testing results: the property that caught each bug, the seeds that it took,
+ * and whether the client history alone would have revealed it.
+ */
 export function killTable(result: ZooResult, style: Style): string[] {
   const rows = result.bugs.map((bug) => bugCells(bug, style));
   const head = [
@@ -15,9 +19,9 @@ export function killTable(result: ZooResult, style: Style): string[] {
     'bug',
     'rarity',
     ...(result.bugs[0]?.hunts ?? []).map(headOf),
-    'by',
-    'clients alone',
-    'own scenario',
+    'caught by',
+    'history only',
+    'dedicated scenario',
   ];
   const lines = formatTable([head, ...rows]).map((line, index) => {
     if (index === 0) return paint(style, 'dim', line);
@@ -34,13 +38,13 @@ export function killTable(result: ZooResult, style: Style): string[] {
       )}`,
     );
   const blackBox = result.bugs.flatMap(({ blackBox: one }) => (one === null ? [] : [one]));
-  if (blackBox.length > 0) lines.push(`  ${strategyLine('random, clients alone', blackBox)}`);
+  if (blackBox.length > 0) lines.push(`  ${strategyLine('random, history only', blackBox)}`);
   lines.push(
     `correct code: ${correct.falseAlarms} false alarms in ${correct.seeds} seeds`,
     ...Object.entries(correct.alarmSeeds).map(
-      ([signature, seed]) => `  ${signature}   seed ${seed}`,
+      ([signature, seed]) => `  ${displayName(signature)}   seed ${seed}`,
     ),
-    ...correct.errors.slice(0, 10).map((error) => `  not judged: ${error}`),
+    ...correct.errors.slice(0, 10).map((error) => `  not checked: ${error}`),
   );
   return lines;
 }
@@ -58,15 +62,18 @@ function bugCells(bug: ZooBug, style: Style): string[] {
     definition.id,
     definition.rarity,
     ...hunts.map(huntCell),
-    `${by}${expected}`,
+    `${displayName(by)}${expected}`,
     blackBox === null
       ? ''
-      : `${huntCell(blackBox)}${blackBox.by === null ? '' : ` ${blackBox.by}`}`,
-    scripted === null ? '' : `${scripted.scenario}: ${scripted.by ?? 'nothing'}`,
+      : `${huntCell(blackBox)}${blackBox.by === null ? '' : ` ${displayName(blackBox.by)}`}`,
+    scripted === null ? '' : `${scripted.scenario}: ${displayName(scripted.by ?? 'not caught')}`,
   ];
 }
 
-/** `17` of one search; `17 (2 of 3)` when not every search found it; `-` when none did; empty when none was made. */
+/**
+ * Formats the median seed count: `17`, or `17 (2 of 3)` if only some searches found the bug.
+ * Returns `-` if none found it, and an empty string if none ran.
+ */
 function huntCell({ foundIn, repeats, seeds }: HuntSummary): string {
   if (repeats === 0) return '';
   if (foundIn === 0) return '-';
@@ -79,10 +86,10 @@ function strategyLine(name: string, hunts: readonly HuntSummary[]): string {
   const bugs = hunts.filter(({ foundIn }) => foundIn > 0).length;
   const seeds = hunts.reduce((sum, hunt) => sum + hunt.seeds, 0);
   const seconds = hunts.reduce((sum, { milliseconds }) => sum + milliseconds, 0) / 1_000;
-  return `${name}: ${bugs} bugs, ${found} of ${searches} searches; the median searches together ${seeds} seeds, ${seconds.toFixed(1)} CPU s`;
+  return `${name}: ${bugs} bugs found, in ${found} of ${searches} searches; sum of medians: ${seeds} seeds, ${seconds.toFixed(1)} CPU s`;
 }
 
-/** The shape of docs/reference/output.md and more. */
+/** Converts the results to the JSON format in docs/reference/output.md. */
 export function zooJson(result: ZooResult): Record<string, unknown> {
   return {
     bugs: result.bugs.map((bug) => {

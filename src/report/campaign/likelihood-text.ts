@@ -2,10 +2,11 @@ import type { Likelihood, LikelihoodPoint } from '../../search/shrink/likelihood
 import { describeRow } from '../text/describe-row.ts';
 import { grouped, paint, visible, type Style } from '../text/format.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const BAR = 40;
 
-/** The curve, a line a cut, and what happened at the largest rise. */
+/** Formats the failure probability at each branch point, and the events at its largest increase. */
 export function* likelihoodText(
   run: RecordedRun,
   property: string,
@@ -14,7 +15,7 @@ export function* likelihoodText(
   finished = true,
 ): Generator<string> {
   const { result, names } = run;
-  yield `${result.scenario.name}: how often ${property} is still violated when chance is fresh from an event on`;
+  yield `${result.scenario.name}: how often ${displayName(property)} is still violated when the run is reseeded after an event`;
   yield `${'after'.padStart(8)}  ${'time'.padStart(11)}  ${'fails'.padStart(6)}`;
   for (const point of points) {
     const { event } = point;
@@ -26,12 +27,12 @@ export function* likelihoodText(
   }
   if (jump === null) {
     if (finished)
-      yield 'It never rises: nothing in the run makes the failure more likely than it is from the beginning.';
+      yield 'The failure rate never rises: no event makes the failure more likely than it is at the start.';
     return;
   }
   const { before, after } = jump;
-  if (!finished) yield 'Unfinished: this is the largest rise among the places measured so far.';
-  yield `The largest rise, ${percent(before)} to ${percent(after)}, comes with ${before.event + 1 === after.event ? `event ${after.event}` : `the events ${before.event + 1} to ${after.event}`}:`;
+  if (!finished) yield 'Incomplete: this is the largest rise among the points measured so far.';
+  yield `The largest rise, from ${percent(before)} to ${percent(after)}, occurs at ${before.event + 1 === after.event ? `event ${after.event}` : `events ${before.event + 1} to ${after.event}`}:`;
   const { trace } = result;
   for (
     let index = trace.firstRowOf(before.event + 1), shown = 0;

@@ -4,24 +4,28 @@ import type { ScenarioNotes } from '../../search/documents/write-scenario.ts';
 import { compileDocument, withDocument } from '../../search/documents/document.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { describeFault } from '../text/describe-fault.ts';
-import { formatDuration, paint, verdictSign, wrap, type Style } from '../text/format.ts';
+import { wrapMessage, formatDuration, paint, verdictSign, wrap, type Style } from '../text/format.ts';
+import { displayName } from '../../util/aliases.ts';
+import { formatFailureName } from '../text/verdict-text.ts';
+import { formatFaultReport } from '../text/fault-lines.ts';
+import { measureWidest } from '../../util/text/table.ts';
 
 const WIDTH = 100;
 
-/** What shrinking found, for people. `moreTime`: the option that gives an unfinished search more of it. */
+/** Formats the result of shrinking. `moreTime` is the flag that raises the time limit. */
 export function shrinkText(shrunk: ShrunkRun, style: Style, moreTime: string): string[] {
   const { failure, subject, seed } = shrunk;
   const name = subject.document.name;
   const lines = [
-    paint(style, 'red', `${verdictSign(style, 'violated')} ${name}: ${failure.signature}`) +
+    paint(style, 'red', `${verdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`) +
       paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
     '',
-    ...wrap(failure.sentence, WIDTH - 2, '  ').map((line) => `  ${line}`),
+    ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd()),
     '',
     ...shrinkStory(shrunk),
   ];
   const unfinished =
-    shrunk.minimal && shrunk.explained ? '' : `, unfinished; ${moreTime} gives it more time`;
+    shrunk.minimal && shrunk.explained ? '' : `, stopped at the time limit (raise it with ${moreTime})`;
   lines.push(
     '',
     `  ${shrunk.runs} runs in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
@@ -29,11 +33,13 @@ export function shrinkText(shrunk: ShrunkRun, style: Style, moreTime: string): s
   return lines;
 }
 
-/** The smallest run, what each of its faults is needed for, and where the nearest passing run parts from it. */
+/**
+ * Formats the shrunk run, whether each of its faults is required, and where the nearest passing run
+ * diverges.
+ */
 export function shrinkStory(shrunk: ShrunkRun): string[] {
   const { before, after, subject } = shrunk;
-  const sizes = (['faults', 'operations', 'clients', 'servers', 'events'] as const).map(
-    (key) => `${key} ${before[key]} -> ${after[key]}`,
+  const sizes = (['faults', 'operations', 'clients', 'servers', 'events'] as const).filter((key) => key === 'events' || key === 'faults' || before[key] !== after[key]).map((key) => `${key} ${before[key]} -> ${after[key]}`,
   );
   const { faults } = compileDocument(withDocument(subject, shrunk.document));
   return storyOf(sizes, faults, shrunk);
@@ -46,23 +52,24 @@ function storyOf(
     necessity,
     twin,
     minimal,
-    words = {},
-  }: Pick<ShrinkFindings, 'necessity' | 'twin' | 'minimal' | 'words'>,
+    reports = [], }: Pick<ShrinkFindings, 'necessity' | 'twin' | 'minimal' | 'reports'>,
 ): string[] {
-  const lines = indented(`Smallest run that still fails   ${sizes.join(', ')}`, 2);
+  const lines = indented(`Smallest failing run   ${sizes.join(', ')}`, 2);
+  const idWidth = measureWidest(schedule.map(({ id }) => id));
   for (const fault of schedule) {
-    lines.push(...indented(describeFault(fault), 4));
-    if (fault.id in words) lines.push(...indented(words[fault.id]!, 8));
+    const report = reports.find(({ id }) => id === fault.id);
+    if (report === undefined) lines.push(...indented(describeFault(fault), 4));
+    else lines.push(...formatFaultReport(fault, report, idWidth, WIDTH));
     const entry = necessity.find(({ id }) => id === fault.id);
-    if (entry !== undefined) lines.push(...indented(necessityText(entry), 8));
+    if (entry !== undefined) lines.push(...listNecessity(entry).flatMap((text) => indented(text, 8)));
   }
   if (!minimal)
-    lines.push('    (unfinished: it ended before everything was tried, and more might go)');
+    lines.push('    (shrinking stopped early, so a smaller run may exist)');
   if (twin !== null) {
     lines.push(
       '',
       ...indented(
-        `Nearest run that passes (${twin.difference}): first difference at event ${twin.event}`,
+        `Nearest passing run (${twin.difference}): first difference at event ${twin.event}`,
         2,
       ),
       ...indented(
@@ -81,49 +88,59 @@ function indented(text: string, columns: number): string[] {
 }
 
 const NOT_NEEDED = {
-  same: 'not needed alone: without it this run still fails',
-  different: 'not proven to be needed: without it this run has a different violation',
-  unknown: 'not proven to be needed: without it this scenario has no verdict',
+  same: 'Not required on its own: the run still fails without this fault.',
+  different: 'Possibly required: without this fault the run has a different violation.',
+  unknown: 'Possibly required: without this fault the run is inconclusive.',
 };
 
-/** `needed: without it 0 of 20 other seeds fail, with it 14   begins within [1.2 s, 1.9 s]`. */
+/**
+ * Explains whether the failure needs this fault, and the range of timings for which it still
+ * occurs.
+ */
 export function necessityText(fault: FaultNecessity): string {
+return listNecessity(fault).join(' ');
+}
+
+function listNecessity(fault: FaultNecessity): string[] {
   const { needed, unproven, failWith, failWithout, seedsTried, slack } = fault;
   const others =
     seedsTried === 0
       ? ''
-      : `, and ${failWithout} of ${seedsTried} other seeds fail (with it ${failWith})`;
+      : ` Other seeds fail ${failWith}/${seedsTried} with it, ${failWithout}/${seedsTried} without.`;
   const need = needed
-    ? `needed: without it this run passes${others}`
+    ? `Required: the run passes without this fault.${others}`
     : NOT_NEEDED[unproven ?? 'same'];
-  return [need, ...slack.map(slackText)].join('; ');
+  if (slack.length === 0) return [need];
+return [need, `The run still fails if this fault ${slack.map(slackText).join(' and ')}.`];
 }
 
 function slackText({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): string {
-  const what = of === 'for' ? 'lasts' : of === 'at' ? 'begins' : 'follows after';
-  if (passesBelowUs === null && passesAboveUs === null) return `${what} any time`;
-  if (passesAboveUs === null) return `${what} ${formatDuration(fromUs)} or more`;
-  if (passesBelowUs === null) return `${what} ${formatDuration(toUs)} or less`;
-  return `${what} within [${formatDuration(fromUs)}, ${formatDuration(toUs)}]`;
+  const [from, to] = [fromUs, toUs].map(formatDuration) as [string, string];
+  const pick = (start: string, length: string): string =>
+    of === 'at' ? `starts ${start}` : `${of === 'for' ? 'lasts' : 'follows its trigger by'} ${length}`;
+  if (passesBelowUs === null && passesAboveUs === null) return pick('at any time', 'any length of time');
+  if (passesAboveUs === null) return pick(`at ${from} or later`, `${from} or more`);
+  if (passesBelowUs === null) return pick(`at ${to} or earlier`, `${to} or less`);
+  return pick(`between ${from} and ${to}`, `between ${from} and ${to}`);
 }
 
-/** Comments for the shrunk scenario file. */
+/** Returns the comments for the shrunk scenario file. */
 export function shrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
   const { subject, seed, failure, before, after, twin } = shrunk;
   return {
     head: [
-      `The smallest run found that shows: ${failure.signature}`,
-      ...wrap(failure.sentence, WIDTH, ''),
+      `The smallest run found that fails with: ${displayName(failure.signature)}`,
+      ...wrapMessage(failure.sentence, WIDTH),
       `Shrunk from ${subject.document.name} seed ${seed}: faults ${before.faults} to ${after.faults}, operations ${before.operations} to ${after.operations},`,
       `clients ${before.clients} to ${after.clients}, servers ${before.servers} to ${after.servers}.`,
       ...(twin === null
         ? []
         : [
-            `Nearest run that passes: ${twin.difference}; they part at event ${twin.event}${twin.source === null ? '' : ` (${twin.source})`}.`,
+            `Nearest passing run: ${twin.difference}; the runs diverge at event ${twin.event}${twin.source === null ? '' : ` (${twin.source})`}.`,
           ]),
       ...(shrunk.document.faults?.some(({ mayMiss }) => mayMiss === true) === true
         ? [
-            'mayMiss: a fault may go without effect here; whether the failure is still there tells enough.',
+            'mayMiss lets a fault have no effect, because this file only checks whether the failure still occurs.',
           ]
         : []),
     ],
@@ -131,7 +148,7 @@ export function shrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
   };
 }
 
-/** As data; seeds and hashes are strings. */
+/** Converts the result to JSON. Seeds and hashes are strings. */
 export function shrinkJson(shrunk: ShrunkRun, file: string): Record<string, unknown> {
   return {
     scenario: shrunk.subject.document.name,

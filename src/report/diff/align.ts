@@ -1,6 +1,9 @@
-// Not jsdiff: its Myers algorithm takes quadratic time on two long traces that differ a lot.
+// This does not use jsdiff, whose Myers algorithm takes quadratic time on long traces that differ a
+// lot.
 
-/** A stretch of equal items: `length` items from `a` in one list and from `b` in the other. */
+/**
+ * A run of `length` equal items that starts at index `a` in one list and at index `b` in the other.
+ */
 export interface Stretch {
   readonly a: number;
   readonly b: number;
@@ -8,9 +11,10 @@ export interface Stretch {
 }
 
 /**
- * Where two lists are equal, in order: patience diff (Bram Cohen). Items that occur once in either list and in both are
- * anchors; the longest run of them that keeps both orders is taken, and each grows to both sides as far as the lists agree.
- * O(n log n), whatever the lists; what lies between the stretches differs.
+ * Finds the matching runs of two lists with patience diff (Bram Cohen), in O(n log n) time. Items
+ * that occur exactly once in each list are anchors. The longest sequence of anchors that has the
+ * same order in both lists is kept, and each anchor is extended in both directions while the lists
+ * agree.
  */
 export function align(a: readonly string[], b: readonly string[]): Stretch[] {
   const stretches: Stretch[] = [];
@@ -40,7 +44,7 @@ interface Anchor {
   readonly b: number;
 }
 
-/** In the order of `a`. */
+/** Returns the anchors, sorted by their index in `a`. */
 function anchorsOf(a: readonly string[], b: readonly string[]): Anchor[] {
   const onceInB = once(b);
   return [...once(a)]
@@ -62,7 +66,7 @@ function once(items: readonly string[]): Map<string, number> {
   return first;
 }
 
-/** The longest subsequence whose `b` rises too: patience sorting. */
+/** Finds the longest subsequence with increasing `b`, by patience sorting. */
 function longestRising(anchors: readonly Anchor[]): Anchor[] {
   const piles: number[] = [];
   const before = new Int32Array(anchors.length).fill(-1);

@@ -16,22 +16,24 @@ import { alignLeft } from '../../util/text/table.ts';
 import { figureDifferenceLines } from './figure-diff.ts';
 import type { RowPair, RowStretch, RunDiff } from './run-diff.ts';
 import { whatDiffers } from './what-differs.ts';
+import { displayName } from '../../util/aliases.ts';
+import { formatVerdict } from '../text/verdict-text.ts';
 
 export interface DiffTextOptions {
   readonly style: Style;
   readonly width: number;
-  /** Lines of rows side by side from the first difference on. */
+  /** Maximum number of side-by-side lines after the first difference. */
   readonly lines: number;
 }
 
 const SENTENCE = 100;
 const BEFORE = 3;
 const MAX_OPERATIONS = 12;
-/** Shorter equal stretches are chance. */
+/** Shorter matches are likely to be coincidences. */
 const MIN_STRETCH = 4;
 const MAX_STRETCHES = 8;
 
-/** What `splitbrain diff` says of two runs that differ. */
+/** Formats the output of `splitbrain diff` for two runs that differ. */
 export function* diffText(
   a: RecordedRun,
   b: RecordedRun,
@@ -60,7 +62,7 @@ function headline({ result }: RecordedRun): string {
 
 function* scheduleLines(diff: RunDiff, style: Style): Generator<string> {
   if (diff.scheduleOnlyA.length + diff.scheduleOnlyB.length === 0) {
-    yield 'The same faults.';
+    yield 'The faults are the same.';
     return;
   }
   yield 'Faults:';
@@ -71,12 +73,12 @@ function* scheduleLines(diff: RunDiff, style: Style): Generator<string> {
 
 function* verdictLines({ verdicts }: RunDiff, style: Style): Generator<string> {
   if (verdicts.length === 0) {
-    yield 'The same verdicts.';
+    yield 'The verdicts are the same.';
     return;
   }
   yield 'Verdicts:';
   for (const { property, a, b } of verdicts)
-    yield paint(style, 'bold', `  ${property}   A ${a}, B ${b}`);
+    yield paint(style, 'bold', `  ${displayName(property)}   A ${formatVerdict(a)}, B ${formatVerdict(b)}`);
 }
 
 function* operationLines(diff: RunDiff, style: Style): Generator<string> {
@@ -84,19 +86,22 @@ function* operationLines(diff: RunDiff, style: Style): Generator<string> {
   const [countA, countB] = operationCounts;
   if (operations.length === 0)
     yield countA === countB
-      ? 'The same operations with the same answers.'
+      ? 'The operations and their results are the same.'
       : `The first ${counted(Math.min(countA, countB), 'operation')} are the same; A has ${grouped(countA)}, B ${grouped(countB)}.`;
   else
-    yield `Operations (A has ${grouped(countA)}, B ${grouped(countB)}; ${counted(operations.length, 'of the same number differs', 'of the same number differ')}):`;
+    yield `Operations (A has ${grouped(countA)}, B has ${grouped(countB)}; ${counted(operations.length, 'differs', 'differ')}):`;
   for (const { operation, a, b } of operations.slice(0, MAX_OPERATIONS)) {
     yield paint(style, 'red', `  - #${operation}  ${visible(a)}`);
     yield paint(style, 'green', `  + #${operation}  ${visible(b)}`);
   }
   if (operations.length > MAX_OPERATIONS)
-    yield `  (and ${grouped(operations.length - MAX_OPERATIONS)} more: --json has all)`;
+    yield `  (and ${grouped(operations.length - MAX_OPERATIONS)} more: --json lists all)`;
 }
 
-/** Rows of both runs beside each other; what is equal but for its time is marked as such. */
+/**
+ * Formats the rows of two runs side by side. Rows that differ only in their time are marked with
+ * `=`.
+ */
 class SideBySide {
   readonly #a: RecordedRun;
   readonly #b: RecordedRun;
@@ -114,7 +119,7 @@ class SideBySide {
     const start = Math.max(first.a, first.b);
     const from = Math.max(0, start - BEFORE);
     yield '';
-    yield `Equal up to event ${grouped(equalEvents)}. First difference:`;
+    yield `Identical up to event ${grouped(equalEvents)}. First difference:`;
     for (let index = from; index < start; index += 1) yield this.#line({ a: index, b: index }, ' ');
     let left = this.#options.lines;
     for (const stretch of stretches) {
@@ -127,7 +132,7 @@ class SideBySide {
     }
     if (left === 0) yield `  (${counted(this.#options.lines, 'line')} shown: --lines shows more)`;
     if (firstActing === null || (firstActing.a === first.a && firstActing.b === first.b)) return;
-    yield 'First thing that a node does otherwise:';
+    yield 'First difference in the behaviour of a node:';
     yield this.#line(firstActing, '|');
   }
 
@@ -159,7 +164,7 @@ class SideBySide {
   }
 }
 
-/** Rows of a stretch beside each other; of one that differs, one side may be longer. */
+/** Pairs up the rows of a range. In a range that differs, one side may be longer. */
 function* pairsOf({ a, b }: RowStretch): Generator<RowPair> {
   const [lengthA, lengthB] = [a[1] - a[0], b[1] - b[0]];
   for (let index = 0; index < Math.max(lengthA, lengthB); index += 1)
@@ -169,18 +174,18 @@ function* pairsOf({ a, b }: RowStretch): Generator<RowPair> {
     };
 }
 
-/** Where the runs do the same again later. */
+/** Lists the later ranges in which the two runs match again. */
 function* stretchLines(a: RecordedRun, b: RecordedRun, diff: RunDiff): Generator<string> {
   const again = diff.stretches.filter(
     (stretch) => stretch.equal && stretch.a[1] - stretch.a[0] >= MIN_STRETCH,
   );
   yield '';
   if (again.length === 0) {
-    yield 'After that they never do the same again for long.';
+    yield 'The runs have no long matching section after that.';
     return;
   }
   const rows = again.reduce((sum, stretch) => sum + stretch.a[1] - stretch.a[0], 0);
-  yield `Later the same again but for the times, ${counted(rows, 'row')} in ${counted(again.length, 'stretch', 'stretches')}:`;
+  yield `Later sections that match except for timing (${counted(rows, 'row')} in ${counted(again.length, 'section')}):`;
   for (const stretch of again.slice(0, MAX_STRETCHES)) {
     const [eventA, eventB] = [
       a.result.trace.row(stretch.a[0]),
@@ -189,5 +194,5 @@ function* stretchLines(a: RecordedRun, b: RecordedRun, diff: RunDiff): Generator
     yield `  ${counted(stretch.a[1] - stretch.a[0], 'row')} from event ${grouped(eventA!)} of A, ${grouped(eventB!)} of B`;
   }
   if (again.length > MAX_STRETCHES)
-    yield `  (and ${grouped(again.length - MAX_STRETCHES)} more: --json has all)`;
+    yield `  (and ${grouped(again.length - MAX_STRETCHES)} more: --json lists all)`;
 }

@@ -1,15 +1,19 @@
 import type { Figure } from '../../protocols/kit/protocol.ts';
 import { figureText } from '../../scenario/metrics/figure-text.ts';
 import { formatTable } from '../../util/text/table.ts';
+import { displayName } from '../../util/aliases.ts';
 
-/** A figure that is not the same in two runs, as text; null: that run had nothing to measure it by. */
+/**
+ * A metric that differs between two runs, formatted as text. A side is null if that run did not
+ * measure it.
+ */
 export interface FigureDifference {
   readonly name: string;
   readonly a: string | null;
   readonly b: string | null;
 }
 
-/** In the order of the figures, of the first run first. */
+/** Lists the metrics that differ, in the order of the first run. */
 export function figureDifferences(
   a: readonly Figure[],
   b: readonly Figure[],
@@ -24,17 +28,17 @@ export function figureDifferences(
     .filter((one) => one.a !== one.b);
 }
 
-/** The same side by side; nothing when neither run measured anything. */
+/** Formats the differing metrics as a table. Returns no lines if neither run has metrics. */
 export function figureDifferenceLines(
   a: readonly Figure[],
   b: readonly Figure[],
 ): readonly string[] {
   if (a.length + b.length === 0) return [];
   const rows = figureDifferences(a, b);
-  if (rows.length === 0) return ['The same figures.'];
+  if (rows.length === 0) return ['The metrics are the same.'];
   const cells = [
     ['', 'A', 'B'],
-    ...rows.map((row) => [row.name, row.a ?? 'not measured', row.b ?? 'not measured']),
+    ...rows.map((row) => [displayName(row.name), row.a ?? 'not measured', row.b ?? 'not measured']),
   ];
-  return ['Measured:', ...formatTable(cells, { indent: 2 })];
+  return ['Metrics:', ...formatTable(cells, { indent: 2 })];
 }

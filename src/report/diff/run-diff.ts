@@ -1,15 +1,19 @@
+// Overview: Compares two recorded runs for `splitbrain diff`. This file finds the first divergent
+// trace row and the differences in faults, verdicts and operations. `align.ts` realigns the
+// remaining rows with patience diff, and `diff-text.ts` formats the result.
+
 import type { PropertyVerdict } from '../../scenario/run/run-result.ts';
 import { firstDivergence } from '../../sim/engine/divergence.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { describeFault } from '../text/describe-fault.ts';
+import { describeFaultExactly } from '../text/describe-fault.ts';
 import { outcomeText, requestText } from '../../history/formats/operation-text.ts';
 import { operationRows } from '../trace/operation-rows.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { align } from './align.ts';
 
-/** The row of each run at a difference; -1: that run had ended. */
+/** A row index in each run, or -1 if that run has no such row. */
 export interface RowPair {
   readonly a: number;
   readonly b: number;
@@ -21,14 +25,16 @@ interface VerdictDifference {
   readonly b: PropertyVerdict | 'absent';
 }
 
-/** An operation that both runs have under one number, and that became something else. */
+/**
+ * An operation whose request or result differs from the one with the same index in the other run.
+ */
 interface OperationDifference {
   readonly operation: number;
   readonly a: string;
   readonly b: string;
 }
 
-/** A stretch of rows of both runs: equal but for their times, or different. Rows from the first to before the last. */
+/** A half-open range of rows in each run. `equal` means that they match except for their times. */
 export interface RowStretch {
   readonly equal: boolean;
   readonly a: readonly [from: number, to: number];
@@ -36,22 +42,24 @@ export interface RowStretch {
 }
 
 export interface RunDiff {
-  /** Events up to which both hashes are equal. */
+  /** Number of leading events for which the trace hashes are equal. */
   readonly equalEvents: number;
   readonly first: RowPair;
-  /** The first thing that a node does otherwise: a changed fault shows before it has any effect. */
+  /**
+   * The first row in which a node behaves differently. It can follow `first`, because a changed
+   * fault appears in the trace before it has an effect.
+   */
   readonly firstActing: RowPair | null;
   readonly scheduleOnlyA: readonly string[];
   readonly scheduleOnlyB: readonly string[];
   readonly verdicts: readonly VerdictDifference[];
   readonly operations: readonly OperationDifference[];
-  /** How many operations each run has. */
   readonly operationCounts: readonly [a: number, b: number];
-  /** From the first difference on. */
+  /** The alignment of the rows from the first difference on. */
   readonly stretches: readonly RowStretch[];
 }
 
-/** Where two runs part and what became of it; null when they are identical. */
+/** Compares two runs. Returns null if their traces are identical. */
 export function diffRuns(a: RecordedRun, b: RecordedRun): RunDiff | null {
   const divergence = firstDivergence(a.result.trace, b.result.trace);
   if (divergence === null) return null;
@@ -72,7 +80,10 @@ export function diffRuns(a: RecordedRun, b: RecordedRun): RunDiff | null {
   };
 }
 
-/** Equal prefixes have equal numbers of rows, so the place is the same in both. */
+/**
+ * Returns the index of the first differing row. It is the same in both runs, because their prefixes
+ * are equal.
+ */
 function firstRowOf(row: TraceRow | null, a: RecordedRun, b: RecordedRun): number {
   const [left, right] = [a.result.trace, b.result.trace];
   const least = Math.min(left.keptRows(), right.keptRows());
@@ -82,7 +93,10 @@ function firstRowOf(row: TraceRow | null, a: RecordedRun, b: RecordedRun): numbe
   return index;
 }
 
-/** A row without its place in the run: who did what with whom, and the contents; `timed`: and when. */
+/**
+ * Returns a comparison key from the row's kind, nodes and payload digest. `timed` adds its event
+ * number and time.
+ */
 function keyOf(row: TraceRow, { names }: RecordedRun, timed: boolean): string {
   const { kind, node, peer, digest, a } = row;
   const reason = kind === Kind.DROP ? a : '';
@@ -99,7 +113,7 @@ function firstActing(a: RecordedRun, b: RecordedRun): RowPair | null {
   }
 }
 
-/** The rows in which a node acts, in order. */
+/** Iterates over the rows that belong to a node. */
 class Acts {
   key = '';
   readonly #run: RecordedRun;
@@ -125,7 +139,7 @@ function scheduleDiff(
   a: readonly Fault[],
   b: readonly Fault[],
 ): Pick<RunDiff, 'scheduleOnlyA' | 'scheduleOnlyB'> {
-  const [left, right] = [a.map(describeFault), b.map(describeFault)];
+  const [left, right] = [a.map(describeFaultExactly), b.map(describeFaultExactly)];
   return {
     scheduleOnlyA: left.filter((line) => !right.includes(line)),
     scheduleOnlyB: right.filter((line) => !left.includes(line)),
@@ -154,11 +168,11 @@ function operationDiff(a: RecordedRun, b: RecordedRun): OperationDifference[] {
   });
 }
 
-/** `c2 read x: ok -> 1`, in the order of the history. */
+/** Formats each operation of the history as `c2 read x: ok -> 1`. */
 function operationTexts({ result, names }: RecordedRun): string[] {
   return operationRows(result.trace).map(({ node, completeRow }, index) => {
     const operation = result.history.operation(index);
-    const learned = completeRow < 0 ? 'no answer' : outcomeText(operation);
+    const learned = completeRow < 0 ? 'no response' : outcomeText(operation);
     return `${names[node] ?? ''} ${requestText(operation)}: ${learned}`;
   });
 }

@@ -3,8 +3,9 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Figure } from '../../protocols/kit/protocol.ts';
 import { asSentence } from '../../util/text/plain-text.ts';
 import { figureDifferences } from './figure-diff.ts';
+import { displayName } from '../../util/aliases.ts';
 
-/** Figures that tell the most of a run, the most telling first, where its scenario names none. */
+/** The metrics to compare after those that the scenario requires, most informative first. */
 const TELLING = [
   'availability',
   'stale-reads-share',
@@ -14,11 +15,14 @@ const TELLING = [
   'read-latency-p99',
   'write-latency-p99',
 ];
-/** Less is the same. */
+/** Values within this ratio of each other count as equal. */
 const TELLING_RATIO = 1.2;
 const MOST = 2;
 
-/** What became of the difference, in a sentence: what is broken in one run alone, else what was measured. */
+/**
+ * Summarizes the difference in one sentence: a property that only one run violates, or else the
+ * metrics that differ most notably.
+ */
 export function whatDiffers(a: RunResult, b: RunResult): string {
   const broken = [
     ['A', brokenOnlyIn(a, b), 'B'],
@@ -28,14 +32,14 @@ export function whatDiffers(a: RunResult, b: RunResult): string {
     if (property !== undefined) {
       const names = [...a.scenario.servers, ...a.scenario.clients];
       const sentence = asSentence(property.sentence.replace(/\.$/, ''), names);
-      return `Only in ${run} is ${property.name} violated: ${sentence}. In ${other} it holds.`;
+      return `${displayName(property.name)} is violated in ${run} but passes in ${other}. ${sentence}.`;
     }
   const told = tellingFigures(a, b).map(
-    ({ name, a: inA, b: inB }) => `${name} is ${inA} in A and ${inB} in B`,
+    ({ name, a: inA, b: inB }) => `${displayName(name)} is ${inA} in A and ${inB} in B`,
   );
   return told.length === 0
-    ? 'Both come to the same, at other times.'
-    : `The same holds in both, and ${told.join('; ')}.`;
+    ? 'No property passes in one run and fails in the other, and the main metrics are similar.'
+    : `No property passes in one run and fails in the other, but ${told.join('; ')}.`;
 }
 
 function brokenOnlyIn(

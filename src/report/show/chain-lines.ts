@@ -7,13 +7,15 @@ import { whyOf } from '../trace/why.ts';
 import { mentionLines } from './mention-lines.ts';
 import { whyLines } from './why-lines.ts';
 
-/** A chain of fewer steps than this says nothing of how a violation came about. */
+/** A shorter chain does not explain a violation. */
 const TELLING_STEPS = 3;
 const MAX_LINES = 24;
 
 /**
- * What led to a run's violation: its causes back to a fault or an operation; or where there are none, as at the end of a run, what
- * became of the thing that it names, or what clients, faults and marks did last. Empty: there is nothing to tell.
+ * Explains what led to a violation, with its causal chain back to a fault or an operation. A
+ * violation without such a chain, as at the end of a run, gets the events that mention a value
+ * quoted in its message, or else the end of the timeline. Returns no lines if there is nothing to
+ * show.
  */
 export function chainLines(scenario: Scenario, seed: string, width: number): readonly string[] {
   const run = recordRun(scenario, { seed });
@@ -22,7 +24,7 @@ export function chainLines(scenario: Scenario, seed: string, width: number): rea
   const why = whyOf(run, row);
   if (why.steps.length >= TELLING_STEPS)
     return [
-      '  How it came about, the effect first',
+      '  Causal chain (most recent first)',
       ...[...whyLines(run, why, { style: PLAIN, width, whole: false })]
         .slice(0, MAX_LINES)
         .map((line) => (line.startsWith(' ') ? line : `  ${line}`)),
@@ -33,5 +35,5 @@ export function chainLines(scenario: Scenario, seed: string, width: number): rea
   const lines = [...story(run.result, PLAIN, Infinity)]
     .slice(-MAX_LINES)
     .map((line) => clip(line, width, PLAIN));
-  return lines.length < TELLING_STEPS ? [] : ['  What happened last', ...lines];
+  return lines.length < TELLING_STEPS ? [] : ['  Last events', ...lines];
 }

@@ -1,9 +1,14 @@
-/** The longest part that is looked for: a worker's way from one job to the next is shorter. */
+/**
+ * The longest repeating sequence to look for. A worker's loop from one job to the next is shorter.
+ */
 const LONGEST = 24;
-/** Fewer are not worth a line that stands for them. */
+/** Folding fewer items than this saves too little. */
 const FEWEST = 4;
 
-/** The places of a list where it only goes on as it did right before: all but the first of parts that follow each other. */
+/**
+ * Returns the indexes of the items that repeat the sequence just before them. The first occurrence
+ * is not included.
+ */
 export function comingAgain(list: readonly string[]): Set<number> {
   const places = new Set<number>();
   for (let from = 0; from < list.length;) {
@@ -15,7 +20,7 @@ export function comingAgain(list: readonly string[]): Set<number> {
   return places;
 }
 
-/** The shortest part from here on that follows itself, and how often. */
+/** Finds the shortest sequence at `from` that repeats immediately, and the number of repeats. */
 function repeatedAt(list: readonly string[], from: number): { length: number; again: number } {
   for (let length = 1; length <= LONGEST; length += 1) {
     let same = 0;

@@ -7,7 +7,7 @@ import { alignLeft, measureWidest } from '../../util/text/table.ts';
 
 type Sign = readonly [sign: string, ascii: string];
 
-/** What a row is in the column of the node that acts. */
+/** The symbol for each kind of row, drawn in the lane of the acting node. */
 const SIGNS: Readonly<Record<number, Sign>> = {
   [Kind.START]: ['◆', '^'],
   [Kind.DELIVER]: ['●', 'o'],
@@ -33,7 +33,7 @@ const SIGNS: Readonly<Record<number, Sign>> = {
 };
 const STATE_SIGN: Sign = ['=', '='];
 
-/** What a node is while others act. */
+/** The lane symbol for each node state, drawn while another node acts. */
 const LANES = {
   up: ['│', '|'],
   leader: ['┃', '#'],
@@ -41,28 +41,31 @@ const LANES = {
   down: [' ', ' '],
 } as const satisfies Record<string, Sign>;
 
-/** A fault's band: before, first row, while it lasts, last row. */
+/** The symbols of a fault's band: inactive, first row, active and last row. */
 const BANDS = { off: [' ', ' '], start: ['╥', 'v'], on: ['║', '!'], end: ['╨', '^'] } as const;
 
-/** What the signs mean, for the head of a listing. */
+/** Returns the legend for the header of a listing. */
 export function legend({ ascii }: Style): string[] {
   const pick = (sign: Sign): string => sign[ascii ? 1 : 0];
   const one = (kind: number, words: string): string => `${pick(SIGNS[kind]!)} ${words}`;
   return [
     `lanes ${pick(LANES.leader)} leader  ${pick(LANES.up)} up  ${pick(LANES.paused)} paused  blank down`,
     `${pick(BANDS.on)} fault`,
-    one(Kind.DELIVER, 'gets'),
+    one(Kind.DELIVER, 'receives'),
     one(Kind.SEND, 'sends'),
-    one(Kind.DROP, 'lost'),
+    one(Kind.DROP, 'dropped'),
     one(Kind.TIMER, 'timer'),
     one(Kind.MARK, 'mark'),
-    one(Kind.INVOKE, 'asks'),
-    one(Kind.COMPLETE, 'learns'),
+    one(Kind.INVOKE, 'invokes'),
+    one(Kind.COMPLETE, 'completes'),
     `${pick(STATE_SIGN)} state`,
   ];
 }
 
-/** The columns left of the words: a band for every fault, and a lane for every node. Rows must come in order. */
+/**
+ * Draws the columns to the left of the text: a band for each fault and a lane for each node. Rows
+ * must be passed in order.
+ */
 export class LaneBoard {
   readonly names: readonly string[];
   readonly #style: Style;
@@ -74,7 +77,7 @@ export class LaneBoard {
   readonly #status: ('up' | 'paused' | 'down')[];
   readonly #next: number[];
   #active: FaultSpan[] = [];
-  /** How many faults have begun by the last row. */
+  /** Number of faults that had started by the last row. */
   #begun = 0;
 
   constructor({ names, states }: RecordedRun, spans: RunSpans, style: Style) {
@@ -88,26 +91,26 @@ export class LaneBoard {
     this.#next = names.map(() => 0);
   }
 
-  /** The heads of the columns. */
+  /** Returns the column headers. */
   heads(): string {
     const bands = this.#slots === 0 ? '' : `${' '.repeat(this.#slots)} `;
     return bands + this.names.map((name) => alignLeft(name, this.#width)).join(' ');
   }
 
-  /** Takes the next row, shown or not. */
+  /** Updates the node states. Call it for every row, including hidden ones. */
   advance({ kind, node }: TraceRow): void {
     if (kind === Kind.START || kind === Kind.RESUME) this.#status[node] = 'up';
     else if (kind === Kind.CRASH) this.#status[node] = 'down';
     else if (kind === Kind.PAUSE) this.#status[node] = 'paused';
   }
 
-  /** The columns of a row that was taken. */
+  /** Draws the columns for the row that was last passed to {@link advance}. */
   columns(index: number, row: TraceRow): string {
     const lost = row.kind === Kind.DROP || row.kind === Kind.DUPLICATE;
     return this.#line(index, row.event, lost ? row.peer : row.node, SIGNS[row.kind]);
   }
 
-  /** The columns of a line about a node's state after `event`. */
+  /** Draws the columns for a line that shows a node's state after `event`. */
   stateColumns(index: number, event: number, node: number): string {
     return this.#line(index, event, node, STATE_SIGN);
   }
@@ -127,7 +130,7 @@ export class LaneBoard {
     return leads ? paint(this.#style, 'green', text) : paint(this.#style, 'dim', text);
   }
 
-  /** Events come in order, so the place among the changes only moves on. */
+  /** Events arrive in order, so the cursor into the state changes only moves forward. */
   #roleBefore(node: number, event: number): string {
     const changes = this.#states.changesOf(node);
     let next = this.#next[node]!;
@@ -136,7 +139,7 @@ export class LaneBoard {
     return next === 0 ? 'down' : changes[next - 1]!.state.role;
   }
 
-  /** Rows come in order: spans that are over are forgotten, those that began are taken in. */
+  /** Rows arrive in order, so the active faults can be tracked incrementally. */
   #bands(index: number, event: number): string {
     if (this.#slots === 0) return '';
     const { faults } = this.#spans;
@@ -154,7 +157,10 @@ export class LaneBoard {
     return sign[this.#style.ascii ? 1 : 0];
   }
 
-  /** Faults that overlap get columns side by side; a column is used again when its fault is over. */
+  /**
+   * Assigns a column to each fault. Overlapping faults get different columns, and a column is
+   * reused after its fault ends.
+   */
   #assignSlots(): number {
     const freeAfter: number[] = [];
     for (const span of this.#spans.faults) {

@@ -6,7 +6,9 @@ import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { rowContext } from './row-context.ts';
 
-/** What arrived, was lost or was said; a send stands in its delivery. */
+/**
+ * The kinds of row to search. Sends are omitted because each one reappears as a delivery or a drop.
+ */
 const TELLING: ReadonlySet<number> = new Set([
   Kind.DELIVER,
   Kind.DROP,
@@ -15,13 +17,13 @@ const TELLING: ReadonlySet<number> = new Set([
   Kind.INVOKE,
   Kind.COMPLETE,
 ]);
-/** What more rows speak of is no clue. */
+/** A value that occurs in more rows than this is too common to be a clue. */
 const MOST_ROWS = 24;
 const NEXT_ROWS = 6;
 
 /**
- * What a sentence puts in quotes and the run speaks of, such as a job that got lost: everything that was sent and said of it, and
- * what reached the same nodes next.
+ * Traces a value that the violation message quotes, such as the id of a lost job. Lists the rows
+ * that mention it, and the next messages that the same nodes received.
  */
 export function mentionLines(run: RecordedRun, sentence: string, width: number): string[] {
   const context = rowContext(run, spansOf(run), false);
@@ -39,9 +41,9 @@ export function mentionLines(run: RecordedRun, sentence: string, width: number):
       .slice(rows.indexOf(said.at(-1)!) + 1)
       .filter(({ kind, node }) => kind === Kind.DELIVER && nodes.has(node));
     return [
-      `  What was sent and said of ${word!}`,
+      `  Events that mention ${word!}`,
       ...said.map(lineOf),
-      '  What reached these nodes next',
+      '  Next messages that these nodes received',
       ...next.slice(0, NEXT_ROWS).map(lineOf),
     ];
   }

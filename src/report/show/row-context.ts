@@ -4,7 +4,10 @@ import type { RowContext } from '../text/describe-row.ts';
 import { faultsBehind, type RunSpans } from '../trace/fault-spans.ts';
 import type { ClockChange, RunRows } from '../trace/recorded-run.ts';
 
-/** What a whole run knows of its rows: which fault took a message, and how a clock stands. */
+/**
+ * Provides the details that a row does not store: the fault that dropped a message, and the state
+ * of a clock.
+ */
 export function rowContext(
   run: Pick<RunRows, 'clocks'>,
   spans: RunSpans,
@@ -29,11 +32,11 @@ export function rowContext(
   };
 }
 
-/** `now 5s ahead of true time, no longer at its rate`. */
+/** Describes a clock, for example as `now 5 s ahead of true time, drifting`. */
 export function clockText({ offsetUs, offRate }: ClockChange): string {
   const offset =
     offsetUs === 0
       ? 'now at true time'
       : `now ${formatDuration(Math.abs(offsetUs))} ${offsetUs > 0 ? 'ahead of' : 'behind'} true time`;
-  return offRate ? `${offset}, not running at the true rate` : offset;
+  return offRate ? `${offset}, drifting` : offset;
 }

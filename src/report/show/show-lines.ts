@@ -1,3 +1,7 @@
+// Overview: The text views of a trace for `splitbrain show`. This file lists the rows with filters,
+// next to the swimlanes that `lane-board.ts` draws. `why-lines.ts` prints the causal chain of a
+// row, and `chain-lines.ts` chooses the explanation for a failed test.
+
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import { describeRow, type RowContext } from '../text/describe-row.ts';
@@ -20,34 +24,34 @@ import { measureWidth } from '../../util/text/table.ts';
 import { LaneBoard, legend } from './lane-board.ts';
 import { clockText, rowContext } from './row-context.ts';
 
-/** The kind of the lines that tell a server's new state; they are no rows of the trace. */
+/** The kind of the lines that show a server's new state. These lines are not trace rows. */
 export const STATE_KIND = 'state';
 
-/** Which rows to show. */
+/** Selects the rows to show. */
 export interface ShowFilter {
   readonly from: number;
   readonly to: number;
-  /** Node names; null for all. */
+  /** Node names, or null for all nodes. */
   readonly nodes: ReadonlySet<string> | null;
-  /** Kinds by name (`deliver`, `mark`, ..., {@link STATE_KIND}); null for all. */
+  /** Row kinds (`deliver`, `mark`, ..., {@link STATE_KIND}), or null for all kinds. */
   readonly kinds: ReadonlySet<string> | null;
-  /** Only what works for this operation of the history; null: whatever. */
+  /** Shows only the rows caused by the operation with this history index. Null shows all rows. */
   readonly operation: number | null;
-  /** Leave out what a healthy run does all the time, but count it. */
+  /** Shows only the timeline: routine traffic is counted instead of listed. */
   readonly story: boolean;
 }
 
 export interface ShowOptions {
   readonly style: Style;
-  /** Of a line; Infinity: nothing is cut. */
+  /** Maximum line width, or Infinity for no limit. */
   readonly width: number;
-  /** Every field of a payload in full. */
+  /** Prints payload fields without shortening them. */
   readonly whole: boolean;
 }
 
 /**
- * A run in lines: what it is, the heads, one line a row with the nodes' lanes and the faults' bands, the servers' states
- * where they change, and what was shown of what. Nothing is left out without being counted.
+ * Formats a run as a header, one line for each row and server state change, and a footer that
+ * counts the omitted rows.
  */
 export function* showLines(
   run: RecordedRun,
@@ -57,7 +61,7 @@ export function* showLines(
   yield* new Listing(run, filter, options).lines();
 }
 
-/** The rows of one event and the states that it changed, without head and foot. */
+/** Formats the rows and state changes of one event, without header or footer. */
 export function* eventLines(
   run: RecordedRun,
   event: number,
@@ -82,7 +86,7 @@ class Listing {
   readonly #context: RowContext;
   readonly #causes: Causes;
   readonly #nextChange: number[];
-  /** Of a story under load: requests that are only counted. */
+  /** The requests that the timeline only counts, because there are too many in a row. */
   readonly #folded: ReadonlySet<number>;
   #shown = 0;
   #shownStates = 0;
@@ -140,7 +144,7 @@ class Listing {
     yield* wrapEntries(legend(style), this.#options.width);
     for (const change of clocks.filter(({ event }) => event === 0))
       yield `clock of ${names[change.node] ?? ''}: ${clockText(change)}`;
-    yield `${'event'.padStart(7)}  ${'time'.padStart(11)}  ${this.#board.heads()}  what`;
+    yield `${'event'.padStart(7)}  ${'time'.padStart(11)}  ${this.#board.heads()}  description`;
   }
 
   *#row(index: number, row: TraceRow): Generator<string> {
@@ -180,7 +184,7 @@ class Listing {
       const { role, text } = change.state;
       if (row.event < from || (nodes !== null && !nodes.has(name))) continue;
       if (kinds === null ? operation !== null : !kinds.has(STATE_KIND)) continue;
-      // The first state is that of any server at its first boot: no story.
+      // The timeline shows only role changes, so it omits a server's initial state.
       if (story && (changes[at - 1]?.state.role ?? role) === role) continue;
       if (story) yield* this.#gap();
       this.#shownStates += 1;
@@ -199,7 +203,7 @@ class Listing {
     const time = (timeUs / 1_000_000).toFixed(6);
     const before = `${String(event).padStart(7)}  ${time.padStart(9)} s  `;
     const beside = before.length + measureWidth(this.#board.heads()) + 2;
-    // A story is read: beside many lanes there is no room for a sentence, below them there is.
+    // The timeline wraps its text. If the lanes leave too little room, the text goes below them.
     const isBelow = this.#filter.story && width - beside < MIN_WORDS;
     const left = isBelow ? before.length : beside;
     const room = Math.max(width - left, MIN_WORDS);
@@ -215,7 +219,7 @@ class Listing {
     }
   }
 
-  /** What a story left out between two of its lines. */
+  /** Counts the rows that the timeline omitted since its previous line. */
   *#gap(): Generator<string> {
     if (this.#hidden.size === 0) return;
     const parts = [...this.#hidden]
@@ -237,7 +241,7 @@ class Listing {
       kinds === null ? '' : `kind ${[...kinds].join(' ')}`,
       operation === null ? '' : `operation #${operation}`,
       story
-        ? `the story, ${this.#shown === 0 ? 'which is empty: leave out --story' : 'the rest counted'}`
+        ? `timeline, ${this.#shown === 0 ? 'which is empty: omit --timeline to see all rows' : 'other rows are counted'}`
         : '',
     ].filter((text) => text !== '');
     const chosen = filters.length === 0 ? '' : ` (${filters.join('; ')})`;
@@ -250,7 +254,7 @@ class Listing {
     ];
     yield `shown: ${parts.join(', ')}${chosen}`;
     if (this.#cut > 0)
-      yield `${counted(this.#cut, 'line')} cut at ${this.#options.width} columns: --width 0 prints them whole`;
+      yield `${counted(this.#cut, 'line')} truncated at ${this.#options.width} columns: --width 0 prints them in full`;
   }
 }
 

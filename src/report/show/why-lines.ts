@@ -13,20 +13,21 @@ import { measureWidth } from '../../util/text/table.ts';
 import { comingAgain } from './coming-again.ts';
 import { rowContext } from './row-context.ts';
 import type { ShowOptions } from './show-lines.ts';
+import { formatFailureName } from '../text/verdict-text.ts';
 
 const ENDS: Readonly<Record<Why['end'], string>> = {
-  fault: 'a fault of the schedule',
-  operation: 'what a client was asked to do',
-  loss: 'a message that the network lost by chance',
-  scenario: 'how the scenario begins',
+  fault: 'an injected fault',
+  operation: 'a client operation',
+  loss: 'a random message loss in the network',
+  scenario: 'the start of the scenario',
 };
 
-/** Less of a state says nothing. */
+/** A server state is omitted if fewer columns than this remain for it. */
 const SHORTEST_STATE = 24;
 
 /**
- * A cause chain, effect first: one line a step, with the server's state then, and the faults that began meanwhile among these
- * nodes. Of steps that repeat themselves one turn is told.
+ * Formats a causal chain, most recent step first, with each server's state and the faults that
+ * started on these nodes in the meantime. A repeating sequence of steps is shown once.
  */
 export function* whyLines(run: RecordedRun, why: Why, options: ShowOptions): Generator<string> {
   const { style, width, whole } = options;
@@ -46,7 +47,7 @@ export function* whyLines(run: RecordedRun, why: Why, options: ShowOptions): Gen
   const meanwhile = [...why.meanwhile];
   let left = 0;
   const leftOut = (): string[] => {
-    const text = `${' '.repeat(22)}   (${counted(left, 'step')} more of the same kind)`;
+    const text = `${' '.repeat(22)}   (${counted(left, 'similar step')} omitted)`;
     return left === 0 ? [] : [text];
   };
   for (const [index, step] of steps.entries()) {
@@ -68,28 +69,28 @@ export function* whyLines(run: RecordedRun, why: Why, options: ShowOptions): Gen
     const after = state === null ? '' : `   [${visible(state.text)}]`;
     yield line(row.event, row.timeUs, leadOf(step, style.ascii) + words, after);
     if (step.how === 'silence')
-      yield `${' '.repeat(22)}   (of ${counted(step.lost, 'message')} to or from the node that ${step.lost === 1 ? 'was' : 'were'} lost while it waited)`;
+      yield `${' '.repeat(22)}   (one of ${counted(step.lost, 'message')} to or from this node that ${step.lost === 1 ? 'was' : 'were'} dropped while it waited)`;
   }
   yield* leftOut();
-  yield `The chain ends at ${ENDS[why.end]}.`;
+  yield `The chain starts at ${ENDS[why.end]}.`;
   if (why.end === 'fault' && why.steps[0]!.row === violationRow(run)) {
     const { fault } = trace.row(why.steps.at(-1)!.row).payload as FaultBegun;
-    yield `That does not prove that it caused the violation: check with replay --without ${visible(fault.id)}.`;
+    yield `This does not prove that the fault caused the violation: check with replay --without ${visible(fault.id)}.`;
   }
   if (meanwhile.length === 0) return;
-  yield 'Since before that, among these nodes:';
+  yield 'Earlier faults that were still active on these nodes:';
   for (const { fault, targets, startEvent, endEvent } of meanwhile)
     yield `  events ${startEvent} to ${endEvent ?? 'the end'}  ${visible(describeFaultBegun({ fault, targets }))}`;
 }
 
-/** What was violated, when the chain begins there. */
+/** Returns the violation as a heading, if the chain explains it. */
 export function violatedLines(run: RecordedRun, why: Why, { style }: ShowOptions): string[] {
   const property = tellingProperty(run.result.properties);
   if (property === undefined || why.steps[0]!.row !== violationRow(run)) return [];
-  return [paint(style, 'bold', visible(`${property.name}: ${property.sentence}`))];
+  return [paint(style, 'bold', visible(`${formatFailureName(property.name, property.sentence)}: ${property.sentence}`))];
 }
 
-/** What makes two steps of one kind. */
+/** Returns a key for each step. Steps with equal keys count as repeats. */
 function likeness({ result: { trace } }: RecordedRun, steps: readonly WhyStep[]): string[] {
   return steps.map(({ row, how }) => {
     const { kind, node, peer, payload } = trace.row(row);
@@ -106,8 +107,8 @@ function leadOf({ how }: WhyStep, ascii: boolean): string {
     case 'cause':
       return `${arrow} because `;
     case 'silence':
-      return `${arrow} it waited in vain for `;
+      return `${arrow} after waiting for `;
     case 'fault':
-      return `${arrow} taken by `;
+      return `${arrow} caused by `;
   }
 }

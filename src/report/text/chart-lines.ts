@@ -37,7 +37,7 @@ function chartText({ unit, values }: Chart, { ascii }: Style): string {
     value === 0 ? ' ' : bars[Math.min(7, Math.floor((8 * value) / most))]!,
   );
   const text = unit === 'us' ? shortTime(most) : grouped(Math.round(most));
-  return `${drawn.join('')}  at most ${text}`;
+  return `${drawn.join('')}  max ${text}`;
 }
 
 function requestCharts({ history, virtualUs }: RunResult): Chart[] {
@@ -53,9 +53,9 @@ function requestCharts({ history, virtualUs }: RunResult): Chart[] {
     tookUs[cellOf(invokeTimeUs)]!.push(completeTimeUs - invokeTimeUs);
   }
   return [
-    { name: 'asked a second', unit: 'count', values: asked },
-    { name: 'answered a second', unit: 'count', values: answered },
-    { name: '99% answered within', unit: 'us', values: tookUs.map(slowest) },
+    { name: 'requests/s', unit: 'count', values: asked },
+    { name: 'successes/s', unit: 'count', values: answered },
+    { name: 'p99 latency', unit: 'us', values: tookUs.map(slowest) },
   ];
 }
 

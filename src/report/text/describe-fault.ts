@@ -1,14 +1,115 @@
-import type { Fault, FaultAction, FaultBegun, Moment, Trigger } from '../../sim/faults/fault.ts';
+import type { FaultDefinition } from '../../sim/faults/fault-definition.ts';
+import type { FaultKey } from '../../sim/faults/fault-keys.ts';
+import {
+  isDynamicSelector,
+  type Fault,
+  type FaultAction,
+  type FaultBegun, type FaultKind,
+  type FaultReport,
+  type Moment,
+  type TargetSelector,
+  type Trigger,
+} from '../../sim/faults/fault.ts';
 import { definitionOf } from '../../sim/faults/fault-kinds.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
 import { tellValue } from '../../scenario/spec/write-values.ts';
+import { counted } from './format.ts';
 
-/** What a fault does, in one phrase. */
-export function describeAction(action: FaultAction): string {
-  const { keys, words } = definitionOf(action.kind);
+interface DescribeOptions {
+  /** The nodes that the selectors resolved to, once the fault has started. */
+  readonly resolved?: Pick<FaultReport, 'targets' | 'receivers'>;
+  /** Disables the rounding of times and probabilities. */
+  readonly exact?: boolean;
+}
+
+/** Describes a planned fault in the imperative: `kill a random server`. */
+export function describeAction(action: FaultAction, options: DescribeOptions = {}): string {
+  return definitionOf(action.kind).words(formatKeys(action, options), action);
+}
+
+/** Describes what a started fault did: `isolated n1 (the leader): 3 messages dropped`. */
+export function describeOutcome(action: FaultAction, report: FaultReport): string {
+  const { describePast, effectUnit } = definitionOf(action.kind);
+  const text = describePast(formatKeys(action, { resolved: report }), action, report);
+  if (effectUnit === undefined) return text;
+  const [noun, participle] = effectUnit(action);
+  return `${text}: ${counted(report.effect, noun)} ${participle}`;
+}
+
+/** Formats the summed effect counter of one fault kind with its unit: `36 messages dropped`. */
+export function describeTotalEffect(kind: string, count: number): string {
+  const { effectUnit } = (definitionOf(kind as FaultKind) as FaultDefinition | undefined) ?? {};
+  if (effectUnit === undefined) return `${counted(count, 'node')} hit`;
+  const [noun, participle] = effectUnit();
+  return `${counted(count, noun)} ${participle}`;
+}
+
+function formatKeys(action: FaultAction, options: DescribeOptions): Record<string, string> {
   const fields = action as unknown as Readonly<Record<string, unknown>>;
-  const told = Object.entries(keys).map(([name, key]) => [name, tellValue(key, fields[key.field])]);
-  return words(Object.fromEntries(told) as Record<string, string>, action);
+  return Object.fromEntries(
+    Object.entries(definitionOf(action.kind).keys).map(([name, key]) => [
+      name,
+      formatKey(key, fields[key.field], options),
+    ]),
+  );
+}
+
+function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeOptions): string {
+  switch (key.type) {
+    case 'target': {
+      const nodes = key.field === 'to' ? resolved?.receivers : resolved?.targets;
+      return describeTarget(value as TargetSelector, nodes);
+    }
+    case 'chance':
+      return exact === true ? tellValue(key, value) : formatProbability(value as number);
+    case 'duration':
+    case 'change':
+      return formatTime(value as number, exact);
+    default:
+      return tellValue(key, value);
+  }
+}
+
+/** Names the nodes that were hit if they are known, and otherwise describes the selector. */
+function describeTarget(selector: TargetSelector, nodes: readonly string[] = []): string {
+  const planned = describeSelector(selector);
+  if (nodes.length === 0 || !isDynamicSelector(selector)) return planned;
+  const isByRole = selector.kind === 'role' || selector.kind === 'followers';
+  return `${nodes.join(', ')}${isByRole ? ` (${planned})` : ''}`;
+}
+
+function describeSelector(selector: TargetSelector): string {
+  switch (selector.kind) {
+    case 'nodes':
+      return selector.names.join(', ');
+    case 'role':
+      return `the ${selector.role}`;
+    case 'followers':
+      return 'the followers';
+    case 'random':
+    case 'random-clients': {
+      const noun = selector.kind === 'random' ? 'random server' : 'random client';
+      return selector.count === 1 ? `a ${noun}` : counted(selector.count, noun);
+    }
+    case 'minority':
+    case 'majority':
+      return `a random ${selector.kind}`;
+    case 'servers':
+    case 'clients':
+      return selector.kind;
+  }
+}
+
+/** Rounds to two significant digits, unless that would turn a probability below 1 into 100%. */
+function formatProbability(ppm: number): string {
+  const percent = ppm / 10_000;
+  const rounded = Number(percent.toPrecision(2));
+  return `${rounded === 100 ? percent : rounded}%`;
+}
+
+/** Rounds times of 100 ms or more to whole milliseconds. */
+function formatTime(us: number, exact = false): string {
+  return writeDuration(exact || Math.abs(us) < 100_000 ? us : Math.round(us / 1_000) * 1_000);
 }
 
 function describeTrigger(trigger: Trigger): string {
@@ -23,12 +124,12 @@ function describeTrigger(trigger: Trigger): string {
       return `${trigger.type}${from}${to} is ${trigger.on}${times(trigger.nth)}`;
     }
     case 'request': {
-      const asked = trigger.to === null ? '' : ` to ${trigger.to}`;
-      const by = trigger.from === null ? '' : ` of ${trigger.from}`;
-      return `${trigger.request}${asked}${by} is ${trigger.on}${times(trigger.nth)}`;
+      const to = trigger.to === null ? '' : ` to ${trigger.to}`;
+      const from = trigger.from === null ? '' : ` from ${trigger.from}`;
+      return `${trigger.request}${from}${to} is ${trigger.on}${times(trigger.nth)}`;
     }
     case 'event':
-      return `event ${trigger.event}`;
+      return `event ${trigger.event} is reached`;
     case 'fault':
       return `${trigger.id} ${trigger.edge === 'start' ? 'starts' : 'ends'}`;
     case 'operation':
@@ -40,37 +141,50 @@ function times(nth: number): string {
   return nth === 1 ? '' : ` for the ${ordinal(nth)} time`;
 }
 
-/** `1st`, `2nd`, `3rd`, `4th`, `11th`. */
+/** Formats `1st`, `2nd`, `3rd`, `4th`, `11th`. */
 function ordinal(count: number): string {
   const isTeen = Math.floor(count / 10) % 10 === 1;
   return `${count}${(isTeen ? undefined : ['th', 'st', 'nd', 'rd'][count % 10]) ?? 'th'}`;
 }
 
-export function describeMoment(moment: Moment): string {
-  if ('atUs' in moment) return `at ${writeDuration(moment.atUs)}`;
-  const delay = moment.delayUs === 0 ? '' : `${writeDuration(moment.delayUs)} after `;
-  return `${delay === '' ? 'when ' : delay}${describeTrigger(moment.when)}`;
+export function describeMoment(moment: Moment, exact = false): string {
+  if ('atUs' in moment) return `at ${formatTime(moment.atUs, exact)}`;
+  const delay = moment.delayUs === 0 ? 'when' : `${formatTime(moment.delayUs, exact)} after`;
+  return `${delay} ${describeTrigger(moment.when)}`;
 }
 
-/** A fault as one line: `f1  at 2s  isolate leader  for 800ms`. */
+/** Describes a planned fault in one line: `f1  at 2s  isolate the leader  for 800ms`. */
 export function describeFault(fault: Fault): string {
-  const end =
-    fault.end === null
-      ? 'to the heal'
-      : 'forUs' in fault.end
-        ? `for ${writeDuration(fault.end.forUs)}`
-        : `until ${describeMoment(fault.end.until)}`;
-  return `${fault.id}  ${describeMoment(fault.start)}  ${describeAction(fault.action)}  ${end}`;
+  return formatFault(fault, {});
 }
 
-/** A fault as it began, with the nodes that its target turned out to mean. */
+/** Like {@link describeFault}, but without rounding, so that schedules can be compared as text. */
+export function describeFaultExactly(fault: Fault): string {
+  return formatFault(fault, { exact: true });
+}
+
+/** Like {@link describeFault}, but names the nodes that the target resolved to. */
 export function describeFaultBegun({
   fault,
   targets,
 }: Pick<FaultBegun, 'fault' | 'targets'>): string {
-  const text = describeFault(fault);
-  const named = targets.length === 0 ? 'nobody' : targets.join(', ');
-  return targets.length > 0 && targets.every((name) => text.split(/[\s,{}|]+/).includes(name))
-    ? text
-    : `${text}  [${named}]`;
+  const text = formatFault(fault, { resolved: { targets } });
+  if (targets.length === 0) return `${text}  [no matching node]`;
+  return fault.action.kind === 'halves' || fault.action.kind === 'bridge' || fault.action.kind === 'ring'
+    ? `${text}  [${targets.join(', ')}]`
+    : text;
+}
+
+function formatFault(fault: Fault, options: DescribeOptions): string {
+  const { id, start, action } = fault;
+  const parts = [id, describeMoment(start, options.exact), describeAction(action, options)];
+  return [...parts, describeEnd(fault, options.exact)].join('  ').trimEnd();
+}
+
+function describeEnd({ end, action }: Fault, exact = false): string {
+  const { atOnce = false, takesDown = false } = definitionOf(action.kind);
+  if (end === null) return atOnce && !takesDown ? '' : 'until all faults end';
+  if ('until' in end) return `until ${describeMoment(end.until, exact).replace(/^(?:at|when) /, '')}`;
+  if (end.forUs > 0 || !atOnce) return `for ${formatTime(end.forUs, exact)}`;
+  return takesDown ? 'with an immediate restart' : '';
 }

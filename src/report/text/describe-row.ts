@@ -5,8 +5,8 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
 import { describeFaultBegun } from './describe-fault.ts';
-import { formatDuration } from './format.ts';
-import { lineText, segmentText } from './segment-text.ts';
+import { counted, formatDuration } from './format.ts';
+import { formatEndpoints, lineText, segmentText } from './segment-text.ts';
 
 /** What a row alone does not know; every part may be missing. */
 export interface RowContext {
@@ -36,21 +36,26 @@ export function describeRow(
   const peer = names[row.peer] ?? '';
   switch (row.kind) {
     case Kind.START:
-      return `${node} starts${row.a > 1 ? ` again (incarnation ${row.a})` : ''}`;
-    case Kind.DELIVER:
-      return `${node} gets ${messageText(row.payload, whole)} from ${peer}`;
-    case Kind.SEND:
-      return `  ${node} sends ${messageText(row.payload, whole)} to ${peer}${lineText(row.payload)}`;
+      return row.a > 1 ? `${node} restarts (incarnation ${row.a})` : `${node} starts`;
+    case Kind.DELIVER: {
+      const [from, to] = formatEndpoints(row.payload, peer, node) ?? [];
+      const message = messageText(row.payload, whole);
+      return to === undefined ? `${node} receives ${message} from ${peer}` : `${to} <- ${from!}  ${message}`;
+    }
+    case Kind.SEND: {
+      const text = formatSegment(row, node, peer, whole) ?? `${node} sends ${messageText(row.payload, whole)} to ${peer}`;
+      return `  ${text}${lineText(row.payload)}`;
+    }
     case Kind.DROP:
-      return `  lost (${Kind.DROP_REASONS[row.a] ?? '?'}${commaBefore(context.lostTo?.(row))}): ${messageText(row.payload, whole)} from ${node} to ${peer}`;
+      return `  dropped (${Kind.DROP_REASONS[row.a] ?? '?'}${commaBefore(context.lostTo?.(row))}): ${formatTransfer(row, node, peer, whole)}`;
     case Kind.DUPLICATE:
-      return `  duplicated: ${messageText(row.payload, whole)} from ${node} to ${peer}`;
+      return `  duplicated: ${formatTransfer(row, node, peer, whole)}`;
     case Kind.TIMER:
-      return `${node} timer ${String(row.payload)}`;
+      return `${node} timer ${String(row.payload)} fires`;
     case Kind.WAKE:
-      return `${node} task ${row.a} goes on`;
+      return `${node} task ${row.a} resumes`;
     case Kind.SYNCED:
-      return `${node} disk sync ${row.a} ${row.payload === null ? 'done' : 'FAILED'}`;
+      return `${node} fsync ${row.a} ${row.payload === null ? 'completes' : 'FAILED'}`;
     case Kind.CONTROL:
       return row.payload === 'heal' ? 'all faults are healed' : String(row.payload);
     case Kind.MARK: {
@@ -60,37 +65,37 @@ export function describeRow(
     case Kind.PRINT:
       return `  ${node} prints: ${String(row.payload)}`;
     case Kind.FILE_CHANGE:
-      return `  ${node} files: ${String(row.payload)}`;
+      return `  ${node} file change: ${String(row.payload)}`;
     case Kind.FILE:
     case Kind.SOCKET:
-      return `${node} goes on after ${String(row.payload)}`;
+      return `${node} resumes after ${String(row.payload)}`;
     case Kind.TCP_TIMER:
-      return `${node} looks after a silent connection`;
+      return `${node} TCP timer fires (retransmission or keep-alive)`;
     case Kind.BUSY:
       return `${node} was busy for ${formatDuration(row.a)}`;
     case Kind.CRASH:
       return `  ${node} goes down (${String(row.payload)})`;
     case Kind.POWER_LOSS:
-      if (row.a === Kind.DISK_RESTORED) return `  ${node} has its disk of an earlier time back`;
-      return `  ${node} loses ${row.a < 0 ? 'its whole disk' : `${row.a} unsynced writes`}`;
+      if (row.a === Kind.DISK_RESTORED) return `  ${node} has its disk restored from a backup`;
+      return `  ${node} loses ${row.a < 0 ? 'its whole disk' : counted(row.a, 'unsynced write')}`;
     case Kind.PAUSE:
       return `  ${node} is paused`;
     case Kind.RESUME:
-      return `  ${node} goes on (${row.a} events waited)`;
+      return `  ${node} resumes (${counted(row.a, 'event')} queued)`;
     case Kind.CLOCK:
       return `  ${node}'s clock changes${commaBefore(context.clock?.(row))}`;
     case Kind.FAULT_START:
-      return `  fault begins: ${describeFaultBegun(row.payload as FaultBegun)}`;
+      return `  fault starts: ${describeFaultBegun(row.payload as FaultBegun)}`;
     case Kind.FAULT_END:
       return `  fault ends: ${(row.payload as Fault).id}`;
     case Kind.INVOKE:
-      return `  ${node} asks: ${operationText(row.payload as OperationRequest)}`;
+      return `  ${node} invokes: ${operationText(row.payload as OperationRequest)}`;
     case Kind.COMPLETE: {
       const { operation, outcome } = row.payload as {
         operation: OperationRequest;
         outcome: Outcome;
       };
-      return `  ${node} learns: ${operationText(operation)} ${learnedText(operation, outcome)}`;
+      return `  ${node} completes: ${operationText(operation)} ${learnedText(operation, outcome)}`;
     }
     default:
       return Kind.KIND_NAMES[row.kind] ?? `kind ${row.kind}`;
@@ -108,6 +113,16 @@ export function learnedText(
   { type, value: output, error }: Outcome,
 ): string {
   return outcomeText({ f, key, input: value, status: type, output, error: error ?? null });
+}
+
+/** Formats a TCP segment as `api1 -> redis:6379  FIN`. Returns null for any other message. */
+function formatSegment(row: TraceRow, from: string, to: string, whole: boolean): string | null {
+  const endpoints = formatEndpoints(row.payload, from, to);
+  return endpoints === null ? null : `${endpoints.join(' -> ')}  ${messageText(row.payload, whole)}`;
+}
+
+function formatTransfer(row: TraceRow, from: string, to: string, whole: boolean): string {
+  return formatSegment(row, from, to, whole) ?? `${messageText(row.payload, whole)} from ${from} to ${to}`;
 }
 
 function commaBefore(text: string | undefined): string {

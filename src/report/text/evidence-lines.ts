@@ -6,6 +6,7 @@ import {
 import { ANSWERED } from '../../scenario/checks/services/service-watch.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { clip, counted, grouped, textWidth, visible, wrapBeside, type Style } from './format.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const WIDTH = 100;
 /** More faults than this are counted by kind. */
@@ -68,10 +69,10 @@ function answersText({ figures, world }: RunResult): string {
   // The figure also covers protocols other than HTTP.
   const answered = responses > 0 ? responses : (figure?.value ?? 0);
   if (answered > 0)
-    return `${counted(answered, 'request')} answered${counts === '' ? '' : ` (${counts})`}`;
-  if (counts !== '') return `no request was answered (${counts})`;
+    return `${counted(answered, 'response')}${counts === '' ? '' : ` (${counts})`}`;
+  if (counts !== '') return `no responses (${counts})`;
   if (figure === undefined) return '';
-  return 'no request was answered: `show last --story` tells what the services print';
+  return 'no responses: `splitbrain show last --timeline` shows the logs of the services';
 }
 
 /** The response counts of a run that did not pass, which shows no other evidence. */
@@ -85,13 +86,13 @@ export function formatResponseLines(result: RunResult, style: Style): string[] {
 function faultText({ faults }: RunResult): string {
   const bit = faults.filter(({ effect }) => effect > 0);
   if (faults.length === 0) return '';
-  if (bit.length === 0) return `none of ${counted(faults.length, 'fault')} had an effect`;
+  if (bit.length === 0) return `${counted(faults.length, 'fault')} had no effect`;
   const kinds = new Map<string, number>();
   for (const { kind } of bit) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   const told =
     bit.length <= MOST_NAMED
-      ? bit.map(({ id, kind, targets }) => `${id} (${[kind, ...targets].join(' ')})`)
-      : [...kinds].map(([kind, count]) => `${count} ${kind}`);
+      ? bit.map(({ id, kind, targets }) => `${id} (${[displayName(kind), ...targets].join(' ')})`)
+      : [...kinds].map(([kind, count]) => `${count} ${displayName(kind)}`);
   const of = bit.length === faults.length ? '' : `${bit.length} of `;
   return `${of}${counted(faults.length, 'fault')} had an effect: ${told.join(', ')}`;
 }

@@ -1,55 +1,96 @@
 import type { RunResult } from '../../scenario/run/run-result.ts';
+import { definitionOf } from '../../sim/faults/fault-kinds.ts';
 import type { Fault, FaultReport } from '../../sim/faults/fault.ts';
 import { alignLeft, measureWidest } from '../../util/text/table.ts';
-import { describeAction, describeMoment } from './describe-fault.ts';
-import { textWidth, wrapBeside, type Style } from './format.ts';
+import { describeAction, describeMoment, describeOutcome } from './describe-fault.ts';
+import { counted, textWidth, wrapBeside, type Style } from './format.ts';
 
 const WIDTH = 100;
 const MAX_FAULTS = 8;
 
-/**
- * The faults of a run, one a line: id, when it was on, what it did, its effect. Those that began after `untilUs` cannot
- * have caused what was seen by then and are only counted.
- */
-export function faultLines(result: RunResult, untilUs: number, style: Style): string[] {
-  const width = textWidth(style, WIDTH);
-  const reports = new Map(result.faults.map((report) => [report.id, report]));
-  const matter = result.schedule.filter((fault) => {
-    const startUs = reports.get(fault.id)?.startUs ?? null;
-    return untilUs === Infinity || (startUs !== null && startUs <= untilUs);
-  });
-  const shown = matter.slice(0, MAX_FAULTS);
-  const idWidth = measureWidest(shown.map(({ id }) => id));
-  const lines = shown.flatMap((fault) => faultText(fault, reports.get(fault.id), idWidth, width));
-  const left = [
-    matter.length > shown.length ? `${matter.length - shown.length} more` : '',
-    result.schedule.length > matter.length
-      ? `${result.schedule.length - matter.length} that began later or never`
-      : '',
-  ].filter((text) => text !== '');
-  if (left.length > 0) lines.push(`    (and ${left.join(', ')})`);
-  return lines;
+/** The point at which a failure was observed. A fault that started later cannot be its cause. */
+export interface Cutoff {
+  readonly timeUs: number;
+  readonly event: number;
 }
 
-function faultText(
+/**
+ * Lists the faults that may have caused a failure. Unless `verbose` is set, faults that had no
+ * effect or started after the cutoff are only counted.
+ */
+export function faultLines(
+  result: RunResult,
+  cutoff: Cutoff,
+  style: Style,
+  verbose: boolean,
+): string[] {
+  const width = textWidth(style, WIDTH);
+  const reports = new Map(result.faults.map((report) => [report.id, report]));
+  const all = result.schedule.map((fault) => ({ fault, report: reports.get(fault.id) }));
+  const effective = all.filter(({ report }) => hadEffect(report));
+  const relevant = effective.filter(({ report }) => !startedAfter(report!, cutoff));
+  const shown = verbose ? all : relevant.slice(0, MAX_FAULTS);
+  const idWidth = measureWidest(shown.map(({ fault }) => fault.id));
+  const lines = shown.flatMap(({ fault, report }) =>
+    formatFaultReport(fault, report, idWidth, width),
+  );
+  if (shown.length === all.length) return lines;
+  const omitted = [
+    [relevant.length - shown.length, 'more fault', 'had an effect'],
+    [all.length - effective.length, 'fault', 'had no effect'],
+    [effective.length - relevant.length, 'fault', 'started after the failure'],
+  ] as const;
+  const counts = omitted
+    .filter(([count]) => count > 0)
+    .map(([count, noun, text]) => `${counted(count, noun)} ${text}`);
+  const hint = `(-v lists ${all.length - shown.length === 1 ? 'it' : 'them'})`;
+  return [...lines, ...wrapBeside('    ', `${counts.join(', ')} ${hint}`, width)];
+}
+
+/** Formats one fault as its id, the time in which it was active, and what it did. */
+export function formatFaultReport(
   fault: Fault,
   report: FaultReport | undefined,
   idWidth: number,
   width: number,
 ): string[] {
-  const began = report !== undefined && report.startUs !== null;
-  const when = began ? `${seconds(report.startUs)} - ${seconds(report.endUs)}` : 'never began';
-  const trigger = 'when' in fault.start || !began ? `, ${describeMoment(fault.start)}` : '';
-  const effect = began ? `: effect ${report.effect}${nodesText(report)}` : '';
-  const words = report?.words === undefined ? '' : `, ${report.words}`;
-  const head = `    ${alignLeft(fault.id, idWidth)}  ${alignLeft(when, 17)}  `;
-  return wrapBeside(head, `${describeAction(fault.action)}${trigger}${words}${effect}`, width);
+  const head = `    ${alignLeft(fault.id, idWidth)}  ${alignLeft(formatSpan(report), 17)}  `;
+  return wrapBeside(head, describeReport(fault, report), width);
 }
 
-function nodesText({ targets }: FaultReport): string {
-  return targets.length > 0 ? ` on ${targets.join(' ')}` : '';
+function describeReport({ start, action }: Fault, report: FaultReport | undefined): string {
+  if (report === undefined || report.startUs === null)
+    return `${describeAction(action)} ${describeMoment(start)}`;
+  const trigger = 'when' in start ? ` (started ${describeMoment(start)})` : '';
+  if (!hadEffect(report)) {
+    const reason = report.targets.length === 0 ? ' (no matching node)' : '';
+    return `${describeAction(action, { resolved: report })}${trigger}: no effect${reason}`;
+  }
+  const restarted =
+    definitionOf(action.kind).takesDown === true &&
+    report.effect > 0 &&
+    report.startUs === report.endUs;
+  return `${describeOutcome(action, report)}${restarted ? ', with an immediate restart' : ''}${trigger}`;
 }
 
-function seconds(us: number | null): string {
-  return us === null ? 'end' : `${(us / 1_000_000).toFixed(3)} s`;
+/** A kill of a node that is already down counts no effect, but it still delays the restart. */
+function hadEffect(report: FaultReport | undefined): boolean {
+  if (report === undefined) return false;
+  const { kind, effect, targets } = report;
+  return effect > 0 || (definitionOf(kind).holdsTargets === true && targets.length > 0);
+}
+
+function startedAfter({ startUs, startEvent }: FaultReport, { timeUs, event }: Cutoff): boolean {
+  return (startUs ?? 0) > timeUs || (startEvent ?? 0) > event;
+}
+
+function formatSpan(report: FaultReport | undefined): string {
+  if (report === undefined || report.startUs === null) return 'never started';
+  const { startUs, endUs } = report;
+  if (startUs === endUs) return formatSeconds(startUs);
+  return `${formatSeconds(startUs)} - ${endUs === null ? 'end' : formatSeconds(endUs)}`;
+}
+
+function formatSeconds(us: number): string {
+  return `${(us / 1_000_000).toFixed(3)} s`;
 }

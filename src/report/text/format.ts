@@ -35,6 +35,7 @@ export function paint(style: Style, color: keyof typeof CODES, text: string): st
 const VERDICT_SIGNS: Readonly<Record<string, readonly [sign: string, ascii: string]>> = {
   holds: ['✓', 'ok'],
   violated: ['✗', 'X'],
+'expected failure': ['◆', 'xfail'],
   inconclusive: ['?', '?'],
   vacuous: ['∅', '0'],
   'not judged': ['–', '-'],
@@ -96,4 +97,17 @@ export function wrap(text: string, width: number, indent: string): string[] {
   }
   lines.push(line);
   return lines;
+}
+
+/** Like {@link wrap}, but keeps the line breaks and indentation of a multi-line message. */
+export function wrapMessage(text: string, width: number, indent = ''): string[] {
+  return text
+    .trimEnd()
+    .split(/\r?\n/)
+    .flatMap((line) => {
+      const margin = /^ */.exec(line)![0];
+      return wrap(line.slice(margin.length), width - margin.length, indent).map(
+        (part) => margin + part,
+      );
+    });
 }

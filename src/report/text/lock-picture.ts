@@ -13,10 +13,10 @@ const WRITES = { applied: 'w', harmful: 'X', refused: 'r' } as const;
 const LEGEND = [
   '= holds',
   '. waits',
-  '! believes, but the service has ended the grant',
+  '! lock expired, but the client believes it holds it',
   'w write applied',
-  'X applied, does harm',
-  'r refused',
+  'X unsafe write applied',
+  'r write rejected',
 ];
 
 interface Span {

@@ -20,12 +20,12 @@ type Values = Readonly<Partial<Record<StoreFigureName, number>>>;
 export function measureLines({ figures }: RunResult, latencies: boolean): string[] {
   const values: Values = Object.fromEntries(figures.map(({ name, value }) => [name, value]));
   const rows = [
-    ['reads that were stale', staleText(values)],
-    ['requests answered', answeredText(values)],
+    ['stale reads', staleText(values)],
+    ['requests served', answeredText(values)],
     ['  partition: larger side', sideText(values, 'larger')],
     ['  partition: smaller side', sideText(values, 'smaller')],
-    ['reads took', latencies ? latencyText(values, 'read') : ''],
-    ['writes took', latencies ? latencyText(values, 'write') : ''],
+    ['read latency', latencies ? latencyText(values, 'read') : ''],
+    ['write latency', latencies ? latencyText(values, 'write') : ''],
   ].filter(([, text]) => text !== '');
   const width = measureWidest(rows.map(([label]) => label!));
   return rows.flatMap(([label, text]) =>
@@ -41,7 +41,7 @@ function staleText(values: Values): string {
   if (stale === 0) return '';
   const behind = values['versions-behind-max']!;
   const versions = behind === 1 ? '1 version' : `${grouped(behind)} versions`;
-  return `${ofAll(stale, reads)}, at most ${shortTime(values['staleness-max']!)} old, ${versions} behind`;
+  return `${ofAll(stale, reads)}, up to ${shortTime(values['staleness-max']!)} old, ${versions} behind`;
 }
 
 /** `412 of 430; for 1.2 s nobody was served`. */
@@ -61,7 +61,7 @@ function sideText(values: Values, side: (typeof SIDES)[number]): string {
 }
 
 function servedText(answered: number, asked: number, outageUs: number, values: Values): string {
-  const outage = isLong(outageUs, values) ? `; for ${shortTime(outageUs)} nobody was served` : '';
+  const outage = isLong(outageUs, values) ? `; longest outage ${shortTime(outageUs)}` : '';
   return `${ofAll(answered, asked)}${outage}`;
 }
 
@@ -77,7 +77,7 @@ function latencyText(values: Values, kind: 'read' | 'write'): string {
   const most = values[`${kind}-latency-p99`]!;
   return median === most
     ? shortTime(median)
-    : `median ${shortTime(median)}, 99% within ${shortTime(most)}`;
+    : `median ${shortTime(median)}, p99 ${shortTime(most)}`;
 }
 
 const ofAll = (some: number, all: number): string => `${grouped(some)} of ${grouped(all)}`;

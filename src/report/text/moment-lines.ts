@@ -14,5 +14,5 @@ export function momentLines({ world }: RunResult, style: Style, all: boolean): s
     clip(`    ${times[at]!.padStart(width)}  ${visible(text)}`, textWidth(style, WIDTH), style),
   );
   const left = moments.length - shown.length;
-  return left === 0 ? lines : [...lines, `    (and ${left} more: --verbose shows them)`];
+  return left === 0 ? lines : [...lines, `    (and ${left} more: -v lists them)`];
 }

@@ -1,11 +1,13 @@
 import { verdictWord, type PropertyResult } from '../../scenario/run/run-result.ts';
 import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { textWidth, verdictSign, wrapBeside, type Style } from './format.ts';
+import { displayName } from '../../util/aliases.ts';
+import { formatUnchecked, formatVerdict } from './verdict-text.ts';
 
 /** Every property of a run with its verdict. Those of which there is no more to say share lines where a terminal has room. */
 export function propertyTable(properties: readonly PropertyResult[], style: Style): string[] {
   const width = style.width === undefined ? Infinity : textWidth(style, 0);
-  const nameWidth = measureWidest(properties.map(({ name }) => name));
+  const nameWidth = measureWidest(properties.map(({ name }) => displayName(name)));
   const cells: string[] = [];
   const told: string[] = [];
   for (const property of properties) {
@@ -14,9 +16,9 @@ export function propertyTable(properties: readonly PropertyResult[], style: Styl
     const head = `    ${verdictSign(style, word)} ${alignLeft(name, nameWidth)}  ${word}`;
     const text = notJudged ?? (verdict === 'holds' ? sentence : '');
     const note = declared === 'violated' ? ' (declared violated)' : '';
-    if (style.width === undefined) told.push(`${head}${note}${text === '' ? '' : `  ${text}`}`);
+    if (style.width === undefined) told.push(`${head}${note}${text === '' ? '' : `: ${text}`}`);
     else if (text === '' && word === 'holds') cells.push(head);
-    else told.push(...wrapBeside(`${head}${note}  `, text, width).map((line) => line.trimEnd()));
+    else told.push(...wrapBeside(`${head}${note}${text === '' ? '' : ': '}`, text, width).map((line) => line.trimEnd()));
   }
   return [...told, ...inColumns(cells, width)];
 }

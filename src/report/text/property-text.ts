@@ -2,8 +2,9 @@ import { askersOf } from '../../scenario/run/client-names.ts';
 import { STACK_FRAME, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
 import { asSentence } from '../../util/text/plain-text.ts';
 import { fact, factText, reasonLine } from '../../checker/verdict/fact.ts';
-import { paint, textWidth, wrap, type Style } from './format.ts';
+import { paint, textWidth, wrap, wrapMessage, type Style } from './format.ts';
 import { operationLines } from './operation-lines.ts';
+import { displayName } from '../../util/aliases.ts';
 
 const WIDTH = 100;
 const MAX_OPERATIONS = 8;
@@ -28,11 +29,11 @@ export function propertyText(
   }
   const reasons = reasonLines(property, style);
   if (reasons.length === 0) return lines;
-  if (property.operations.length > 0) reasons.unshift('  Why no order works:');
+  if (property.operations.length > 0) reasons.unshift('  Why no valid order exists:');
   const left = Math.max(MIN_REASONS, room - lines.length - 1);
   lines.push('', ...reasons.slice(0, reasons.length > left ? left - 1 : left));
   if (reasons.length > left)
-    lines.push(`    (and ${reasons.length - left + 1} lines more: --verbose shows them)`);
+    lines.push(`    (and ${reasons.length - left + 1} more lines: -v shows them)`);
   return lines;
 }
 
@@ -48,11 +49,10 @@ export function propertyLine(result: RunResult, property: PropertyResult, style:
 }
 
 function sentenceLines(result: RunResult, property: PropertyResult, style: Style): string[] {
-  return wrap(
+  return wrapMessage(
     `${labelOf(property)}${sentenceOf(result, property)}`.trim(),
     textWidth(style, WIDTH) - 2,
-    '',
-  ).map((line) => `  ${line}`);
+  ).map((line) => `  ${line}`.trimEnd());
 }
 
 /** As whoever made the rule wrote it, unless it goes on after a full stop. */
@@ -65,12 +65,13 @@ function sentenceOf(
   return asSentence(sentence, [...scenario.servers, ...scenario.clients, ...faults]);
 }
 
-function labelOf({ verdict, name, declared }: PropertyResult): string {
+function labelOf({ verdict, name: storedName, declared }: PropertyResult): string {
+  const name = displayName(storedName);
   if (verdict === 'holds')
-    return `${name} was declared violated, but holds: the weakness did not show in this run. `;
-  if (verdict === 'vacuous') return `VACUOUS ${name}: `;
+    return `The scenario expects ${name} to be violated, but it passed in this run. `;
+  if (verdict === 'vacuous') return `NOT EXERCISED ${name}: `;
   if (verdict === 'inconclusive') return `INCONCLUSIVE ${name}: `;
-  return declared === 'violated' ? `As declared, ${name} is violated. ` : '';
+  return declared === 'violated' ? `As expected, ${name} is violated. ` : '';
 }
 
 /** The because-chain; frames of a stack are shown as they are. */

@@ -3,6 +3,7 @@ import { modelNameOf, type Figure, type ProtocolDefinition } from '../../protoco
 import { figureTableOf } from '../../scenario/metrics/run-figures.ts';
 import { alignLeft } from '../../util/text/table.ts';
 import { wrap } from './format.ts';
+import { displayConfigKeys, displayName } from '../../util/aliases.ts';
 
 const WIDTH = 80;
 const LABELS = 17;
@@ -12,18 +13,18 @@ export function protocolText(protocol: ProtocolDefinition): readonly string[] {
   const { name, operations, marks, messageTypes, configTable, configKeys, product } = protocol;
   const model = modelNameOf(protocol);
   return [
-    `${name}   ${model === null ? 'judged by its invariants' : `judged as ${model}`}`,
+    `${name}   ${model === null ? 'checked by its invariants' : `checked with the ${model} model`}`,
     ...(product === undefined
       ? []
-      : [...labelled('stands for', product.says), ...labelled('has not', product.lacks)]),
+      : [...labelled('simulates', product.says), ...labelled('omits', product.lacks)]),
     ...labelled('operations', operations.join(', ')),
     ...labelled('marks', marks.join(', ')),
     ...labelled('message types', messageTypes.join(', ')),
-    ...labelled('config', 'key: default (what one may write)'),
+    ...labelled('config', 'key: default (allowed values)'),
     ...(configTable === undefined
-      ? Object.entries(configKeys).flatMap(([key, meaning]) => entry(key, meaning))
+      ? Object.entries(configKeys).flatMap(([key, meaning]) => entry(displayConfigKeys(key), displayConfigKeys(meaning)))
       : Object.entries(configTable).flatMap(([key, row]) =>
-          entry(`${key}: ${row.preset} (${row.type})`, meaningOf(row)),
+          entry(displayConfigKeys(`${key}: ${row.preset} (${row.type})`), displayConfigKeys(meaningOf(row))),
         )),
     ...figureRows(protocol),
   ];
@@ -35,11 +36,11 @@ function figureRows(protocol: ProtocolDefinition): readonly string[] {
   if (table.length === 0) return [];
   return [
     ...labelled(
-      'figures',
-      'what runs measure: `run -v` prints them, `require: figures:` bounds them',
+      'metrics',
+      '`run -v` prints them, and `require: metrics:` sets limits on them',
     ),
     ...table.flatMap(({ name, unit, sentence }) =>
-      entry(`${name} (${figureUnit(unit)})`, sentence),
+      entry(`${displayName(name)} (${figureUnit(unit)})`, sentence),
     ),
   ];
 }

@@ -9,16 +9,14 @@ import {
 } from '../../scenario/run/run-result.ts';
 import { chartLines } from './chart-lines.ts';
 import { evidenceLines, formatResponseLines } from './evidence-lines.ts';
-import { faultLines } from './fault-lines.ts';
+import { faultLines, type Cutoff } from './fault-lines.ts';
 import {
-  formatDuration,
-  paint,
+  counted, formatDuration, paint,
   SHORT_HASH_DIGITS,
   textWidth,
   verdictSign,
   visible,
-  wrap,
-  type Style,
+  wrap, wrapBeside, type Style,
 } from './format.ts';
 import { measureLines } from './measure-lines.ts';
 import { momentLines } from './moment-lines.ts';
@@ -28,11 +26,15 @@ import { propertyText, propertyLine } from './property-text.ts';
 import { reproduceCommand } from '../reproduce.ts';
 import { figureText } from '../../scenario/metrics/figure-text.ts';
 import { formatTable } from '../../util/text/table.ts';
+import { displayName } from '../../util/aliases.ts';
+import { formatFailureName, formatVerdict } from './verdict-text.ts';
 
 const WIDTH = 100;
 /** Of the whole text of a failure, unless everything is asked for. */
 const MAX_LINES = 40;
 const MAX_OTHERS = 3;
+/** The properties that passed are named if there are at most this many. */
+const MAX_NAMED = 6;
 
 const OUTCOMES: Readonly<
   Record<RunOutcome, { readonly sign: string; readonly color: 'green' | 'red' | 'yellow' }>
@@ -41,6 +43,7 @@ const OUTCOMES: Readonly<
   failed: { sign: 'violated', color: 'red' },
   inconclusive: { sign: 'inconclusive', color: 'yellow' },
 };
+const EXPECTED_FAILURE = { sign: 'expected failure', color: 'cyan' } as const;
 
 /**
  * A run in words: one line and its evidence when all is as declared, the story of the failure otherwise, at most 40 lines of 100 columns
@@ -66,40 +69,44 @@ export function runStory(
   const { properties } = result;
   const outcome = outcomeOf(properties);
   const lines = headlines(result, outcome, style);
-  if (outcome === 'passed')
-    lines.push(...evidenceLines(result, style, verbose), ...momentLines(result, style, verbose));
-  else lines.push(...formatResponseLines(result, style));
-  if (!verbose) lines.push(...excusedLines(properties, style));
-  lines.push(
+  const passed = properties.filter((property) => verdictWord(property) === 'holds');
+  const measured = measureLines(result, outcome === 'passed');
+  const figures = figureLines(result, verbose);
+  const context = [
+    ...(outcome === 'passed'
+      ? [...evidenceLines(result, style, verbose), ...momentLines(result, style, verbose)]
+      : formatResponseLines(result, style)),
+    ...(verbose ? [] : excusedLines(properties, style)),
     ...formatNotes(
       result.notes.map(({ message }) => message),
       style,
     ),
-  );
-  const measured = measureLines(result, outcome === 'passed');
-  if (outcome === 'passed') lines.push(...measured);
-  const figures = figureLines(result, verbose);
-  if (!verbose) lines.push(...figures);
-  lines.push(...chartLines(result, style));
+    ...measured,
+    ...(verbose ? [] : figures),
+    ...chartLines(result, style),
+  ];
+  if (outcome === 'passed') lines.push(...context);
   const told = toldProperties(properties, outcome);
   const [main, ...others] = told;
   // All figures and what held come last: who reads a run asks first what went wrong.
   const table = verbose
     ? [...(figures.length > 0 ? ['', ...figures] : []), '', ...propertyTable(properties, style)]
     : [];
-  if (main === undefined) return { story: [...lines, ...table], again: [] };
+  if (main === undefined) {
+    const names = verbose ? '' : listNames(passed);
+    if (names !== '') lines.push(...wrapBeside('    checked: ', names, textWidth(style, WIDTH)));
+    return { story: [...lines, ...table], again: [] };
+  }
   const tail = others
     .slice(0, verbose ? Infinity : MAX_OTHERS)
     .flatMap((other) => ['', ...propertyLine(result, other, style)]);
   if (others.length > MAX_OTHERS && !verbose)
-    tail.push(`  (and ${others.length - MAX_OTHERS} more: --verbose shows them)`);
+    tail.push(`  (and ${others.length - MAX_OTHERS} more: -v lists them)`);
   if (outcome !== 'passed') {
-    const faults = faultLines(result, lastMomentUs(result, main), style);
-    if (faults.length > 0) tail.push('', '  Faults of this run', ...faults);
-    const holding = properties.filter((property) => verdictWord(property) === 'holds').length;
-    const soFar = result.virtualUs < result.scenario.durationUs ? ', as far as the run went' : '';
-    if (measured.length > 0) tail.push('', '  Measured', ...measured);
-    if (!verbose && holding > 0) tail.push('', `  ${holding} other properties hold${soFar}.`);
+    if (!verbose) context.push(...formatOthersPassed(result, passed, style));
+    if (context.length > 0) tail.push('', '  Run summary', ...context);
+    const faults = faultLines(result, findCutoff(result, told), style, verbose);
+    if (faults.length > 0) tail.push('', '  Injected faults', ...faults);
     tail.push(...table, '');
   } else tail.push(...table);
   const again = outcome === 'passed' ? [] : [`  Reproduce   ${reproduce}`];
@@ -129,7 +136,9 @@ export function toldProperties(
 /** One line that tools can find; on a terminal that is too narrow for it, several. */
 function headlines(result: RunResult, outcome: RunOutcome, style: Style): string[] {
   const width = textWidth(style, WIDTH);
-  const { sign, color } = OUTCOMES[outcome];
+  const isExpectedFailure =
+    outcome === 'passed' && result.properties.some(({ verdict }) => verdict === 'violated');
+  const { sign, color } = isExpectedFailure ? EXPECTED_FAILURE : OUTCOMES[outcome];
   const separator = style.ascii ? '>' : '›';
   const what = `${verdictSign(style, sign)} ${result.scenario.name} ${separator} ${outcomeWords(result, outcome)}`;
   const trace = `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}`;
@@ -149,8 +158,8 @@ function outcomeWords({ properties, unsupported }: RunResult, outcome: RunOutcom
   if (outcome === 'failed')
     return toldProperties(properties, outcome)
       .filter((property) => isFailure(property))
-      .map(({ name, declared }) =>
-        declared === 'holds' ? name : `${name} (declared violated, but holds)`,
+      .map(({ name, declared, sentence }) =>
+        declared === 'holds' ? formatFailureName(name, sentence) : `${displayName(name)} passed unexpectedly`,
       )
       .join(', ');
   if (unsupported.length > 0)
@@ -158,39 +167,63 @@ function outcomeWords({ properties, unsupported }: RunResult, outcome: RunOutcom
   if (outcome === 'inconclusive')
     return properties
       .filter(({ verdict }) => verdict === 'inconclusive' || verdict === 'vacuous')
-      .map(({ name, verdict }) => `${name} ${verdict}`)
+      .map(({ name, verdict }) => `${displayName(name)} ${formatVerdict(verdict)}`)
       .join(', ');
   const violated = properties.filter(({ verdict }) => verdict === 'violated');
   return violated.length === 0
     ? holdingText(properties.filter((property) => verdictWord(property) === 'holds').length)
-    : `${violated.map(({ name }) => name).join(', ')} violated, as declared`;
+    : `expected failure: ${violated.map(({ name }) => displayName(name)).join(', ')} violated`;
 }
 
 const holdingText = (count: number): string =>
-  count === 1 ? 'the one property that was judged holds' : `all ${count} properties hold`;
+  count === 1 ? '1 property passed' : `all ${count} properties passed`;
+
+function listNames(properties: readonly PropertyResult[]): string {
+  if (properties.length > MAX_NAMED) return '';
+  return properties.map(({ name }) => displayName(name)).join(', ');
+}
+
+function formatOthersPassed(
+  { virtualUs, scenario }: RunResult,
+  passed: readonly PropertyResult[],
+  style: Style,
+): string[] {
+  if (passed.length === 0) return [];
+  const count = counted(passed.length, 'other property', 'other properties');
+  const until = virtualUs < scenario.durationUs ? ' until the run stopped' : '';
+  const names = listNames(passed);
+  const text = `${count} passed${until}${names === '' ? '' : `: ${names}`}`;
+  return wrap(text, textWidth(style, WIDTH) - 4, '  ').map((line) => `    ${line}`);
+}
 
 /** What correct code broke by a rule is no alarm, and still news. */
 function excusedLines(properties: readonly PropertyResult[], style: Style): string[] {
   return properties.flatMap(({ name, notJudged, procedure }) =>
     notJudged === undefined || procedure !== 'none'
       ? []
-      : wrap(`${name} not judged: ${notJudged}`, textWidth(style, WIDTH) - 4, '').map(
+      : wrap(`${displayName(name).replace(/izable$/, 'izability')} not checked: ${notJudged}`, textWidth(style, WIDTH) - 4, '').map(
           (line) => `    ${line}`,
         ),
   );
 }
 
-/** When the last operation of the witness ended: what began later did not cause it. Infinity when all of it matters. */
-function lastMomentUs(result: RunResult, { operations }: PropertyResult): number {
-  if (operations.length === 0) return Infinity;
-  const ends = operations.map((index) => result.history.operation(index).completeTimeUs);
-  return ends.some((end) => Number.isNaN(end)) ? Infinity : Math.max(...ends);
+/** Returns the point at which the last of the violations was observed, as far as it is known. */
+function findCutoff({ history }: RunResult, reported: readonly PropertyResult[]): Cutoff {
+  const failures = reported.filter((property) => isFailure(property));
+  const ends = (failures[0]?.operations ?? []).map(
+    (index) => history.operation(index).completeTimeUs,
+  );
+  const events = failures.map(({ event }) => event ?? Infinity);
+  return {
+    timeUs: ends.length === 0 || ends.some(Number.isNaN) ? Infinity : Math.max(...ends),
+    event: events.length === 0 ? Infinity : Math.max(...events),
+  };
 }
 
 /** What a run measured, a line each: what the scenario asks for; `all`: everything. */
 function figureLines({ figures, scenario }: RunResult, all: boolean): string[] {
   const asked = Object.keys(scenario.required.figures);
   const shown = figures.filter(({ name }) => all || asked.includes(name));
-  const rows = shown.map((figure) => [figure.name, figureText(figure)]);
+  const rows = shown.map((figure) => [displayName(figure.name), figureText(figure)]);
   return formatTable(rows, { indent: 4 });
 }

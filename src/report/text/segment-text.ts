@@ -2,11 +2,11 @@ import { Segment } from '../../sim/tcp/segment.ts';
 import { spokenIn } from '../../sim/tcp/spoken.ts';
 
 const SIGNALS: Readonly<Record<string, string>> = {
-  'tcp-syn': 'asks for a connection',
-  'tcp-syn-ack': 'takes the connection',
-  'tcp-ack': 'has it',
-  'tcp-fin': 'has said all',
-  'tcp-rst': 'resets the connection',
+  'tcp-syn': 'SYN',
+  'tcp-syn-ack': 'SYN-ACK',
+  'tcp-ack': 'ACK',
+  'tcp-fin': 'FIN',
+  'tcp-rst': 'RST',
 };
 const LONGEST_WORDS = 100;
 
@@ -20,6 +20,8 @@ function protocolWords(text: string): string | null {
 /** A segment as a report's file keeps it: its words, made where its bytes still were. */
 interface ToldSegment {
   readonly said: string;
+readonly fromClient: boolean;
+readonly serverPort: number;
   readonly line: string | null;
 }
 
@@ -30,22 +32,40 @@ function isTold(payload: unknown): payload is ToldSegment {
 /** What a report's file keeps of a payload. */
 export function toldPayload(payload: unknown): unknown {
   if (!(payload instanceof Segment)) return payload;
-  const { type, connection, sequence, acknowledged, length, line } = payload;
+  const { type, connection, sequence, acknowledged, length, line, fromClient } = payload;
   const said = segmentText(payload)!;
-  return { type, connection, sequence, acknowledged, length, line, said };
+  const serverPort = getServerPort(payload);
+  return { type, connection, sequence, acknowledged, length, line, fromClient, serverPort, said };
 }
 
 /** A TCP segment in the words of what it carries; null: the payload is none. */
 export function segmentText(payload: unknown): string | null {
   if (isTold(payload)) return payload.said;
   if (!(payload instanceof Segment)) return null;
-  const { type, bytes, length, fromClient, fromPort, toPort } = payload;
-  const port = `:${fromClient ? toPort : fromPort}`;
-  if (length === 0) return `${type} ${port} (${SIGNALS[type] ?? 'nothing'})`;
+  const { type, bytes, length } = payload;
+  if (length === 0) return SIGNALS[type] ?? '0 bytes';
   const text = Buffer.from(bytes).toString();
   const words = protocolWords(text) ?? `${length} bytes`;
   const line = words.replaceAll(/\s+/g, ' ');
-  return `${port} ${line.length > LONGEST_WORDS ? `${line.slice(0, LONGEST_WORDS)}...` : line}`;
+  return line.length > LONGEST_WORDS ? `${line.slice(0, LONGEST_WORDS)}...` : line;
+}
+
+/**
+ * Returns the names of a segment's sender and receiver, with the port added to the server's.
+ * Returns null if the payload is not a TCP segment.
+ */
+export function formatEndpoints(
+  payload: unknown,
+  from: string,
+  to: string,
+): readonly [from: string, to: string] | null {
+  if (!(payload instanceof Segment || isTold(payload))) return null;
+  const port = payload instanceof Segment ? getServerPort(payload) : payload.serverPort;
+  return payload.fromClient ? [from, `${to}:${port}`] : [`${from}:${port}`, to];
+}
+
+function getServerPort({ fromClient, fromPort, toPort }: Segment): number {
+  return fromClient ? toPort : fromPort;
 }
 
 /** ` (server.js:12)`: where people's own code sent it. */

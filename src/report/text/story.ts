@@ -4,7 +4,7 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import type { Trace, TraceRow } from '../../sim/engine/trace.ts';
 import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
 import { describeFault, describeFaultBegun } from './describe-fault.ts';
-import { counted, grouped, textWidth, wrapBeside, type Style } from './format.ts';
+import { counted, textWidth, wrapBeside, type Style } from './format.ts';
 import { speaks } from './segment-text.ts';
 import { describeRow } from './describe-row.ts';
 
@@ -53,7 +53,7 @@ export function* story(
     }
     if (!belongsToStory(row)) continue;
     if (asked + answered > 0)
-      yield `         ...  clients ask ${grouped(asked)} times more, and get ${counted(answered, 'answer')}`;
+      yield `         ...  ${counted(asked, 'more request')} and ${counted(answered, 'response')}`;
     [asked, answered] = [0, 0];
     const time = `${(row.timeUs / 1_000_000).toFixed(3)} s`;
     yield* wrapBeside(`  ${time.padStart(10)}  `, tell(row, names, healed), width);

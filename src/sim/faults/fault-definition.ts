@@ -2,100 +2,134 @@ import type { NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { Cuts } from '../network/partition.ts';
-import type { TargetSelector } from './fault.ts';
+import type { FaultReport, TargetSelector } from './fault.ts';
 import type { FaultKeys, FieldsOf } from './fault-keys.ts';
 import type { FaultWorld } from './fault-world.ts';
 import type { NodeHolds } from './holds.ts';
 
 /**
- * Where one fault begins.
+ * The context in which a fault starts.
  * @internal
  */
 export interface FaultSite {
   readonly world: FaultWorld;
-  /** What keeps nodes down, paused or frozen, over all faults of the run. */
+  /** Tracks which nodes are held down, paused or frozen by any fault of the run. */
   readonly holds: NodeHolds;
-  /** Counts what the fault really did; 0 at its end: it never bit. */
+  /** Counts the fault's effects, such as dropped messages or killed processes. */
   readonly effect: EffectCounter;
-  /** The fault's own, for whatever it draws. */
+  /** The fault's private random stream. */
   readonly stream: RandomStream;
 }
 
-/** How to end what a fault does. */
+/** Undoes a fault. */
 export interface Ending {
   readonly end: () => void;
-  /** Ends it for these nodes and the links between them; what touches any other node stays. */
+  /** Undoes the fault only for these nodes and the links between them. */
   readonly endAmong: (nodes: ReadonlySet<NodeId>) => void;
 }
 
 /**
- * What a begun fault is about, and how to end it.
+ * A started fault: the nodes and links that it affects, and how to undo it.
  * @internal
  */
 export interface BegunFault extends Ending {
   readonly targets: readonly NodeId[];
-  /** The directed links it is about; absent: none. */
+  /** The directed links that the fault affects, if any. */
   readonly links?: Cuts;
 }
 
 /**
- * A word of a nemesis profile: it stands for this kind of fault with drawn details.
+ * An entry of a nemesis profile, which generates faults of one kind with random parameters.
  * @internal
  */
 export interface DrawnFault<Fields> {
-  /** What it does, for `splitbrain list --nemesis`. */
+  /** The description that `splitbrain list --nemesis` prints. */
   readonly says: string;
   readonly draw: (stream: RandomStream) => Fields;
 }
 
+/** What a started fault did in one run. */
+export type FaultOutcome = Pick<FaultReport, 'targets' | 'effect' | 'words'>;
+
 /**
- * A kind of fault: all that splitbrain knows of it. The keys of scenario files and `schedule.json`, their errors, the
- * schema for editors, the nemesis, the texts and the bands of reports follow from here.
+ * Defines one kind of fault. The keys in scenario files and `schedule.json`, their validation, the
+ * editor schema, the nemesis entries and the report text are all derived from this definition.
  */
 export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extends string = string> {
-  /** What it does, one sentence for editors. */
+  /** A one-sentence description for the editor schema. */
   readonly says: string;
-  /** What it acts on. Those on `links` cut them. */
+  /** The resource that the fault acts on. Faults on `links` cut them. */
   readonly on: 'links' | 'messages' | 'process' | 'disk' | 'clock' | 'sockets';
   readonly keys: Keys;
-  /** It does something only with one of these keys. */
+  /** At least one of these keys is required, or the fault would do nothing. */
   readonly oneOf?: readonly (keyof Keys & string)[];
-  /** Fewer servers than this it cannot divide. */
+  /** Minimum number of servers that this partition needs. */
   readonly leastServers?: number;
-  /** All of it happens when it begins, so that it may last no time at all. */
+  /** The fault takes effect when it starts, so a duration of zero is allowed. */
   readonly atOnce?: boolean;
-  /** It chooses when something happens that would have happened anyway: nobody is worse off. */
+  /** The fault only changes the timing of something that would have happened anyway. */
   readonly harmless?: true;
-  /** Its targets stop: what is sent to them is lost. */
+  /** The fault stops its targets, so messages sent to them are lost. */
   readonly takesDown?: boolean;
-  /** The lane of a node shows it by itself, as a gap or a pause; a report tints the lanes of all others. */
+  /**
+   * The node's swimlane already shows the fault as a gap or a pause, so the report does not tint
+   * it.
+   */
   readonly seenInLane?: boolean;
-  /** Of faults on messages: whether one of this type may be lost by it, or (`corrupt`) arrive broken and be thrown away. */
+  /**
+   * Returns whether this message fault can drop (`rule`) or corrupt (`corrupt`) a message of the
+   * given type.
+   */
   readonly mayLose?: (action: FieldsOf<Keys>, type: string, reason: 'rule' | 'corrupt') => boolean;
-  /** What must happen before it can begin, and when. */
+  /** Returns a preparation step that must run before the fault starts, and its time. */
   readonly before?: (action: FieldsOf<Keys>) => {
     readonly atUs: number;
     readonly label: string;
     readonly act: (world: FaultWorld) => void;
   };
   readonly begin: (action: FieldsOf<Keys>, site: FaultSite) => BegunFault;
-  /** The fault in one phrase; `told` has each key as a person writes it. */
+  /**
+   * Describes the planned fault in the imperative: `kill n1`. `text` holds each key, formatted for
+   * display.
+   */
   readonly words: (
-    told: { readonly [Key in keyof Keys]: string },
+    text: { readonly [Key in keyof Keys]: string },
     action: FieldsOf<Keys>,
   ) => string;
-  /** The words of nemesis profiles that draw it; a name that ends in `-client` or `-clients` touches clients. */
+  /** Describes the fault in the past tense, after it has started: `killed n1`. */
+  readonly describePast: (
+    text: { readonly [Key in keyof Keys]: string },
+    action: FieldsOf<Keys>,
+    outcome: FaultOutcome,
+  ) => string;
+  /**
+   * Returns the unit of the effect counter, as in `3 messages dropped`: for one action, or else for
+   * the whole kind. A fault without a unit counts the nodes that it hit.
+   */
+  readonly effectUnit?: (action?: FieldsOf<Keys>) => readonly [noun: string, participle: string];
+  /**
+   * The fault holds its targets down or paused even if they were in that state already. It can
+   * therefore change a run although its effect counter stays at 0.
+   */
+  readonly holdsTargets?: true;
+  /**
+   * The nemesis entries that generate this kind. Names that end in `-client` or `-clients` affect
+   * clients.
+   */
   readonly drawn?: { readonly [Name in Word]: DrawnFault<FieldsOf<Keys>> };
 }
 
-/** Checks a definition, and keeps the names of its keys and words in its type. */
+/**
+ * Type-checks a definition and preserves the names of its keys and nemesis entries in the result
+ * type.
+ */
 export function defineFault<const Keys extends FaultKeys, Word extends string = never>(
   definition: FaultDefinition<Keys, Word>,
 ): FaultDefinition<Keys, Word> {
   return definition;
 }
 
-// Whom a nemesis aims at.
+// Targets that the nemesis entries share.
 export const LEADER: TargetSelector = { kind: 'role', role: 'leader' };
 export const ONE: TargetSelector = { kind: 'random', count: 1 };
 export const SERVERS: TargetSelector = { kind: 'servers' };

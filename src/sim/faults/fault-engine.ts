@@ -1,6 +1,11 @@
+// Overview: Fault injection. A schedule is a list of faults, written in the scenario or generated
+// from the seed by the nemesis (`nemesis.ts`). `FaultEngine` starts and ends each fault at a
+// virtual time or when a trigger fires (`trigger-hub.ts`), and counts its effects. Each kind of
+// fault is declared once under `kinds/`, in the format of `fault-definition.ts`.
+
 import type { NodeId } from '../engine/env.ts';
 import { FAULT_END, FAULT_START } from '../engine/event-kind.ts';
-import { FaultBegun, type Fault, type FaultReport, type Moment } from './fault.ts';
+import { FaultBegun, isDynamicSelector, type Fault, type FaultReport, type Moment } from './fault.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { BegunFault } from './fault-definition.ts';
 import { definitionOf } from './fault-kinds.ts';
@@ -19,9 +24,10 @@ interface RunningFault {
 }
 
 /**
- * Executes a schedule: begins and ends each fault at its moment, counts its effect, and heals everything at the end.
- * To be made before nodes are started, and armed after: a link that is cut from the beginning is so for the first message, while
- * a node that is killed at the beginning has started.
+ * Executes a fault schedule, counts the effects of each fault, and heals all faults at the end.
+ *
+ * Construct it before the nodes start and call {@link arm} afterwards. That way a link that is cut
+ * at time 0 blocks the first message, while a node that is killed at time 0 has already started.
  * @internal
  */
 export class FaultEngine {
@@ -29,9 +35,9 @@ export class FaultEngine {
   readonly #hub: TriggerHub;
   readonly #faults: RunningFault[];
   readonly #holds: NodeHolds = new NodeHolds();
-  /** True once {@link heal} was called. */
+  /** True once {@link heal} has been called. */
   healed = false;
-  /** How many faults are under way. */
+  /** Number of active faults. */
   active = 0;
 
   constructor(world: FaultWorld, hub: TriggerHub, schedule: readonly Fault[]) {
@@ -48,7 +54,7 @@ export class FaultEngine {
     this.#schedule(this.#faults.filter(({ fault }) => standsFromTheBeginning(fault)));
   }
 
-  /** Schedules what the constructor has not. */
+  /** Schedules the faults that the constructor did not schedule. */
   arm(): void {
     this.#schedule(this.#faults.filter(({ fault }) => !standsFromTheBeginning(fault)));
   }
@@ -60,7 +66,7 @@ export class FaultEngine {
       });
   }
 
-  /** Runs `action` at a moment, as an event of its own. */
+  /** Runs `action` as a separate event, at a given time or after a trigger. */
   at(moment: Moment, label: string, action: () => void): void {
     const { simulation } = this.#world;
     if ('atUs' in moment) {
@@ -68,20 +74,23 @@ export class FaultEngine {
       return;
     }
     this.#hub.wait(moment.when, () => {
-      // Never inside the event that pulled the trigger: that one is not over yet.
+      // The event that fired the trigger has not finished yet, so the action gets its own event.
       simulation.control(simulation.nowUs + moment.delayUs, label, action);
     });
   }
 
-  /** Ends every fault, starts nodes that a fault keeps down, and lets none begin any more. */
+  /**
+   * Ends every fault, restarts the nodes that faults held down, and prevents new faults from
+   * starting.
+   */
   heal(): void {
     this.healed = true;
     for (const running of this.#faults) this.#end(running);
   }
 
   /**
-   * Ends faults among these nodes only: what touches any other node stays for ever, and so does what begins now with
-   * `added`. None begins or ends any more.
+   * Heals only the given nodes and the links between them, and starts the `added` faults. All
+   * remaining faults are permanent: no fault starts or ends after this call.
    */
   healAmong(nodes: ReadonlySet<NodeId>, added: readonly Fault[]): void {
     this.healed = true;
@@ -104,8 +113,16 @@ export class FaultEngine {
       endUs,
       targets: (begun?.targets ?? []).map((node: NodeId) => this.#world.simulation.nameOf(node)),
       effect: effect.count,
+...this.#listReceivers(fault, begun),
       ...(effect.words === undefined ? {} : { words: effect.words }),
     }));
+  }
+
+  #listReceivers({ action }: Fault, begun: BegunFault | null): Pick<FaultReport, 'receivers'> {
+    if (begun?.links === undefined || !('to' in action)) return {};
+    if (typeof action.to === 'string' || !isDynamicSelector(action.to)) return {};
+    const nodes = new Set(begun.links.map(([, to]) => to));
+    return { receivers: [...nodes].map((node) => this.#world.simulation.nameOf(node)) };
   }
 
   #begin(running: RunningFault): void {

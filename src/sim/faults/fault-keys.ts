@@ -2,59 +2,59 @@ import type { LatencyModel } from '../network/latency.ts';
 import type { TargetSelector } from './fault.ts';
 
 /**
- * What a key of a fault may hold, by how a scenario file writes it. Times are in µs, chances in millionths. In `scenario`,
- * `read-values.ts` and `write-values.ts` know the forms of each.
+ * The value types of fault keys. Times are in microseconds and probabilities in parts per million.
+ * `read-values.ts` and `write-values.ts` in `src/scenario` parse and format each type.
  */
 export interface KeyValues {
-  /** `leader`, `random 2`, a node or a list of nodes. */
+  /** `leader`, `random 2`, a node name or a list of node names. */
   readonly target: TargetSelector;
   /** The name of one node. */
   readonly node: string;
   readonly groups: readonly (readonly string[])[];
-  /** Pairs of nodes, without direction. */
+  /** Undirected pairs of nodes. */
   readonly links: readonly (readonly [string, string])[];
   readonly duration: number;
   /** A duration that may be negative. */
   readonly change: number;
-  /** A time of the run before the fault begins. */
+  /** A virtual time before the start of the fault. */
   readonly 'earlier time': number;
   readonly times: readonly number[];
   readonly chance: number;
-  /** Parts per million, either sign. */
+  /** Parts per million, positive or negative. */
   readonly ppm: number;
   readonly latency: LatencyModel | null;
   readonly 'message type': string;
   readonly 'message types': readonly string[] | null;
-  /** 1 or more. */
+  /** An integer of at least 1. */
   readonly count: number;
-  /** 2 or more. */
+  /** A multiplier of at least 2. */
   readonly factor: number;
   readonly text: string;
 }
 
-/** One key of a kind of fault. */
+/** A parameter of a fault kind. */
 export interface FaultKey<
   Type extends keyof KeyValues = keyof KeyValues,
   Field extends string = string,
 > {
   readonly type: Type;
-  /** Its name in the action and in `schedule.json`, with the unit. */
+  /** The field name in the action and in `schedule.json`, including the unit suffix. */
   readonly field: Field;
-  /** What it means, for editors. */
+  /** The description for the editor schema. */
   readonly says: string;
-  /** What it is when the file does not say it; absent: the file must. */
+  /** The default value. A key without a default is required. */
   readonly fallback?: KeyValues[Type];
 }
 
-/** By their names in a scenario file. */
+/** The parameters of a fault kind, indexed by their names in a scenario file. */
 export type FaultKeys = Readonly<Record<string, FaultKey>>;
 
-/** What a fault with these keys does, as data. */
+/** The action fields that correspond to these keys. */
 export type FieldsOf<Keys extends FaultKeys> = {
   readonly [Key in keyof Keys as Keys[Key]['field']]: KeyValues[Keys[Key]['type']];
 };
 
-/** A key that the file must have. */
+/** Declares a required key. */
 export function needed<Type extends keyof KeyValues, Field extends string>(
   type: Type,
   field: Field,
@@ -63,7 +63,7 @@ export function needed<Type extends keyof KeyValues, Field extends string>(
   return { type, field, says };
 }
 
-/** A key that the file may leave out. */
+/** Declares a key with a default value. */
 export function optional<Type extends keyof KeyValues, Field extends string>(
   type: Type,
   field: Field,

@@ -8,8 +8,8 @@ import { PROCESSES } from './kinds/processes.ts';
 import { SOCKETS } from './kinds/sockets.ts';
 
 /**
- * Every kind of fault, by the name that files use. The order is that of the words of a nemesis, and so part of what a seed
- * draws.
+ * Every fault kind, indexed by its name in scenario files. The order determines the order of the
+ * nemesis entries, so changing it changes the faults that a seed generates.
  */
 export const FAULT_KINDS = {
   ...PARTITIONS,
@@ -31,9 +31,9 @@ export type FaultAction = {
   [Kind in FaultKind]: { readonly kind: Kind } & FieldsOf<Kinds[Kind]['keys']>;
 }[FaultKind];
 
-/** All that is known of a kind, where it does not matter which keys it has. */
+/** Returns the definition of a fault kind, without the specific types of its keys. */
 export function definitionOf(kind: FaultKind): FaultDefinition {
-  // Whoever asks passes the action of the same kind, whose fields the type cannot tie to it.
+  // The cast is safe because callers always pass an action of the same kind to the definition.
   return FAULT_KINDS[kind] as unknown as FaultDefinition;
 }
 

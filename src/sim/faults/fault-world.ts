@@ -6,7 +6,7 @@ import type { DiskArray } from '../storage/disk-array.ts';
 import type { TargetSelector } from './fault.ts';
 
 /**
- * What faults act on.
+ * The parts of a simulation that faults act on.
  * @internal
  */
 export interface FaultWorld {
@@ -16,17 +16,17 @@ export interface FaultWorld {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /**
-   * Whose links a fault among "the servers" acts on. Absent: the servers', and clients reach both sides; where clients are nodes like the others, it
-   * is all of them.
+   * The nodes that `servers` selects in a link fault. Defaults to the servers, so clients reach
+   * both sides of a partition. It includes the clients when they are ordinary nodes.
    */
   readonly linked?: readonly NodeId[];
-  /** The role a running server claims, '' when it is not running. */
+  /** Returns the role that a server claims, or '' if it is not running. */
   roleOf(node: NodeId): string;
-  /** Among servers that claim one role, the highest rank is meant. */
+  /** Breaks ties between servers that claim the same role: the highest rank is selected. */
   rankOf(node: NodeId): number;
 }
 
-/** As {@link resolveTarget}, for the end of a link. */
+/** Like {@link resolveTarget}, but `servers` selects all {@link FaultWorld.linked} nodes. */
 export function resolveEnd(
   world: FaultWorld,
   selector: TargetSelector,
@@ -41,7 +41,10 @@ export function linkedIn({ linked, servers }: FaultWorld): readonly NodeId[] {
   return linked ?? servers;
 }
 
-/** The nodes a selector means now. May be empty: there is no leader, say. */
+/**
+ * Returns the nodes that a selector currently matches. The result may be empty, for example if
+ * there is no leader.
+ */
 export function resolveTarget(
   world: FaultWorld,
   selector: TargetSelector,
@@ -78,12 +81,12 @@ export function nodeNamed(world: FaultWorld, name: string): NodeId {
   const host = world.simulation.hosts.find((candidate) => candidate.name === name);
   if (host === undefined)
     throw new RangeError(
-      `no node is called '${name}': expected one of ${world.simulation.hosts.map((one) => one.name).join(', ')}`,
+      `unknown node '${name}': expected one of ${world.simulation.hosts.map((one) => one.name).join(', ')}`,
     );
   return host.id;
 }
 
-/** `count` of the nodes, drawn, in topology order. */
+/** Picks `count` random nodes and returns them in topology order. */
 function drawn(nodes: readonly NodeId[], count: number, stream: RandomStream): NodeId[] {
   return stream
     .shuffle(nodes)

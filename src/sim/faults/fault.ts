@@ -11,13 +11,13 @@ export type TargetSelector =
   | { readonly kind: 'role'; readonly role: string }
   /** Every server that is up and does not hold the role `leader`. */
   | { readonly kind: 'followers' }
-  /** This many servers, drawn. */
+  /** `count` random servers. */
   | { readonly kind: 'random'; readonly count: number }
-  /** This many clients, drawn. */
+  /** `count` random clients. */
   | { readonly kind: 'random-clients'; readonly count: number }
-  /** The largest set of servers that is less than half, drawn. */
+  /** A random set of servers of the largest size below half. */
   | { readonly kind: 'minority' }
-  /** The smallest set of servers that is more than half, drawn. */
+  /** A random set of servers of the smallest size above half. */
   | { readonly kind: 'majority' }
   | { readonly kind: 'servers' }
   | { readonly kind: 'clients' };
@@ -31,7 +31,7 @@ export type Trigger =
       readonly kind: 'mark';
       readonly mark: string;
       readonly node: string | null;
-      /** Fields of the mark's detail that must be equal. */
+      /** Values that the fields of the mark's detail must equal. */
       readonly where: Readonly<Record<string, unknown>>;
       readonly nth: number;
     }
@@ -45,21 +45,21 @@ export type Trigger =
     }
   | {
       readonly kind: 'request';
-      /** `POST /seats/*`, `SET lock *`: `*` stands for anything. */
+      /** A request pattern such as `POST /seats/*` or `SET lock *`, where `*` is a wildcard. */
       readonly request: string;
-      /** Who asks, and who is asked. */
+      /** The node that sends the request, or null for any node. */
       readonly from: string | null;
       readonly to: string | null;
-      /** `answered`: its answer is sent. */
+      /** `answered` fires when the response is sent. */
       readonly on: 'sent' | 'delivered' | 'answered';
       readonly nth: number;
     }
-  /** When this many events have been dispatched. */
+  /** Fires when this many events have been dispatched. */
   | { readonly kind: 'event'; readonly event: number }
   | { readonly kind: 'fault'; readonly id: string; readonly edge: 'start' | 'end' }
   /**
-   * A scripted operation of this id was invoked or completed; of clients that ask of their own accord, any operation of this name,
-   * the `nth` time (default 1).
+   * Fires when the scripted operation with this id is invoked or completes. For clients that record
+   * their own operations, it matches the `nth` operation with this name (default 1).
    */
   | {
       readonly kind: 'operation';
@@ -68,11 +68,11 @@ export type Trigger =
       readonly nth?: number;
     };
 
-/** When something begins: a time, or a trigger and a delay after it. */
+/** A start condition: either a virtual time, or a trigger and a delay. */
 export type Moment =
   { readonly atUs: number } | { readonly when: Trigger; readonly delayUs: number };
 
-/** When a fault ends: after a while, at a moment, or (null) when the fault phase does. */
+/** The end of a fault: a duration, a condition, or null for the end of the fault phase. */
 export type FaultEnd = { readonly forUs: number } | { readonly until: Moment } | null;
 
 export type { FaultAction, FaultKind };
@@ -85,24 +85,27 @@ export interface Fault {
   readonly action: FaultAction;
 }
 
-/** The payload of a fault-start row: the fault, and whom it was about when it began. */
+/** The payload of a fault-start trace row: the fault and its resolved targets. */
 export class FaultBegun {
   readonly fault: Fault;
   targets: readonly string[] = [];
-  /** Private, so that an exported row stays as short as its schedule. */
+  /** This field is private so that exported rows do not include it. */
   #links: Cuts = [];
 
   constructor(fault: Fault) {
     this.fault = fault;
   }
 
-  /** Row first: what a fault hits happens inside the event in which it begins. */
+  /**
+   * Sets the targets. The row is recorded before they are known, because it must precede the rows
+   * that the fault causes.
+   */
   resolve(targets: readonly string[], links: Cuts): void {
     this.targets = targets;
     this.#links = links;
   }
 
-  /** The directed links that it is about. */
+  /** The directed links that the fault affects. */
   get links(): Cuts {
     return this.#links;
   }
@@ -112,15 +115,22 @@ export class FaultBegun {
 export interface FaultReport {
   readonly id: string;
   readonly kind: FaultKind;
-  /** `waiting`: its moment never came. */
+  /** `waiting` means that the fault never started. */
   readonly state: 'waiting' | 'active' | 'ended';
   readonly startUs: number | null;
   readonly startEvent: number | null;
   readonly endUs: number | null;
-  /** The nodes it was about, as resolved. */
+  /** The names of the nodes that the target resolved to. */
   readonly targets: readonly string[];
-  /** What it really did: messages blocked, processes killed, syncs failed, ... 0: it never bit. */
+  /** The number of effects, such as messages dropped, processes killed or fsyncs failed. */
   readonly effect: number;
-  /** What exactly it did, where its kind does not say: between which changes of files it came. */
+  /** The nodes that `to` resolved to, if it is a random or role-based selector. */
+  readonly receivers?: readonly string[];
+  /** Details of the effect, such as the file operations between which the process was killed. */
   readonly words?: string;
+}
+
+/** Returns whether the nodes that a selector matches are only known when the fault starts. */
+export function isDynamicSelector({ kind }: TargetSelector): boolean {
+  return kind !== 'nodes' && kind !== 'servers' && kind !== 'clients';
 }

@@ -1,6 +1,9 @@
 import type { NodeId } from '../engine/env.ts';
 
-/** Counts, by node, how many faults hold it in a state: a node restarts when the last fault that keeps it down ends. */
+/**
+ * Counts the faults that hold each node in a state, so that the node is released only when the last
+ * one ends.
+ */
 export class Holds {
   readonly #counts = new Map<NodeId, number>();
 
@@ -12,7 +15,7 @@ export class Holds {
     return (this.#counts.get(node) ?? 0) > 0;
   }
 
-  /** True when nothing holds the node any more. */
+  /** Removes one hold. Returns true if no hold remains. */
   release(node: NodeId): boolean {
     const left = (this.#counts.get(node) ?? 0) - 1;
     this.#counts.set(node, Math.max(0, left));
@@ -20,11 +23,14 @@ export class Holds {
   }
 }
 
-/** Which drifts lie on each node's clock: the latest begun counts, and the others go on when it ends. */
+/**
+ * Tracks overlapping clock drifts for each node. The most recent drift applies, and the previous
+ * one resumes when it ends.
+ */
 export class Drifts {
   readonly #drifts = new Map<NodeId, { readonly ppm: number }[]>();
 
-  /** Lays a drift on the node and returns how to take it off again. */
+  /** Adds a drift and returns a function that removes it. */
   add(node: NodeId, ppm: number): () => void {
     const list = this.#drifts.get(node) ?? [];
     this.#drifts.set(node, list);
@@ -35,13 +41,13 @@ export class Drifts {
     };
   }
 
-  /** The drift that counts now, in ppm. */
+  /** Returns the drift that currently applies, in parts per million. */
   of(node: NodeId): number {
     return this.#drifts.get(node)?.at(-1)?.ppm ?? 0;
   }
 }
 
-/** What keeps nodes down, paused or frozen, over all faults of a run. */
+/** Tracks which nodes are held down, paused or frozen by any fault of a run. */
 export class NodeHolds {
   readonly down: Holds = new Holds();
   readonly paused: Holds = new Holds();

@@ -5,7 +5,10 @@ import type { Ending } from './fault-definition.ts';
 import { resolveEnd, type resolveTarget, type FaultWorld } from './fault-world.ts';
 import type { RandomStream } from '../engine/random.ts';
 
-/** Ends what lies on these links, all at once or only among some nodes. */
+/**
+ * Returns an undo handle that calls `lift` once for each link, either for all links or only for
+ * those between certain nodes.
+ */
 export function endingOf(links: Cuts, lift: (from: NodeId, to: NodeId) => void): Ending {
   let held = links;
   return {
@@ -31,7 +34,9 @@ export function isAmong(nodes: ReadonlySet<NodeId>): (link: Cuts[number]) => boo
   return ([from, to]) => nodes.has(from) && nodes.has(to);
 }
 
-/** Every link from one of these to one of those; `resolve` says who they are, now. */
+/**
+ * Returns every directed link from a node of `fromSelector` to a different node of `toSelector`.
+ */
 export function linksBetween(
   world: FaultWorld,
   fromSelector: TargetSelector,

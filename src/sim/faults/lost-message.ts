@@ -11,7 +11,7 @@ export interface LostMessage {
   readonly reason: string;
 }
 
-/** Whether a fault on these links, under way when the message was lost, may have taken it. */
+/** Returns whether a fault that was active on these links could have dropped the message. */
 export function mayHaveTaken(
   action: FaultAction,
   links: Cuts,

@@ -7,12 +7,12 @@ import {
 } from './fault-kinds.ts';
 
 type Kinds = typeof FAULT_KINDS;
-/** A word of a nemesis profile: it stands for one kind of fault with drawn details. */
+/** The name of a nemesis entry, which generates faults of one kind with random parameters. */
 export type NemesisKind = {
   [Kind in FaultKind]: keyof NonNullable<Kinds[Kind]['drawn']>;
 }[FaultKind];
 
-/** Whether faults of this kind touch a client, or the links between clients and servers; the others stay among servers. */
+/** Returns whether this nemesis entry affects clients or the links between clients and servers. */
 export function touchesClients(kind: NemesisKind): boolean {
   return kind.endsWith('-client') || kind.endsWith('-clients');
 }
@@ -30,21 +30,24 @@ const ALL_DRAWN = FAULT_DEFINITIONS.flatMap(([kind, { drawn = {} }]) =>
   ]),
 );
 
-/** How each word is drawn. The order is part of what a seed draws: faults among servers come first. */
+/**
+ * The generator of each nemesis entry, server faults first. Changing the order changes the faults
+ * that a seed generates.
+ */
 export const DRAWN_KINDS: ReadonlyMap<NemesisKind, DrawnKind> = new Map([
   ...ALL_DRAWN.filter(([word]) => !touchesClients(word)),
   ...ALL_DRAWN.filter(([word]) => touchesClients(word)),
 ]);
 export const NEMESIS_KINDS = [...DRAWN_KINDS.keys()] as [NemesisKind, ...NemesisKind[]];
 
-/** How to draw a schedule. All times in virtual µs. */
+/** The parameters for generating a random fault schedule. Times are in virtual microseconds. */
 export interface NemesisProfile {
-  /** What may happen, and how likely relative to the rest (whole numbers). */
+  /** The relative weight of each nemesis entry, as an integer. */
   readonly weights: Readonly<Partial<Record<NemesisKind, number>>>;
-  /** The gap from one fault's begin to the next one's; faults may overlap. */
+  /** The minimum time between the starts of two consecutive faults. Faults may overlap. */
   readonly gapMinUs: number;
   readonly gapMaxUs: number;
-  /** How long a fault lasts. */
+  /** The minimum duration of a fault. */
   readonly forMinUs: number;
   readonly forMaxUs: number;
 }
@@ -56,7 +59,10 @@ const USUAL_TIMES = {
   forMaxUs: 800_000,
 };
 
-/** For nodes of which nobody knows what they are: few have a leader, and any may trust its clock or forget a sync. */
+/**
+ * Weights for user-defined nodes. Few have a leader, but any of them may trust its clock or omit an
+ * fsync.
+ */
 const NODES = {
   'isolate-leader': 1,
   'isolate-one': 4,
@@ -83,7 +89,9 @@ const NODES = {
   'clock-jump': 2,
 };
 
-/** Named profiles for scenario files; `default` is the one every protocol must survive. */
+/**
+ * The named profiles that scenario files can use. Every built-in protocol must tolerate `default`.
+ */
 export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
   default: {
     weights: {
@@ -114,7 +122,7 @@ export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
     ...USUAL_TIMES,
   },
   nodes: { weights: NODES, ...USUAL_TIMES },
-  // For programs that keep files: what they do between two changes of these is short, and seldom met by chance.
+  // The window between two file changes is so short that randomly timed faults rarely hit it.
   services: {
     weights: {
       ...NODES,

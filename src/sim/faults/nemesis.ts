@@ -8,8 +8,9 @@ import {
 } from './nemesis-profile.ts';
 
 /**
- * Draws the schedule of a fault phase from `fromUs` to `untilUs`; ids are `f1`, `f2`, ... A fault of an `omitted` kind
- * still uses up its id and its random numbers, so the other faults of a seed do not depend on what is omitted.
+ * Generates a random schedule from `fromUs` to `untilUs`, with the ids `f1`, `f2` and so on. A
+ * fault of an `omitted` kind still consumes its id and its random numbers, so omitting a kind does
+ * not change the other faults of a seed.
  */
 export function drawSchedule(
   profile: NemesisProfile,

@@ -3,22 +3,22 @@ import type { NodeHost } from '../engine/node-host.ts';
 import type { TargetSelector } from './fault.ts';
 import type { BegunFault, FaultSite } from './fault-definition.ts';
 import { resolveTarget } from './fault-world.ts';
+import { describeInterruption } from './file-change-text.ts';
 
-/** One of the nodes that a fault is about. */
+/** One target node of a fault. */
 export interface HitNode extends FaultSite {
   readonly node: NodeId;
   readonly host: NodeHost;
 }
 
-/** Changes of files before the one that a process did not live to make. */
-const MOST_TOLD = 8;
 
-/** `rename tmp -> data`: a line has room for little. */
-const withoutFolders = (change: string): string => change.replace(/[^\s/]*\//g, '');
 
 export const NOTHING = (): void => undefined;
 
-/** Does something to each node that the target means now, which returns how to undo it. */
+/**
+ * Calls `begin` for each node that the target currently selects. `begin` returns the function that
+ * undoes it.
+ */
 export function onEach(
   target: TargetSelector,
   site: FaultSite,
@@ -48,8 +48,8 @@ export function onEach(
 }
 
 /**
- * Takes the node down, which counts unless it was down already, and keeps it there. Returns what starts it again, unless
- * another fault still keeps it down.
+ * Stops the node and holds it down. This counts as an effect unless the node was already down. The
+ * returned function restarts the node unless another fault still holds it down.
  */
 export function takeDown(hit: HitNode, stop: () => void, beforeStart = NOTHING): () => void {
   if (hit.host.status !== 'down') hit.effect.count += 1;
@@ -58,8 +58,8 @@ export function takeDown(hit: HitNode, stop: () => void, beforeStart = NOTHING):
 }
 
 /**
- * Lies in wait for the node's `nth` change of its disk, and takes it down in place of that. `stop` gets the words for it. A fault that
- * ends before has not happened.
+ * Stops the node just before its `nth` file change. `stop` receives a description of that point. If
+ * the fault ends first, it has no effect.
  */
 export function takeDownAtChange(
   hit: HitNode,
@@ -68,9 +68,7 @@ export function takeDownAtChange(
 ): () => void {
   const undo = { start: NOTHING };
   const callOff = hit.world.disks.ambush(hit.node, nth, (change, made) => {
-    const last = made.slice(-MOST_TOLD).map(withoutFolders);
-    const after = last.length === 0 ? '' : `after ${last.join(', ')}, `;
-    hit.effect.words = `${after}before ${withoutFolders(change)}`;
+    hit.effect.words = describeInterruption(made, change);
     undo.start = takeDown(hit, () => {
       stop(hit.effect.words!);
     });

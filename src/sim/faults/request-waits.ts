@@ -5,19 +5,27 @@ import type { Trigger } from './fault.ts';
 
 type RequestTrigger = Extract<Trigger, { readonly kind: 'request' }>;
 
-/** Tells triggers what happens to requests: bytes are read only while one waits. */
+/**
+ * Matches TCP segments against request triggers. Payloads are parsed only while such a trigger is
+ * waiting.
+ */
 export class RequestWaits {
   readonly #nameOf: (node: NodeId) => string;
-  /** What a connection was asked last, until its answer is sent. */
+  /** The last request on each connection, until its response is sent. */
   readonly #asked = new Map<number, string>();
-  /** A segment that comes twice is one request. */
+  /**
+   * Segments that were already seen, so that a retransmission does not count as another request.
+   */
   readonly #seen = new Set<string>();
 
   constructor(nameOf: (node: NodeId) => string) {
     this.#nameOf = nameOf;
   }
 
-  /** What a message means to these triggers; null: nothing. */
+  /**
+   * Returns a predicate for the triggers that this message fires, or null if it is neither a
+   * request nor a response.
+   */
   on(edge: 'sent' | 'delivered', from: NodeId, to: NodeId, message: Message): Matches | null {
     if (!(message instanceof Segment) || message.length === 0) return null;
     const { connection, fromClient, sequence } = message;
@@ -47,7 +55,7 @@ export class RequestWaits {
 
 export type Matches = (trigger: Trigger) => boolean;
 
-/** `*` stands for anything; the query of a path need not be said. */
+/** `*` is a wildcard, and the pattern may omit the query string. */
 function patternOf(request: string): RegExp {
   const parts = request.split('*').map((part) => part.replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&'));
   return new RegExp(`^${parts.join('.*')}(?:\\?.*)?$`);

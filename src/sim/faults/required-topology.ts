@@ -3,13 +3,15 @@ import { DRAWN_KINDS, touchesClients, type NemesisKind } from './nemesis-profile
 
 export interface TopologySize {
   readonly servers: number;
-  /** Nodes whose links a fault among "the servers" acts on. For services this includes the clients. */
+  /**
+   * Number of nodes that `servers` selects in a link fault. For services this includes the clients.
+   */
   readonly linked: number;
-  /** The servers only talk to clients. */
+  /** True if the servers communicate only with clients, and not with each other. */
   readonly isIndependent?: boolean;
 }
 
-/** These leave client connections alone, even where other link faults include them. */
+/** These entries never affect client connections, even where other link faults do. */
 const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = ['duplicate', 'reorder'];
 
 /** Returns what the topology lacks for this kind of fault to have an effect (`at least 4 servers`), or null. */

@@ -9,7 +9,10 @@ interface Waiting {
   readonly action: () => void;
 }
 
-/** Watches a run for triggers; each fires once. Costs nothing for hooks that nobody waits on. */
+/**
+ * Observes a run and fires each trigger once. A hook returns immediately if no trigger is waiting
+ * for it.
+ */
 export class TriggerHub implements SimulationObserver {
   readonly #nameOf: (node: NodeId) => string;
   readonly #marks: Waiting[] = [];

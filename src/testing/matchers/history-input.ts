@@ -34,7 +34,7 @@ export function historyOf(input: unknown): History {
       {},
       `expect() got ${input === null ? 'null' : typeof input}`,
       'a History, an array of events, or the path of a history file',
-      'Pass what readHistory() gives, the recorded events, or a path.',
+      'Pass the result of readHistory(), the recorded events, or a path.',
     );
   return fromEvents(input as readonly HistoryEvent[]);
 }
@@ -47,7 +47,7 @@ function fromEvents(events: readonly HistoryEvent[]): History {
         { line: index + 1 },
         `event ${index} is ${JSON.stringify(event)}`,
         'an object { process, type, f, key, value }',
-        'Pass the events of one history, one object each.',
+        'Pass one object for each event of the history.',
       );
     const { process, type, f, key, value, time = NaN, error } = event;
     recordEvent(
@@ -68,7 +68,7 @@ function fromFile(path: string): History {
       { file: path },
       `cannot be read (${(error as { code?: string }).code ?? 'error'})`,
       'a history file',
-      'Check the path; it is taken from the working directory of the test runner.',
+      'Check the path. It is relative to the working directory of the test runner.',
     );
   }
   return parseHistory(bytes, { file: path }).history;

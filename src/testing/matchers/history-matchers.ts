@@ -76,14 +76,14 @@ export const historyMatchers = {
     if (typeof consistency === 'function')
       return {
         pass: consistency(received),
-        message: () => 'expected the value to satisfy the predicate, or, negated, not to',
+        message: () => 'expected the value to satisfy the predicate (or, with .not, not to satisfy it)',
       };
     const name = consistencyNamed(consistency);
     const workload = name === undefined ? workloadNamed(consistency)?.name : undefined;
     if (workload !== undefined) return followsRules(received, workload, options);
     if (name === undefined)
       throw new Error(
-        `there is no consistency model ${JSON.stringify(consistency)}; expected one of ${CONSISTENCIES.join(', ')}, ` +
+        `unknown consistency model ${JSON.stringify(consistency)}; expected one of ${CONSISTENCIES.join(', ')}, ` +
           `or a workload: ${WORKLOADS.map((known) => known.name).join(', ')}`,
       );
     return satisfies(received, name, options);
@@ -94,7 +94,7 @@ export const historyMatchers = {
     const wanted = ANOMALIES.find((known) => known.toLowerCase() === name.toLowerCase());
     if (wanted === undefined)
       throw new Error(
-        `there is no anomaly ${JSON.stringify(name)}; expected one of ${ANOMALIES.join(', ')}`,
+        `unknown anomaly ${JSON.stringify(name)}; expected one of ${ANOMALIES.join(', ')}`,
       );
     const report = checkAll(historyOf(received), { ...options, only: ['serializable'] });
     refuseUndecided(report.verdicts[0]!, report);
@@ -147,7 +147,7 @@ function followsRules(received: unknown, model: string, options: MatcherOptions)
 /** A history in which every read or every write failed satisfies any model, so it must not pass a test. */
 function refuseFailedOperations(name: string, { vacuous, vacuousCause }: Untested): void {
   if (vacuous !== undefined && vacuousCause !== 'nothing-to-compare')
-    throw new Error(`${name} is vacuous for this history: ${vacuous}`);
+    throw new Error(`${name} was not exercised by this history: ${vacuous}`);
 }
 
 /** Neither `expect` nor `expect.not` may pass on a verdict that says nothing. */
@@ -160,7 +160,7 @@ function refuseUndecided(verdict: ModelVerdict, report: LatticeReport): void {
 }
 
 function foundText(anomalies: readonly Anomaly[]): string {
-  if (anomalies.length === 0) return 'found no anomaly at all';
+  if (anomalies.length === 0) return 'found no anomalies';
   const names = [...new Set(anomalies.map((anomaly) => anomaly.name))];
   return `found only ${names.join(', ')}:\n\n${anomalies.slice(0, 3).map(anomalyText).join('\n\n')}`;
 }

@@ -33,11 +33,11 @@ const asked = new Set<string>();
  */
 export async function importFile(path: string): Promise<Exported> {
   const file = resolve(path);
-  if (!existsSync(file)) throw new ModuleError(path, 'there is no such file');
+  if (!existsSync(file)) throw new ModuleError(path, 'no such file');
   if (isProgramFile(file))
     throw new ModuleError(
       path,
-      `this is a program, and no simulation of one: \`npx splitbrain init ${/^[./]/.test(path) ? path : `./${path}`}\` writes a scenario for it, which run and fuzz take`,
+      `this file is a program, not a simulation. \`npx splitbrain init ${/^[./]/.test(path) ? path : `./${path}`}\` writes a scenario for it that you can pass to run and fuzz`,
     );
   if (asked.size === 0) registerModuleHooks();
   asked.add(file);
@@ -49,7 +49,7 @@ export async function importFile(path: string): Promise<Exported> {
     const frames = userFrames(error as Error).slice(0, 5);
     throw new ModuleError(
       path,
-      [`it could not be loaded. ${name}: ${message}`, ...frames].join('\n'),
+      [`failed to load. ${name}: ${message}`, ...frames].join('\n'),
     );
   }
 }

@@ -41,7 +41,7 @@ export async function loadOwnModule(path: string): Promise<OwnModule> {
     if (!addProtocol(defineProtocol(protocol), file))
       throw new ModuleError(
         path,
-        `there is a protocol "${protocol.name}" already: give this one another name`,
+        `a protocol named "${protocol.name}" already exists: rename this one`,
       );
   const own: OwnModule = {
     file,
@@ -53,7 +53,7 @@ export async function loadOwnModule(path: string): Promise<OwnModule> {
   if (own.protocols.length === 0)
     throw new ModuleError(
       path,
-      'it has no simTest, and exports neither a simulation nor a protocol. Expected `export default simulation({ name, nodes, ... })`, ' +
+      'the file has no simTest and exports no simulation or protocol. Expected `export default simulation({ name, nodes, ... })`, ' +
         'or `export default defineProtocol({ name, nodes, workload })`',
     );
   addOwnModule(own);
@@ -113,7 +113,7 @@ function scenariosIn(
   const whole = exported['default'] as Readonly<Record<string, unknown>> | undefined;
   const written = exported['scenarios'] ?? whole?.['scenarios'] ?? [];
   if (!Array.isArray(written))
-    throw new ModuleError(path, '`scenarios` is no list: expected an array of scenarios');
+    throw new ModuleError(path, 'the export `scenarios` must be an array of scenarios');
   const simulated = simulations.map(({ scenario }) => scenario);
   return new Map(
     [...(written as readonly unknown[]), ...simulated].map((scenario, index) => {

@@ -11,12 +11,12 @@ export async function loadSpecification(path: string, wanted?: string): Promise<
   const found = valuesOf(exported).filter(isMeant);
   const expected = `Expected \`export default ${SPECIFICATION_SHAPE}\``;
   if (found.length === 0)
-    throw new ModuleError(path, `it exports no specification of a data type. ${expected}`);
+    throw new ModuleError(path, `the file exports no data type specification. ${expected}`);
   for (const one of found) {
     const problem = shapeProblem(one);
     if (problem === undefined) continue;
     const name = has(one, 'name') ? ` ${JSON.stringify(one.name)}` : '';
-    throw new ModuleError(path, `the specification${name} cannot be used: ${problem}. ${expected}`);
+    throw new ModuleError(path, `the specification${name} is invalid: ${problem}. ${expected}`);
   }
   const models = found as readonly Model[];
   const whole = models.find((model) => model === exported['default']);
@@ -29,8 +29,8 @@ export async function loadSpecification(path: string, wanted?: string): Promise<
   throw new ModuleError(
     path,
     wanted === undefined
-      ? `it exports several specifications: name one of ${names}, as in ${path}:${models[0]!.name}`
-      : `it has no specification "${wanted}": it has ${names}`,
+      ? `the file exports several specifications: choose one of ${names}, as in ${path}:${models[0]!.name}`
+      : `no specification named "${wanted}": the file exports ${names}`,
   );
 }
 

@@ -4,14 +4,14 @@ import { defineFault, ONE, ONE_CLIENT } from '../fault-definition.ts';
 import { needed } from '../fault-keys.ts';
 import { NOTHING, onEach, type HitNode } from '../node-endings.ts';
 
-const TARGET = needed('target', 'target', 'whose clocks');
+const TARGET = needed('target', 'target', 'the nodes whose clocks are affected');
 
-/** Faults of clocks: what a node reads, and how its timers count. */
+/** Clock faults, which change the time that a node reads and the rate of its timers. */
 export const CLOCKS = {
   'clock-drift': defineFault({
-    says: 'the clocks run fast or slow; of several drifts the latest begun counts',
+    says: 'the clocks run fast or slow; if drifts overlap, the most recent one applies',
     on: 'clock',
-    keys: { target: TARGET, ppm: needed('ppm', 'ppm', 'by how much; below 0 they run slow') },
+    keys: { target: TARGET, ppm: needed('ppm', 'ppm', 'the drift in parts per million; a negative value slows the clocks') },
     begin: ({ target, ppm }, site) =>
       onEach(target, site, (hit) => {
         const { node, host, holds, effect } = hit;
@@ -27,22 +27,23 @@ export const CLOCKS = {
           drift();
         };
       }),
-    words: ({ target, ppm }) => `clocks of ${target} drift by ${ppm} ppm`,
+    words: ({ target, ppm }) => `skew the clock rate of ${target} by ${ppm} ppm`,
+describePast: ({ target }, { ppm }) => `made the clocks of ${target} run ${Number((Math.abs(ppm) / 10_000).toPrecision(2))}% ${ppm < 0 ? 'slow' : 'fast'}`,
     drawn: {
       'clock-drift': {
-        says: 'the clocks of one server run up to 10 % fast or slow',
+        says: 'the clocks of one server run up to 10% fast or slow',
         draw: drift(ONE),
       },
       'clock-drift-client': {
-        says: 'the clocks of one client run up to 10 % fast or slow',
+        says: 'the clocks of one client run up to 10% fast or slow',
         draw: drift(ONE_CLIENT),
       },
     },
   }),
   'clock-step': defineFault({
-    says: 'the wall clock is set, and stays wrong until something steps it back',
+    says: 'the wall clock jumps, and stays wrong until another step corrects it',
     on: 'clock',
-    keys: { target: TARGET, by: needed('change', 'byUs', 'how far ahead, or back') },
+    keys: { target: TARGET, by: needed('change', 'byUs', 'the size of the jump; a negative value sets the clock back') },
     atOnce: true,
     begin: ({ target, byUs }, site) =>
       onEach(target, site, ({ node, host, effect }) => {
@@ -52,24 +53,25 @@ export const CLOCKS = {
         site.world.simulation.observer?.onNodeChange?.(node, 'clock-step');
         return NOTHING;
       }),
-    words: ({ target, by }) => `wall clock of ${target} steps by ${by}`,
+    words: ({ target, by }) => `step the wall clock of ${target} by ${by}`,
+describePast: ({ target, by }) => `stepped the wall clock of ${target} by ${by}`,
     drawn: {
       'clock-step': {
-        says: 'the wall clock of one server is set up to 2 s ahead or back',
+        says: 'the wall clock of one server jumps forward or back by up to 2 s',
         draw: step(ONE, 2_000_000),
       },
       'clock-jump': {
-        says: 'the same by up to an hour, as after a suspended virtual machine or a wrong time zone',
+        says: 'the wall clock of one server jumps by up to an hour, as after a VM suspend or a wrong time zone',
         draw: step(ONE, 3_600_000_000),
       },
       'clock-step-client': {
-        says: 'the wall clock of one client is set up to 2 s ahead or back',
+        says: 'the wall clock of one client jumps forward or back by up to 2 s',
         draw: step(ONE_CLIENT, 2_000_000),
       },
     },
   }),
   'clock-freeze': defineFault({
-    says: 'the clocks stand still, and go on when the last freeze ends',
+    says: 'the clocks stop, and resume when the last freeze ends',
     on: 'clock',
     keys: { target: TARGET },
     begin: ({ target }, site) =>
@@ -81,10 +83,11 @@ export const CLOCKS = {
           if (hit.holds.frozen.release(hit.node)) setFrozen(hit, false);
         };
       }),
-    words: ({ target }) => `clocks of ${target} freeze`,
+    words: ({ target }) => `freeze the clocks of ${target}`,
+describePast: ({ target }) => `froze the clocks of ${target}`,
     drawn: {
       'clock-freeze': {
-        says: 'the clocks of one server stand still',
+        says: 'the clocks of one server stop',
         draw: () => ({ target: ONE }),
       },
     },

@@ -3,12 +3,11 @@ import { defineFault, ONE } from '../fault-definition.ts';
 import { needed, optional } from '../fault-keys.ts';
 import { keepDown, NOTHING, onEach, takeDown, type HitNode } from '../node-endings.ts';
 
-const TARGET = needed('target', 'target', 'whose disk');
+const TARGET = needed('target', 'target', 'the nodes whose disks are affected');
 
-/** Faults of disks. */
 export const DISKS = {
   'disk-loss': defineFault({
-    says: 'the machine goes down, and comes back with an empty disk',
+    says: 'the machine goes down and restarts with an empty disk',
     on: 'disk',
     keys: { target: TARGET },
     atOnce: true,
@@ -20,14 +19,16 @@ export const DISKS = {
           site.world.disks.loseDisk(hit.node);
         }),
       ),
-    words: ({ target }) => `disk loss of ${target}`,
+    words: ({ target }) => `wipe the disk of ${target}`,
+describePast: ({ target }) => `wiped the disk of ${target}`,
+holdsTargets: true,
   }),
   'disk-restore': defineFault({
-    says: 'the machine goes down, and a backup of its disk is put back',
+    says: 'the machine goes down and its disk is restored from a backup',
     on: 'disk',
     keys: {
       target: TARGET,
-      to: needed('earlier time', 'copiedAtUs', 'the time whose disk comes back, such as 2s'),
+      to: needed('earlier time', 'copiedAtUs', 'the time at which the backup is taken, such as 2s'),
     },
     atOnce: true,
     takesDown: true,
@@ -41,20 +42,23 @@ export const DISKS = {
     }),
     begin: ({ target, copiedAtUs }, site) =>
       onEach(target, site, (hit) => {
-        // Nobody takes a server down for a backup that does not exist yet, or that says what its disk says.
+        // The server stays up if the backup does not exist yet or is identical to the disk.
         if (!site.world.disks.restoreDisk(hit.node, copiedAtUs)) return NOTHING;
         hit.effect.count += 1;
         return keepDown(hit);
       }),
-    words: ({ target, to }) => `disk of ${target} put back as it was at ${to}`,
+    words: ({ target, to }) => `restore the disk of ${target} to its state at ${to}`,
+describePast: ({ target, to }) => `restored the disk of ${target} to its state at ${to}`,
   }),
   'slow-disk': defineFault({
-    says: 'syncs take longer',
+    says: 'fsync takes longer',
     on: 'disk',
-    keys: { target: TARGET, factor: needed('factor', 'factor', 'how many times as long') },
+    keys: { target: TARGET, factor: needed('factor', 'factor', 'the slowdown factor') },
     begin: ({ target, factor }, site) =>
       onEach(target, site, (hit) => trouble(hit, { slowdown: factor })),
-    words: ({ target, factor }) => `disk of ${target} ${factor}x slower`,
+    words: ({ target, factor }) => `slow down the disk of ${target} ${factor}x`,
+describePast: ({ target, factor }) => `slowed down the disk of ${target} ${factor}x`,
+effectUnit: () => ['fsync', 'delayed'],
     drawn: {
       'slow-disk': {
         says: 'the disk of one server is 5 to 50 times slower',
@@ -63,24 +67,26 @@ export const DISKS = {
     },
   }),
   'stalled-disk': defineFault({
-    says: 'no sync comes to its end while it lasts',
+    says: 'no fsync completes until the fault ends',
     on: 'disk',
     keys: { target: TARGET },
     begin: ({ target }, site) => onEach(target, site, (hit) => trouble(hit, { stalled: true })),
-    words: ({ target }) => `disk of ${target} stalls`,
+    words: ({ target }) => `stall the disk of ${target}`,
+describePast: ({ target }) => `stalled the disk of ${target}`,
+effectUnit: () => ['fsync', 'blocked'],
     drawn: {
       'stalled-disk': {
-        says: 'the disk of one server answers nothing',
+        says: 'no fsync completes on one server',
         draw: () => ({ target: ONE }),
       },
     },
   }),
   'failed-sync': defineFault({
-    says: 'syncs fail; a process that stops because of it starts again when the fault ends',
+    says: 'fsync fails; a process that exits as a result restarts when the fault ends',
     on: 'disk',
     keys: {
       target: TARGET,
-      share: optional('chance', 'failPpm', 'how many of the syncs fail', 1_000_000),
+      share: optional('chance', 'failPpm', 'the fraction of fsync calls that fail', 1_000_000),
     },
     takesDown: true,
     begin: ({ target, failPpm }, site) =>
@@ -92,7 +98,9 @@ export const DISKS = {
             site.world.simulation.start(hit.node);
         };
       }),
-    words: ({ target }) => `syncs of ${target} fail`,
+    words: ({ target }) => `fail fsync calls on ${target}`,
+describePast: ({ target }) => `injected disk errors on ${target}`,
+effectUnit: () => ['fsync', 'failed'],
   }),
 };
 

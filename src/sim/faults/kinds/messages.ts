@@ -14,27 +14,27 @@ import { nodeNamed, resolveEnd, resolveTarget } from '../fault-world.ts';
 import { endingOf, forEachLink, isAmong, linksBetween, sendersOf } from '../link-endings.ts';
 
 const MESSAGES_KEYS = {
-  from: optional('target', 'from', 'who sends; without it, any server', SERVERS),
-  to: optional('target', 'to', 'who is sent to; without it, any server', SERVERS),
-  types: optional('message types', 'types', 'only messages of these types', null),
-  drop: optional('chance', 'dropPpm', 'how many are lost', 0),
-  duplicate: optional('chance', 'duplicatePpm', 'how many arrive twice', 0),
-  reorder: optional('chance', 'reorderPpm', 'how many are overtaken', 0),
-  corrupt: optional('chance', 'corruptPpm', 'how many arrive broken, and are thrown away', 0),
-  delay: optional('latency', 'delay', 'how much longer they take', null),
+  from: optional('target', 'from', 'the senders; defaults to all servers', SERVERS),
+  to: optional('target', 'to', 'the receivers; defaults to all servers', SERVERS),
+  types: optional('message types', 'types', 'the message types to affect; defaults to all types', null),
+  drop: optional('chance', 'dropPpm', 'the fraction of messages that are dropped', 0),
+  duplicate: optional('chance', 'duplicatePpm', 'the fraction of messages that are delivered twice', 0),
+  reorder: optional('chance', 'reorderPpm', 'the fraction of messages that are reordered', 0),
+  corrupt: optional('chance', 'corruptPpm', 'the fraction of messages that are corrupted, and discarded on arrival', 0),
+  delay: optional('latency', 'delay', 'the latency added to each message', null),
 } as const;
 
-/** Faults that let links stand and meddle with what is sent on them. */
+/** Faults that affect individual messages without cutting the link. */
 export const MESSAGES = {
   messages: defineFault({
-    says: 'messages are lost, doubled, overtaken, broken or late',
+    says: 'messages are dropped, duplicated, reordered, corrupted or delayed',
     on: 'messages',
     keys: MESSAGES_KEYS,
     oneOf: ['drop', 'duplicate', 'reorder', 'corrupt', 'delay'],
     mayLose: ({ types, dropPpm, corruptPpm }, type, reason) =>
       (types === null || types.includes(type)) && (reason === 'corrupt' ? corruptPpm : dropPpm) > 0,
     begin: (action, { world, effect, stream }) => {
-      // What a client asks comes once and in order, as over TCP; so do the answers.
+      // Requests and responses of clients arrive once and in order, as they would over TCP.
       const asTold = action.duplicatePpm > 0 || action.reorderPpm > 0 ? resolveTarget : resolveEnd;
       const links = linksBetween(world, action.from, action.to, stream, asTold);
       const rule = {
@@ -57,42 +57,38 @@ export const MESSAGES = {
         }),
       };
     },
-    words: ({ from, to, types, drop, duplicate, reorder, corrupt }, action) => {
-      const does = [
-        action.dropPpm > 0 ? `drop ${drop}` : '',
-        action.duplicatePpm > 0 ? `duplicate ${duplicate}` : '',
-        action.reorderPpm > 0 ? `reorder ${reorder}` : '',
-        action.corruptPpm > 0 ? `corrupt ${corrupt}` : '',
-        action.delay === null ? '' : 'delay',
-      ].filter((word) => word !== '');
-      return `${does.join(', ')} of ${types} from ${from} to ${to}`;
-    },
+    words: (text, action) => describeRule(text, action, 'verb'),
+describePast: (text, action) => describeRule(text, action, 'past'),
+effectUnit: (action) => {
+  const [only, ...others] = action === undefined ? [] : listOperations(action);
+ return ['message', only === undefined || others.length > 0 ? 'affected' : only.past];
+},
     drawn: {
-      drop: among('drop', '5 % to 50 % of the messages among servers are lost'),
-      delay: among('delay', 'messages among servers take up to 10 ms to 200 ms longer'),
-      duplicate: among('duplicate', '5 % to 50 % of the messages among servers arrive twice'),
-      reorder: among('reorder', '5 % to 50 % of the messages among servers are overtaken'),
-      'drop-clients': ofClients('drop', '5 % to 50 % of all requests, or of all answers, are lost'),
+      drop: among('drop', '5% to 50% of the messages between servers are dropped'),
+      delay: among('delay', 'messages between servers are delayed, by a maximum of 10 ms to 200 ms'),
+      duplicate: among('duplicate', '5% to 50% of the messages between servers are delivered twice'),
+      reorder: among('reorder', '5% to 50% of the messages between servers are reordered'),
+      'drop-clients': ofClients('drop', '5% to 50% of either the requests or the responses are dropped'),
       'delay-clients': ofClients(
         'delay',
-        'requests, or answers, take up to 10 ms to 200 ms longer',
+        'either the requests or the responses are delayed, by a maximum of 10 ms to 200 ms',
       ),
       'duplicate-clients': ofClients(
         'duplicate',
-        '5 % to 50 % of the requests, or of the answers, arrive twice',
+        '5% to 50% of either the requests or the responses are delivered twice',
       ),
       'reorder-clients': ofClients(
         'reorder',
-        '5 % to 50 % of the requests, or of the answers, are overtaken',
+        '5% to 50% of either the requests or the responses are reordered',
       ),
     },
   }),
   clog: defineFault({
-    says: 'what is sent waits, and comes all at once when it ends',
+    says: 'messages are held back and delivered all at once when the fault ends',
     on: 'messages',
     keys: {
-      from: needed('target', 'from', 'who sends'),
-      to: needed('target', 'to', 'who is sent to'),
+      from: needed('target', 'from', 'the senders'),
+      to: needed('target', 'to', 'the receivers'),
     },
     begin: (action, { world, effect, stream }) => {
       const links = linksBetween(world, action.from, action.to, stream);
@@ -107,35 +103,37 @@ export const MESSAGES = {
         }),
       };
     },
-    words: ({ from, to }) => `clog ${from} to ${to}`,
+    words: ({ from, to }) => `hold back messages from ${from} to ${to}`,
+describePast: ({ from, to }) => `held back messages from ${from} to ${to}`,
+effectUnit: () => ['message', 'delayed'],
     drawn: {
       clog: {
-        says: 'what the leader or one server sends to servers waits, and comes all at once',
+        says: 'messages from the leader or one server to the servers are held back, then delivered at once',
         draw: (stream) => ({ from: leaderOrOne(stream), to: SERVERS }),
       },
       'clog-client': {
-        says: 'what one client sends, or is sent, waits, and comes all at once',
+        says: 'messages to or from one client are held back, then delivered at once',
         draw: (stream) => eitherWay(ONE_CLIENT, SERVERS, stream),
       },
     },
   }),
   message: defineFault({
-    says: 'the journey of one message: it arrives at these times, or never',
+    says: 'one specific message is delivered at the given times, or dropped',
     on: 'messages',
     keys: {
-      type: needed('message type', 'type', 'the type of the one message that is meant'),
-      from: needed('node', 'from', 'the one node that sends it'),
-      to: needed('node', 'to', 'the one node it is sent to'),
+      type: needed('message type', 'type', 'the type of the message'),
+      from: needed('node', 'from', 'the sender'),
+      to: needed('node', 'to', 'the receiver'),
       nth: optional(
         'count',
         'nth',
-        'the how-many-th of its type on its link since the fault began, from 1',
+        'selects the nth message of this type on the link since the fault started, counting from 1',
         1,
       ),
       arrives: needed(
         'times',
         'arrivesUs',
-        'when it arrives, once for each copy, and at once if that is past; none: it is lost',
+        'the delivery time of each copy (a time in the past means immediately); an empty list drops the message',
       ),
     },
     mayLose: ({ type, arrivesUs }, lost, reason) =>
@@ -156,12 +154,41 @@ export const MESSAGES = {
       };
     },
     words: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
-      `${type} ${nth} from ${from} to ${to} ${arrivesUs.length === 0 ? 'is lost' : `arrives at ${arrives}`}`,
+ arrivesUs.length === 0 ? `drop ${type} #${nth} from ${from} to ${to}` : `deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+describePast: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
+ arrivesUs.length === 0 ? `dropped ${type} #${nth} from ${from} to ${to}` : `delivered ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+effectUnit: () => ['message', 'affected'],
   }),
 };
 
 type MessagesFields = FieldsOf<typeof MESSAGES_KEYS>;
 type Harm = 'drop' | 'delay' | 'duplicate' | 'reorder';
+
+const OPERATIONS = [
+  { verb: 'drop', past: 'dropped', field: 'dropPpm' },
+  { verb: 'duplicate', past: 'duplicated', field: 'duplicatePpm' },
+  { verb: 'reorder', past: 'reordered', field: 'reorderPpm' },
+  { verb: 'corrupt', past: 'corrupted', field: 'corruptPpm' },
+  { verb: 'delay', past: 'delayed', field: 'delay' },
+] as const;
+
+function listOperations(action: MessagesFields): readonly (typeof OPERATIONS)[number][] {
+  return OPERATIONS.filter(({ field }) => action[field] !== 0 && action[field] !== null);
+}
+
+/** For example, `drop 41% and duplicate 5% of messages from n1 to servers`. */
+function describeRule(
+  text: Readonly<Record<keyof typeof MESSAGES_KEYS, string>>,
+  action: MessagesFields,
+  tense: 'verb' | 'past',
+): string {
+  const parts = listOperations(action).map(
+    (operation) => `${operation[tense]} ${operation.verb === 'delay' ? 'all' : text[operation.verb]}`,
+  );
+  const messages = action.types === null ? 'messages' : `${text.types} messages`;
+  const preposition = action.delay === null ? ' of' : '';
+  return `${parts.join(' and ')}${preposition} ${messages} from ${text.from} to ${text.to}`;
+}
 
 function among(harm: Harm, says: string): DrawnFault<MessagesFields> {
   return { says, draw: (stream) => ({ ...unharmed(), ...drawHarm(harm, stream) }) };
@@ -191,7 +218,7 @@ function unharmed(): MessagesFields {
   };
 }
 
-/** What becomes of messages, and how often. */
+/** Generates a random probability or delay for one kind of message fault. */
 function drawHarm(harm: Harm, stream: RandomStream): Partial<MessagesFields> {
   if (harm === 'delay')
     return { delay: { kind: 'uniform', minUs: 0, maxUs: stream.between(10_000, 200_000) } };

@@ -24,22 +24,27 @@ import { needed } from '../fault-keys.ts';
 import { linkedIn, nodeNamed, resolveEnd, resolveTarget, type FaultWorld } from '../fault-world.ts';
 import { endingOf, forEachLink, isAmong } from '../link-endings.ts';
 
-const TARGET = needed('target', 'target', 'whom it cuts off from the other servers');
+const TARGET = needed('target', 'target', 'the nodes to cut off from the other servers');
+const DROPPED = ['message', 'dropped'] as const;
 
-/** Faults that cut links: what is sent on one, or is on its way, is lost. */
+/**
+ * Faults that cut links. Messages that are sent on a cut link, or are in flight on it, are dropped.
+ */
 export const PARTITIONS = {
   partition: defineFault({
-    says: 'nobody in one group hears anybody in another',
+    says: 'nodes in different groups cannot communicate',
     on: 'links',
-    keys: { groups: needed('groups', 'groups', 'two groups or more; who is in none hears all') },
+    keys: { groups: needed('groups', 'groups', 'two or more groups of nodes; a node that is in no group can reach every node') },
     begin: ({ groups }, site) => {
       const ids = groups.map((group) => group.map((name) => nodeNamed(site.world, name)));
       return cut(site, splitGroups(ids), ids.flat());
     },
     words: ({ groups }) => `partition ${groups}`,
+describePast: ({ groups }) => `partitioned ${groups}`,
+effectUnit: () => DROPPED,
   }),
   isolate: defineFault({
-    says: 'the target hears no other server, and none hears it; clients reach both sides',
+    says: 'the target is cut off from the other servers in both directions; clients reach both sides',
     on: 'links',
     keys: { target: TARGET },
     begin: ({ target }, site) => {
@@ -47,23 +52,25 @@ export const PARTITIONS = {
       return cut(site, isolateFromAll(site.world, targets), targets);
     },
     words: ({ target }) => `isolate ${target}`,
+describePast: ({ target }) => `isolated ${target}`,
+effectUnit: () => DROPPED,
     drawn: {
       'isolate-leader': {
-        says: 'the leader from the other servers; clients still reach it',
+        says: 'the leader is cut off from the other servers; clients still reach it',
         draw: () => ({ target: LEADER }),
       },
       'isolate-one': {
-        says: 'one server from the others; clients still reach it',
+        says: 'one server is cut off from the others; clients still reach it',
         draw: () => ({ target: ONE }),
       },
       'isolate-client': {
-        says: 'one client from all servers',
+        says: 'one client is cut off from all servers',
         draw: () => ({ target: ONE_CLIENT }),
       },
     },
   }),
   halves: defineFault({
-    says: 'the servers fall into two drawn halves',
+    says: 'the servers are partitioned into two random halves',
     on: 'links',
     keys: {},
     leastServers: 2,
@@ -73,11 +80,13 @@ export const PARTITIONS = {
       const groups = [order.slice(0, half), order.slice(half)];
       return cut(site, splitGroups(groups), groups[0]!);
     },
-    words: () => 'partition into two drawn halves',
-    drawn: { halves: { says: 'the servers in two halves', draw: () => ({}) } },
+    words: () => 'partition the network into two random halves',
+describePast: (_text, _action, { targets }) => `partitioned ${targets.join(', ')} from the other half`,
+effectUnit: () => DROPPED,
+    drawn: { halves: { says: 'the servers are partitioned into two halves', draw: () => ({}) } },
   }),
   bridge: defineFault({
-    says: 'two drawn halves, and one server that hears both',
+    says: 'the servers are partitioned into two random halves, with one bridge server that reaches both',
     on: 'links',
     keys: {},
     leastServers: 3,
@@ -85,13 +94,15 @@ export const PARTITIONS = {
       const order = site.stream.shuffle(linkedIn(site.world));
       return cut(site, bridge(order), order);
     },
-    words: () => 'partition into two halves with one bridge',
+    words: () => 'partition the network into two halves with one bridge node',
+describePast: (_text, _action, { targets }) => describeBridge(targets),
+effectUnit: () => DROPPED,
     drawn: {
-      bridge: { says: 'two halves, and one server that both reach', draw: () => ({}) },
+      bridge: { says: 'the servers are partitioned into two halves, with one bridge server that reaches both', draw: () => ({}) },
     },
   }),
   ring: defineFault({
-    says: 'every server hears a majority, no two the same one',
+    says: 'every server reaches a majority, but no two servers reach the same majority',
     on: 'links',
     keys: {},
     leastServers: 4,
@@ -99,17 +110,19 @@ export const PARTITIONS = {
       const order = site.stream.shuffle(linkedIn(site.world));
       return cut(site, majorityRing(order), order);
     },
-    words: () => 'partition into a ring of majorities',
+    words: () => 'partition the network into a ring of majorities',
+describePast: (_text, _action, { targets }) => `partitioned the network into a ring of majorities (${targets.join(', ')})`,
+effectUnit: () => DROPPED,
     drawn: {
-      ring: { says: 'every server reaches a majority, each another one', draw: () => ({}) },
+      ring: { says: 'every server reaches a different majority', draw: () => ({}) },
     },
   }),
   'one-way': defineFault({
-    says: 'nothing from the one reaches the other; the way back works',
+    says: 'an asymmetric partition: messages are dropped in one direction only',
     on: 'links',
     keys: {
-      from: needed('target', 'from', 'whose messages are lost'),
-      to: needed('target', 'to', 'on the way to whom'),
+      from: needed('target', 'from', 'the senders whose messages are dropped'),
+      to: needed('target', 'to', 'the receivers that the messages do not reach'),
     },
     begin: (action, site) => {
       const from = resolveEnd(site.world, action.from, site.stream);
@@ -117,43 +130,49 @@ export const PARTITIONS = {
       const others = to.filter((node) => !from.includes(node));
       return cut(site, oneWay(from, others), from);
     },
-    words: ({ from, to }) => `one-way partition: nothing from ${from} reaches ${to}`,
+    words: ({ from, to }) => `block messages from ${from} to ${to} (one way)`,
+describePast: ({ from, to }) => `blocked messages from ${from} to ${to} (one way)`,
+effectUnit: () => DROPPED,
     drawn: {
       'one-way': {
-        says: 'nothing from the leader, or from one server, reaches the other servers',
+        says: 'messages from the leader or one server to the other servers are dropped',
         draw: (stream) => ({ from: leaderOrOne(stream), to: SERVERS }),
       },
       'one-way-clients': {
-        says: 'one server and all clients: nothing from the one reaches the others, in one direction',
+        says: 'messages between one server and all clients are dropped in one direction',
         draw: (stream) => eitherWay(ONE, CLIENTS, stream),
       },
     },
   }),
   links: defineFault({
-    says: 'only these links between servers work',
+    says: 'all links between servers are cut except the listed ones',
     on: 'links',
-    keys: { links: needed('links', 'kept', 'pairs of nodes; each works in both directions') },
+    keys: { links: needed('links', 'kept', 'the pairs of nodes that can still communicate, in both directions') },
     begin: ({ kept }, site) => {
       const { world } = site;
       const pairs = kept.map(([a, b]) => [nodeNamed(world, a), nodeNamed(world, b)] as const);
       return cut(site, onlyLinks(linkedIn(world), pairs), linkedIn(world));
     },
-    words: ({ links }) => `only the links ${links} work`,
+    words: ({ links }) => `cut all links except ${links}`,
+describePast: ({ links }) => `cut all links except ${links}`,
+effectUnit: () => DROPPED,
   }),
   flapping: defineFault({
-    says: 'the target is cut off and healed, again and again',
+    says: 'the target is repeatedly cut off and reconnected',
     on: 'links',
     keys: {
       target: TARGET,
-      cut: needed('duration', 'cutUs', 'how long it is cut off each time'),
-      healed: needed('duration', 'healedUs', 'how long it is healed in between'),
+      cut: needed('duration', 'cutUs', 'the duration of each disconnection'),
+      healed: needed('duration', 'healedUs', 'the time between disconnections'),
     },
     begin: flap,
     words: ({ target, cut, healed }) =>
-      `flapping partition of ${target}: cut ${cut}, healed ${healed}`,
+      `repeatedly isolate ${target} (${cut} off, ${healed} on)`,
+describePast: ({ target, cut, healed }) => `repeatedly isolated ${target} (${cut} off, ${healed} on)`,
+effectUnit: () => DROPPED,
     drawn: {
       flapping: {
-        says: 'the leader or one server is cut off and healed, again and again',
+        says: 'the leader or one server is repeatedly cut off and reconnected',
         draw: (stream) => ({
           target: leaderOrOne(stream),
           cutUs: stream.between(20_000, 200_000),
@@ -164,7 +183,14 @@ export const PARTITIONS = {
   }),
 };
 
-/** Cuts all links for as long as the fault lasts. */
+/** `order` is the shuffled node list that was passed to `bridge()`. */
+function describeBridge(order: readonly string[]): string {
+  const middle = Math.floor(order.length / 2);
+  const [left, right] = [order.slice(0, middle), order.slice(middle + 1)];
+  return `partitioned {${left.join(' ')}} | {${right.join(' ')}} with ${order[middle]!} as a bridge`;
+}
+
+/** Cuts the links until the fault ends. */
 function cut(site: FaultSite, links: Cuts, targets: readonly NodeId[]): BegunFault {
   const { end, endAmong } = cutAll(site, links);
   return { targets, links, end, endAmong };
@@ -179,7 +205,10 @@ function cutAll({ world, effect }: FaultSite, links: Cuts): Ending {
   });
 }
 
-/** The target from the other servers; clients still reach both sides. */
+/**
+ * Returns the links between the targets and the other servers. Clients still reach both sides
+ * unless a target is a client.
+ */
 function isolateFromAll(world: FaultWorld, targets: readonly NodeId[]): Cuts {
   const all = targets.some((node) => world.clients.includes(node))
     ? [...world.servers, ...world.clients]

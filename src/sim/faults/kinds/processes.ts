@@ -2,22 +2,21 @@ import { defineFault, LEADER, ONE, ONE_CLIENT } from '../fault-definition.ts';
 import { needed, optional } from '../fault-keys.ts';
 import { NOTHING, onEach, takeDown, takeDownAtChange } from '../node-endings.ts';
 
-const TARGET = needed('target', 'target', 'whose process');
+const TARGET = needed('target', 'target', 'the nodes whose processes are affected');
 
-/** As many as one request may lead to. */
+/** The nemesis picks one of the first 16 file operations, about as many as one request causes. */
 const MOST_CHANGES = 16;
 
 const NTH_CHANGE = optional(
   'count',
   'nth',
-  'in place of which change of its files, counted from the begin of the fault',
+  'the fault strikes just before the nth file change, counted from the start of the fault',
   1,
 );
 
-/** Faults of processes and the machines they run on. */
 export const PROCESSES = {
   kill: defineFault({
-    says: 'the process is killed, and starts again when the fault ends',
+    says: 'the process is killed (SIGKILL) and restarts when the fault ends',
     on: 'process',
     keys: { target: TARGET },
     atOnce: true,
@@ -29,22 +28,24 @@ export const PROCESSES = {
           hit.host.crash('process-kill');
         }),
       ),
-    words: ({ target }) => `kill of ${target}`,
+    words: ({ target }) => `kill ${target}`,
+describePast: ({ target }, _action, { effect }) => effect > 0 ? `killed ${target}` : describeHeldDown(target),
+holdsTargets: true,
     drawn: {
       'kill-leader': {
-        says: 'the process of the leader; it restarts when the fault ends',
+        says: 'the leader is killed and restarts when the fault ends',
         draw: () => ({ target: LEADER }),
       },
-      'kill-one': { says: 'the process of one server', draw: () => ({ target: ONE }) },
+      'kill-one': { says: 'one server is killed', draw: () => ({ target: ONE }) },
       'kill-minority': {
-        says: 'the processes of the largest minority',
+        says: 'the largest minority of the servers is killed',
         draw: () => ({ target: { kind: 'minority' } }),
       },
-      'kill-client': { says: 'the process of one client', draw: () => ({ target: ONE_CLIENT }) },
+      'kill-client': { says: 'one client is killed', draw: () => ({ target: ONE_CLIENT }) },
     },
   }),
   stop: defineFault({
-    says: 'a planned stop: the process may put things in order, and is killed when the fault ends',
+    says: 'a graceful shutdown (SIGTERM); when the fault ends, the process is killed if it is still running, and restarts',
     on: 'process',
     keys: { target: TARGET },
     takesDown: true,
@@ -56,24 +57,26 @@ export const PROCESSES = {
           () => {
             hit.host.askToStop();
           },
-          // One that has not ended by now is killed, as systemd does.
+          // Like systemd, kill a process that has not exited by the deadline.
           () => {
             hit.host.crash('process-kill');
           },
         ),
       ),
-    words: ({ target }) => `planned stop of ${target}`,
+    words: ({ target }) => `send SIGTERM to ${target}`,
+describePast: ({ target }, _action, { effect }) => effect > 0 ? `sent SIGTERM to ${target}` : describeHeldDown(target),
+holdsTargets: true,
     drawn: {
       'stop-one': {
-        says: 'one server is asked to end, as for an update, and starts again',
+        says: 'one server receives SIGTERM and restarts, as in a rolling deploy',
         draw: () => ({ target: ONE }),
       },
     },
   }),
   'power-loss': defineFault({
-    says: 'the machine goes down, with what its disk had not synced',
+    says: 'the machine loses power, and writes that were not fsynced may be lost',
     on: 'process',
-    keys: { target: needed('target', 'target', 'whose machine') },
+    keys: { target: needed('target', 'target', 'the nodes whose machines lose power') },
     atOnce: true,
     takesDown: true,
     seenInLane: true,
@@ -82,24 +85,27 @@ export const PROCESSES = {
         takeDown(hit, () => {
           const wasDown = hit.host.status === 'down';
           const lost = site.world.disks.powerLoss(hit.node);
-          // What a killed process had written was still in the machine's memory.
+          // The writes of a killed process were still in the page cache, so losing them is an
+          // effect.
           if (wasDown && lost > 0) hit.effect.count += 1;
         }),
       ),
-    words: ({ target }) => `power loss of ${target}`,
+    words: ({ target }) => `cut power to ${target}`,
+describePast: ({ target }, _action, { effect }) => effect > 0 ? `cut power to ${target}` : describeHeldDown(target),
+holdsTargets: true,
     drawn: {
       'power-loss-one': {
-        says: 'one server, with what its disk had not synced',
+        says: 'one server loses power, and writes that were not fsynced may be lost',
         draw: () => ({ target: ONE }),
       },
       'power-loss-majority': {
-        says: 'the smallest majority at once',
+        says: 'the smallest majority of the servers loses power at the same time',
         draw: () => ({ target: { kind: 'majority' } }),
       },
     },
   }),
   'kill-at-write': defineFault({
-    says: 'the process is killed as it changes its files, and starts again when the fault ends',
+    says: 'the process is killed between two file changes and restarts when the fault ends',
     on: 'process',
     keys: {
       target: TARGET,
@@ -113,19 +119,20 @@ export const PROCESSES = {
           hit.host.crash('process-kill', `killed ${reason}`);
         }),
       ),
-    words: ({ target, nth }) => `kill of ${target} at change ${nth} of its files`,
+    words: ({ target, nth }) => `kill ${target} before file change ${nth}`,
+describePast: ({ target }, _action, { words }) => `killed ${target} ${words ?? 'during a file change'}`,
     drawn: {
       'kill-at-write': {
-        says: 'one server, between two changes of its files',
+        says: 'one server is killed between two file changes',
         draw: (stream) => ({ target: ONE, nth: stream.between(1, MOST_CHANGES) }),
       },
     },
   }),
   'power-loss-at-write': defineFault({
-    says: 'the machine goes down as its process changes files, with what its disk had not synced',
+    says: 'the machine loses power between two file changes, and writes that were not fsynced may be lost',
     on: 'process',
     keys: {
-      target: needed('target', 'target', 'whose machine'),
+      target: needed('target', 'target', 'the nodes whose machines lose power'),
       nth: NTH_CHANGE,
     },
     takesDown: true,
@@ -136,16 +143,17 @@ export const PROCESSES = {
           site.world.disks.powerLoss(hit.node, `power loss ${reason}`);
         }),
       ),
-    words: ({ target, nth }) => `power loss of ${target} at change ${nth} of its files`,
+    words: ({ target, nth }) => `cut power to ${target} before file change ${nth}`,
+describePast: ({ target }, _action, { words }) => `cut power to ${target} ${words ?? 'during a file change'}`,
     drawn: {
       'power-loss-at-write': {
-        says: 'one server, between two changes of its files, with what its disk had not synced',
+        says: 'one server loses power between two file changes',
         draw: (stream) => ({ target: ONE, nth: stream.between(1, MOST_CHANGES) }),
       },
     },
   }),
   pause: defineFault({
-    says: 'the process stands still; its clocks go on',
+    says: 'the process is suspended while its clocks keep running, as in a long GC pause',
     on: 'process',
     keys: { target: TARGET },
     seenInLane: true,
@@ -158,32 +166,35 @@ export const PROCESSES = {
           if (holds.paused.release(node)) host.resume();
         };
       }),
-    words: ({ target }) => `pause of ${target}`,
+    words: ({ target }) => `pause ${target}`,
+describePast: ({ target }, _action, { effect }) => `paused ${target}${effect > 0 ? '' : ' (already paused or down)'}`,
+holdsTargets: true,
     drawn: {
       'pause-leader': {
-        says: 'the leader stands still, its clocks go on',
+        says: 'the leader is suspended while its clocks keep running',
         draw: () => ({ target: LEADER }),
       },
-      'pause-one': { says: 'one server stands still', draw: () => ({ target: ONE }) },
-      'pause-client': { says: 'one client stands still', draw: () => ({ target: ONE_CLIENT }) },
+      'pause-one': { says: 'one server is suspended', draw: () => ({ target: ONE }) },
+      'pause-client': { says: 'one client is suspended', draw: () => ({ target: ONE_CLIENT }) },
     },
   }),
   'fire-timer': defineFault({
-    says: 'a timer fires now, whatever it was set to',
+    says: 'a timer fires immediately, regardless of its deadline',
     on: 'process',
     keys: { target: TARGET, timer: needed('text', 'timer', 'the name of the timer') },
     atOnce: true,
     harmless: true,
     begin: ({ target, timer }, site) =>
       onEach(target, site, ({ host, effect }) => {
-        // A dead process keeps its timers until the next one boots.
+        // A crashed process keeps its timers until it restarts, and they must not fire.
         if (host.status !== 'down' && host.timers.fireNow(timer)) effect.count += 1;
         return NOTHING;
       }),
-    words: ({ target, timer }) => `timer ${timer} of ${target} fires`,
+    words: ({ target, timer }) => `fire timer ${timer} on ${target}`,
+describePast: ({ target, timer }) => `fired timer ${timer} on ${target}`,
   }),
   wake: defineFault({
-    says: 'the task that would wake first does so now: its sleep is over, or its call has timed out',
+    says: 'the task with the earliest deadline wakes immediately: its sleep ends or its call times out',
     on: 'process',
     keys: { target: TARGET },
     atOnce: true,
@@ -193,6 +204,11 @@ export const PROCESSES = {
         if (host.status !== 'down' && host.tasks.wakeFirst()) effect.count += 1;
         return NOTHING;
       }),
-    words: ({ target }) => `a sleep or a call of ${target} ends`,
+    words: ({ target }) => `end the next sleep or timeout on ${target}`,
+describePast: ({ target }) => `ended a sleep or timeout on ${target}`,
   }),
 };
+
+function describeHeldDown(target: string): string {
+  return `kept ${target} from restarting (already down)`;
+}

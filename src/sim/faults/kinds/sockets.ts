@@ -2,39 +2,43 @@ import { defineFault, ONE } from '../fault-definition.ts';
 import { needed } from '../fault-keys.ts';
 import { NOTHING, onEach } from '../node-endings.ts';
 
-/** Faults of connections and names: of programs that talk over TCP. */
+/** Connection and DNS faults, for programs that use TCP. */
 export const SOCKETS = {
   'reset-connections': defineFault({
-    says: 'all connections of a node are reset on both sides, as by a firewall: also in the middle of an answer',
+    says: 'all TCP connections of a node are reset on both sides, as by a firewall, even in the middle of a response',
     on: 'sockets',
-    keys: { target: needed('target', 'target', 'whose connections') },
+    keys: { target: needed('target', 'target', 'the nodes whose connections are reset') },
     atOnce: true,
     begin: ({ target }, site) =>
       onEach(target, site, ({ host, effect }) => {
         effect.count += host.sockets?.resetConnections() ?? 0;
         return NOTHING;
       }),
-    words: ({ target }) => `reset of all connections of ${target}`,
+    words: ({ target }) => `reset all connections of ${target}`,
+describePast: ({ target }) => `reset all connections of ${target}`,
+effectUnit: () => ['connection', 'reset'],
     drawn: {
       'reset-connections': {
-        says: 'all connections of one server, also in the middle of an answer',
+        says: 'all connections of one server are reset, even in the middle of a response',
         draw: () => ({ target: ONE }),
       },
     },
   }),
   'failing-names': defineFault({
-    says: 'a node finds nobody by name: its name server does not answer',
+    says: 'DNS lookups from this node fail',
     on: 'sockets',
-    keys: { target: needed('target', 'target', 'who finds nobody') },
+    keys: { target: needed('target', 'target', 'the nodes whose DNS lookups fail') },
     begin: ({ target }, site) =>
       onEach(target, site, ({ host, effect }) => {
         host.sockets?.failNames(effect, true);
         return () => host.sockets?.failNames(effect, false);
       }),
-    words: ({ target }) => `failing names for ${target}`,
+    words: ({ target }) => `fail DNS lookups on ${target}`,
+describePast: ({ target }) => `broke DNS on ${target}`,
+effectUnit: () => ['lookup', 'failed'],
     drawn: {
       'failing-names': {
-        says: 'one server finds nobody by name',
+        says: 'DNS lookups from one server fail',
         draw: () => ({ target: ONE }),
       },
     },

@@ -1,0 +1,27 @@
+import { NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import type { PropertyResult } from '../../scenario/run/run-result.ts';
+import { displayName } from '../../util/aliases.ts';
+
+const ASSERTION_FAILED = 'assertion failed';
+
+/** Returns a stored verdict as text output shows it. JSON keeps the stored values. */
+export function formatVerdict(verdict: string): string {
+  if (verdict === 'holds') return 'passed';
+  return verdict === 'vacuous' ? 'not exercised' : verdict;
+}
+
+/**
+ * Returns the heading of a failure, given its property name or signature. A failed assertion is
+ * stored as an uncaught exception, but users know it as an assertion.
+ */
+export function formatFailureName(signature: string, sentence: string): string {
+  const isAssertion = signature.startsWith(NO_EXCEPTIONS) && sentence.startsWith(ASSERTION_FAILED);
+  return isAssertion || /^expectations(?:$|: \w+ at line )/.test(signature)
+    ? ASSERTION_FAILED + (/ at line \d+$/.exec(signature)?.[0] ?? '')
+    : displayName(signature);
+}
+
+/** `skipped` means that the property does not apply, `not checked` that this run was exempt. */
+export function formatUnchecked({ procedure }: PropertyResult): string {
+  return procedure === 'none' ? 'not checked' : 'skipped';
+}
