@@ -259,5 +259,7 @@ function divergenceOf(one: Attempt, other: Attempt): string | null {
   const [a, b] = [one.world.result, other.world.result];
   if (a === null || b === null || a.hash === b.hash) return null;
   const divergence = firstDivergence(a.trace, b.trace);
-  return divergence === null ? 'their trace hashes are different' : divergenceText(divergence, a.nodes);
+  return divergence === null
+    ? 'their trace hashes are different'
+    : divergenceText(divergence, a.nodes);
 }

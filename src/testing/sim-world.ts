@@ -207,8 +207,7 @@ export class SimWorld implements RunningSimulation {
 
   /** Must become true within `liveness` (default 10 s) after the faults have ended. Call it before {@link run}. */
   eventually(name: string, holds: Rule): void {
-    if (this.hasRun)
-      throw new Error(`sim.eventually('${name}') must be called before sim.run()`);
+    if (this.hasRun) throw new Error(`sim.eventually('${name}') must be called before sim.run()`);
     this.eventualRules[name] = this.#catchErrors(name, holds);
   }
 
@@ -284,7 +283,8 @@ export class SimWorld implements RunningSimulation {
    * @throws BrokenRule for an `always` that was false, an exception that left a node, and answers that the model does not allow.
    */
   async run(time: string = this.#duration ?? SIMULATION_DEFAULTS.duration): Promise<SimulatedRun> {
-    if (this.hasRun) throw new Error('sim.run() was already called: a test body can run the simulation only once');
+    if (this.hasRun)
+      throw new Error('sim.run() was already called: a test body can run the simulation only once');
     this.hasRun = true;
     this.durationUs = durationUs(time);
     if (this.#duration !== undefined && durationUs(this.#duration) !== this.durationUs)

@@ -120,7 +120,8 @@ function plainFailure(
           `${formatDuration(result.virtualUs)} virtual`,
           `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}, reproduced twice`,
         ];
-  const rule = error instanceof BrokenRule ? ` › ${formatFailureName(error.rule, error.message)}` : '';
+  const rule =
+    error instanceof BrokenRule ? ` › ${formatFailureName(error.rule, error.message)}` : '';
   const broken = result?.broken ?? null;
   const stack = error.cause instanceof Error ? userFrames(error.cause)[0] : undefined;
   return [
@@ -132,7 +133,9 @@ function plainFailure(
       : [`    At event ${broken.event}, ${formatDuration(broken.timeUs)} into the run.`]),
     ...(stack === undefined ? [] : [`    ${stack.trim()}`]),
     '',
-    ...wrap(`The run was not shrunk or traced: ${reason}`, WIDTH - 2, '').map((line) => `  ${line}`),
+    ...wrap(`The run was not shrunk or traced: ${reason}`, WIDTH - 2, '').map(
+      (line) => `  ${line}`,
+    ),
     `  Reproduce   ${reproduce}`,
   ].join('\n');
 }

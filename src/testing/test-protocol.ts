@@ -50,7 +50,12 @@ export function testProtocol(
             statement,
             source,
           }))),
-      { name: EXPECTATIONS, statement: 'The assertions in the test body pass.', source: name, atEnd: true },
+      {
+        name: EXPECTATIONS,
+        statement: 'The assertions in the test body pass.',
+        source: name,
+        atEnd: true,
+      },
     ],
     ...(model === undefined && 'services' in options
       ? {

@@ -21,8 +21,6 @@ import { EXPECTATIONS, testProtocol, type TestRun } from './test-protocol.ts';
 import { compileTest, writeTestDocument } from './test-scenario.ts';
 import { userFrames } from './user-frames.ts';
 
-
-
 /** What came of a test's body under one seed. */
 export interface Attempt {
   readonly world: SimWorld;
@@ -151,8 +149,6 @@ class CarriedBody implements TestRun {
   }
 }
 
-
-
 /** An expectation at the end of a body, by its line: others of the same body are other mistakes. */
 function unmet(thrown: unknown): InvariantViolation {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown));
@@ -161,7 +157,10 @@ function unmet(thrown: unknown): InvariantViolation {
   return {
     invariant: EXPECTATIONS,
     ...tell(
-      { ...fact`${stripVTControlCharacters(error.message).trim()}`, kind: `${error.name} at line ${line}` },
+      {
+        ...fact`${stripVTControlCharacters(error.message).trim()}`,
+        kind: `${error.name} at line ${line}`,
+      },
       frame === undefined ? [] : [because('stack frame', fact`${frame.trim()}`)],
     ),
     nodes: [],

@@ -88,7 +88,10 @@ function failures({ tally }: CampaignProgress): string {
   if (buckets.length === 0) return 'none';
   const shown = buckets
     .slice(0, 2)
-    .map(({ signature, count, seed }) => `${displayName(signature)} (${count}x, shortest seed ${seed})`);
+    .map(
+      ({ signature, count, seed }) =>
+        `${displayName(signature)} (${count}x, shortest seed ${seed})`,
+    );
   return `${buckets.length} distinct in ${tally.failed} runs   ${shown.join('   ')}`;
 }
 

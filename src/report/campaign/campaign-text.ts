@@ -12,7 +12,10 @@ import { formatRequestCounts } from '../../scenario/checks/services/service-summ
 import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-watch.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
 import { figureTallyLines } from './figure-tally-lines.ts';
-import { counted, grouped, wrapMessage,
+import {
+  counted,
+  grouped,
+  wrapMessage,
   formatDuration,
   paint,
   verdictSign,
@@ -93,7 +96,7 @@ function bucketText(result: CampaignResult, bucket: Bucket, style: Style): strin
   return [
     paint(style, 'red', head),
     ...wrapMessage(bucket.sentence, WIDTH - 4).map((line) => `    ${line}`.trimEnd()),
- paint(style, 'dim', `    ${facts}`),
+    paint(style, 'dim', `    ${facts}`),
     `    Reproduce   ${reproduceBucket(result, bucket)}`,
     `    Shrink      ${shrinkCommand(result, bucket)}`,
   ];
@@ -158,7 +161,7 @@ function tallyText(result: CampaignResult, style: Style): string[] {
   const lines = [
     `  ${tally.runs} runs in ${(elapsedMs / 1_000).toFixed(1)} s (${rate.toFixed(1)} seeds/s, ${workers} ${workers === 1 ? 'worker' : 'workers'})   ` +
       `${formatDuration(tally.virtualUs)} virtual   ${grouped(tally.events)} events`,
-`  determinism check: ${counted(tally.verified, 'run')} repeated, ${tally.divergenceCount} diverged`,
+    `  determinism check: ${counted(tally.verified, 'run')} repeated, ${tally.divergenceCount} diverged`,
   ];
   const pairs = Object.keys(tally.pairs).length;
   lines.push(
@@ -184,11 +187,17 @@ function tallyText(result: CampaignResult, style: Style): string[] {
   const faults = Object.entries(tally.faults).sort(([a], [b]) => (a < b ? -1 : 1));
   if (faults.length > 0) {
     const warning = paint(style, 'yellow', '  <- never had an effect');
-    const rows = faults.map(([kind, { drawn, began, bit, effect }]) => [displayName(kind), drawn, began,
+    const rows = faults.map(([kind, { drawn, began, bit, effect }]) => [
+      displayName(kind),
+      drawn,
+      began,
       bit,
       bit === 0 ? `0${warning}` : describeTotalEffect(kind, effect),
     ]);
-    lines.push('', ...formatCounts(['faults', 'scheduled', 'injected', 'effective', 'total effect'], rows));
+    lines.push(
+      '',
+      ...formatCounts(['faults', 'scheduled', 'injected', 'effective', 'total effect'], rows),
+    );
   }
   const marks = markCounts(result);
   if (marks.length > 0)
@@ -222,7 +231,9 @@ function propertyTable({ tally, subjects }: CampaignResult): string[] {
   });
   const lines = ['', ...formatCounts(head, counts)];
   if (others > 0)
-    lines.push(`    ${counted(others, `${told.length > 0 ? 'other ' : ''}property`, `${told.length > 0 ? 'other ' : ''}properties`)} passed in every run`);
+    lines.push(
+      `    ${counted(others, `${told.length > 0 ? 'other ' : ''}property`, `${told.length > 0 ? 'other ' : ''}properties`)} passed in every run`,
+    );
   if (Object.keys(tally.operations).length === 0 && isOnlyServices(rows.map(nameOf)))
     lines.push('    responses were not checked: the clients do not call `record()`');
   if (never.length > 0)

@@ -2,7 +2,7 @@ import { describeBounds } from '../../search/explore/bounds.ts';
 import type { ExploredViolation, Exploring } from '../../search/explore/explore.ts';
 import type { SmallWorld } from '../../search/explore/small-world.ts';
 import type { ScenarioNotes } from '../../search/documents/write-scenario.ts';
-import { counted, paint, verdictSign,  wrapMessage,  type Style } from '../text/format.ts';
+import { counted, paint, verdictSign, wrapMessage, type Style } from '../text/format.ts';
 import { projectPath, protocolOption } from '../reproduce.ts';
 import { shellWord } from '../reproduce-words.ts';
 import { displayName } from '../../util/aliases.ts';

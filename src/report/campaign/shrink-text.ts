@@ -4,7 +4,14 @@ import type { ScenarioNotes } from '../../search/documents/write-scenario.ts';
 import { compileDocument, withDocument } from '../../search/documents/document.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { describeFault } from '../text/describe-fault.ts';
-import { wrapMessage, formatDuration, paint, verdictSign, wrap, type Style } from '../text/format.ts';
+import {
+  wrapMessage,
+  formatDuration,
+  paint,
+  verdictSign,
+  wrap,
+  type Style,
+} from '../text/format.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
@@ -17,15 +24,20 @@ export function shrinkText(shrunk: ShrunkRun, style: Style, moreTime: string): s
   const { failure, subject, seed } = shrunk;
   const name = subject.document.name;
   const lines = [
-    paint(style, 'red', `${verdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`) +
-      paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
+    paint(
+      style,
+      'red',
+      `${verdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`,
+    ) + paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
     '',
     ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd()),
     '',
     ...shrinkStory(shrunk),
   ];
   const unfinished =
-    shrunk.minimal && shrunk.explained ? '' : `, stopped at the time limit (raise it with ${moreTime})`;
+    shrunk.minimal && shrunk.explained
+      ? ''
+      : `, stopped at the time limit (raise it with ${moreTime})`;
   lines.push(
     '',
     `  ${shrunk.runs} runs in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
@@ -39,8 +51,9 @@ export function shrinkText(shrunk: ShrunkRun, style: Style, moreTime: string): s
  */
 export function shrinkStory(shrunk: ShrunkRun): string[] {
   const { before, after, subject } = shrunk;
-  const sizes = (['faults', 'operations', 'clients', 'servers', 'events'] as const).filter((key) => key === 'events' || key === 'faults' || before[key] !== after[key]).map((key) => `${key} ${before[key]} -> ${after[key]}`,
-  );
+  const sizes = (['faults', 'operations', 'clients', 'servers', 'events'] as const)
+    .filter((key) => key === 'events' || key === 'faults' || before[key] !== after[key])
+    .map((key) => `${key} ${before[key]} -> ${after[key]}`);
   const { faults } = compileDocument(withDocument(subject, shrunk.document));
   return storyOf(sizes, faults, shrunk);
 }
@@ -52,7 +65,8 @@ function storyOf(
     necessity,
     twin,
     minimal,
-    reports = [], }: Pick<ShrinkFindings, 'necessity' | 'twin' | 'minimal' | 'reports'>,
+    reports = [],
+  }: Pick<ShrinkFindings, 'necessity' | 'twin' | 'minimal' | 'reports'>,
 ): string[] {
   const lines = indented(`Smallest failing run   ${sizes.join(', ')}`, 2);
   const idWidth = measureWidest(schedule.map(({ id }) => id));
@@ -61,10 +75,10 @@ function storyOf(
     if (report === undefined) lines.push(...indented(describeFault(fault), 4));
     else lines.push(...formatFaultReport(fault, report, idWidth, WIDTH));
     const entry = necessity.find(({ id }) => id === fault.id);
-    if (entry !== undefined) lines.push(...listNecessity(entry).flatMap((text) => indented(text, 8)));
+    if (entry !== undefined)
+      lines.push(...listNecessity(entry).flatMap((text) => indented(text, 8)));
   }
-  if (!minimal)
-    lines.push('    (shrinking stopped early, so a smaller run may exist)');
+  if (!minimal) lines.push('    (shrinking stopped early, so a smaller run may exist)');
   if (twin !== null) {
     lines.push(
       '',
@@ -98,7 +112,7 @@ const NOT_NEEDED = {
  * occurs.
  */
 export function necessityText(fault: FaultNecessity): string {
-return listNecessity(fault).join(' ');
+  return listNecessity(fault).join(' ');
 }
 
 function listNecessity(fault: FaultNecessity): string[] {
@@ -111,14 +125,17 @@ function listNecessity(fault: FaultNecessity): string[] {
     ? `Required: the run passes without this fault.${others}`
     : NOT_NEEDED[unproven ?? 'same'];
   if (slack.length === 0) return [need];
-return [need, `The run still fails if this fault ${slack.map(slackText).join(' and ')}.`];
+  return [need, `The run still fails if this fault ${slack.map(slackText).join(' and ')}.`];
 }
 
 function slackText({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): string {
   const [from, to] = [fromUs, toUs].map(formatDuration) as [string, string];
   const pick = (start: string, length: string): string =>
-    of === 'at' ? `starts ${start}` : `${of === 'for' ? 'lasts' : 'follows its trigger by'} ${length}`;
-  if (passesBelowUs === null && passesAboveUs === null) return pick('at any time', 'any length of time');
+    of === 'at'
+      ? `starts ${start}`
+      : `${of === 'for' ? 'lasts' : 'follows its trigger by'} ${length}`;
+  if (passesBelowUs === null && passesAboveUs === null)
+    return pick('at any time', 'any length of time');
   if (passesAboveUs === null) return pick(`at ${from} or later`, `${from} or more`);
   if (passesBelowUs === null) return pick(`at ${to} or earlier`, `${to} or less`);
   return pick(`between ${from} and ${to}`, `between ${from} and ${to}`);

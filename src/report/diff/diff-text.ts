@@ -78,7 +78,11 @@ function* verdictLines({ verdicts }: RunDiff, style: Style): Generator<string> {
   }
   yield 'Verdicts:';
   for (const { property, a, b } of verdicts)
-    yield paint(style, 'bold', `  ${displayName(property)}   A ${formatVerdict(a)}, B ${formatVerdict(b)}`);
+    yield paint(
+      style,
+      'bold',
+      `  ${displayName(property)}   A ${formatVerdict(a)}, B ${formatVerdict(b)}`,
+    );
 }
 
 function* operationLines(diff: RunDiff, style: Style): Generator<string> {

@@ -12,12 +12,12 @@ import type { ExportOptions } from './exporter.ts';
 type Cell = string | number | null;
 type Table = Generator<readonly Cell[]>;
 
-/** One table of a run as CSV (RFC 4180): a head, then a line a record; nothing of a payload is cut. */
+/** Writes one table of a run as CSV (RFC 4180) with a header row. Payloads are not truncated. */
 export function csv(run: RecordedRun, { table }: ExportOptions): Generator<string> {
   return linesOf(TABLES[table](run));
 }
 
-/** The table of events, of a run that may go on. */
+/** Writes the events table. The run may still be in progress. */
 export function eventsCsv(run: RunRows): Generator<string> {
   return linesOf(events(run));
 }
@@ -125,8 +125,8 @@ function* faults({ result }: RecordedRun): Table {
     yield [
       fault.id,
       fault.action.kind,
-      describeAction(fault.action),
-      describeMoment(fault.start),
+      describeAction(fault.action, { exact: true }),
+      describeMoment(fault.start, true),
       report?.state ?? null,
       report?.startUs ?? null,
       report?.endUs ?? null,

@@ -10,11 +10,14 @@ import { tellingProperty } from '../trace/violation-row.ts';
 import { witnessEdges, witnessWithSources } from '../trace/witness-edges.ts';
 import type { ExportOptions } from './exporter.ts';
 
-/** More cannot be read; Graphviz itself takes many thousands. */
+/** Graphviz can draw thousands of nodes, but a larger graph is unreadable. */
 const MAX_NODES = 200;
 const MAX_TEXT = 60;
 
-/** A Graphviz graph: the past of an event, the operations of a violation and how they are ordered, or the servers' roles. */
+/**
+ * Writes a Graphviz graph of the causal past of an event, the operations of a violation, or the
+ * role transitions of the servers.
+ */
 export function* dot(run: RecordedRun, options: ExportOptions): Generator<string> {
   const { scenario, seed, hash } = run.result;
   yield `digraph ${quoted(options.graph)} {\n`;
@@ -25,7 +28,9 @@ export function* dot(run: RecordedRun, options: ExportOptions): Generator<string
   yield '}\n';
 }
 
-/** What happened before the event and could have led to it, nearest first: node order and messages. */
+/**
+ * Draws the causal past of an event: the rows that precede it through program order or messages.
+ */
 function* cone(run: RecordedRun, { row, max, note }: ExportOptions): Generator<string> {
   const { trace } = run.result;
   const start = row >= 0 ? row : trace.keptRows() - 1;
@@ -33,9 +38,9 @@ function* cone(run: RecordedRun, { row, max, note }: ExportOptions): Generator<s
   const { rows, edges, left } = pastOf(run, start, limit);
   if (left > 0) {
     note(
-      `dot: the nearest ${limit} of the past of event ${trace.row(start).event}; ${counted(left, 'row')} before them are left out`,
+      `dot: showing the last ${limit} rows that precede event ${trace.row(start).event}; ${counted(left, 'earlier row')} omitted`,
     );
-    yield `  left [shape=note, label=${quoted(`${counted(left, 'earlier row')} left out`)}];\n`;
+    yield `  left [shape=note, label=${quoted(`${counted(left, 'earlier row')} omitted`)}];\n`;
   }
   yield '  rankdir=LR;\n  node [shape=record, fontsize=10];\n';
   const context = rowContext(run, spansOf(run), false);
@@ -45,7 +50,7 @@ function* cone(run: RecordedRun, { row, max, note }: ExportOptions): Generator<s
     byNode.set(node, [...(byNode.get(node) ?? []), index]);
   }
   for (const [node, own] of byNode) {
-    yield `  subgraph ${quoted(`cluster_${run.names[node] ?? 'world'}`)} {\n    label=${quoted(run.names[node] ?? 'the world')};\n`;
+    yield `  subgraph ${quoted(`cluster_${run.names[node] ?? 'world'}`)} {\n    label=${quoted(run.names[node] ?? 'simulator')};\n`;
     for (const index of own) {
       const { event, timeUs } = trace.row(index);
       const text = clip(describeRow(trace.row(index), run.names, context).trim(), MAX_TEXT, {
@@ -63,11 +68,14 @@ function* cone(run: RecordedRun, { row, max, note }: ExportOptions): Generator<s
 interface Edge {
   readonly from: number;
   readonly to: number;
-  /** `node`: only because the same node did it before. */
+  /** `node` means that the rows are related only by program order on one node. */
   readonly how: 'cause' | 'node';
 }
 
-/** The past of a row, by its cause and by what its node did before; the latest rows first. */
+/**
+ * Collects at most `max` rows of the causal past of `start`, preferring the most recent. `left`
+ * counts the omitted rows.
+ */
 function pastOf(
   run: RecordedRun,
   start: number,
@@ -109,11 +117,11 @@ function previousOfNode({ result: { trace } }: RecordedRun, last: number): Int32
   return previous;
 }
 
-/** The operations that no order explains, Elle's way: a record each, and why one comes before another. */
+/** Draws the operations of a violation and their ordering constraints, in the style of Elle. */
 function* anomaly(run: RecordedRun, { note }: ExportOptions): Generator<string> {
   const { history, properties } = run.result;
   const operations = witnessWithSources(history, tellingProperty(properties)?.operations ?? []);
-  if (operations.length === 0) note('dot: no property of this run is violated by operations');
+  if (operations.length === 0) note('dot: this run has no violation that involves operations');
   yield '  rankdir=LR;\n  node [shape=record];\n  edge [fontsize=10];\n';
   for (const operation of operations)
     yield `  op${operation.index} [label=${quoted(operationRecord(run, operation), true)}];\n`;
@@ -131,7 +139,7 @@ function operationRecord({ result: { scenario } }: RecordedRun, operation: Opera
   return cells.map((cell) => recordText(clip(cell, MAX_TEXT, { ascii: false }))).join('|');
 }
 
-/** Which roles servers went through, and how often. */
+/** Draws the role transitions of the servers, with their counts. */
 function* states(run: RecordedRun): Generator<string> {
   const counts = new Map<string, number>();
   const roles = new Set<string>();
@@ -151,13 +159,13 @@ function* states(run: RecordedRun): Generator<string> {
   for (const [change, count] of counts) yield `  ${change} [label=${quoted(`${count}x`)}];\n`;
 }
 
-/** A DOT string. `record`: backslashes are the record's own escapes. */
+/** Quotes a DOT string. If `record` is set, backslashes are record escapes and are kept. */
 function quoted(text: string, record = false): string {
   const escaped = record ? text : text.replaceAll('\\', '\\\\');
   return `"${escaped.replaceAll('"', '\\"').replace(/[\u0000-\u001f\u007f]+/g, ' ')}"`;
 }
 
-/** Text of one cell of a record: what separates cells is escaped. */
+/** Escapes the characters that separate the cells of a record. */
 function recordText(text: string): string {
   return text.replace(/[\\|{}<>]/g, (character) => `\\${character}`);
 }

@@ -10,9 +10,10 @@ interface Entry {
 }
 
 /**
- * A Jepsen history: one map an event, times in nanoseconds, the faults as the nemesis' operations. A process whose outcome
- * is unknown never acts again, and a timeout is `:info`, never `:fail`: the run's own rule. Several keys, and operations that
- * need one, become the tuples of jepsen.independent. The first line says how to judge it; `splitbrain check` reads it.
+ * Writes a Jepsen history with one map per event, times in nanoseconds, and faults as nemesis
+ * operations. As in the run itself, a timeout is `:info` and never `:fail`, and a process with an
+ * unknown outcome never acts again. Values become `jepsen.independent` tuples if there are several
+ * keys or if the operations need a key. The first line holds the options for `splitbrain check`.
  */
 export function* edn(run: RecordedRun): Generator<string> {
   const { history } = run.result;
@@ -29,12 +30,17 @@ export function* edn(run: RecordedRun): Generator<string> {
   }
 }
 
-/** A register alone knows no such operation: without its key, nobody could tell the data type. */
+/**
+ * Without their keys, operations that a register does not have would not identify the data type.
+ */
 function needsKeys(functions: readonly string[]): boolean {
   return functions.some((f) => !['read', 'write', 'cas'].includes(f));
 }
 
-/** What clients did in its order; in between, by their time, the nemesis and outcomes that nobody knows. */
+/**
+ * Yields the client events in history order. Nemesis events and unknown outcomes are merged in by
+ * time.
+ */
 function* entriesInOrder(run: RecordedRun, tupled: boolean): Generator<Entry> {
   const { history } = run.result;
   const floating = nemesisEntries(run);
@@ -63,7 +69,7 @@ function clientEntry(history: History, event: number, tupled: boolean): Entry {
   };
 }
 
-/** As Jepsen's clients do, an answer without a value of its own repeats the request's. */
+/** As in Jepsen's clients, a response without a value repeats the value of the request. */
 function fieldsOf(operation: Operation, isInvoke: boolean, tupled: boolean): string[] {
   const { process, status, f, key, input, output, error } = operation;
   const value = (isInvoke ? input : (output ?? input)) ?? null;
@@ -93,12 +99,15 @@ function nemesisFields(word: string, { fault, targets }: FaultSpan): string[] {
   ];
 }
 
-/** A name as a keyword; what a keyword cannot hold becomes `-`. */
+/** Converts a name to a keyword, replacing invalid characters with `-`. */
 function keyword(name: string): string {
   return `:${name.replace(/[^\w*+!?<>=.-]/g, '-')}`;
 }
 
-/** Plain data as EDN. Strings stay strings: a value `"x"` and a keyword `:x` are not the same to a checker. */
+/**
+ * Serializes plain data as EDN. Strings stay strings, because a checker distinguishes `"x"` from
+ * `:x`.
+ */
 function writeEdn(value: unknown): string {
   if (value === null || value === undefined) return 'nil';
   if (typeof value === 'string') return JSON.stringify(value);

@@ -1,13 +1,14 @@
 import type { Trace } from '../../sim/engine/trace.ts';
 
-/** A part of a trace, in rows: from the first to before the last. */
+/** A half-open range of trace rows. */
 export interface RowWindow {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * At most `max` rows in whole events: all, or those around `row` (three quarters before it: what led there), or the first.
+ * Selects at most `max` rows, aligned to event boundaries. Three quarters of the window precede
+ * `row`, because they show its causes. If `row` is negative, the window starts at the first row.
  */
 export function windowAround(trace: Trace, row: number, max: number): RowWindow {
   const rows = trace.keptRows();

@@ -2,9 +2,9 @@ import type { RecordedRun, RunRows } from '../trace/recorded-run.ts';
 
 /** The file of the user's project that defines a run's protocol. */
 export interface ProjectCode {
-  /** Relative to the working directory. */
+  /** The path, relative to the working directory. */
   readonly file: string;
-  /** The text of a services file; null for a program. */
+  /** The text of a services file, or null for a program. */
   readonly servicesText: string | null;
   /** Whether `--set` generated the services file, so that a checkout does not have it. */
   readonly isGenerated: boolean;
@@ -12,28 +12,36 @@ export interface ProjectCode {
   readonly isScenario: boolean;
 }
 
-/** What a person may ask of an export; a format takes what concerns it. */
+/** The options of `splitbrain export`. Each format uses the ones that apply to it. */
 export interface ExportOptions {
-  /** At most so many events (ShiViz), messages (Mermaid) or nodes (DOT); null: as many as the format stands. */
+  /**
+   * Maximum number of events (ShiViz), messages (Mermaid) or nodes (DOT). Null selects the format's
+   * default.
+   */
   readonly max: number | null;
-  /** DOT: what to draw. */
+  /** The graph that the DOT format draws. */
   readonly graph: 'cone' | 'anomaly' | 'states';
-  /** CSV: which table. */
+  /** The table that the CSV format writes. */
   readonly table: 'events' | 'history' | 'metrics' | 'states' | 'faults';
-  /** The row it is about: of the place asked for, else of the violation; -1: neither. */
+  /** The row to focus on: the requested position, or else the violation, or -1. */
   readonly row: number;
-  /** Another run of the same scenario, to be compared with by the reader of the format; null: none. */
+  /** A second run of the same scenario for the viewer to compare with, or null. */
   readonly other: RecordedRun | null;
-  /** The scenario file that repeats the run; null: its protocol and nodes are people's own, no file has them. */
+  /**
+   * The scenario file that reproduces the run, or null if no file defines its protocol and nodes.
+   */
   readonly scenarioText: string | null;
-  /** The user's code that the run needs; absent for a built-in protocol. */
+  /** The user code that the run needs. Undefined for a built-in protocol. */
   readonly project?: ProjectCode | undefined;
-  /** Told, for stderr, what was left out. */
+  /** Reports omitted data, for printing to stderr. */
   readonly note: (text: string) => void;
 }
 
-/** Writes a run in one format, piece by piece: a large run is never held as text. */
+/**
+ * Writes a run in one format. It yields chunks, so that a large run is never held in memory as
+ * text.
+ */
 export type Exporter = (run: RecordedRun, options: ExportOptions) => Iterable<string>;
 
-/** The same, but each row as it comes: the run may still go on. */
+/** Like {@link Exporter}, but writes each row while the run is still in progress. */
 export type RowExporter = (run: RunRows) => Iterable<string>;

@@ -1,3 +1,7 @@
+// Overview: Exporters for `splitbrain export`, one file per format, registered in this file. Each
+// is a generator that streams a recorded run as text. The folder also has the JSON form of a run
+// (`run-json.ts`) and the CI reports of a campaign (`junit.ts`, `github.ts`).
+
 import { csv, eventsCsv } from './csv.ts';
 import { dot } from './dot.ts';
 import { edn } from './edn.ts';
@@ -13,20 +17,23 @@ import { shiviz } from './shiviz.ts';
 
 export interface ExportFormat {
   readonly write: Exporter;
-  /** Writes the same while the run goes on; null: these options need the whole of it. */
+  /** Returns a streaming exporter, or null if these options require the finished run. */
   readonly follow?: (options: Pick<ExportOptions, 'table'>) => RowExporter | null;
-  /** Where to open it, for people. */
+  /** A description for `--help` that names the tool that reads the format. */
   readonly about: string;
 }
 
-/** Every format of `splitbrain export`, by its name there. */
+/** The formats of `splitbrain export`, indexed by name. */
 export const EXPORT_FORMATS: Readonly<Record<string, ExportFormat>> = {
   shiviz: { write: shiviz, about: 'vector clocks, for bestchai.bitbucket.io/shiviz' },
   perfetto: { write: perfetto, about: 'Chrome trace JSON, for ui.perfetto.dev' },
   edn: { write: edn, about: 'the history, for Jepsen, Knossos and Elle' },
   porcupine: { write: porcupine, about: "the history, as Porcupine's Go structs in JSON" },
-  mermaid: { write: mermaid, about: 'a sequence diagram that GitHub draws' },
-  markdown: { write: markdown, about: 'a bug report: text, diagram, faults, how to reproduce' },
+  mermaid: { write: mermaid, about: 'a sequence diagram that GitHub renders' },
+  markdown: {
+    write: markdown,
+    about: 'a bug report with the failure, a diagram, the faults and the replay command',
+  },
   dot: { write: dot, about: 'for Graphviz: --graph cone, anomaly or states' },
   itf: { write: itf, about: 'the global state after every event, for Apalache and Quint' },
   otlp: { write: otlp, about: 'OpenTelemetry JSON: a trace for each client operation' },
@@ -35,5 +42,9 @@ export const EXPORT_FORMATS: Readonly<Record<string, ExportFormat>> = {
     follow: ({ table }) => (table === 'events' ? eventsCsv : null),
     about: '--table events, history, metrics, states or faults',
   },
-  jsonl: { write: jsonl, follow: () => jsonl, about: 'every row of the trace, one object a line' },
+  jsonl: {
+    write: jsonl,
+    follow: () => jsonl,
+    about: 'every trace row, as one JSON object per line',
+  },
 };

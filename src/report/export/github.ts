@@ -10,11 +10,15 @@ import {
   workflowMessage,
   workflowParameter,
 } from '../../util/text/plain-text.ts';
+import { formatFailureName } from '../text/verdict-text.ts';
 
-/** GitHub shows ten annotations of a kind for a step; the summary has them all. */
+/** GitHub shows at most ten error annotations per step. The job summary lists all failures. */
 const MAX_ANNOTATIONS = 10;
 
-/** Workflow commands: one error for each bucket, at the scenario's file. */
+/**
+ * Returns a GitHub Actions `::error` command for each failure bucket, attached to the scenario
+ * file.
+ */
 export function githubAnnotations(result: CampaignResult, requireCoverage: boolean): string[] {
   const buckets = bucketsOf(result.tally);
   const shown = buckets.length > MAX_ANNOTATIONS ? MAX_ANNOTATIONS - 1 : buckets.length;
@@ -23,17 +27,20 @@ export function githubAnnotations(result: CampaignResult, requireCoverage: boole
     const file = subject === undefined ? null : repositoryPath(subject.file);
     const place = file === null ? '' : `file=${workflowParameter(file)},`;
     const message = `${bucket.sentence}\n${bucket.count} of ${result.tally.runs} runs\n${reproduceBucket(result, bucket, sharedPath)}`;
-    return `::error ${place}title=${workflowParameter(bucket.signature)}::${workflowMessage(message)}`;
+    return `::error ${place}title=${workflowParameter(formatFailureName(bucket.signature, bucket.sentence))}::${workflowMessage(message)}`;
   });
   if (buckets.length > shown)
-    lines.push(`::error::${buckets.length - shown} more kinds of failure in the job summary`);
+    lines.push(`::error::${buckets.length - shown} more distinct failures are in the job summary`);
   const { reasons, verdict } = judgeCampaign(result, requireCoverage);
   if (buckets.length === 0 && verdict !== 'passed')
     lines.push(`::error title=${verdict}::${workflowMessage(reasons.join('\n'))}`);
   return lines;
 }
 
-/** GitHub shows an annotation at a file only by its path in the repository; null: it lies elsewhere, in a package say. */
+/**
+ * Returns the repository-relative path that an annotation needs, or null if the file is outside the
+ * repository or in `node_modules`.
+ */
 function repositoryPath(file: string): string | null {
   const paths = process.getBuiltinModule('node:path');
   const within = paths.relative(
@@ -45,18 +52,18 @@ function repositoryPath(file: string): string | null {
   return parts.includes('node_modules') ? null : parts.join('/');
 }
 
-/** Markdown for the job summary. */
+/** Returns the Markdown for the job summary. */
 export function githubSummary(result: CampaignResult, requireCoverage: boolean): string {
   const { tally, header } = result;
   const { reasons } = judgeCampaign(result, requireCoverage);
   const rows = bucketsOf(tally).map(
     (bucket) =>
-      `| ${markdownText(bucket.signature)} | ${markdownText(bucket.scenario)} | ${bucket.count} | ${markdownText(bucket.seed)} | ${markdownCode(reproduceBucket(result, bucket, sharedPath))} |`,
+      `| ${markdownText(formatFailureName(bucket.signature, bucket.sentence))} | ${markdownText(bucket.scenario)} | ${bucket.count} | ${markdownText(bucket.seed)} | ${markdownCode(reproduceBucket(result, bucket, sharedPath))} |`,
   );
   return [
     `### splitbrain fuzz: ${campaignSummary(result)}`,
     '',
-    `Seeds ${markdownText(header.seeds)}${header.shard === null ? '' : `, shard ${header.shard}`}; ${tally.verified} runs repeated, ${tally.divergenceCount} differ.`,
+    `Seeds ${markdownText(header.seeds)}${header.shard === null ? '' : `, shard ${header.shard}`}; determinism check: ${tally.verified} runs repeated, ${tally.divergenceCount} diverged.`,
     '',
     ...(rows.length === 0
       ? []

@@ -7,15 +7,15 @@ import type { RecordedRun } from '../trace/recorded-run.ts';
 import { grouped } from '../text/format.ts';
 import type { ExportOptions } from './exporter.ts';
 
-/** Each holds the whole world: more states would rarely be wanted and soon be gigabytes. */
+/** Each state contains every server, so a longer trace quickly grows to gigabytes. */
 const MAX_STATES = 5_000;
 const FORMAT = 'https://apalache-mc.org/docs/adr/015adr-trace.html';
 const VARS = ['event', 'nowUs', 'action', 'status', 'role', 'state', 'inFlight'] as const;
 
 /**
- * The run as a trace in Apalache's Informal Trace Format: the global state after every event, each server's as its program
- * holds it in public fields. Whole numbers are `#bigint`, as Quint writes them. Runs once more to look at the programs, and
- * keeps only what changed from event to event.
+ * Writes the global state after every event in Apalache's Informal Trace Format. A server's state
+ * consists of the public fields of its program. Integers are written as `#bigint`, as Quint does.
+ * The run is executed again to inspect the programs.
  */
 export function* itf(run: RecordedRun, options: ExportOptions): Generator<string> {
   const { scenario, seed, hash, events } = run.result;
@@ -32,7 +32,10 @@ export function* itf(run: RecordedRun, options: ExportOptions): Generator<string
   yield '\n]}\n';
 }
 
-/** The first and the last event to show: all, or those that lead to the place it is about, or the first. */
+/**
+ * Returns the first and last event to export: all of them, or the window that ends at the focused
+ * row or starts at event 1.
+ */
 function shownEvents(
   { result: { events, trace } }: RecordedRun,
   { max, row, note }: ExportOptions,
@@ -41,12 +44,15 @@ function shownEvents(
   if (events <= count) return [1, events];
   const last = row < 0 ? count : Math.max(count, trace.row(row).event);
   note(
-    `itf: events ${grouped(last - count + 1)} to ${grouped(last)} of ${grouped(events)}; --max takes more`,
+    `itf: exported events ${grouped(last - count + 1)} to ${grouped(last)} of ${grouped(events)}; raise --max for more`,
   );
   return [last - count + 1, last];
 }
 
-/** A state a line, as the fields of its JSON. Servers that an event did not touch keep their text: most of them. */
+/**
+ * Returns the JSON fields of each state. The text of a server is reused if the event did not affect
+ * it.
+ */
 function globalStates(run: RecordedRun, [first, last]: readonly [number, number]): string[] {
   const { scenario, seed, schedule } = run.result;
   const states: string[] = [];
@@ -112,10 +118,10 @@ function bigint(value: number): string {
   return `{"#bigint":"${value}"}`;
 }
 
-/** ITF has no null, and Quint stumbles over one; the empty tuple is its word for no value. */
+/** ITF has no null and Quint rejects one, so the empty tuple represents a missing value. */
 const NOTHING = { '#tup': [] };
 
-/** Plain data with ITF's spelling of whole numbers; other numbers become text, ITF has none. */
+/** Converts plain data to ITF. Non-integer numbers become strings, because ITF has none. */
 function itfValue(value: PlainData): unknown {
   if (value === null) return NOTHING;
   if (typeof value === 'number')

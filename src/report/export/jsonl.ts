@@ -2,7 +2,9 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import { Causes } from '../trace/causes.ts';
 import type { RunRows } from '../trace/recorded-run.ts';
 
-/** Every row of the trace as an object a line, names instead of numbers, with its direct cause. */
+/**
+ * Writes each trace row as one JSON object per line, with node names and the row's direct cause.
+ */
 export function* jsonl(run: RunRows): Generator<string> {
   const { trace } = run.result;
   const causes = new Causes(run);

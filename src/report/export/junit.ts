@@ -1,4 +1,4 @@
-// Not an XML library: the file has a few fixed elements, and only needs escaping.
+// This needs no XML library: the file has a few fixed elements and only requires escaping.
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import { bucketsOf, type VerdictCounts } from '../../search/campaign/tally.ts';
 import { judgeCampaign } from '../../search/campaign/verdict.ts';
@@ -7,8 +7,9 @@ import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
 
 /**
- * JUnit XML: a suite for each scenario, a case for each property (never one for each seed: 100,000 cases end every CI
- * page), and one case for determinism and coverage of the whole campaign.
+ * Writes JUnit XML with a suite for each scenario, a case for each property, and one case for the
+ * determinism and coverage of the campaign. Seeds do not get cases, because CI pages cannot display
+ * 100,000 of them.
  */
 export function junitXml(result: CampaignResult, requireCoverage: boolean): string {
   const { tally, header, elapsedMs } = result;
@@ -40,7 +41,8 @@ function suiteXml(result: CampaignResult, scenario: string): string {
     name.startsWith(`${scenario}/`),
   );
   const buckets = bucketsOf(tally).filter((bucket) => bucket.scenario === scenario);
-  // Every scenario has the same seeds, and one run is judged by all properties: the time is shared out evenly.
+  // Every scenario runs the same seeds and every run checks all properties, so the time is divided
+  // evenly.
   const suiteMs = elapsedMs / header.scenarios.length;
   const caseTime = seconds(suiteMs / Math.max(1, properties.length));
   let skipped = 0;
@@ -71,12 +73,14 @@ function suiteXml(result: CampaignResult, scenario: string): string {
   );
 }
 
-/** Null: some run judged the property. */
+/** Returns null if at least one run checked the property. */
 function whySkipped(verdicts: VerdictCounts): string | null {
   const { holds = 0, notJudged = 0, violated = 0, inconclusive = 0 } = verdicts;
-  if (holds === notJudged && notJudged > 0) return 'not judged in any run';
+  if (holds === notJudged && notJudged > 0) return 'not checked in any run';
   if (holds + violated > 0) return null;
-  return inconclusive > 0 ? 'no run came to a verdict' : 'never put to the test';
+  return inconclusive > 0
+    ? 'inconclusive in every run that exercised it'
+    : 'not exercised in any run';
 }
 
 function seconds(ms: number): string {

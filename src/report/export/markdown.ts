@@ -8,8 +8,8 @@ import type { ExportOptions, ProjectCode } from './exporter.ts';
 import { mermaid } from './mermaid.ts';
 
 /**
- * A bug report to paste into an issue: the text of the failure, its diagram, and the scenario with the command that repeats
- * the run wherever the reader is.
+ * Writes a bug report to paste into an issue: the failure, a sequence diagram, the faults, and the
+ * scenario and command that reproduce the run on another machine.
  */
 export function* markdown(run: RecordedRun, options: ExportOptions): Generator<string> {
   const { result } = run;
@@ -37,7 +37,7 @@ export function* markdown(run: RecordedRun, options: ExportOptions): Generator<s
         project.file,
         project.servicesText,
       );
-    yield 'Then run it, with Node 20.19 or newer:\n\n';
+    yield 'Then run it with Node.js 20.19 or newer:\n\n';
   }
   yield* fenced('sh', `${command}\n`);
   yield `\nseed ${markdownCode(result.seed)}, trace \`${result.hash}\`, ${result.events} events\n`;
@@ -62,7 +62,7 @@ function* yamlFile(introduction: string, file: string, text: string): Generator<
   yield '\n';
 }
 
-/** A fence longer than any run of backticks inside it. */
+/** Writes a code block whose fence is longer than any run of backticks in the text. */
 function* fenced(language: string, written: string): Generator<string> {
   const text = terminalText(written, false);
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));

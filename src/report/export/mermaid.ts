@@ -13,22 +13,25 @@ import { tellingProperty } from '../trace/violation-row.ts';
 import { whyOf } from '../trace/why.ts';
 import type { ExportOptions } from './exporter.ts';
 
-/** Mermaid's `maxTextSize`: GitHub and others draw nothing longer (docs, "Mermaid Config Schema"). */
+/**
+ * Mermaid's `maxTextSize`. GitHub does not render longer diagrams (see "Mermaid Config Schema").
+ */
 const MAX_CHARACTERS = 50_000;
-/** So many can still be read. */
+/** A diagram with more messages is hard to read. */
 const MAX_MESSAGES = 60;
 const MAX_NOTES = 60;
 const MAX_TEXT = 80;
 
 /**
- * A Mermaid sequence diagram of what matters: the messages of the operations that the violated property names and the
- * causes of the violation; without one, the first messages. Partitions are shaded, lost messages end in a cross; the last
- * note says what was left out.
+ * Writes a Mermaid sequence diagram of the messages that belong to the violating operations or to
+ * the causal chain of the violation. Without a violation it shows the first messages. Partitions
+ * are shaded, dropped messages end in a cross, and a final note counts the omitted rows.
  */
 export function* mermaid(run: RecordedRun, { max, row, note }: ExportOptions): Generator<string> {
   let [messages, notes] = [max ?? MAX_MESSAGES, MAX_NOTES];
   let diagram = diagramOf(run, row, messages, notes);
-  // What was asked for is written; what we chose ourselves must be drawn.
+  // An explicit `--max` is respected. The default is halved until the diagram is small enough to
+  // render.
   while (max === null && diagram.text.length > MAX_CHARACTERS && messages + notes > 2) {
     messages = Math.ceil(messages / 2);
     notes = Math.ceil(notes / 2);
@@ -37,14 +40,14 @@ export function* mermaid(run: RecordedRun, { max, row, note }: ExportOptions): G
   if (diagram.left !== null) note(`mermaid: ${diagram.left}`);
   if (diagram.text.length > MAX_CHARACTERS)
     note(
-      `mermaid: ${diagram.text.length} characters; GitHub and others draw up to ${MAX_CHARACTERS}: ${max === null ? 'the run has too many nodes' : 'a smaller --max helps'}`,
+      `mermaid: the diagram has ${diagram.text.length} characters, but GitHub renders at most ${MAX_CHARACTERS}: ${max === null ? 'the run has too many nodes' : 'lower --max'}`,
     );
   yield diagram.text;
 }
 
 interface Diagram {
   readonly text: string;
-  /** What was left out, or null. */
+  /** A note about omitted rows, or null if none were omitted. */
   readonly left: string | null;
 }
 
@@ -74,7 +77,7 @@ interface Chosen {
   readonly allNotes: number;
 }
 
-/** A message is shown where it arrived or was lost. */
+/** A message is drawn at the row where it was delivered or dropped. */
 function isMessage({ kind }: TraceRow): boolean {
   return kind === Kind.DELIVER || kind === Kind.DROP;
 }
@@ -99,7 +102,7 @@ function chosenRows(run: RecordedRun, row: number, max: number, maxNotes: number
     (matters ? told : others).push(index);
   }
   const all = [...told, ...others];
-  // All, when there is room; else those that matter, the last of them; without anything to tell of the first ones.
+  // If not all messages fit, show the last relevant ones, or the first ones if none is relevant.
   const shown = all.length <= max ? all : told.length > 0 ? told.slice(-max) : others.slice(0, max);
   const nearest = notes.length <= maxNotes ? notes : nearestTo(notes, shown, maxNotes);
   return {
@@ -111,7 +114,7 @@ function chosenRows(run: RecordedRun, row: number, max: number, maxNotes: number
   };
 }
 
-/** The notes from the last ones before the messages begin. */
+/** Selects `count` notes, centred on the first message shown. */
 function nearestTo(
   notes: readonly number[],
   shown: readonly number[],
@@ -135,7 +138,7 @@ class Sequence {
     );
   }
 
-  /** Shaded while any partition lasts: overlapping ones could not be nested. */
+  /** One shaded block covers all overlapping partitions, because Mermaid blocks must nest. */
   *lines(): Generator<string> {
     const { trace } = this.#run.result;
     const context = rowContext(this.#run, spansOf(this.#run), false);
@@ -165,7 +168,7 @@ class Sequence {
       .filter(([, value]) => value === null || typeof value !== 'object')
       .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
     const text = clip([type, ...told].join(' '), MAX_TEXT, { ascii: false });
-    const why = lost ? ` (lost: ${Kind.DROP_REASONS[a] ?? '?'})` : '';
+    const why = lost ? ` (dropped: ${Kind.DROP_REASONS[a] ?? '?'})` : '';
     return `  p${from}${lost ? '--x' : '->>'}p${to}: ${escapeText(text + why)}\n`;
   }
 
@@ -188,8 +191,8 @@ function everybody({ names }: RecordedRun): string {
 }
 
 /**
- * Text of anybody as one line of a diagram: Mermaid ends a statement at `;` and at a line's end, takes `#` for an entity,
- * `%%` for a comment, and stumbles over the word `end`; HTML is never wanted.
+ * Escapes arbitrary text for one line of a diagram. Mermaid ends a statement at `;` or a newline,
+ * reads `#` as an entity and `%%` as a comment, and fails on the word `end`. HTML is escaped too.
  */
 export function escapeText(text: string): string {
   return text

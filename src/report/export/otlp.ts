@@ -9,9 +9,12 @@ import { spansOf, type FaultSpan } from '../trace/fault-spans.ts';
 import { operationRows, type OperationRows } from '../trace/operation-rows.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 
-/** Virtual time 0: a date that is nobody's, the same for every run. 2020-01-01T00:00:00Z. */
+/**
+ * Virtual time 0 is exported as 2020-01-01T00:00:00Z, an arbitrary date that is the same for every
+ * run.
+ */
 const EPOCH_NS = 1_577_836_800_000_000_000n;
-/** OTLP's numbers for kinds of spans. */
+/** The values of OTLP's `SpanKind`. */
 const SPAN = { internal: 1, server: 2, client: 3, producer: 4, consumer: 5 } as const;
 const STATUS_ERROR = 2;
 
@@ -20,14 +23,14 @@ interface Attribute {
   readonly value: { readonly stringValue: string } | { readonly intValue: string };
 }
 
-/** Spans of one line: a collector that reads the file takes it line by line, and refuses very long ones. */
+/** The Collector reads the file line by line and rejects very long lines. */
 const SPANS_PER_LINE = 500;
 
 /**
- * OpenTelemetry's JSON lines, as the Collector's file exporter writes and its file receiver reads them: each line is a
- * request of its own. A trace a client operation, its root the operation, a child for every event that worked for it, whose
- * parent is what led to it. Ids come from the run's hash and the number of the row: the same run, the same ids, and no other
- * run has them. Faults are events of the operations that they overlap.
+ * Writes OpenTelemetry JSON lines in the format of the Collector's file exporter and receiver, one
+ * request per line. Each client operation is a trace. Each event that it caused is a span whose
+ * parent is that event's cause, and overlapping faults are span events. Ids are derived from the
+ * trace hash and the row index, so they are stable and unique to the run.
  */
 export function* otlp(run: RecordedRun): Generator<string> {
   const { scenario, seed, hash } = run.result;
@@ -58,7 +61,7 @@ export function* otlp(run: RecordedRun): Generator<string> {
 
 class SpanWriter {
   readonly #run: RecordedRun;
-  /** Names this run and no other. */
+  /** A key that is unique to this run. */
   readonly #own: string;
   readonly #causes: Causes;
   readonly #operations: readonly OperationRows[];
@@ -75,7 +78,7 @@ class SpanWriter {
     this.#faults = spansOf(run).faults;
   }
 
-  /** The events of each node that worked for an operation. */
+  /** Returns, for each node, the events that belong to an operation. */
   #handledRows(): number[][] {
     const { trace } = this.#run.result;
     const rows: number[][] = this.#run.names.map(() => []);
@@ -145,7 +148,7 @@ class SpanWriter {
     };
   }
 
-  /** The event that led to it, or the operation itself. */
+  /** Returns the row of the parent span: the causing event, or else the operation's invocation. */
   #parentOf(index: number): number {
     const { trace } = this.#run.result;
     const operation = this.#causes.operationOf(index);

@@ -9,17 +9,18 @@ import { spansOf, type RunSpans } from '../trace/fault-spans.ts';
 import { metricsOf } from '../trace/metrics.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 
-/** The tracks of a node. */
+/** The thread ids of a node's tracks. */
 const TRACKS = { state: 1, events: 2, process: 3 } as const;
-/** Faults and counters belong to no node. */
+/** The process for faults and counters, which belong to no node. */
 const WORLD_PID = 0;
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * A trace in Chrome's JSON format, for ui.perfetto.dev: a process a node; its roles and its time down or paused as nested
- * slices, its events as slices of 1 µs (events take no virtual time), messages as flows, operations and faults as async
- * slices (they overlap), counters by stretches of time. Times are virtual µs. What was lost has no flow but an instant.
+ * Writes Chrome's JSON trace format for ui.perfetto.dev, in virtual microseconds. Each node is a
+ * process with slices for its roles and outages. Events take no virtual time, so they are drawn as
+ * 1 µs slices. Messages are flows, and dropped messages are instants. Operations and faults can
+ * overlap, so they are async slices.
  */
 export function* perfetto(run: RecordedRun): Generator<string> {
   const { scenario, seed, hash } = run.result;
@@ -39,7 +40,7 @@ class ChromeTrace {
   readonly #spans: RunSpans;
   readonly #context: RowContext;
   readonly #endUs: number;
-  /** Where an event track has a slice: an arrow is drawn only between slices. */
+  /** The nodes and times that already have a slice. A flow arrow must start and end in a slice. */
   readonly #sliced = new Set<string>();
 
   constructor(run: RecordedRun) {
@@ -72,7 +73,9 @@ class ChromeTrace {
     }
   }
 
-  /** One slice a state of a server, the role as its name: a state ends where the next begins. */
+  /**
+   * Yields a slice for each server state, named after the role and lasting until the next state.
+   */
   *#states(): Generator<Fields> {
     const { states, names } = this.#run;
     for (const node of names.keys()) {
@@ -116,7 +119,7 @@ class ChromeTrace {
     }
   }
 
-  /** A counter keeps its value until it is said otherwise. */
+  /** A counter keeps its last value, so only changes are written. */
   *#counters(): Generator<Fields> {
     const last = new Map<string, string>();
     function* counter(
@@ -179,7 +182,8 @@ class ChromeTrace {
   *#event(index: number, row: TraceRow): Generator<Fields> {
     if (row.node < 0) return;
     const moment = `${row.node} ${row.timeUs}`;
-    // Sent while the client was asked, or in an event that is nobody's own: there is no slice yet for the arrow to leave.
+    // A send needs its own slice only if its node has none at this time, as during a client
+    // invocation.
     if (row.kind === Kind.SEND && this.#sliced.has(moment)) return;
     const what = describeRow(row, this.#run.names, this.#context).trim();
     const place = { ts: row.timeUs, pid: row.node + 1, tid: TRACKS.events };
@@ -200,7 +204,7 @@ class ChromeTrace {
     if (row.kind === Kind.DELIVER) yield* this.#flow(index, row);
   }
 
-  /** From the event that sent to the event that got: both ends lie in their slices. */
+  /** Yields the arrow from the sending event to the receiving event. */
   *#flow(index: number, row: TraceRow): Generator<Fields> {
     const send = this.#run.result.trace.row(this.#causes.sendOf(index));
     const common = { name: nameOf(row), cat: 'message', id: index };

@@ -5,13 +5,16 @@ import { describeFaultBegun } from '../text/describe-fault.ts';
 import { spansOf } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 
-/** Go's largest int64: the return of an operation whose outcome nobody knows. Written as digits: no double holds it. */
+/**
+ * Go's largest int64, used as the return time of an operation with an unknown outcome. It is a
+ * string because a double cannot represent it.
+ */
 const NEVER_RETURNS = '9223372036854775807';
 
 /**
- * `operations` field for field as Porcupine's Go struct `Operation` (`ClientId`, `Input`, `Call`, `Output`, `Return`), each
- * with a `Metadata`, and `annotations` as its `Annotation`. `Call` and `Return` are positions in the total order of all
- * invocations and answers: two of one microsecond keep their order. The times stand in `Metadata`, in µs.
+ * Writes `operations` with the fields of Porcupine's Go struct `Operation`, and `annotations` with
+ * those of `Annotation`. `Call` and `Return` are positions in the total order of invocations and
+ * responses, so events in the same microsecond keep their order. `Metadata` has the times in µs.
  */
 export function* porcupine(run: RecordedRun): Generator<string> {
   const { history, scenario } = run.result;
@@ -52,7 +55,7 @@ function operationJson(operation: Operation, clientId: number, client: string): 
 
 const COLORS = { network: '#D55E00', node: '#E69F00' } as const;
 
-/** Faults, over the positions that they lasted. */
+/** Yields an annotation for each fault, spanning the positions during which it was active. */
 function* annotations(run: RecordedRun): Generator<string> {
   const positionAt = positionsByTime(run);
   for (const { fault, targets, startUs, endUs } of spansOf(run).faults) {
@@ -68,7 +71,9 @@ function* annotations(run: RecordedRun): Generator<string> {
   }
 }
 
-/** Where in the total order a moment falls: how many invocations and answers came before it. */
+/**
+ * Returns a function that maps a virtual time to its position among the invocations and responses.
+ */
 function positionsByTime({ result: { history } }: RecordedRun): (timeUs: number) => number {
   const { invoke, complete, invokeTimeUs, completeTimeUs } = history.columns;
   const moments: { readonly timeUs: number; readonly position: number }[] = [];

@@ -3,7 +3,7 @@ import { summarizeServices } from '../../scenario/checks/services/service-summar
 import { evidence } from '../text/evidence-lines.ts';
 import { projectPath, reproduceCommand } from '../reproduce.ts';
 
-/** One run as data, the shape of docs/reference/output.md and more. Seeds and hashes are strings. */
+/** Converts a run to the JSON format in docs/reference/output.md. Seeds and hashes are strings. */
 export function runJson(
   result: RunResult,
   reproduce: string = reproduceCommand(result, [], projectPath),
@@ -17,7 +17,8 @@ export function runJson(
     virtualUs: result.virtualUs,
     properties: result.properties.map((property) => ({
       name: property.name,
-      // What nobody asked for keeps the `holds` that programs expect of it; `judged` tells it apart.
+      // For compatibility, a skipped property keeps the verdict `holds`. Its `judged` field is
+      // false.
       verdict: property.procedure === 'none' ? verdictWord(property) : property.verdict,
       judged: property.notJudged === undefined,
       ...(property.notJudged === undefined ? {} : { notJudged: property.notJudged }),

@@ -8,18 +8,25 @@ import type { RecordedRun } from '../trace/recorded-run.ts';
 import { windowAround } from './event-window.ts';
 import type { ExportOptions } from './exporter.ts';
 
-/** The largest example that ShiViz ships has 7,092 lines (its repository, `log` folder); its page gets slow from there. */
+/**
+ * ShiViz's largest bundled example (in its `log` folder) has 7,092 lines, and larger logs make it
+ * slow.
+ */
 const MAX_EVENTS = 5_000;
-/** Who acts when no node does: faults, steps of the script, the network's losses. */
+/** The host for rows without an acting node: faults, script steps and dropped messages. */
 const WORLD = 'world';
 
-/** ShiViz' rule for a log that carries its own parser: line 1 is the expression for events, line 2 the one between runs. */
+/**
+ * ShiViz reads the event pattern from line 1 of a log, and the pattern that separates runs from
+ * line 2.
+ */
 const PARSER = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';
 const DELIMITER = '^=== (?<trace>.*) ===$';
 
 /**
- * A log for ShiViz: two lines an event, its text, then its host with a vector clock. Every event ticks its own host's clock
- * by one; a delivery knows what its send knew, a crash what its fault did. With `other`, a second run for ShiViz' comparison.
+ * Writes a ShiViz log with two lines per event: its text, then its host and vector clock. Each
+ * event increments its host's clock and merges the clock of its cause, such as the send of a
+ * delivery or the fault behind a crash. `other` adds a second run for comparison.
  */
 export function* shiviz(run: RecordedRun, options: ExportOptions): Generator<string> {
   yield `${PARSER}\n${DELIMITER}\n`;
@@ -42,7 +49,7 @@ function* execution(
     : `, ${counted(events, 'event')}`;
   if (some)
     note(
-      `shiviz: rows ${grouped(from + 1)} to ${grouped(to)} of ${grouped(rows)}; --max takes more, and ShiViz gets slow beyond ${grouped(MAX_EVENTS)}`,
+      `shiviz: exported rows ${grouped(from + 1)} to ${grouped(to)} of ${grouped(rows)}; raise --max for more (ShiViz is slow above ${grouped(MAX_EVENTS)})`,
     );
   yield `=== ${word} ${visible(`${scenario.name} seed ${seed}`)}${part} ===\n`;
   const clocks = new Clocks([...run.names.map(hostName), WORLD]);
@@ -50,7 +57,7 @@ function* execution(
   const context = rowContext(run, spansOf(run), false);
   for (let index = from; index < to; index += 1) {
     const current = trace.row(index);
-    // What the network loses or copies, no node knows of.
+    // No node observes that the network drops or duplicates a message.
     const isNetwork = current.kind === Kind.DROP || current.kind === Kind.DUPLICATE;
     const host = current.node < 0 || isNetwork ? run.names.length : current.node;
     const cause = causes.causeOf(index);
@@ -61,12 +68,12 @@ function* execution(
   }
 }
 
-/** ShiViz ends a host's name at the first space. */
+/** ShiViz ends a host name at the first space. */
 function hostName(name: string): string {
   return name.replace(/\s/g, '_');
 }
 
-/** Vector clocks, kept for every row that a later row of another host may come from. */
+/** Computes vector clocks, and stores the clock of each row because a later row may merge it. */
 class Clocks {
   readonly hosts: readonly string[];
   readonly #now: number[][];
@@ -77,7 +84,7 @@ class Clocks {
     this.#now = hosts.map(() => hosts.map(() => 0));
   }
 
-  /** The clock of the next event of `host`, as JSON: only hosts that it knows something of. */
+  /** Advances the clock of `host` and returns it as JSON, without the entries that are zero. */
   tick(host: number, row: number, cause: number): string {
     const clock = this.#now[host]!;
     const known = this.#ofRow.get(cause);

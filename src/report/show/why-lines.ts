@@ -87,7 +87,13 @@ export function* whyLines(run: RecordedRun, why: Why, options: ShowOptions): Gen
 export function violatedLines(run: RecordedRun, why: Why, { style }: ShowOptions): string[] {
   const property = tellingProperty(run.result.properties);
   if (property === undefined || why.steps[0]!.row !== violationRow(run)) return [];
-  return [paint(style, 'bold', visible(`${formatFailureName(property.name, property.sentence)}: ${property.sentence}`))];
+  return [
+    paint(
+      style,
+      'bold',
+      visible(`${formatFailureName(property.name, property.sentence)}: ${property.sentence}`),
+    ),
+  ];
 }
 
 /** Returns a key for each step. Steps with equal keys count as repeats. */

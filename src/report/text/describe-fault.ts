@@ -4,7 +4,8 @@ import {
   isDynamicSelector,
   type Fault,
   type FaultAction,
-  type FaultBegun, type FaultKind,
+  type FaultBegun,
+  type FaultKind,
   type FaultReport,
   type Moment,
   type TargetSelector,
@@ -170,7 +171,9 @@ export function describeFaultBegun({
 }: Pick<FaultBegun, 'fault' | 'targets'>): string {
   const text = formatFault(fault, { resolved: { targets } });
   if (targets.length === 0) return `${text}  [no matching node]`;
-  return fault.action.kind === 'halves' || fault.action.kind === 'bridge' || fault.action.kind === 'ring'
+  return fault.action.kind === 'halves' ||
+    fault.action.kind === 'bridge' ||
+    fault.action.kind === 'ring'
     ? `${text}  [${targets.join(', ')}]`
     : text;
 }
@@ -184,7 +187,8 @@ function formatFault(fault: Fault, options: DescribeOptions): string {
 function describeEnd({ end, action }: Fault, exact = false): string {
   const { atOnce = false, takesDown = false } = definitionOf(action.kind);
   if (end === null) return atOnce && !takesDown ? '' : 'until all faults end';
-  if ('until' in end) return `until ${describeMoment(end.until, exact).replace(/^(?:at|when) /, '')}`;
+  if ('until' in end)
+    return `until ${describeMoment(end.until, exact).replace(/^(?:at|when) /, '')}`;
   if (end.forUs > 0 || !atOnce) return `for ${formatTime(end.forUs, exact)}`;
   return takesDown ? 'with an immediate restart' : '';
 }

@@ -40,10 +40,14 @@ export function describeRow(
     case Kind.DELIVER: {
       const [from, to] = formatEndpoints(row.payload, peer, node) ?? [];
       const message = messageText(row.payload, whole);
-      return to === undefined ? `${node} receives ${message} from ${peer}` : `${to} <- ${from!}  ${message}`;
+      return to === undefined
+        ? `${node} receives ${message} from ${peer}`
+        : `${to} <- ${from!}  ${message}`;
     }
     case Kind.SEND: {
-      const text = formatSegment(row, node, peer, whole) ?? `${node} sends ${messageText(row.payload, whole)} to ${peer}`;
+      const text =
+        formatSegment(row, node, peer, whole) ??
+        `${node} sends ${messageText(row.payload, whole)} to ${peer}`;
       return `  ${text}${lineText(row.payload)}`;
     }
     case Kind.DROP:
@@ -118,11 +122,16 @@ export function learnedText(
 /** Formats a TCP segment as `api1 -> redis:6379  FIN`. Returns null for any other message. */
 function formatSegment(row: TraceRow, from: string, to: string, whole: boolean): string | null {
   const endpoints = formatEndpoints(row.payload, from, to);
-  return endpoints === null ? null : `${endpoints.join(' -> ')}  ${messageText(row.payload, whole)}`;
+  return endpoints === null
+    ? null
+    : `${endpoints.join(' -> ')}  ${messageText(row.payload, whole)}`;
 }
 
 function formatTransfer(row: TraceRow, from: string, to: string, whole: boolean): string {
-  return formatSegment(row, from, to, whole) ?? `${messageText(row.payload, whole)} from ${from} to ${to}`;
+  return (
+    formatSegment(row, from, to, whole) ??
+    `${messageText(row.payload, whole)} from ${from} to ${to}`
+  );
 }
 
 function commaBefore(text: string | undefined): string {

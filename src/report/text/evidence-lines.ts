@@ -68,8 +68,7 @@ function answersText({ figures, world }: RunResult): string {
   const responses = Object.values(summary.responses).reduce((sum, count) => sum + count, 0);
   // The figure also covers protocols other than HTTP.
   const answered = responses > 0 ? responses : (figure?.value ?? 0);
-  if (answered > 0)
-    return `${counted(answered, 'response')}${counts === '' ? '' : ` (${counts})`}`;
+  if (answered > 0) return `${counted(answered, 'response')}${counts === '' ? '' : ` (${counts})`}`;
   if (counts !== '') return `no responses (${counts})`;
   if (figure === undefined) return '';
   return 'no responses: `splitbrain show last --timeline` shows the logs of the services';

@@ -35,7 +35,7 @@ export function paint(style: Style, color: keyof typeof CODES, text: string): st
 const VERDICT_SIGNS: Readonly<Record<string, readonly [sign: string, ascii: string]>> = {
   holds: ['✓', 'ok'],
   violated: ['✗', 'X'],
-'expected failure': ['◆', 'xfail'],
+  'expected failure': ['◆', 'xfail'],
   inconclusive: ['?', '?'],
   vacuous: ['∅', '0'],
   'not judged': ['–', '-'],

@@ -13,12 +13,20 @@ export function propertyTable(properties: readonly PropertyResult[], style: Styl
   for (const property of properties) {
     const { name, verdict, declared, sentence, notJudged } = property;
     const word = verdictWord(property);
-    const head = `    ${verdictSign(style, word)} ${alignLeft(name, nameWidth)}  ${word}`;
+    const isExpected = declared === 'violated' && verdict === 'violated';
+    const sign = verdictSign(style, isExpected ? 'expected failure' : word);
+    const label = notJudged === undefined ? formatVerdict(verdict) : formatUnchecked(property);
+    const head = `    ${sign} ${alignLeft(displayName(name), nameWidth)}  ${label}`;
     const text = notJudged ?? (verdict === 'holds' ? sentence : '');
-    const note = declared === 'violated' ? ' (declared violated)' : '';
+    const note = declared !== 'violated' ? '' : isExpected ? ' (expected)' : ' (expected to fail)';
     if (style.width === undefined) told.push(`${head}${note}${text === '' ? '' : `: ${text}`}`);
     else if (text === '' && word === 'holds') cells.push(head);
-    else told.push(...wrapBeside(`${head}${note}${text === '' ? '' : ': '}`, text, width).map((line) => line.trimEnd()));
+    else
+      told.push(
+        ...wrapBeside(`${head}${note}${text === '' ? '' : ': '}`, text, width).map((line) =>
+          line.trimEnd(),
+        ),
+      );
   }
   return [...told, ...inColumns(cells, width)];
 }

@@ -22,9 +22,14 @@ export function protocolText(protocol: ProtocolDefinition): readonly string[] {
     ...labelled('message types', messageTypes.join(', ')),
     ...labelled('config', 'key: default (allowed values)'),
     ...(configTable === undefined
-      ? Object.entries(configKeys).flatMap(([key, meaning]) => entry(displayConfigKeys(key), displayConfigKeys(meaning)))
+      ? Object.entries(configKeys).flatMap(([key, meaning]) =>
+          entry(displayConfigKeys(key), displayConfigKeys(meaning)),
+        )
       : Object.entries(configTable).flatMap(([key, row]) =>
-          entry(displayConfigKeys(`${key}: ${row.preset} (${row.type})`), displayConfigKeys(meaningOf(row))),
+          entry(
+            displayConfigKeys(`${key}: ${row.preset} (${row.type})`),
+            displayConfigKeys(meaningOf(row)),
+          ),
         )),
     ...figureRows(protocol),
   ];
@@ -35,10 +40,7 @@ function figureRows(protocol: ProtocolDefinition): readonly string[] {
   const table = figureTableOf(protocol);
   if (table.length === 0) return [];
   return [
-    ...labelled(
-      'metrics',
-      '`run -v` prints them, and `require: metrics:` sets limits on them',
-    ),
+    ...labelled('metrics', '`run -v` prints them, and `require: metrics:` sets limits on them'),
     ...table.flatMap(({ name, unit, sentence }) =>
       entry(`${displayName(name)} (${figureUnit(unit)})`, sentence),
     ),

@@ -11,12 +11,16 @@ import { chartLines } from './chart-lines.ts';
 import { evidenceLines, formatResponseLines } from './evidence-lines.ts';
 import { faultLines, type Cutoff } from './fault-lines.ts';
 import {
-  counted, formatDuration, paint,
+  counted,
+  formatDuration,
+  paint,
   SHORT_HASH_DIGITS,
   textWidth,
   verdictSign,
   visible,
-  wrap, wrapBeside, type Style,
+  wrap,
+  wrapBeside,
+  type Style,
 } from './format.ts';
 import { measureLines } from './measure-lines.ts';
 import { momentLines } from './moment-lines.ts';
@@ -159,7 +163,9 @@ function outcomeWords({ properties, unsupported }: RunResult, outcome: RunOutcom
     return toldProperties(properties, outcome)
       .filter((property) => isFailure(property))
       .map(({ name, declared, sentence }) =>
-        declared === 'holds' ? formatFailureName(name, sentence) : `${displayName(name)} passed unexpectedly`,
+        declared === 'holds'
+          ? formatFailureName(name, sentence)
+          : `${displayName(name)} passed unexpectedly`,
       )
       .join(', ');
   if (unsupported.length > 0)
@@ -201,9 +207,11 @@ function excusedLines(properties: readonly PropertyResult[], style: Style): stri
   return properties.flatMap(({ name, notJudged, procedure }) =>
     notJudged === undefined || procedure !== 'none'
       ? []
-      : wrap(`${displayName(name).replace(/izable$/, 'izability')} not checked: ${notJudged}`, textWidth(style, WIDTH) - 4, '').map(
-          (line) => `    ${line}`,
-        ),
+      : wrap(
+          `${displayName(name).replace(/izable$/, 'izability')} not checked: ${notJudged}`,
+          textWidth(style, WIDTH) - 4,
+          '',
+        ).map((line) => `    ${line}`),
   );
 }
 

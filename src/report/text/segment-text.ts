@@ -20,8 +20,8 @@ function protocolWords(text: string): string | null {
 /** A segment as a report's file keeps it: its words, made where its bytes still were. */
 interface ToldSegment {
   readonly said: string;
-readonly fromClient: boolean;
-readonly serverPort: number;
+  readonly fromClient: boolean;
+  readonly serverPort: number;
   readonly line: string | null;
 }
 

@@ -3,15 +3,17 @@ import type { Trace, TraceRow } from '../../sim/engine/trace.ts';
 import type { RunRows } from './recorded-run.ts';
 
 /**
- * What led to what in a run: for every row at most one direct cause. A delivery or a loss comes from its send, a timer
- * from where it was set, a crash from its fault, a send from what its node had just handled.
+ * Derives the direct cause of each trace row. A delivery or drop is caused by its send, a timer by
+ * the event that set it, a crash by its fault, and a send by the event that its node was handling.
  */
 export class Causes {
   readonly #trace: Trace;
   readonly #clients: ReadonlySet<number>;
-  /** By row; only as far as somebody asked: the run may go on. */
+  /**
+   * The operation of each row. It is filled on demand, because the run may still be in progress.
+   */
   readonly #operations: number[] = [];
-  /** By client, what it asked last and has no answer to. */
+  /** The pending operation of each client. */
   readonly #asked = new Map<number, number>();
   #invoked = 0;
 
@@ -21,7 +23,7 @@ export class Causes {
     this.#clients = new Set(scenario.clients.map((_, index) => first + index));
   }
 
-  /** The row that led to this one; -1: nothing but the scenario. */
+  /** Returns the row that caused this one, or -1 if it comes directly from the scenario. */
   causeOf(index: number): number {
     const row = this.#trace.row(index);
     switch (row.kind) {
@@ -40,33 +42,34 @@ export class Causes {
     }
   }
 
-  /** Of a delivery, a loss or a duplicate: the send; -1 when this is none of them. */
+  /** Returns the send row of a delivery, drop or duplicate, or -1 for any other row. */
   sendOf(index: number): number {
     const row = this.#trace.row(index);
     if (row.kind === Kind.DELIVER) return this.#original(row.cause);
     if (row.kind === Kind.DUPLICATE) return this.#original(index);
     if (row.kind !== Kind.DROP) return -1;
-    // What was lost at once follows its send; what was lost on arrival was scheduled by it.
+    // An immediate drop directly follows its send. A drop on arrival has the send as its recorded
+    // cause.
     const before = index > 0 ? this.#trace.row(index - 1) : null;
     const atOnce =
       before?.kind === Kind.SEND && before.payload === row.payload && before.peer === row.peer;
     return atOnce ? index - 1 : this.#original(row.cause);
   }
 
-  /** Copies follow their send. */
+  /** Duplicates are recorded directly after their send. */
   #original(index: number): number {
     let at = index;
     while (this.#trace.row(at).kind === Kind.DUPLICATE) at -= 1;
     return at;
   }
 
-  /** The row of the history's operation that a row works for, by its number in the history; -1: for none. */
+  /** Returns the history index of the operation that a row belongs to, or -1. */
   operationOf(index: number): number {
     while (this.#operations.length <= index) this.#findNextOperation();
     return this.#operations[index]!;
   }
 
-  /** What happened inside an event after its first row. */
+  /** Returns the cause of a row that is not the first of its event. */
   #withinEvent(index: number, row: TraceRow): number {
     if (row.kind === Kind.DUPLICATE) return this.sendOf(index);
     const head = row.cause;
@@ -79,7 +82,10 @@ export class Causes {
     return head;
   }
 
-  /** A send or a loss is a trace of the act, not the act: a timer was set by what its node handled then. */
+  /**
+   * A timer's recorded cause may be a send or a drop. The real cause is the event that produced
+   * that row.
+   */
   #actOf(index: number): number {
     if (index < 0) return index;
     const row = this.#trace.row(index);
@@ -88,8 +94,9 @@ export class Causes {
   }
 
   /**
-   * A client's rows from the invocation to the answer, and what servers do because of them. A server's timer works for
-   * nobody: else every heartbeat after the first write would.
+   * Assigns the next row to an operation: a client's rows from invocation to response, and the
+   * server rows that they cause. Server timers belong to no operation, or every heartbeat after the
+   * first write would belong to that write.
    */
   #findNextOperation(): void {
     const index = this.#operations.length;

@@ -5,26 +5,26 @@ import { mayHaveTaken } from '../../sim/faults/lost-message.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/** A fault of a run as a band of time. */
+/** The interval during which a fault was active. */
 export interface FaultSpan {
   readonly fault: Fault;
-  /** The nodes it was about, as resolved when it began. */
+  /** The nodes that the target resolved to when the fault started. */
   readonly targets: readonly string[];
-  /** The directed links it was about. */
+  /** The directed links that the fault affected. */
   readonly links: Cuts;
   readonly startRow: number;
   readonly startEvent: number;
   readonly startUs: number;
-  /** Of the event that ended it; null: the run ended first. */
+  /** The event that ended the fault, or null if the run ended first. */
   endEvent: number | null;
   endUs: number | null;
 }
 
-/** A time in which a node was down or paused. */
+/** An interval during which a node was down or paused. */
 export interface NodeSpan {
   readonly node: number;
   readonly kind: 'down' | 'paused';
-  /** The crash or the pause. */
+  /** The row of the crash or pause. */
   readonly startRow: number;
   readonly startEvent: number;
   readonly startUs: number;
@@ -32,21 +32,24 @@ export interface NodeSpan {
   endUs: number | null;
 }
 
-/** The bands of a run: its faults, and when which node was down or paused. */
+/** The intervals of a run's faults and node outages. */
 export interface RunSpans {
-  /** In the order in which they began; a fault that never began is not among them. */
+  /** The faults that started, in start order. */
   readonly faults: readonly FaultSpan[];
   readonly nodes: readonly NodeSpan[];
-  /** When all faults were healed; null when the run ended before. */
+  /** The time at which all faults were healed, or null if the run ended earlier. */
   readonly healUs: number | null;
-  /** The faults that were on about that event, and few others: a long run has thousands. */
+  /**
+   * Returns a small superset of the faults active at an event. A long run has thousands of faults
+   * in total.
+   */
   readonly faultsAbout: (event: number) => readonly FaultSpan[];
 }
 
-/** Faults are looked up by stretches of so many events. */
+/** Faults are indexed in blocks of this many events. */
 const STRETCH_EVENTS = 1024;
 
-/** The bands of a run as far as its rows were noted, in their order. */
+/** Builds the intervals incrementally from rows, which must be passed in order. */
 export class SpanLog implements RunSpans {
   readonly faults: FaultSpan[] = [];
   readonly nodes: NodeSpan[] = [];
@@ -86,7 +89,9 @@ export class SpanLog implements RunSpans {
     return this.#stretches[Math.floor(event / STRETCH_EVENTS)] ?? [];
   }
 
-  /** A new stretch begins with what is on. */
+  /**
+   * Returns the index block of an event. A new block starts with the faults that are still active.
+   */
   #stretchOf(event: number): FaultSpan[] {
     const number = Math.floor(event / STRETCH_EVENTS);
     while (this.#stretches.length <= number)
@@ -109,7 +114,7 @@ export function spansOf({ result: { trace } }: Pick<RecordedRun, 'result'>): Run
   return spans;
 }
 
-/** The faults that were on when a message was lost, and that may have taken it; usually one. */
+/** Returns the active faults that could have dropped a message. There is usually exactly one. */
 export function faultsBehind(spans: RunSpans, lost: TraceRow): readonly FaultSpan[] {
   const message = {
     from: lost.node,

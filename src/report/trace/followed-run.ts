@@ -4,7 +4,10 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { Trace } from '../../sim/engine/trace.ts';
 import { namesOf, rowsFrom, watchRun, type ClockChange, type RunRows } from './recorded-run.ts';
 
-/** A run that is read while it goes on: what was read is forgotten, so that its length costs little memory. */
+/**
+ * Streams the rows of a run while it executes. Payloads are discarded once they have been read, so
+ * a long run needs little memory.
+ */
 export class FollowedRun implements RunRows {
   readonly names: readonly string[];
   readonly clocks: ClockChange[] = [];
@@ -24,7 +27,7 @@ export class FollowedRun implements RunRows {
         watchRun(world, this.clocks, null);
       },
     });
-    // The world is made with the first step.
+    // The first step creates the world, and with it the trace.
     this.#last = this.#steps.next();
     this.result = { trace: trace!, scenario };
   }
@@ -36,13 +39,13 @@ export class FollowedRun implements RunRows {
       yield* rowsFrom(trace, next);
       if (this.#last.done === true) return;
       next = trace.keptRows();
-      // Whoever looks at a row may look at the one ahead of it.
+      // Keep the last payload, because a consumer may compare a row with the previous one.
       Trace.forgetPayloads(trace, next - 1);
       this.#last = this.#steps.next();
     }
   }
 
-  /** How it ended. */
+  /** Finishes the run and returns its result. */
   end(): RunResult {
     while (this.#last.done !== true) this.#last = this.#steps.next();
     return this.#last.value;

@@ -3,32 +3,35 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import { spansOf } from './fault-spans.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/** What happened in one stretch of virtual time. */
+/** The metrics of one interval of virtual time. */
 export interface MetricsBucket {
   readonly fromUs: number;
   readonly toUs: number;
-  /** Operations that ended in it, by outcome. */
+  /**
+   * Number of operations that succeeded in the interval. `fail` and `info` count the other
+   * outcomes.
+   */
   ok: number;
   fail: number;
   info: number;
-  /** Of the ok operations; null without one. */
+  /** The latency of the successful operations, or null if there were none. */
   latencyUs: { readonly p50: number; readonly p99: number; readonly max: number } | null;
   sent: number;
   delivered: number;
   lost: number;
-  /** Messages on their way at its end (copies count). */
+  /** Number of messages in flight at the end of the interval, including duplicates. */
   inFlight: number;
-  /** Servers that held the role `leader` at its end. */
+  /** Number of leaders at the end of the interval. */
   leaders: number;
-  /** Faults that were on at its end. */
+  /** Number of active faults at the end of the interval. */
   faults: number;
 }
 
 const BUCKETS = 200;
-/** Never finer than a millisecond: below it there is nothing to see. */
+/** Buckets shorter than a millisecond would show nothing useful. */
 const MIN_BUCKET_US = 1_000;
 
-/** A run in about {@link BUCKETS} equal stretches. */
+/** Divides a run into about {@link BUCKETS} equal intervals and computes the metrics of each. */
 export function metricsOf(run: RecordedRun): readonly MetricsBucket[] {
   const { virtualUs } = run.result;
   const widthUs = Math.max(MIN_BUCKET_US, Math.ceil((virtualUs + 1) / BUCKETS));
@@ -59,7 +62,7 @@ function emptyBucket(fromUs: number, widthUs: number): MetricsBucket {
   return { fromUs, toUs: fromUs + widthUs, ...counts, ...levels, latencyUs: null };
 }
 
-/** `inFlight` first holds by how much it changes in the bucket. */
+/** This leaves the change per bucket in `inFlight`. The caller turns it into a running total. */
 function countMessages(
   { result: { trace } }: RecordedRun,
   bucketAt: (timeUs: number) => MetricsBucket,

@@ -1,15 +1,15 @@
 import { COMPLETE, INVOKE } from '../../sim/engine/event-kind.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
 
-/** Where an operation of the history stands in the trace. */
+/** The trace rows of one operation of the history. */
 export interface OperationRows {
   readonly node: number;
   readonly invokeRow: number;
-  /** -1: never completed. */
+  /** The completion row, or -1 if the operation never completed. */
   completeRow: number;
 }
 
-/** The rows of every operation of the history, by its number there. */
+/** Returns the rows of every operation, in history order. */
 export function operationRows(trace: Trace): readonly OperationRows[] {
   const operations: OperationRows[] = [];
   // A client may have several operations open. Both rows of one carry the same token.

@@ -3,26 +3,28 @@ import { operationRows } from './operation-rows.ts';
 import { spansOf } from './fault-spans.ts';
 import { violationRow } from './violation-row.ts';
 
-/** A place of a run that is not there; the message says which there are. */
+/** Thrown for a position that the run does not have. The message lists the valid ones. */
 class PlaceError extends Error {
   override readonly name = 'PlaceError';
 }
 
-/** How a person may name a place of a run. */
-const PLACES = "an event's number, violation, #3 (an operation) or a fault's id";
+const PLACES = 'an event number, violation, an operation such as #3, or a fault id';
 
-/** The first row of the place that `text` names. */
+/**
+ * Returns the row for a position: an event number, `violation`, an operation (`#3`) or a fault id.
+ */
 export function rowOfPlace(run: RecordedRun, text: string): number {
   const { trace, events, history } = run.result;
   if (/^\d+$/.test(text)) {
     const event = Number(text);
     if (event < 1 || event > events)
-      throw new PlaceError(`there is no event ${text}: this run has the events 1 to ${events}`);
+      throw new PlaceError(`there is no event ${text}: this run has events 1 to ${events}`);
     return trace.firstRowOf(event);
   }
   if (text === 'violation') {
     const row = violationRow(run);
-    if (row < 0) throw new PlaceError('no property of this run is violated at a place in it');
+    if (row < 0)
+      throw new PlaceError('this run has no violation that is tied to an event or an operation');
     return row;
   }
   const number = /^#(\d+)$/.exec(text)?.[1];
@@ -38,7 +40,7 @@ export function rowOfPlace(run: RecordedRun, text: string): number {
   const span = faults.find(({ fault }) => fault.id === text);
   if (span === undefined)
     throw new PlaceError(
-      `"${text}": expected ${PLACES}; the faults that began are ${faults.map(({ fault }) => fault.id).join(', ') || 'none'}`,
+      `"${text}": expected ${PLACES}; faults that started: ${faults.map(({ fault }) => fault.id).join(', ') || 'none'}`,
     );
   return span.startRow;
 }

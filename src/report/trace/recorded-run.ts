@@ -1,3 +1,8 @@
+// Overview: Trace analysis that the text views, the exporters and the HTML report share.
+// `recordRun()` executes a scenario with a full trace and samples the server states. `causes.ts`
+// and `why.ts` derive happens-before links and causal chains from it, `fault-spans.ts` the fault
+// intervals, and `metrics.ts` time series.
+
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { runScenario, type RunOptions } from '../../scenario/run/run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -6,34 +11,37 @@ import { CLOCK } from '../../sim/engine/event-kind.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
 import { StateLog } from './state-log.ts';
 
-/** A node's wall clock as it stood after it was set, stepped, frozen, or changed its rate. */
+/** The state of a node's wall clock after it was set, stepped, frozen or given a new rate. */
 export interface ClockChange {
   readonly node: number;
   readonly event: number;
   readonly timeUs: number;
-  /** How far ahead of true time; negative: behind. */
+  /** The offset from true time. A negative value means that the clock is behind. */
   readonly offsetUs: number;
-  /** It no longer runs at the true rate: it drifts or stands still. */
+  /** True if the clock is drifting or frozen. */
   readonly offRate: boolean;
 }
 
-/** What can be said of a run row by row, be it over or not. */
+/** Row-by-row access to a run, which may still be in progress. */
 export interface RunRows {
   readonly result: Pick<RunResult, 'trace' | 'scenario'>;
-  /** Servers, then clients: the `node` of a row is an index of this list. */
+  /** The names of the servers, then the clients. A row's `node` is an index into this list. */
   readonly names: readonly string[];
   readonly clocks: readonly ClockChange[];
-  /** The indexes of the rows, in their order. Payloads may be gone of rows before the one ahead of it. */
+  /**
+   * Yields the row indexes in order. Only the current and the previous row are guaranteed to have
+   * their payloads.
+   */
   readonly rows: () => Iterable<number>;
 }
 
-/** A run with everything kept that a picture or a text of it needs: every row of the trace, and the servers' states. */
+/** A finished run with its full trace and the server states. */
 export interface RecordedRun extends RunRows {
   readonly result: RunResult;
   readonly states: StateLog;
 }
 
-/** Runs a scenario and keeps all of it. The hash is that of the same run without watching. */
+/** Runs a scenario and records every row and state. Recording does not change the trace hash. */
 export function recordRun(
   scenario: Scenario,
   options: Omit<RunOptions, 'trace' | 'freeze'>,
@@ -56,12 +64,12 @@ export function namesOf({ servers, clients }: Scenario): readonly string[] {
   return [...servers, ...clients];
 }
 
-/** The rows that there are, from this one on. */
+/** Yields the indexes of the existing rows, starting at `first`. */
 export function* rowsFrom(trace: Trace, first: number): Generator<number> {
   for (let index = first; index < trace.keptRows(); index += 1) yield index;
 }
 
-/** Notes how clocks stand and, when somebody asks for them, the states of servers: the trace has neither. */
+/** Records clock changes and, optionally, server states, because the trace contains neither. */
 export function watchRun(world: World, clocks: ClockChange[], states: StateLog | null): void {
   const { simulation, scenario } = world;
   const { trace, hosts } = simulation;

@@ -1,15 +1,15 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 
-/** What a server's protocol says of itself after an event: its role as a word, and all of it as a line. */
+/** A server's state after an event, as its protocol describes it. */
 export interface LaneState {
-  /** `leader`, `resource`, ...; `down` while there is no process. */
+  /** For example `leader` or `resource`. It is `down` while the process is not running. */
   readonly role: string;
-  /** `leader t3 log 1..7 commit 6`. */
+  /** A one-line summary, such as `leader t3 log 1..7 commit 6`. */
   readonly text: string;
 }
 
 export interface StateChange {
-  /** The event after which it is so. */
+  /** The event that produced this state. */
   readonly event: number;
   readonly timeUs: number;
   readonly state: LaneState;
@@ -17,7 +17,7 @@ export interface StateChange {
 
 const DOWN: LaneState = { role: 'down', text: 'down' };
 
-/** The states of every server over a run, only where they change. */
+/** Records the state changes of every server during a run. */
 export class StateLog {
   readonly #changes: StateChange[][];
   readonly #known = new Map<string, LaneState>();
@@ -39,12 +39,15 @@ export class StateLog {
     changes.push({ event, timeUs, state });
   }
 
-  /** Every change of a server's state, oldest first; before the first it is {@link DOWN}. Empty for a client. */
+  /**
+   * Returns a server's state changes, oldest first. Its initial state is {@link DOWN}. Clients have
+   * no changes.
+   */
   changesOf(node: NodeId): readonly StateChange[] {
     return this.#changes[node] ?? [];
   }
 
-  /** The state of a server when `event` had had its effect; null for a client. */
+  /** Returns a server's state after `event`, or null for a client. */
   at(node: NodeId, event: number): LaneState | null {
     const changes = this.#changes[node];
     if (changes === undefined) return null;

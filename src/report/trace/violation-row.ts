@@ -2,7 +2,10 @@ import { isFailure, type PropertyResult } from '../../scenario/run/run-result.ts
 import { operationRows } from './operation-rows.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/** The property to tell of first: one that is not as declared, else one that is violated as declared. */
+/**
+ * Returns the violation to explain, preferring an unexpected one. It must have an event or
+ * operations.
+ */
 export function tellingProperty(properties: readonly PropertyResult[]): PropertyResult | undefined {
   const located = ({ event, operations }: PropertyResult): boolean =>
     event !== null || operations.length > 0;
@@ -13,7 +16,7 @@ export function tellingProperty(properties: readonly PropertyResult[]): Property
   );
 }
 
-/** The row at which the violation could be seen: where an invariant broke, or where the culprit had its answer; -1: none. */
+/** Returns the row at which an invariant broke or the last violating operation completed, or -1. */
 export function violationRow({ result }: Pick<RecordedRun, 'result'>): number {
   const property = tellingProperty(result.properties);
   if (property === undefined) return -1;

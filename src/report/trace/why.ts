@@ -4,24 +4,28 @@ import { Causes } from './causes.ts';
 import { faultsBehind, spansOf, type FaultSpan, type RunSpans } from './fault-spans.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/** One step from an effect back to its cause. */
+/** One step of a causal chain. */
 export interface WhyStep {
   readonly row: number;
   /**
-   * How it led to the step before it: `start` for the event asked about; `silence`: a timer fired because this message,
-   * which would have come while it waited, was lost.
+   * The relation to the previous step. `start` is the row being explained. `silence` is a message
+   * that was dropped while its node waited for the timer in the previous step.
    */
   readonly how: 'start' | 'cause' | 'silence' | 'fault';
-  /** `silence`: how many messages to or from the node were lost while it waited. */
+  /**
+   * For `silence`, the number of messages to or from the node that were dropped while it waited.
+   */
   readonly lost: number;
 }
 
-/** Why an event happened: its causes back to the nearest fault, lost message or client operation. */
+/**
+ * The causal chain of a row, back to the nearest fault, random message loss or client operation.
+ */
 export interface Why {
   readonly steps: readonly WhyStep[];
-  /** `fault`, `operation`, `loss`, or `scenario`: nothing but the scenario's own beginning. */
+  /** The root cause. `scenario` means that the chain leads back to the start of the run. */
   readonly end: 'fault' | 'operation' | 'loss' | 'scenario';
-  /** Faults that were on during the chain and concern a node in it, without being its end. */
+  /** Other faults that were active during the chain and affected one of its nodes. */
   readonly meanwhile: readonly FaultSpan[];
 }
 
@@ -60,7 +64,10 @@ export function whyOf(run: RecordedRun, start: number): Why {
   }
 }
 
-/** What a timer waited for in vain: the first message to its node that was lost meanwhile, or else from it. */
+/**
+ * Explains a timeout by the first message to its node that was dropped while it waited, or else by
+ * the first one from that node.
+ */
 function silenceBefore(
   { result: { trace } }: RecordedRun,
   at: number,

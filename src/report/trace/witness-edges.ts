@@ -1,15 +1,18 @@
 import type { History, Operation } from '../../history/history.ts';
 
-/** Why one operation comes before another. */
+/** An ordering constraint between two operations. */
 export interface WitnessEdge {
   readonly from: number;
   readonly to: number;
-  /** `rt`: it ended before the other began; `wr`: the other found its value; `rw`: it found what the other overwrote. */
+  /**
+   * `rt`: `from` ended before `to` began. `wr`: `to` read the value that `from` wrote. `rw`: `from`
+   * read a value that `to` overwrote.
+   */
   readonly kind: 'rt' | 'wr' | 'rw';
   readonly reason: string;
 }
 
-/** The operations of a witness, and those whose values its reads found although they need not be left out. */
+/** Returns the operations of a witness, plus the writes whose values its reads returned. */
 export function witnessWithSources(
   history: History,
   indexes: readonly number[],
@@ -26,8 +29,8 @@ export function witnessWithSources(
 }
 
 /**
- * How the operations of a witness are ordered: by real time (only what does not follow from others) and, for reads and
- * writes, by whose value was found. A cycle of them is why no order works.
+ * Returns the ordering constraints of a witness: the transitive reduction of the real-time order,
+ * and the read/write dependencies. A cycle among them proves that no valid order exists.
  */
 export function witnessEdges(operations: readonly Operation[]): WitnessEdge[] {
   const ended = (a: Operation, b: Operation): boolean => a.complete < b.invoke;
@@ -51,16 +54,17 @@ export function witnessEdges(operations: readonly Operation[]): WitnessEdge[] {
         from: source.index,
         to: read.index,
         kind: 'wr',
-        reason: `#${read.index} found what #${source.index} wrote`,
+        reason: `#${read.index} read the value that #${source.index} wrote`,
       });
-    // What overwrote the value it found comes after it: any write that follows its source, or the beginning.
+    // The read precedes every write that follows its source, or every write if it returned the
+    // initial value.
     for (const write of writes)
       if (write !== source && (source === undefined ? read.output == null : ended(source, write)))
         edges.push({
           from: read.index,
           to: write.index,
           kind: 'rw',
-          reason: `#${read.index} found a value from before #${write.index}`,
+          reason: `#${read.index} read a value that #${write.index} overwrote`,
         });
   }
   return edges;

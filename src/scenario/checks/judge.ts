@@ -65,7 +65,11 @@ export function judgeRun(
     [ENDS, judgeEnd(world, liveness)],
     [
       NO_EXCEPTIONS,
-      judgeExceptions(world.simulation.failures, (node) => world.simulation.nameOf(node)),
+      judgeExceptions(
+        world.simulation.failures,
+        (node) => world.simulation.nameOf(node),
+        (node) => node >= scenario.servers.length,
+      ),
     ],
     [FAULTS_BITE, judgeFaults(world)],
     // With a planted bug, `bug-acts` is added later, after the control run.

@@ -8,6 +8,7 @@ import { STACK_FRAME, type PropertyResult, type PropertyVerdict } from '../run/r
 import type { Declared } from '../scenario.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
+import { isFailedAssertion } from './failed-assertion.ts';
 
 // Check results that scenario runs, recorded histories and user-defined simulations share.
 
@@ -132,6 +133,7 @@ export function judgementOf(checked: Verdict): Judgement {
 export function judgeExceptions(
   [failure]: readonly NodeFailure[],
   nameOf: (node: number) => string,
+  isClient: (node: number) => boolean = () => false,
 ): Judgement {
   if (failure === undefined) return { verdict: 'holds' };
   const { node, event, timeUs, error, incarnation } = failure;
@@ -140,9 +142,12 @@ export function judgeExceptions(
   const crash = neverStarts
     ? fact`${nameOf(node)} failed to start, before any fault was injected: ${error.name}: ${error.message}`
     : fact`${nameOf(node)} crashed: ${error.name}: ${error.message}`;
+  const summary = isFailedAssertion(error, isClient(node))
+    ? fact`assertion failed in ${nameOf(node)}: ${error.message}`
+    : crash;
   return {
     verdict: 'violated',
-    ...tell({ ...crash, kind: thrownIn(error) }, [
+    ...tell({ ...summary, kind: thrownIn(error) }, [
       ...ownFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
       because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
       ...(UNANSWERED.test(String((error as NodeJS.ErrnoException).code))

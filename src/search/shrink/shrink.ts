@@ -77,8 +77,8 @@ export interface ShrinkFindings {
   readonly runs: number;
   readonly elapsedMs: number;
   readonly necessity: readonly FaultNecessity[];
-  /** What exactly faults did, by their ids, where their kinds do not say. */
-  readonly words?: Readonly<Record<string, string>>;
+  /** The targets and effects of each fault in the shrunk run. */
+  readonly reports?: RunResult['faults'];
   readonly twin: PassingTwin | null;
   /** False: the time ended before all was explained, or no explanation was asked for. */
   readonly explained: boolean;
@@ -171,10 +171,8 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   }
   trials.beginExplaining();
   const last = finalTrial(tidied({ ...document, seed }), trials);
-  const words = last.result.faults.flatMap(({ id, words: said }) =>
-    said === undefined ? [] : [[id, said] as const],
-  );
-  const found = { ...foundBy(trials, last, before), minimal, words: Object.fromEntries(words) };
+
+  const found = { ...foundBy(trials, last, before), minimal, reports: last.result.faults };
   options.onFound?.({ ...found, ...unexplained });
   const explanation =
     (options.explain ?? true)

@@ -5,7 +5,13 @@
 
 import type { NodeId } from '../engine/env.ts';
 import { FAULT_END, FAULT_START } from '../engine/event-kind.ts';
-import { FaultBegun, isDynamicSelector, type Fault, type FaultReport, type Moment } from './fault.ts';
+import {
+  FaultBegun,
+  isDynamicSelector,
+  type Fault,
+  type FaultReport,
+  type Moment,
+} from './fault.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { BegunFault } from './fault-definition.ts';
 import { definitionOf } from './fault-kinds.ts';
@@ -113,7 +119,7 @@ export class FaultEngine {
       endUs,
       targets: (begun?.targets ?? []).map((node: NodeId) => this.#world.simulation.nameOf(node)),
       effect: effect.count,
-...this.#listReceivers(fault, begun),
+      ...this.#listReceivers(fault, begun),
       ...(effect.words === undefined ? {} : { words: effect.words }),
     }));
   }

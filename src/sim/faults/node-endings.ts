@@ -11,8 +11,6 @@ export interface HitNode extends FaultSite {
   readonly host: NodeHost;
 }
 
-
-
 export const NOTHING = (): void => undefined;
 
 /**

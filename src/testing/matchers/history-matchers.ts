@@ -76,7 +76,8 @@ export const historyMatchers = {
     if (typeof consistency === 'function')
       return {
         pass: consistency(received),
-        message: () => 'expected the value to satisfy the predicate (or, with .not, not to satisfy it)',
+        message: () =>
+          'expected the value to satisfy the predicate (or, with .not, not to satisfy it)',
       };
     const name = consistencyNamed(consistency);
     const workload = name === undefined ? workloadNamed(consistency)?.name : undefined;

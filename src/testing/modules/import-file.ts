@@ -47,10 +47,7 @@ export async function importFile(path: string): Promise<Exported> {
   } catch (error) {
     const { name, message } = error as Error;
     const frames = userFrames(error as Error).slice(0, 5);
-    throw new ModuleError(
-      path,
-      [`failed to load. ${name}: ${message}`, ...frames].join('\n'),
-    );
+    throw new ModuleError(path, [`failed to load. ${name}: ${message}`, ...frames].join('\n'));
   }
 }
 

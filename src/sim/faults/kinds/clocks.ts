@@ -11,7 +11,14 @@ export const CLOCKS = {
   'clock-drift': defineFault({
     says: 'the clocks run fast or slow; if drifts overlap, the most recent one applies',
     on: 'clock',
-    keys: { target: TARGET, ppm: needed('ppm', 'ppm', 'the drift in parts per million; a negative value slows the clocks') },
+    keys: {
+      target: TARGET,
+      ppm: needed(
+        'ppm',
+        'ppm',
+        'the drift in parts per million; a negative value slows the clocks',
+      ),
+    },
     begin: ({ target, ppm }, site) =>
       onEach(target, site, (hit) => {
         const { node, host, holds, effect } = hit;
@@ -28,7 +35,8 @@ export const CLOCKS = {
         };
       }),
     words: ({ target, ppm }) => `skew the clock rate of ${target} by ${ppm} ppm`,
-describePast: ({ target }, { ppm }) => `made the clocks of ${target} run ${Number((Math.abs(ppm) / 10_000).toPrecision(2))}% ${ppm < 0 ? 'slow' : 'fast'}`,
+    describePast: ({ target }, { ppm }) =>
+      `made the clocks of ${target} run ${Number((Math.abs(ppm) / 10_000).toPrecision(2))}% ${ppm < 0 ? 'slow' : 'fast'}`,
     drawn: {
       'clock-drift': {
         says: 'the clocks of one server run up to 10% fast or slow',
@@ -43,7 +51,10 @@ describePast: ({ target }, { ppm }) => `made the clocks of ${target} run ${Numbe
   'clock-step': defineFault({
     says: 'the wall clock jumps, and stays wrong until another step corrects it',
     on: 'clock',
-    keys: { target: TARGET, by: needed('change', 'byUs', 'the size of the jump; a negative value sets the clock back') },
+    keys: {
+      target: TARGET,
+      by: needed('change', 'byUs', 'the size of the jump; a negative value sets the clock back'),
+    },
     atOnce: true,
     begin: ({ target, byUs }, site) =>
       onEach(target, site, ({ node, host, effect }) => {
@@ -54,7 +65,7 @@ describePast: ({ target }, { ppm }) => `made the clocks of ${target} run ${Numbe
         return NOTHING;
       }),
     words: ({ target, by }) => `step the wall clock of ${target} by ${by}`,
-describePast: ({ target, by }) => `stepped the wall clock of ${target} by ${by}`,
+    describePast: ({ target, by }) => `stepped the wall clock of ${target} by ${by}`,
     drawn: {
       'clock-step': {
         says: 'the wall clock of one server jumps forward or back by up to 2 s',
@@ -84,7 +95,7 @@ describePast: ({ target, by }) => `stepped the wall clock of ${target} by ${by}`
         };
       }),
     words: ({ target }) => `freeze the clocks of ${target}`,
-describePast: ({ target }) => `froze the clocks of ${target}`,
+    describePast: ({ target }) => `froze the clocks of ${target}`,
     drawn: {
       'clock-freeze': {
         says: 'the clocks of one server stop',

@@ -20,8 +20,8 @@ export const DISKS = {
         }),
       ),
     words: ({ target }) => `wipe the disk of ${target}`,
-describePast: ({ target }) => `wiped the disk of ${target}`,
-holdsTargets: true,
+    describePast: ({ target }) => `wiped the disk of ${target}`,
+    holdsTargets: true,
   }),
   'disk-restore': defineFault({
     says: 'the machine goes down and its disk is restored from a backup',
@@ -48,7 +48,7 @@ holdsTargets: true,
         return keepDown(hit);
       }),
     words: ({ target, to }) => `restore the disk of ${target} to its state at ${to}`,
-describePast: ({ target, to }) => `restored the disk of ${target} to its state at ${to}`,
+    describePast: ({ target, to }) => `restored the disk of ${target} to its state at ${to}`,
   }),
   'slow-disk': defineFault({
     says: 'fsync takes longer',
@@ -57,8 +57,8 @@ describePast: ({ target, to }) => `restored the disk of ${target} to its state a
     begin: ({ target, factor }, site) =>
       onEach(target, site, (hit) => trouble(hit, { slowdown: factor })),
     words: ({ target, factor }) => `slow down the disk of ${target} ${factor}x`,
-describePast: ({ target, factor }) => `slowed down the disk of ${target} ${factor}x`,
-effectUnit: () => ['fsync', 'delayed'],
+    describePast: ({ target, factor }) => `slowed down the disk of ${target} ${factor}x`,
+    effectUnit: () => ['fsync', 'delayed'],
     drawn: {
       'slow-disk': {
         says: 'the disk of one server is 5 to 50 times slower',
@@ -72,8 +72,8 @@ effectUnit: () => ['fsync', 'delayed'],
     keys: { target: TARGET },
     begin: ({ target }, site) => onEach(target, site, (hit) => trouble(hit, { stalled: true })),
     words: ({ target }) => `stall the disk of ${target}`,
-describePast: ({ target }) => `stalled the disk of ${target}`,
-effectUnit: () => ['fsync', 'blocked'],
+    describePast: ({ target }) => `stalled the disk of ${target}`,
+    effectUnit: () => ['fsync', 'blocked'],
     drawn: {
       'stalled-disk': {
         says: 'no fsync completes on one server',
@@ -99,8 +99,8 @@ effectUnit: () => ['fsync', 'blocked'],
         };
       }),
     words: ({ target }) => `fail fsync calls on ${target}`,
-describePast: ({ target }) => `injected disk errors on ${target}`,
-effectUnit: () => ['fsync', 'failed'],
+    describePast: ({ target }) => `injected disk errors on ${target}`,
+    effectUnit: () => ['fsync', 'failed'],
   }),
 };
 

@@ -16,11 +16,26 @@ import { endingOf, forEachLink, isAmong, linksBetween, sendersOf } from '../link
 const MESSAGES_KEYS = {
   from: optional('target', 'from', 'the senders; defaults to all servers', SERVERS),
   to: optional('target', 'to', 'the receivers; defaults to all servers', SERVERS),
-  types: optional('message types', 'types', 'the message types to affect; defaults to all types', null),
+  types: optional(
+    'message types',
+    'types',
+    'the message types to affect; defaults to all types',
+    null,
+  ),
   drop: optional('chance', 'dropPpm', 'the fraction of messages that are dropped', 0),
-  duplicate: optional('chance', 'duplicatePpm', 'the fraction of messages that are delivered twice', 0),
+  duplicate: optional(
+    'chance',
+    'duplicatePpm',
+    'the fraction of messages that are delivered twice',
+    0,
+  ),
   reorder: optional('chance', 'reorderPpm', 'the fraction of messages that are reordered', 0),
-  corrupt: optional('chance', 'corruptPpm', 'the fraction of messages that are corrupted, and discarded on arrival', 0),
+  corrupt: optional(
+    'chance',
+    'corruptPpm',
+    'the fraction of messages that are corrupted, and discarded on arrival',
+    0,
+  ),
   delay: optional('latency', 'delay', 'the latency added to each message', null),
 } as const;
 
@@ -58,17 +73,26 @@ export const MESSAGES = {
       };
     },
     words: (text, action) => describeRule(text, action, 'verb'),
-describePast: (text, action) => describeRule(text, action, 'past'),
-effectUnit: (action) => {
-  const [only, ...others] = action === undefined ? [] : listOperations(action);
- return ['message', only === undefined || others.length > 0 ? 'affected' : only.past];
-},
+    describePast: (text, action) => describeRule(text, action, 'past'),
+    effectUnit: (action) => {
+      const [only, ...others] = action === undefined ? [] : listOperations(action);
+      return ['message', only === undefined || others.length > 0 ? 'affected' : only.past];
+    },
     drawn: {
       drop: among('drop', '5% to 50% of the messages between servers are dropped'),
-      delay: among('delay', 'messages between servers are delayed, by a maximum of 10 ms to 200 ms'),
-      duplicate: among('duplicate', '5% to 50% of the messages between servers are delivered twice'),
+      delay: among(
+        'delay',
+        'messages between servers are delayed, by a maximum of 10 ms to 200 ms',
+      ),
+      duplicate: among(
+        'duplicate',
+        '5% to 50% of the messages between servers are delivered twice',
+      ),
       reorder: among('reorder', '5% to 50% of the messages between servers are reordered'),
-      'drop-clients': ofClients('drop', '5% to 50% of either the requests or the responses are dropped'),
+      'drop-clients': ofClients(
+        'drop',
+        '5% to 50% of either the requests or the responses are dropped',
+      ),
       'delay-clients': ofClients(
         'delay',
         'either the requests or the responses are delayed, by a maximum of 10 ms to 200 ms',
@@ -104,8 +128,8 @@ effectUnit: (action) => {
       };
     },
     words: ({ from, to }) => `hold back messages from ${from} to ${to}`,
-describePast: ({ from, to }) => `held back messages from ${from} to ${to}`,
-effectUnit: () => ['message', 'delayed'],
+    describePast: ({ from, to }) => `held back messages from ${from} to ${to}`,
+    effectUnit: () => ['message', 'delayed'],
     drawn: {
       clog: {
         says: 'messages from the leader or one server to the servers are held back, then delivered at once',
@@ -154,10 +178,14 @@ effectUnit: () => ['message', 'delayed'],
       };
     },
     words: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
- arrivesUs.length === 0 ? `drop ${type} #${nth} from ${from} to ${to}` : `deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
-describePast: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
- arrivesUs.length === 0 ? `dropped ${type} #${nth} from ${from} to ${to}` : `delivered ${type} #${nth} from ${from} to ${to} at ${arrives}`,
-effectUnit: () => ['message', 'affected'],
+      arrivesUs.length === 0
+        ? `drop ${type} #${nth} from ${from} to ${to}`
+        : `deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+    describePast: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
+      arrivesUs.length === 0
+        ? `dropped ${type} #${nth} from ${from} to ${to}`
+        : `delivered ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+    effectUnit: () => ['message', 'affected'],
   }),
 };
 
@@ -183,7 +211,8 @@ function describeRule(
   tense: 'verb' | 'past',
 ): string {
   const parts = listOperations(action).map(
-    (operation) => `${operation[tense]} ${operation.verb === 'delay' ? 'all' : text[operation.verb]}`,
+    (operation) =>
+      `${operation[tense]} ${operation.verb === 'delay' ? 'all' : text[operation.verb]}`,
   );
   const messages = action.types === null ? 'messages' : `${text.types} messages`;
   const preposition = action.delay === null ? ' of' : '';

@@ -34,14 +34,20 @@ export const PARTITIONS = {
   partition: defineFault({
     says: 'nodes in different groups cannot communicate',
     on: 'links',
-    keys: { groups: needed('groups', 'groups', 'two or more groups of nodes; a node that is in no group can reach every node') },
+    keys: {
+      groups: needed(
+        'groups',
+        'groups',
+        'two or more groups of nodes; a node that is in no group can reach every node',
+      ),
+    },
     begin: ({ groups }, site) => {
       const ids = groups.map((group) => group.map((name) => nodeNamed(site.world, name)));
       return cut(site, splitGroups(ids), ids.flat());
     },
     words: ({ groups }) => `partition ${groups}`,
-describePast: ({ groups }) => `partitioned ${groups}`,
-effectUnit: () => DROPPED,
+    describePast: ({ groups }) => `partitioned ${groups}`,
+    effectUnit: () => DROPPED,
   }),
   isolate: defineFault({
     says: 'the target is cut off from the other servers in both directions; clients reach both sides',
@@ -52,8 +58,8 @@ effectUnit: () => DROPPED,
       return cut(site, isolateFromAll(site.world, targets), targets);
     },
     words: ({ target }) => `isolate ${target}`,
-describePast: ({ target }) => `isolated ${target}`,
-effectUnit: () => DROPPED,
+    describePast: ({ target }) => `isolated ${target}`,
+    effectUnit: () => DROPPED,
     drawn: {
       'isolate-leader': {
         says: 'the leader is cut off from the other servers; clients still reach it',
@@ -81,8 +87,9 @@ effectUnit: () => DROPPED,
       return cut(site, splitGroups(groups), groups[0]!);
     },
     words: () => 'partition the network into two random halves',
-describePast: (_text, _action, { targets }) => `partitioned ${targets.join(', ')} from the other half`,
-effectUnit: () => DROPPED,
+    describePast: (_text, _action, { targets }) =>
+      `partitioned ${targets.join(', ')} from the other half`,
+    effectUnit: () => DROPPED,
     drawn: { halves: { says: 'the servers are partitioned into two halves', draw: () => ({}) } },
   }),
   bridge: defineFault({
@@ -95,10 +102,13 @@ effectUnit: () => DROPPED,
       return cut(site, bridge(order), order);
     },
     words: () => 'partition the network into two halves with one bridge node',
-describePast: (_text, _action, { targets }) => describeBridge(targets),
-effectUnit: () => DROPPED,
+    describePast: (_text, _action, { targets }) => describeBridge(targets),
+    effectUnit: () => DROPPED,
     drawn: {
-      bridge: { says: 'the servers are partitioned into two halves, with one bridge server that reaches both', draw: () => ({}) },
+      bridge: {
+        says: 'the servers are partitioned into two halves, with one bridge server that reaches both',
+        draw: () => ({}),
+      },
     },
   }),
   ring: defineFault({
@@ -111,8 +121,9 @@ effectUnit: () => DROPPED,
       return cut(site, majorityRing(order), order);
     },
     words: () => 'partition the network into a ring of majorities',
-describePast: (_text, _action, { targets }) => `partitioned the network into a ring of majorities (${targets.join(', ')})`,
-effectUnit: () => DROPPED,
+    describePast: (_text, _action, { targets }) =>
+      `partitioned the network into a ring of majorities (${targets.join(', ')})`,
+    effectUnit: () => DROPPED,
     drawn: {
       ring: { says: 'every server reaches a different majority', draw: () => ({}) },
     },
@@ -131,8 +142,8 @@ effectUnit: () => DROPPED,
       return cut(site, oneWay(from, others), from);
     },
     words: ({ from, to }) => `block messages from ${from} to ${to} (one way)`,
-describePast: ({ from, to }) => `blocked messages from ${from} to ${to} (one way)`,
-effectUnit: () => DROPPED,
+    describePast: ({ from, to }) => `blocked messages from ${from} to ${to} (one way)`,
+    effectUnit: () => DROPPED,
     drawn: {
       'one-way': {
         says: 'messages from the leader or one server to the other servers are dropped',
@@ -147,15 +158,21 @@ effectUnit: () => DROPPED,
   links: defineFault({
     says: 'all links between servers are cut except the listed ones',
     on: 'links',
-    keys: { links: needed('links', 'kept', 'the pairs of nodes that can still communicate, in both directions') },
+    keys: {
+      links: needed(
+        'links',
+        'kept',
+        'the pairs of nodes that can still communicate, in both directions',
+      ),
+    },
     begin: ({ kept }, site) => {
       const { world } = site;
       const pairs = kept.map(([a, b]) => [nodeNamed(world, a), nodeNamed(world, b)] as const);
       return cut(site, onlyLinks(linkedIn(world), pairs), linkedIn(world));
     },
     words: ({ links }) => `cut all links except ${links}`,
-describePast: ({ links }) => `cut all links except ${links}`,
-effectUnit: () => DROPPED,
+    describePast: ({ links }) => `cut all links except ${links}`,
+    effectUnit: () => DROPPED,
   }),
   flapping: defineFault({
     says: 'the target is repeatedly cut off and reconnected',
@@ -166,10 +183,10 @@ effectUnit: () => DROPPED,
       healed: needed('duration', 'healedUs', 'the time between disconnections'),
     },
     begin: flap,
-    words: ({ target, cut, healed }) =>
-      `repeatedly isolate ${target} (${cut} off, ${healed} on)`,
-describePast: ({ target, cut, healed }) => `repeatedly isolated ${target} (${cut} off, ${healed} on)`,
-effectUnit: () => DROPPED,
+    words: ({ target, cut, healed }) => `repeatedly isolate ${target} (${cut} off, ${healed} on)`,
+    describePast: ({ target, cut, healed }) =>
+      `repeatedly isolated ${target} (${cut} off, ${healed} on)`,
+    effectUnit: () => DROPPED,
     drawn: {
       flapping: {
         says: 'the leader or one server is repeatedly cut off and reconnected',

@@ -29,8 +29,9 @@ export const PROCESSES = {
         }),
       ),
     words: ({ target }) => `kill ${target}`,
-describePast: ({ target }, _action, { effect }) => effect > 0 ? `killed ${target}` : describeHeldDown(target),
-holdsTargets: true,
+    describePast: ({ target }, _action, { effect }) =>
+      effect > 0 ? `killed ${target}` : describeHeldDown(target),
+    holdsTargets: true,
     drawn: {
       'kill-leader': {
         says: 'the leader is killed and restarts when the fault ends',
@@ -64,8 +65,9 @@ holdsTargets: true,
         ),
       ),
     words: ({ target }) => `send SIGTERM to ${target}`,
-describePast: ({ target }, _action, { effect }) => effect > 0 ? `sent SIGTERM to ${target}` : describeHeldDown(target),
-holdsTargets: true,
+    describePast: ({ target }, _action, { effect }) =>
+      effect > 0 ? `sent SIGTERM to ${target}` : describeHeldDown(target),
+    holdsTargets: true,
     drawn: {
       'stop-one': {
         says: 'one server receives SIGTERM and restarts, as in a rolling deploy',
@@ -91,8 +93,9 @@ holdsTargets: true,
         }),
       ),
     words: ({ target }) => `cut power to ${target}`,
-describePast: ({ target }, _action, { effect }) => effect > 0 ? `cut power to ${target}` : describeHeldDown(target),
-holdsTargets: true,
+    describePast: ({ target }, _action, { effect }) =>
+      effect > 0 ? `cut power to ${target}` : describeHeldDown(target),
+    holdsTargets: true,
     drawn: {
       'power-loss-one': {
         says: 'one server loses power, and writes that were not fsynced may be lost',
@@ -120,7 +123,8 @@ holdsTargets: true,
         }),
       ),
     words: ({ target, nth }) => `kill ${target} before file change ${nth}`,
-describePast: ({ target }, _action, { words }) => `killed ${target} ${words ?? 'during a file change'}`,
+    describePast: ({ target }, _action, { words }) =>
+      `killed ${target} ${words ?? 'during a file change'}`,
     drawn: {
       'kill-at-write': {
         says: 'one server is killed between two file changes',
@@ -144,7 +148,8 @@ describePast: ({ target }, _action, { words }) => `killed ${target} ${words ?? '
         }),
       ),
     words: ({ target, nth }) => `cut power to ${target} before file change ${nth}`,
-describePast: ({ target }, _action, { words }) => `cut power to ${target} ${words ?? 'during a file change'}`,
+    describePast: ({ target }, _action, { words }) =>
+      `cut power to ${target} ${words ?? 'during a file change'}`,
     drawn: {
       'power-loss-at-write': {
         says: 'one server loses power between two file changes',
@@ -167,8 +172,9 @@ describePast: ({ target }, _action, { words }) => `cut power to ${target} ${word
         };
       }),
     words: ({ target }) => `pause ${target}`,
-describePast: ({ target }, _action, { effect }) => `paused ${target}${effect > 0 ? '' : ' (already paused or down)'}`,
-holdsTargets: true,
+    describePast: ({ target }, _action, { effect }) =>
+      `paused ${target}${effect > 0 ? '' : ' (already paused or down)'}`,
+    holdsTargets: true,
     drawn: {
       'pause-leader': {
         says: 'the leader is suspended while its clocks keep running',
@@ -191,7 +197,7 @@ holdsTargets: true,
         return NOTHING;
       }),
     words: ({ target, timer }) => `fire timer ${timer} on ${target}`,
-describePast: ({ target, timer }) => `fired timer ${timer} on ${target}`,
+    describePast: ({ target, timer }) => `fired timer ${timer} on ${target}`,
   }),
   wake: defineFault({
     says: 'the task with the earliest deadline wakes immediately: its sleep ends or its call times out',
@@ -205,7 +211,7 @@ describePast: ({ target, timer }) => `fired timer ${timer} on ${target}`,
         return NOTHING;
       }),
     words: ({ target }) => `end the next sleep or timeout on ${target}`,
-describePast: ({ target }) => `ended a sleep or timeout on ${target}`,
+    describePast: ({ target }) => `ended a sleep or timeout on ${target}`,
   }),
 };
 

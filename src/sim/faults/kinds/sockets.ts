@@ -15,8 +15,8 @@ export const SOCKETS = {
         return NOTHING;
       }),
     words: ({ target }) => `reset all connections of ${target}`,
-describePast: ({ target }) => `reset all connections of ${target}`,
-effectUnit: () => ['connection', 'reset'],
+    describePast: ({ target }) => `reset all connections of ${target}`,
+    effectUnit: () => ['connection', 'reset'],
     drawn: {
       'reset-connections': {
         says: 'all connections of one server are reset, even in the middle of a response',
@@ -34,8 +34,8 @@ effectUnit: () => ['connection', 'reset'],
         return () => host.sockets?.failNames(effect, false);
       }),
     words: ({ target }) => `fail DNS lookups on ${target}`,
-describePast: ({ target }) => `broke DNS on ${target}`,
-effectUnit: () => ['lookup', 'failed'],
+    describePast: ({ target }) => `broke DNS on ${target}`,
+    effectUnit: () => ['lookup', 'failed'],
     drawn: {
       'failing-names': {
         says: 'DNS lookups from one server fail',

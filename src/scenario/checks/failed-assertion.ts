@@ -1,0 +1,13 @@
+import { isInternalFrame } from '../../util/package-paths.ts';
+
+/**
+ * Returns whether an uncaught error is a failed assertion rather than a crash. That is the case for
+ * the errors of `node:assert` and `expect`, and for a plain `Error` that the user's client code
+ * throws itself, as in `if (stock < 0) throw new Error('oversold')`.
+ */
+export function isFailedAssertion(error: Error, isClient: boolean): boolean {
+  if (error.name === 'AssertionError' || 'matcherResult' in error) return true;
+  if (!isClient || error.name !== 'Error' || 'code' in error) return false;
+  const frame = /^\s+at .*/m.exec(error.stack ?? '')?.[0];
+  return frame !== undefined && !isInternalFrame(frame) && !/node:|node_modules/.test(frame);
+}
