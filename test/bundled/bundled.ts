@@ -10,14 +10,14 @@ import type { Scenario } from '../../src/scenario/scenario.ts';
 
 const FOLDER = new URL('../../scenarios/', import.meta.url);
 
-/** `raft/showcase` for every scenario that comes with the package. */
+/** The name of each bundled scenario, such as `raft/showcase`. */
 export const BUNDLED: readonly string[] = readdirSync(FOLDER, { recursive: true })
   .map((file) => String(file).replaceAll('\\', '/'))
   .filter((file) => file.endsWith('.yaml'))
   .map((file) => file.slice(0, -'.yaml'.length))
   .sort((a, b) => (a < b ? -1 : 1));
 
-/** `BUNDLED_SEEDS=2000 npm run test:long bundled` for a long campaign. */
+/** Returns seeds 1 to N. `BUNDLED_SEEDS=2000 npm run test:long bundled` overrides N. */
 export const seedsOr = (usual: number): string[] =>
   Array.from({ length: Number(process.env['BUNDLED_SEEDS'] ?? usual) }, (_, index) =>
     String(index + 1),
@@ -30,7 +30,7 @@ export function bundled(name: string, change = (text: string) => text): Scenario
   return compileScenario(change(textOf(name)), `${name}.yaml`, PROTOCOLS);
 }
 
-/** What did not end as the scenario declares, in words; empty when everything did. */
+/** Lists the verdicts that differ from what the scenario declares. */
 export function complaints(
   scenario: Scenario,
   seeds: readonly string[],
@@ -43,7 +43,9 @@ export function complaints(
   );
 }
 
-/** Families with many clients or long runs: together they take longer than all others. */
+/**
+ * The scenario families with many clients or long runs. Together they take longer than all others.
+ */
 const LONG = ['load', 'redlock', 'zookeeper'];
 
 export const isLong = (name: string): boolean => LONG.includes(name.split('/')[0]!);

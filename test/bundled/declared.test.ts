@@ -2,4 +2,4 @@ import { it } from 'vitest';
 
 import { BUNDLED, expectDeclared, isLong } from './bundled.ts';
 
-it.each(BUNDLED.filter((name) => !isLong(name)))('%s ends as declared', expectDeclared);
+it.each(BUNDLED.filter((name) => !isLong(name)))('%s has its expected verdicts', expectDeclared);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../src/scenario/run/run.ts';
 import { BUNDLED, bundled, complaints, seedsOr, textOf } from './bundled.ts';
 
-/** Profiles that draw their faults: many seeds, and no alarm on correct code. */
+/** The scenarios with random faults, and the number of seeds on which each must pass. */
 const PROFILES: Readonly<Record<string, number>> = {
   'raft/default-faults': 200,
   'redlock/redlock-faults': 60,
@@ -15,31 +15,32 @@ const PROFILES: Readonly<Record<string, number>> = {
   ),
 };
 
-/** A scenario with a seed of its own tells of that run alone. */
+/** A scenario that sets its own seed makes a claim only about that seed. */
 const isOfAnySeed = (name: string): boolean => !/^seed:/m.test(textOf(name));
 
-it.each(BUNDLED.filter(isOfAnySeed))('%s ends as declared, whatever the seed', (name) => {
+it.each(BUNDLED.filter(isOfAnySeed))('%s has its expected verdicts with other seeds', (name) => {
   // The `declared` tests run seed 1, the default.
   expect(complaints(bundled(name), seedsOr(3).slice(1))).toEqual([]);
 });
 
-it.each(Object.entries(PROFILES))('%s raises no false alarm in %i runs', (name, runs) => {
+it.each(Object.entries(PROFILES))('%s has no false positive in %i runs', (name, runs) => {
   expect(complaints(bundled(name), seedsOr(runs))).toEqual([]);
 });
 
 it.each(['raft/default-faults', 'redlock/redlock-faults', 'zookeeper/zk-faults'])(
-  '%s runs the same with and without the judge',
+  '%s has the same trace hash with and without invariant checks',
   (name) => {
     const judged = runScenario(bundled(name), { seed: '1' });
     expect(runScenario(bundled(name), { seed: '1', invariants: false }).hash).toBe(judged.hash);
   },
 );
 
-describe('runs that once went wrong', () => {
+describe('regression seeds', () => {
   it.each([
-    // A contender whose session ends while it makes its lease: two leases would else wait at once.
+    // A contender's session ends while it creates its lease, which once left two leases waiting.
     ['zookeeper/zk-faults-semaphore', '178'],
-    // A contender that was paused until its lease had ended; the answer that shows its key waits for it all the while.
+    // A contender is paused until its lease expires, while the response that shows its key is
+    // queued.
     ['etcd/etcd-faults', '45'],
   ])('%s, seed %s', (name, seed) => {
     expect(complaints(bundled(name), [seed])).toEqual([]);

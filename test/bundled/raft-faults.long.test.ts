@@ -15,7 +15,7 @@ it('the default faults find the stale read of unchecked leader-local reads withi
   expect(found).toBe(true);
 });
 
-it('the default faults bite: every kind that is drawn has an effect in some run', () => {
+it('every fault kind of the default profile has an effect in some run', () => {
   const scenario = bundled('raft/default-faults');
   const drawn = new Set<string>();
   const bitten = new Set<string>();

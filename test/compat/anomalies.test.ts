@@ -15,8 +15,8 @@ const NAMED = RELEASES.filter((release) =>
   existsSync(join(import.meta.dirname, release, 'anomalies.json')),
 );
 
-/** Buckets and corpus entries hold these names; whoever gives one of them up has to lead the old name to the new one. */
-describe.each(NAMED)('what is wrong has the name that it had in %s', (release) => {
+/** Failure buckets and corpus entries store these names, so a renamed anomaly needs an alias. */
+describe.each(NAMED)('anomaly names are unchanged since %s', (release) => {
   it.each(recorded<Recorded[]>(release, 'anomalies.json'))('$model: $kind', (was) => {
     const { history } = parseHistory(was.history.join('\n'));
     expect(check(history, { model: was.model }).anomaly?.kind).toBe(was.kind);

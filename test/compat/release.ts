@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib';
 
 const HERE = fileURLToPath(new URL('.', import.meta.url));
 
-/** The released versions that `tools/compat/record.mjs` recorded: a folder each. */
+/** The releases that `tools/compat/record.mjs` recorded, one folder each. */
 export const RELEASES = readdirSync(HERE, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
@@ -46,7 +46,10 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
   });
 }
 
-/** A folder in which somebody worked with that version: scenarios, runs, campaigns, shards and a corpus. */
+/**
+ * Creates a temporary project with the files that a release stored: scenarios, runs, campaigns,
+ * shards and a corpus.
+ */
 export function workshopOf(release: string): string {
   const folder = mkdtempSync(join(tmpdir(), `splitbrain-${release}-`));
   cpSync(join(HERE, release, 'files'), folder, { recursive: true });

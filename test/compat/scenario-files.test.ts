@@ -23,7 +23,7 @@ const compiled = new Set<string>();
 describe.each(RELEASES)('scenario files written for %s', (release) => {
   const stored = packed<Stored>(release, 'scenarios');
 
-  it('open: every scenario that was shipped', () => {
+  it('all bundled scenarios still compile', () => {
     const refused = Object.entries(stored.files).flatMap(([file, text]) => {
       if (compiled.has(text)) return [];
       try {
@@ -37,13 +37,13 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
     expect(refused).toEqual([]);
   });
 
-  it('may use every key and word of the schema', () => {
+  it('every schema key and enum value still exists', () => {
     const now = wordsOf(JSON.parse(JSON.stringify(scenarioJsonSchema())) as object);
     expect([...wordsOf(stored.schema)].filter((word) => !now.has(word))).toEqual([]);
   });
 
   it.each(stored.protocols)(
-    'may use what $name had: config keys, operations, messages, marks',
+    '$name still has its config keys, operations, message types and marks',
     (old) => {
       const { configKeys, operations, messageTypes, marks } = PROTOCOLS[old.name]!;
       expect(Object.keys(configKeys)).toEqual(expect.arrayContaining(Object.keys(old.configKeys)));
@@ -53,14 +53,14 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
     },
   );
 
-  it('may plant every bug', () => {
+  it('every planted bug still exists', () => {
     const gone = stored.bugs.filter(
       ({ protocol, id }) => !PROTOCOLS[protocol]!.bugs.some((bug) => bug.id === id),
     );
     expect(gone).toEqual([]);
   });
 
-  it('may declare every invariant', () => {
+  it('every invariant still exists', () => {
     const gone = stored.invariants.filter(
       ({ protocol, name }) => !PROTOCOLS[protocol]!.invariants.some((one) => one.name === name),
     );
@@ -68,7 +68,10 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
   });
 });
 
-/** Keys by their place, and the words that each takes: `faults[].kind`, `ties = fifo`. Alternatives are laid together. */
+/**
+ * Lists a schema's key paths and enum values, across all alternatives: `faults[].kind`,
+ * `ties = fifo`.
+ */
 function wordsOf(schema: object): Set<string> {
   const words = new Set<string>();
   const visit = (part: unknown, path: string): void => {

@@ -14,7 +14,7 @@ interface CommandLine {
   }[];
 }
 
-/** The exit codes from here on say that a file or an option was refused, or that we failed. */
+/** Exit codes from this one up mean invalid input or an internal error. */
 const REFUSED = 64;
 
 /** These commands read the stored files, so they run for each release. */
@@ -25,7 +25,7 @@ const printedFields = new Map<string, Record<string, string>>();
 
 requireBuild();
 
-describe.each(RELEASES)('what people stored with %s', (release) => {
+describe.each(RELEASES)('files stored by %s', (release) => {
   const folder = workshopOf(release);
   afterAll(() => {
     rmSync(folder, { recursive: true });
@@ -47,7 +47,7 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
       ),
     );
 
-  it.each(runs)('replays %s with the faults and operations that it had', async (run) => {
+  it.each(runs)('replays %s with its recorded seed and faults', async (run) => {
     const { stdout } = await cli(['replay', run, '--json']);
     const before = JSON.parse(readFileSync(join(folder, run, 'run.json'), 'utf8')) as {
       seed: string;
@@ -62,12 +62,12 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     expect((await cli(['show', 'last-failed', '--story', '--no-color'])).stdout).toContain('n1');
   });
 
-  it('adds up the shards of a campaign', async () => {
+  it('merges the shards of a campaign', async () => {
     const { stdout } = await cli(['merge', 'shard-1.json', 'shard-2.json', '--json']);
     expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(12);
   });
 
-  it('goes on with a campaign', async () => {
+  it('resumes a campaign', async () => {
     const { stdout } = await cli(
       'fuzz votes-twice.yaml --seeds 1..12 -j 0 --no-shrink --shard 1/2 --state campaign-1.jsonl --resume --json'.split(
         ' ',
@@ -76,7 +76,7 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
     expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(6);
   });
 
-  it('finds the failures of a corpus again', async () => {
+  it('reproduces the failures of a corpus', async () => {
     const { entries } = JSON.parse((await cli(['corpus', 'verify', '--json'])).stdout) as {
       entries: { name: string; status: string }[];
     };
@@ -97,7 +97,7 @@ describe.each(RELEASES)('what people stored with %s', (release) => {
 
   const { flags, json } = packed<CommandLine>(release, 'command-line');
 
-  it('knows every option of every command', async () => {
+  it('accepts every option of every command', async () => {
     const now = flagsOf((await cli(['completion', 'fish'])).stdout);
     const gone = Object.entries(flags).flatMap(([command, names]) =>
       names.filter((name) => now[command]?.includes(name) !== true).map((f) => `${command} ${f}`),

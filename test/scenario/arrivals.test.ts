@@ -9,8 +9,8 @@ const ASKED = 'workload: { mix: { read: 1, write: 1 }, keys: 3, arrivals: { perS
 const askedOf = (operations: readonly Operation[]): unknown[] =>
   operations.map(({ invokeTimeUs, f, key, input }) => [invokeTimeUs, f, key, input]);
 
-describe('an open loop', () => {
-  it('asks the same of a slow system as of a quick one', () => {
+describe('an open-loop workload', () => {
+  it('sends the same requests to a slow and a fast system', () => {
     const lines = [ASKED, 'liveness: none'];
     const quick = runToy(lines).history.operations();
     const slow = runToy([...lines, 'capacity: { service: 9ms }']).history.operations();
@@ -21,7 +21,7 @@ describe('an open loop', () => {
     expect(answered(slow)).toBeLessThan(answered(quick) / 2);
   });
 
-  it('counts the time that an operation waits for its client', () => {
+  it("includes the time queued at the client in an operation's latency", () => {
     const { history } = runToy([
       'topology: { servers: 1, clients: 1 }',
       'workload: { mix: { write: 1 }, arrivals: { at: [10ms, 10ms, 10ms] } }',
@@ -37,7 +37,7 @@ describe('an open loop', () => {
     ]);
   });
 
-  it('knows that what its client never came to did not happen', () => {
+  it('records an operation that was never sent as failed', () => {
     const { history } = runToy([
       'topology: { servers: 1, clients: 1 }',
       'bug: mute',

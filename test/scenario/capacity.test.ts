@@ -9,7 +9,7 @@ const TIMES = [
   'messages: { Request: { list: [1ms, 7ms] }, Answer: none }',
 ].join(', ');
 
-it('all servers have what the section says, but for nodes that have something of their own', () => {
+it('capacity applies to all servers, and per-node settings override it', () => {
   const { capacity } = toyScenario(
     'capacity: { service: 2ms, slots: 3, nodes: { n2: none, c1: { slots: 1, maxWait: 1s } } }',
   );
@@ -20,7 +20,7 @@ it('all servers have what the section says, but for nodes that have something of
   });
 });
 
-it('a capacity is written as it is read', () => {
+it('a capacity survives a round trip through the scenario notation', () => {
   const written = toyScenario(
     `capacity: { slots: 2, queue: 9, discipline: lifo, maxWait: 20ms, ${TIMES} }`,
   ).capacity!;
@@ -28,15 +28,15 @@ it('a capacity is written as it is read', () => {
   expect(again.capacity).toEqual(written);
 });
 
-it('a client gives up, and the server works on its request all the same', () => {
+it('a server still processes a request after its client has timed out', () => {
   const lines = ['workload: { mix: { write: 1 }, operations: 1, think: [0ms, 0ms] }'];
   const { operations, stations } = runToy([...lines, 'capacity: { service: 60ms }']).world;
   expect(operations.get('write')).toMatchObject({ ok: 0, info: 2 });
   expect(stations.get(0)!.count.served).toBeGreaterThanOrEqual(2);
 });
 
-it('a capacity of no node is refused', () => {
+it('a capacity for an unknown node is rejected', () => {
   const capacity = { server: { service: null } };
   const run = () => simulate({ seed: '1', nodes: { a: () => ({}) }, durationUs: 1, capacity });
-  expect(run).toThrow('capacity.server: no node is called "server"');
+  expect(run).toThrow('capacity.server: unknown node "server"');
 });

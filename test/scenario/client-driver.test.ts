@@ -12,7 +12,7 @@ function operationsOf(client: string, ...lines: readonly string[]): Operation[] 
 }
 
 describe('a client', () => {
-  it('goes on under a new process number after an unknown outcome, and never under the old one', () => {
+  it('continues under a new process number after each unknown outcome', () => {
     const operations = operationsOf('c2', 'bug: mute', WORKLOAD);
     expect(operations.length).toBeGreaterThan(3);
     expect(operations.map(({ process }) => process)).toEqual(
@@ -34,7 +34,7 @@ describe('a client', () => {
       if (index > 0) expect(operations[index - 1]!.complete).toBeLessThan(invoke);
   });
 
-  it('that crashes leaves its operation unknown, asks nothing while down, and comes back as another process', () => {
+  it('leaves its operation unknown when it crashes, and resumes as a new process', () => {
     const operations = operationsOf(
       'c1',
       'bug: mute',
@@ -51,7 +51,7 @@ describe('a client', () => {
     expect(operations[1]!.invokeTimeUs).toBeGreaterThanOrEqual(120_000);
   });
 
-  it('that is paused asks nothing until it goes on, and then still takes the answer that waited', () => {
+  it('sends nothing while paused, and then receives the queued response', () => {
     const operations = operationsOf(
       'c1',
       'workload: { mix: { write: 1 }, think: [1ms, 1ms] }',
@@ -69,8 +69,8 @@ describe('a client', () => {
   });
 });
 
-describe('names of clients', () => {
-  it('every process of a client has its name', () => {
+describe('client names', () => {
+  it('every process number maps to its client', () => {
     expect([0, 1, 2, 3, 7].map((process) => clientOf(process, ['a', 'b', 'c']))).toEqual([
       'a',
       'b',
@@ -80,12 +80,12 @@ describe('names of clients', () => {
     ]);
   });
 
-  it('a process that is no number of a client keeps its own name', () => {
+  it('a process that is not a client keeps its name', () => {
     expect(clientOf('nemesis', CLIENTS)).toBe('nemesis');
     expect(clientOf(3, [])).toBe('3');
   });
 
-  it('a history named by client has the same operations in the same order', () => {
+  it('renaming processes keeps the operations and their order', () => {
     const { history } = runToy(['bug: mute', WORKLOAD]);
     const named = namedByClient(history, CLIENTS);
     expect(named.operations()).toEqual(

@@ -14,7 +14,10 @@ import type { FaultKeys, KeyValues } from '../../src/sim/faults/fault-keys.ts';
 import { FAULT_DEFINITIONS } from '../../src/sim/faults/fault-kinds.ts';
 import { skipUnless } from '../support/skip.ts';
 
-/** What a file may write, such that it matters in the world below: n1 leads, n2 follows, c1 takes locks. */
+/**
+ * A sample for each parameter type that has an effect in the scenario below, where n1 leads, n2
+ * follows and c1 takes locks.
+ */
 const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
   target: ['n2', 'c1'],
   node: 'n1',
@@ -33,7 +36,7 @@ const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
   factor: 9,
   text: 'election',
 };
-/** Nothing is sent from a node to itself. */
+/** The receiver must differ from the sender, because no node sends to itself. */
 const RECEIVERS: Partial<Record<keyof KeyValues, unknown>> = { target: 'servers', node: 'n2' };
 
 function withFault(fault: object): Scenario {
@@ -66,7 +69,7 @@ describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
   const scenario = withFault({ kind, ...sampleOf(definition.keys) });
   const fault = scenario.faults[1]!;
 
-  it('is read from a scenario file with all that the file says', () => {
+  it('is read from a scenario file with all its parameters', () => {
     const fields = Object.values(definition.keys).map(({ field }) => field);
     expect(Object.keys(fault.action)).toEqual(['kind', ...fields]);
     expect(Object.values(fault.action)).not.toContain(undefined);
@@ -78,7 +81,7 @@ describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
     expect(parseSchedule(schedule, 'schedule.json', scenario)).toEqual(scenario.faults);
   });
 
-  it('is told in words, each key in the schema for editors too', () => {
+  it('has a description, and each parameter is documented in the JSON Schema', () => {
     const text = describeAction(fault.action);
     expect(text).toMatch(/^[a-zA-Z-]+ /);
     expect(text).not.toMatch(/undefined|null|NaN|\[object| {2}/);
@@ -88,7 +91,7 @@ describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
   });
 
   it(
-    'begins, has an effect, ends, and has a band in the report',
+    'starts, has an effect, ends, and has a band in the report',
     skipUnless(
       definition.on !== 'sockets',
       'needs TCP: test/services/runtime/net/faults.test.ts covers it',

@@ -57,7 +57,7 @@ describe('an unsupported feature', () => {
     ['before', 100_000, 'failed'],
     ['after', 300_000, 'inconclusive'],
   ])(
-    'leaves a wrong read as a violation only if that came first: %s',
+    'keeps a wrong read as a violation only if the read came first: %s',
     async (_, readAtUs, outcome) => {
       const client = (env: NodeEnv, record: Recorder) => ({
         onStart: () => {
@@ -91,7 +91,7 @@ describe('an unsupported feature', () => {
   });
 });
 
-describe('a program that is looked for at startup', () => {
+describe('a program that the service probes for at startup', () => {
   test('leaves a note in a run that passes', async () => {
     const result = await run('probe');
     expect(outcomeOf(result.properties)).toBe('passed');
@@ -113,7 +113,7 @@ test('flags without an effect on behaviour leave a note', async () => {
   expect(summarize(result)).toContain('--max-old-space-size in NODE_OPTIONS, --enable-source-maps');
 });
 
-test('limits of a campaign add up to the same tally in any order', () => {
+test("a campaign's limit tallies merge to the same total in any order", () => {
   const parts = ['10', '9', '2'].map((seed) => {
     const part: LimitTally = {};
     addLimits(part, 'shop', seed, {

@@ -19,7 +19,7 @@ interface Job extends Message {
   readonly value: unknown;
 }
 
-/** Answers at once and does the job `workUs` later. */
+/** Responds at once, and finishes the job `workUs` later. */
 class Worker implements NodeProgram {
   readonly #env: NodeEnv;
   readonly #workUs: number;
@@ -59,7 +59,7 @@ class Asker implements ClientProgram {
   }
 }
 
-/** The configuration is how long a job takes, in µs. */
+/** The configuration is the duration of a job in µs. */
 const protocol: ProtocolDefinition<number, Tally> = {
   name: 'jobs',
   parseConfig: (input) => Number(input['workUs']),
@@ -104,13 +104,13 @@ ${extra}`;
 const verdictOf = (result: RunResult, name: string) =>
   result.properties.find((property) => property.name === name)?.verdict;
 
-describe('a protocol that no sequential model fits', () => {
-  it('is not judged for linearizability', () => {
+describe('a protocol without a model', () => {
+  it('is not checked for linearizability', () => {
     expect(verdictOf(run(1_000), 'linearizable')).toBeUndefined();
     expect(verdictOf(run(1_000), 'liveness')).toBe('holds');
   });
 
-  it('draws its own values, knowing all keys', () => {
+  it('generates its own values, with access to all keys', () => {
     expect(String(run(1_000).history.operation(0).input)).toMatch(/^[xy] of x,y 0$/);
   });
 });
@@ -122,7 +122,7 @@ describe('unfinished work', () => {
     expect(result.virtualUs).toBeGreaterThanOrEqual(1_500_000);
   });
 
-  it('is a violation when it is still there at the bound', () => {
+  it('is a violation if it remains at the liveness bound', () => {
     const result = run(60_000_000);
     expect(verdictOf(result, 'all-done')).toBe('violated');
     expect(verdictOf(result, 'liveness')).toBe('holds');

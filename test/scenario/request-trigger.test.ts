@@ -10,7 +10,7 @@ import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
 
 type On = 'sent' | 'delivered' | 'answered';
 
-/** How many of three orders the shop has done when it loses its power at the second. */
+/** Returns how many of three orders the shop handled if it loses power at the second. */
 async function doneAt(request: string, on: On): Promise<number> {
   const shop = http({ 'POST /orders/:id': { status: 201 } }, { latencyMs: 10 });
   const { protocol, scenario } = simulation({
@@ -33,7 +33,7 @@ async function doneAt(request: string, on: On): Promise<number> {
   return shop.requests.length;
 }
 
-it('a fault comes when the n-th request of a kind is sent, delivered or answered', async () => {
+it('a fault starts when the n-th matching request is sent, delivered or answered', async () => {
   expect(await doneAt('POST /orders/*', 'delivered')).toBe(1);
   expect(await doneAt('POST /orders/*', 'answered')).toBe(2);
   expect(await doneAt('GET *', 'delivered')).toBe(3);

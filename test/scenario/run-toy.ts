@@ -14,7 +14,9 @@ const HEAD: Readonly<Record<string, string>> = {
   liveness: 'liveness: 300ms',
 };
 
-/** A scenario of the toy protocol; lines replace those of the default with the same key. */
+/**
+ * Compiles a scenario of the toy protocol. Each line replaces the default line with the same key.
+ */
 export function toyScenario(...lines: readonly string[]): Scenario {
   const kept = Object.entries(HEAD).filter(
     ([key]) => !lines.some((line) => line.startsWith(`${key}:`)),

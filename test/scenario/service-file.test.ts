@@ -22,7 +22,7 @@ const problemsOf = (lines: string): string => {
   }
 };
 
-it('is run like the same simulation in a program', async () => {
+it('runs like the same simulation defined in a program', async () => {
   const example = 'examples/orders.yaml';
   const { scenarios } = await loadOwnModule(example);
   const scenario = compileScenario(scenarios.get('orders-file')!, example, PROTOCOLS);
@@ -41,16 +41,16 @@ it.each([
   [`services: { cache: redis }\nfaults: defualt`, matchMessage('"default"')],
   [`services: { cache: redis }\npromises: [sequentail]`, matchMessage('"sequential"')],
   [`services: { cache: redis }\nworkload: {}`, matchMessage('clients')],
-  [`services: { cache: redis }\ncapacity: { slots: 1 }`, matchMessage('gateway', 'atATime')],
+  [`services: { cache: redis }\ncapacity: { slots: 1 }`, matchMessage('gateway', 'maxConcurrency')],
   [`services: { client1: redis }\nclients: { entry: ${SERVER} }`, matchMessage()],
   [`services: { cache: redis }\nmodel: sat`, matchMessage('"set"')],
-])('says where and what is wrong: %s', (lines, said) => {
+])('reports the error with its position: %s', (lines, said) => {
   const message = problemsOf(lines);
   expect(message).toEqual(said);
   expect(message).toMatch(/^examples\/mine\.yaml:[23]:\d+: /);
 });
 
-it('tells what cannot be run by the lines and keys of the file, not of what it is translated to', () => {
+it('reports compile errors with the lines and keys of the services file', () => {
   const faults = (written: string): string =>
     problemsOf(`services: { api: { entry: ${SERVER} } }\nfaults:\n  - { id: f1, ${written} }`);
   expect(faults('at: 1s, kind: kill, target: web, for: 1s')).toEqual(
@@ -62,14 +62,14 @@ it('tells what cannot be run by the lines and keys of the file, not of what it i
   );
 });
 
-it('names no line for a scenario inside a program, whose file does not have its text', () => {
+it('reports no line number for a scenario defined in a program', () => {
   const text = 'name: mine\ntitle: mine\nprotocol: raft\ntopology: { servers: 3 }\nduration: 1';
   expect(() => compileScenario(text, 'mine.sim.js:mine', PROTOCOLS)).toThrow(
     /^mine\.sim\.js:mine: duration: /,
   );
 });
 
-it('judges answers by what the services promise', async () => {
+it('checks the history at the configured consistency level', async () => {
   const text = `name: old-reads
 services: { store: { entry: ./replica.js } }
 clients: { entry: ./replica-client.js, count: 2 }
@@ -82,7 +82,7 @@ model: register
       'old-reads': own.protocol,
     });
     const { properties, figures } = await inHostTurn(() => runScenario(scenario, { seed: '1' }));
-    // Also what the store asks the cache is answered, and is no request of a client.
+    // The store's requests to its replica also get responses, but only client requests count.
     expect(figures).toContainEqual({ name: 'requests-answered', unit: 'count', value: 8 });
     return Object.fromEntries(properties.map(({ name, verdict }) => [name, verdict]));
   };

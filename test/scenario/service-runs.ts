@@ -28,7 +28,7 @@ export const withApi = (
   services: { api: createService('api.mjs', env) },
 });
 
-/** A client that sends requests such as `GET /items`, and ignores how they end. */
+/** Creates a client that sends requests such as `GET /items`, and ignores their outcomes. */
 export function sendAll(...requests: string[]): Client {
   return async ({ http, wait }) => {
     await wait('100ms');

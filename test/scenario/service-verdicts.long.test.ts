@@ -39,7 +39,7 @@ const besideRedis = (env: Record<string, number>): Definition => ({
   clients: { entry: locate('redis-client.mjs') },
 });
 
-/** Records writes and reads of a register, as many as given. */
+/** Creates a client that records these writes and reads of a register. */
 function useRegister(...operations: ('write' | 'read')[]): Client {
   return async ({ http, record, wait }) => {
     await wait('100ms');
@@ -223,7 +223,7 @@ describe('the summary', () => {
 describe('without a model', () => {
   const restarted = { ...withApi(), client: recordIds('generate'), faults: killAt('api', '400ms') };
 
-  it('the operations choose one', async () => {
+  it('the model is inferred from the operations', async () => {
     const { problems, notes } = await runServices(restarted);
     expect(problems).toContain('1 was given out twice');
     expect(notes.join()).toContain('checked as `unique-ids`');
@@ -257,7 +257,7 @@ describe('a killed program without a port', () => {
     });
 
   it.each([0, 8])(
-    'violates services-return if it exits %d steps after its restart',
+    'violates service-recovers if it exits %d steps after its restart',
     async (steps) => {
       expect((await runWorker({ GIVES_UP: steps })).problems).toEqual(
         matchMessage('services-return violated', 'worker', 0),
@@ -293,7 +293,7 @@ describe('the final check of a client runs', () => {
     expect(problems).not.toContain('requests-end');
   });
 
-  it('after a request hung, which still violates requests-end', async () => {
+  it('after a request hung, which still violates no-hung-requests', async () => {
     const hung = { ...withApi({ HANGS: '/hang' }), duration: '40s' };
     const client = sendAll('GET /hang', 'GET /');
     const checked = await runServices({ ...hung, client: thenCheck(client) });

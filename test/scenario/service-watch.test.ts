@@ -16,7 +16,7 @@ interface Shop extends Pick<SimulationDefinition, 'faults'> {
   readonly status?: number;
 }
 
-/** What is wrong with a shop that a client asks once. */
+/** Runs a shop that gets one client request, and returns the violations. */
 async function wrongIn({ program, env = {}, payments = {}, status, faults }: Shop) {
   const { protocol, scenario } = simulation({
     name: 'shop',
@@ -39,30 +39,30 @@ async function wrongIn({ program, env = {}, payments = {}, status, faults }: Sho
   );
 }
 
-it('says who waits for whom, and on which request', async () => {
+it('reports a hung request with its sender and receiver', async () => {
   expect(await wrongIn({ program: 'forgets-answer.mjs' })).toEqual([]);
   expect(await wrongIn({ program: 'forgets-answer.mjs', status: 503 })).toEqual([
     matchMessage('requests-end:', 'client1', 'shop', 'GET /'),
   ]);
 });
 
-it('misses a service that does not start again after it was killed', async () => {
+it('reports a service that does not restart after a kill', async () => {
   const faults = [{ id: 'f1', at: '300ms', for: '200ms', kind: 'kill' as const, target: 'shop' }];
   expect(await wrongIn({ program: 'forgets-answer.mjs', faults })).toEqual([]);
   expect(await wrongIn({ program: 'starts-once.mjs', faults })).toEqual([
-    matchMessage('services-return:', 'shop'),
+    matchMessage('services-return:', 'shop exited with code 1 at', 'was not restarted'),
   ]);
 });
 
-it('counts what was asked for once and done twice, unless both have one key', async () => {
-  const payments = { lostAnswerRate: 0.8 };
+it('reports a duplicated side effect, unless the retry has the same idempotency key', async () => {
+  const payments = { lostResponseRate: 0.8 };
   expect(await wrongIn({ program: 'asks-again.mjs', payments, env: { KEY: 'one' } })).toEqual([]);
   expect(await wrongIn({ program: 'asks-again.mjs', payments })).toEqual([
     matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
   ]);
 });
 
-it('counts an answer that a fault of the network kept, too', async () => {
+it('also detects a duplicate when a network fault blocked the response', async () => {
   const faults = [
     {
       id: 'f1',

@@ -14,8 +14,8 @@ function scenario(name: string, change: (text: string) => string = (text) => tex
   return compileScenario(change(text), `${name}.yaml`, PROTOCOLS);
 }
 
-describe('a run that is judged while it goes on', () => {
-  it('stops at the answer that no order explains, and says at which event', () => {
+describe('stopAtViolation', () => {
+  it('stops at the first non-linearizable response, and reports its event', () => {
     const stale = scenario('leader-read-local');
     const whole = runScenario(stale, { seed: '1' });
     const stopped = runScenario(stale, { seed: '1', stopAtViolation: true });
@@ -23,12 +23,12 @@ describe('a run that is judged while it goes on', () => {
     const found = property(stopped, 'linearizable');
     expect(found).toMatchObject({ verdict: 'violated', event: stopped.events });
     expect(stopped.events).toBeLessThan(whole.events);
-    // Without its last answer the history was still in order.
+    // The history is linearizable without the last response.
     const before = runScenario(stale, { seed: '1', untilEvent: stopped.events - 1 });
     expect(property(before, 'linearizable').verdict).toBe('holds');
   });
 
-  it('judges as a run that is judged afterwards, seed for seed, and changes no run that holds', () => {
+  it('gives the same verdicts as a check after the run, and does not change passing runs', () => {
     const faulty = scenario('default-faults', (text) => text.replace('readIndex', 'leaderLocal'));
     let violated = 0;
     for (let seed = 1; seed <= SEEDS; seed += 1) {
@@ -46,5 +46,5 @@ describe('a run that is judged while it goes on', () => {
   });
 });
 
-/** Some of them read stale values. */
+/** Enough seeds for some runs to have a stale read. */
 const SEEDS = 120;

@@ -28,7 +28,7 @@ interface Monitor {
 
 const TIMEOUT = 'timeout';
 
-/** A register on the first server; what goes wrong in it is the planted bug. */
+/** A register on the first server, with several planted bugs. */
 class ToyServer implements NodeProgram {
   readonly #context: ServerContext<ToyConfig, Monitor>;
   readonly #values = new Map<string | null, unknown>();
@@ -102,7 +102,7 @@ const bug = (id: string, caughtBy: string): ProtocolDefinition['bugs'][number] =
   rarity: 'easy',
 });
 
-/** As small as a protocol can be: one register, one server that matters, no retries. */
+/** A minimal protocol: one register, one active server and no retries. */
 export const toy: ProtocolDefinition<ToyConfig, Monitor> = {
   name: 'toy',
   parseConfig: ({ timeoutMs = 50, ...rest }) => {

@@ -28,13 +28,13 @@ function draw(plan: Partial<WorkloadPlan>, name = 'a', lastSeen = new Map<string
 }
 
 describe('a workload', () => {
-  it('ends after as many operations as it was given', () => {
+  it('ends after the configured number of operations', () => {
     const { drawn, source } = draw({});
     expect(drawn).toHaveLength(50);
     expect(source.next()).toBeNull();
   });
 
-  it('draws by weight, and never what has none', () => {
+  it('picks operations by weight, and never one with weight 0', () => {
     const { drawn } = draw({ operations: 400 });
     const reads = drawn.filter(({ f }) => f === 'read').length;
     expect(reads).toBeGreaterThan(250);
@@ -42,19 +42,19 @@ describe('a workload', () => {
     expect(drawn.some(({ f }) => f === 'cas')).toBe(false);
   });
 
-  it('writes every value once, over all keys', () => {
+  it('writes unique values across all keys', () => {
     const { drawn } = draw({});
     const values = drawn.filter(({ f }) => f === 'write').map(({ value }) => value);
     expect(new Set(values).size).toBe(values.length);
     expect(new Set(drawn.map(({ key }) => key))).toEqual(new Set(['x', 'y']));
   });
 
-  it('with a number of values draws from 1 to that number', () => {
+  it('picks values from 1 to N if `values` is N', () => {
     const { drawn } = draw({ mix: [{ f: 'write', weight: 1 }], values: 2 });
     expect(new Set(drawn.map(({ value }) => value))).toEqual(new Set([1, 2]));
   });
 
-  it('a compare-and-set expects what a client last saw there', () => {
+  it('makes a compare-and-set expect the last value seen', () => {
     const { drawn } = draw(
       { mix: [{ f: 'cas', weight: 1 }], keys: 1, operations: 2 },
       'a',
@@ -66,19 +66,19 @@ describe('a workload', () => {
     ]);
   });
 
-  it('thinks within its range', () => {
+  it('keeps think times within their range', () => {
     const { source } = draw({});
     const times = Array.from({ length: 100 }, () => source.thinkUs());
     expect(Math.min(...times)).toBeGreaterThanOrEqual(10);
     expect(Math.max(...times)).toBeLessThanOrEqual(20);
   });
 
-  it('is the same for the same stream, and another for another', () => {
+  it('depends only on its random stream', () => {
     expect(draw({}).drawn).toEqual(draw({}).drawn);
     expect(draw({}).drawn).not.toEqual(draw({}, 'b').drawn);
   });
 
-  it('begins at its time', () => {
+  it('starts at `from`', () => {
     const { history } = runToy(['workload: { mix: { read: 1 }, from: 150ms }']);
     const first = Math.min(...history.operations().map(({ invokeTimeUs }) => invokeTimeUs));
     expect(first).toBeGreaterThanOrEqual(150_000);

@@ -7,7 +7,7 @@ import { matchMessage } from '../../message.ts';
 import { property, runToy, toyScenario, WORKLOAD } from '../run-toy.ts';
 import { toy } from '../toy-protocol.ts';
 
-/** The toy's clients are promised no more than these. */
+/** Runs the toy protocol with these guaranteed consistency levels. */
 function runPromising(
   promised: ReturnType<NonNullable<ProtocolDefinition['promises']>>,
   lines: readonly string[],
@@ -21,7 +21,7 @@ function runPromising(
 const verdictOf = (result: RunResult, name: string): string => property(result, name).verdict;
 
 describe('consistency levels that a scenario declares', () => {
-  it('are judged by any of their names', () => {
+  it('are accepted under their aliases', () => {
     const result = runToy([
       'bug: stale',
       WORKLOAD,
@@ -35,7 +35,7 @@ describe('consistency levels that a scenario declares', () => {
     expect(outcomeOf(result.properties)).toBe('passed');
   });
 
-  it('hold without another look where the history is linearizable', () => {
+  it('pass without a separate check if the history is linearizable', () => {
     const result = runToy([WORKLOAD, 'properties: { sequential: holds }']);
     expect(property(result, 'sequential')).toMatchObject({
       verdict: 'holds',
@@ -43,12 +43,12 @@ describe('consistency levels that a scenario declares', () => {
     });
   });
 
-  it('are vacuous when nobody was answered', () => {
+  it('are not exercised if no operation succeeded', () => {
     const result = runToy(['bug: mute', WORKLOAD, 'properties: { sequential: holds }']);
     expect(verdictOf(result, 'sequential')).toBe('vacuous');
   });
 
-  it('speak of convergence only after a heal', () => {
+  it('need a liveness phase to check convergence', () => {
     const declared = 'properties: { convergence: holds }';
     expect(verdictOf(runToy([WORKLOAD, declared]), 'quiescent-convergence')).toBe('holds');
     const without = runToy([WORKLOAD, declared, 'liveness: none']);
@@ -58,7 +58,7 @@ describe('consistency levels that a scenario declares', () => {
     });
   });
 
-  it('are refused with the nearest known name, and when one is named twice', () => {
+  it('are rejected if misspelled or declared twice', () => {
     const compile = (properties: string): unknown =>
       compileScenario(
         `name: x\ntitle: x\nprotocol: toy\ntopology: { servers: 1 }\nduration: 1s\nproperties: ${properties}`,
@@ -70,22 +70,22 @@ describe('consistency levels that a scenario declares', () => {
   });
 });
 
-describe('consistency levels that a protocol promises', () => {
-  it('are judged in every run, and linearizability is not', () => {
+describe('consistency levels that a protocol guarantees', () => {
+  it('are checked in every run, in place of linearizability', () => {
     const result = runPromising(['read-your-writes'], ['bug: stale', WORKLOAD]);
     expect(verdictOf(result, 'read-your-writes')).toBe('violated');
     expect(property(result, 'linearizable').notJudged).toEqual(matchMessage('read-your-writes'));
     expect(outcomeOf(result.properties)).toBe('failed');
   });
 
-  it('leave linearizability to scenarios that declare it', () => {
+  it('do not prevent a scenario from declaring linearizability', () => {
     const lines = ['bug: stale', WORKLOAD, 'properties: { linearizable: violated }'];
     const result = runPromising([], lines);
     expect(verdictOf(result, 'linearizable')).toBe('violated');
     expect(outcomeOf(result.properties)).toBe('passed');
   });
 
-  it('may be excused by the protocol', () => {
+  it('can be exempted by the protocol', () => {
     const result = runPromising(['read-your-writes'], ['bug: stale', WORKLOAD], {
       excuse: (_monitor, broken) => (broken === 'read-your-writes' ? 'it is a toy' : null),
     });

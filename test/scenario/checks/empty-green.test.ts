@@ -11,7 +11,7 @@ const LOCKING = 'duration: 4s\nliveness: none\nworkload: { mix: { increment: 1 }
 const DEAD = (target: string, more = ''): string =>
   `faults: [{ id: dead, at: 1ms, kind: kill, target: ${target}${more} }]`;
 
-/** Whose death leaves nobody anything to do, by protocol. */
+/** For each protocol, a fault that makes every operation fail. */
 const NOTHING_WORKS: readonly (readonly [protocol: string, lines: string])[] = [
   ['commit', `${TRANSFERS}\n${DEAD('n1')}`],
   ['three-phase', `${TRANSFERS}\n${DEAD('n1')}`],
@@ -36,7 +36,7 @@ function run(protocol: string, lines: string): RunResult {
   );
 }
 
-describe('a run in which nobody got anything done is no green', () => {
+describe('a run in which no operation succeeds is inconclusive', () => {
   it.each(NOTHING_WORKS)('%s', (protocol, lines) => {
     const result = run(protocol, lines);
     expect(property(result, 'coverage')).toMatchObject({
@@ -46,7 +46,7 @@ describe('a run in which nobody got anything done is no green', () => {
     expect(outcomeOf(result.properties)).toBe('inconclusive');
   });
 
-  it('nor one whose workload succeeds only when its long fault is over', () => {
+  it('including one whose workload succeeds only after a long fault', () => {
     const result = run('tcc', `${TRANSFERS}\n${DEAD('n1', ', for: 3s')}`);
     expect(property(result, 'coverage').sentence).toEqual(matchMessage('3.000', '4.000'));
   });
@@ -57,14 +57,14 @@ describe('a run in which nobody got anything done is no green', () => {
       `duration: 1s\nscript: [{ id: t, at: 1ms, client: c1, do: transfer, key: x, value: { to: y, amount: 300 } }]\n${more}`,
     );
 
-  it('unless the scenario says that it must be so', () => {
+  it('unless the scenario requires that outcome', () => {
     expect(outcomeOf(lost('').properties)).toBe('inconclusive');
     expect(outcomeOf(lost('require: { outcomes: { t: fail } }').properties)).toBe('passed');
     expect(outcomeOf(lost('require: { outcomes: { t: ok } }').properties)).toBe('failed');
   });
 
   it.each(['redlock', 'etcd', 'zookeeper'])(
-    'unless its only client at work was killed, and others had the lock of %s after it',
+    'unless the only active %s client was killed and others acquired the lock afterwards',
     (protocol) => {
       const dies = `duration: 5s
 script: [{ at: 4s, client: c1, do: increment, key: x }]
@@ -74,24 +74,26 @@ faults: [{ id: dies, when: { mark: acquired, node: c1 }, kind: kill, target: c1,
     },
   );
 
-  it('and a bound that any idle run keeps says nothing of the kind', () => {
+  it('even if it requires a metric bound that an idle run meets', () => {
     const result = lost('require: { figures: { in-doubt-max: { atMost: 1s } } }');
     expect(outcomeOf(result.properties)).toBe('inconclusive');
   });
 });
 
-describe('a planted bug that broke nothing', () => {
+describe('a planted bug that violates nothing', () => {
   const planted = (more = ''): RunResult =>
     run(
       'raft',
       `bug: last-term-forgotten-by-compaction\nduration: 1s\nworkload: { mix: { write: 1 } }${more}`,
     );
 
-  it('and made the very same run as correct code makes it vacuous', () => {
+  it('makes the run inconclusive if it is never triggered', () => {
     const result = planted();
     expect(property(result, 'bug-acts')).toMatchObject({
       verdict: 'vacuous',
-      sentence: expect.stringMatching(/last-term-forgotten-by-compaction never acted/) as string,
+      sentence: expect.stringMatching(
+        /last-term-forgotten-by-compaction was never triggered/,
+      ) as string,
     });
     expect(outcomeOf(result.properties)).toBe('inconclusive');
   });

@@ -13,18 +13,18 @@ const refuted = {
 } as const;
 const open = { verdict: 'open', sentence: 'a read does not fit' } as const;
 
-describe('two verdicts on the same answers', () => {
+describe('cross-checking the witness and the history checker', () => {
   it.each([
     [proved, 'holds'],
     [refuted, 'violated'],
-    // The order of the log is one of many: that it does not explain an answer refutes nothing.
+    // The log's order is only one of many, so a response that does not fit it refutes nothing.
     [open, 'holds'],
     [open, 'violated'],
-  ] as const)('%j and a checker that says %s do not contradict each other', (witness, verdict) => {
+  ] as const)('witness %j does not contradict the verdict %s', (witness, verdict) => {
     expect(judgeAgreement(witness, { verdict })).toMatchObject({ verdict: 'holds' });
   });
 
-  it('a history that the log proves and the checker refuses is a checker bug', () => {
+  it('reports a checker bug if the witness proves a history that the checker rejects', () => {
     const checker = { verdict: 'violated', sentence: 'stale read', operations: [3] } as const;
     expect(judgeAgreement(proved, checker)).toMatchObject({
       verdict: 'violated',
@@ -33,7 +33,7 @@ describe('two verdicts on the same answers', () => {
     });
   });
 
-  it('an answer that no order explains and the checker accepts is a checker bug', () => {
+  it('reports a checker bug if the witness refutes a history that the checker accepts', () => {
     expect(judgeAgreement(refuted, { verdict: 'holds' })).toMatchObject({
       verdict: 'violated',
       sentence: expect.stringContaining(refuted.sentence) as string,
@@ -45,7 +45,7 @@ describe('two verdicts on the same answers', () => {
     [proved, null],
     [proved, { verdict: 'vacuous' }],
     [refuted, { verdict: 'inconclusive' }],
-  ] as const)('%j and %j: one of them says nothing, so there is no such property', (a, b) => {
+  ] as const)('omits the property for %j and %j, because one has no verdict', (a, b) => {
     expect(judgeAgreement(a, b)).toBeNull();
   });
 });

@@ -19,7 +19,7 @@ const SCRIPT = `script:
   - { client: c1, do: write, value: 2, at: 20ms }
   - { client: c2, do: read, at: 30ms }`;
 
-/** Writes 1 and 2, and then is told 1. */
+/** Records writes of 1 and 2, then a stale read of 1. */
 const forgetful: NodeBuilder = (env, record) => ({
   onStart() {
     env.setTimer('ask', 1_000);
@@ -34,11 +34,11 @@ const forgetful: NodeBuilder = (env, record) => ({
 const run = (node: NodeBuilder, always: Record<string, () => boolean> = {}): SimulatedRun =>
   simulate({ seed: '1', nodes: { n1: node }, durationUs: 10_000, always });
 
-describe('one judge', () => {
+describe('evaluate()', () => {
   it.each([
     ['a recorded history', () => judge(parseHistory(STALE).history, { model: 'register' })],
     ['the run of a scenario', () => judge(runToy(['bug: stale', SCRIPT, 'liveness: none']))],
-    ["one's own nodes", () => judge(run(forgetful), { model: 'register' })],
+    ['user-defined nodes', () => judge(run(forgetful), { model: 'register' })],
   ])('finds the same anomaly in %s', (_, judged) => {
     const { outcome, properties } = judged();
     expect(outcome).toBe('failed');
@@ -48,11 +48,11 @@ describe('one judge', () => {
       anomaly: { kind: 'stale read' },
       operations: [0, 1, 2],
     });
-    // Plain data: nothing of it is lost on the way to another program.
+    // The result is plain data, so it survives serialization.
     expect(JSON.parse(JSON.stringify(wrong))).toEqual(wrong);
   });
 
-  it("names the rule that one's own nodes broke, and the function that threw", () => {
+  it('names the violated rule, and the function that threw', () => {
     const silent: NodeBuilder = () => ({});
     const holds = judge(run(silent, { rests: () => true }));
     expect(holds.outcome).toBe('passed');
@@ -70,7 +70,7 @@ describe('one judge', () => {
     expect(throws.properties[0]!.anomaly!.kind).toMatch(/^TypeError in /);
   });
 
-  it('calls nothing judged where nobody got an answer', () => {
+  it('is inconclusive if no operation completed', () => {
     const { history } = parseHistory('{"process":1,"type":"invoke","f":"read"}');
     expect(judge(history, { model: 'register' }).outcome).toBe('inconclusive');
   });

@@ -12,7 +12,7 @@ import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
-/** Only a run knows from when on nobody writes any more. */
+/** Convergence is excluded because a stored history does not say when the writes stopped. */
 const LEVELS = CONSISTENCY_LEVELS.filter((level) => level !== 'quiescent-convergence');
 
 const CONFIGURATIONS = [
@@ -36,12 +36,12 @@ nemesis: default
 properties: { ${declared} }
 `;
   const scenario = compileScenario(text, 'levels-agree.yaml', PROTOCOLS);
-  // What faults let a protocol break is not judged, though a history shows it.
+  // Turn off exemptions, which a run applies but `check` does not know.
   const protocol = { ...scenario.protocol, excuse: () => null };
   return runScenario({ ...scenario, protocol }, { seed: String(seed) });
 }
 
-describe('a run is judged as `check --consistency` judges the history that it leaves', () => {
+describe('a run has the same verdicts as `check --consistency` on its stored history', () => {
   let folder = '';
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'levels-'));
@@ -71,7 +71,7 @@ describe('a run is judged as `check --consistency` judges the history that it le
     }
   });
 
-  it('among them are violations of every level', () => {
+  it('the runs include a violation of every level', () => {
     for (const level of LEVELS) expect([...seen]).toContain(`${level} violated`);
   });
 });

@@ -8,7 +8,7 @@ import { matchMessage } from '../../message.ts';
 import { runText } from '../../protocols/run-text.ts';
 import { property } from '../run-toy.ts';
 
-/** The coordinator forgets a transaction that two databases have promised to end as it says. */
+/** The coordinator forgets a transaction that two databases have prepared. */
 const ORPHAN = `protocol: commit
 topology: { servers: [tm, pg1, pg2], clients: 2 }
 config: { recoveryPeriod: 0s, termination: wait }
@@ -18,8 +18,8 @@ liveness: none
 script: [{ id: t, at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 30 } }]
 faults: [{ id: dies, when: { mark: prepared, node: pg1 }, kind: kill, target: tm, for: 1s }]`;
 
-describe('what has not ended when the run ends', () => {
-  it('counts in its figures up to then: a branch in doubt for ever breaks the bound on doubt', () => {
+describe('work that is pending at the end of a run', () => {
+  it('counts towards in-doubt-max if a branch is still in doubt', () => {
     const result = runText(
       `${ORPHAN}\nrequire: { outcomes: { t: info }, figures: { in-doubt-max: { atMost: 1s } } }`,
     );
@@ -32,7 +32,7 @@ describe('what has not ended when the run ends', () => {
   const measured = (lines: string, name: string): number =>
     runText(lines).figures.find((figure) => figure.name === name)!.value / 1_000_000;
 
-  it('counts as the life of an orphan: a lock whose holder died lies there still', () => {
+  it("counts towards orphan-life-max if a dead holder's lock remains", () => {
     const lines = `protocol: redlock
 topology: { servers: 4, clients: 1 }
 config: { ttl: 30s }
@@ -44,7 +44,7 @@ faults: [{ id: dies, when: { mark: acquired, node: c1 }, kind: kill, target: c1 
     expect(measured(lines.replace(/\nfaults.*/, ''), 'orphan-life-max')).toBe(0);
   });
 
-  it('counts as the time of a dead waiter in its queue', () => {
+  it('counts towards dead-waiter-max if a dead client is still queued', () => {
     const lines = `protocol: redlock
 topology: { servers: 2, clients: 2 }
 config: { allowEven: true, fair: true, fairWait: 30s, ttl: 30s, hold: 20s, retryCount: -1 }
@@ -58,7 +58,7 @@ faults: [{ id: dies, at: 3s, kind: kill, target: c2 }]`;
     expect(measured(lines.replace(/\nfaults.*/, ''), 'dead-waiter-max')).toBe(0);
   });
 
-  it('counts as a handover: a client that lives waits for a lock that has no holder', () => {
+  it('counts towards handover-max if a client still waits for a free lock', () => {
     const lines = `protocol: etcd
 topology: { servers: 4, clients: 2 }
 config: { hold: 1s, requestTimeout: 30s }
@@ -73,7 +73,7 @@ faults:
     expect(measured(lines.replace(/\nfaults[^]*/, ''), 'handover-max')).toBeLessThan(0.5);
   });
 
-  it('is not judged by a property about the time after the heal, when there is none', () => {
+  it('does not violate a recovery property if there is no liveness phase', () => {
     const result = runText(`${ORPHAN}\nrequire: { outcomes: { t: info } }`);
     expect(property(result, 'termination').notJudged).toEqual(matchMessage('liveness', 'none'));
     expect(textOf(result, PLAIN, true).join('\n')).toMatch(/ termination +not judged {2}it speaks/);
@@ -84,7 +84,7 @@ faults:
   });
 });
 
-it('spans: those still open count, unless a crash took them away', () => {
+it('open spans are measured, unless a crash discarded them', () => {
   const spans = new Spans();
   spans.begin('a', 10);
   spans.end('a', 20);

@@ -23,25 +23,25 @@ function changed(...changes: readonly (readonly [string | RegExp, string])[]): S
 
 const judgement = (result: RunResult): PropertyResult => property(result, 'quorum-commits');
 
-/** One fault that begins at 1 s and stays for the rest of the fault phase. */
+/** Replaces the random faults with one that lasts from 1 s to the end of the fault phase. */
 const lasting = (fault: string): readonly [RegExp, string] => [
   /nemesis:[^]*$/,
   `faults:\n  - { id: lasting, at: 1s, ${fault} }\n`,
 ];
 const BUGGY = ['protocol: raft', 'protocol: raft\nbug: commit-needs-everyone'] as const;
 
-describe('a quorum that no fault touches, while faults go on', () => {
-  it('commits within the bound, and is put to the test in most runs', () => {
+describe('an undisturbed quorum during faults', () => {
+  it('commits within the bound, and is exercised in most runs', () => {
     const scenario = changed();
     const sentences = Array.from({ length: 5 }, (_, seed) => {
       const result = judgement(runScenario(scenario, { seed: `alone ${seed}` }));
       expect(result).toMatchObject({ verdict: 'holds' });
       return result.sentence;
     });
-    expect(sentences.filter((one) => one.endsWith('went on committing')).length).toBeGreaterThan(2);
+    expect(sentences.filter((one) => one.endsWith('kept committing')).length).toBeGreaterThan(2);
   });
 
-  it('is only looked at: the run is the same when nobody asks', () => {
+  it('is monitored without changing the trace hash', () => {
     const asked = runScenario(changed(), { seed: 'hash' });
     const [unasked] = [changed([', duringFaults: true', ''])].map((one) =>
       runScenario(one, { seed: 'hash' }),
@@ -51,7 +51,7 @@ describe('a quorum that no fault touches, while faults go on', () => {
   });
 
   it.each(['kill', 'pause', 'isolate'])(
-    'shows a leader that waits for everybody when one is away (%s), which no heal would tell',
+    'reveals a leader that waits for all servers (%s), which the liveness phase misses',
     (kind) => {
       const result = runScenario(changed(BUGGY, lasting(`kind: ${kind}, target: leader`)), {
         seed: 'waits',
@@ -67,12 +67,12 @@ describe('a quorum that no fault touches, while faults go on', () => {
   );
 
   it.each([
-    ['nobody has a quorum', 'kind: kill, target: majority'],
-    ['a ring leaves nobody alone', 'kind: ring'],
-    ['one direction alone is cut', 'kind: one-way, from: leader, to: servers'],
+    ['no quorum exists', 'kind: kill, target: majority'],
+    ['a ring partition disturbs every quorum', 'kind: ring'],
+    ['a link is cut in one direction', 'kind: one-way, from: leader, to: servers'],
     ['a disk of the quorum is stalled', 'kind: stalled-disk, target: leader'],
-    ['a clock of the quorum stands still', 'kind: clock-freeze, target: leader'],
-  ])('is owed nothing when %s', (_, fault) => {
+    ['a clock of the quorum is frozen', 'kind: clock-freeze, target: leader'],
+  ])('need not make progress when %s', (_, fault) => {
     const result = runScenario(changed(BUGGY, lasting(fault)), { seed: 'owed' });
     const { verdict, sentence } = judgement(result);
     expect([verdict, sentence]).toEqual(['holds', matchMessage('1.820')]);
@@ -91,7 +91,7 @@ describe('a quorum that no fault touches, while faults go on', () => {
     ['loss: 1%', 'loss: 30%', matchMessage('30%')],
     ['loss: 1%', 'bandwidth: 1MB', matchMessage('bandwidth')],
     [/protocol: raft/, 'protocol: messaging', matchMessage()],
-  ])('cannot be asked for where no bound holds: %s is %s', (from, to, reason) => {
+  ])('cannot be required without a time bound: %s changed to %s', (from, to, reason) => {
     expect(() => changed([from, to])).toThrow(reason);
   });
 });

@@ -33,7 +33,7 @@ const livenessOf = ({ properties }: RunResult): string =>
 describe('a run that heals a quorum core', () => {
   const runs = seeds.map((seed) => runScenario(compileDocument(subject), { seed }));
 
-  it('draws a majority that is not everybody, another one for another seed', () => {
+  it('picks a majority but not all servers, and varies it by seed', () => {
     for (const { core } of runs) {
       expect(core!.core.length).toBeGreaterThanOrEqual(3);
       expect(core!.core.length).toBeLessThan(5);
@@ -44,7 +44,7 @@ describe('a run that heals a quorum core', () => {
     expect(states).toEqual(new Set(['cut', 'down', 'paused']));
   });
 
-  it('leaves servers outside broken to the end, and those of the core running', () => {
+  it('keeps the other servers faulty until the end, and the core running', () => {
     for (const { core, world, scenario } of runs) {
       const status = (name: string) =>
         world.simulation.hosts[scenario.servers.indexOf(name)]!.status;
@@ -60,7 +60,7 @@ describe('a run that heals a quorum core', () => {
     }
   });
 
-  it('cuts off who may stay half connected, unless pre-votes keep it from deposing leaders', () => {
+  it('isolates the other servers, unless pre-vote keeps them from deposing leaders', () => {
     const statesUnder = (config: Record<string, unknown>): Set<unknown> => {
       const scenario = compileDocument(withDocument(subject, { ...document, config }));
       const states = seeds.flatMap((seed) => {
@@ -73,12 +73,12 @@ describe('a run that heals a quorum core', () => {
     expect(statesUnder({ preVote: true, checkQuorum: true })).toContain(undefined);
   });
 
-  it('is served by the core of correct Raft within the bound', () => {
+  it('recovers within the bound with correct Raft', () => {
     expect(runs.flatMap(violated)).toEqual([]);
     expect(livenessOf(runs[0]!)).toEqual(matchMessage(/n\d, n\d.* n\d/, '10.000 s'));
   });
 
-  it('has the same hash when the core is written out as the seed drew it', () => {
+  it('has the same hash when the scenario lists the core that the seed picked', () => {
     for (const run of runs.slice(0, 5)) {
       const explicit = withDocument(subject, withExplicitCore(document, run));
       expect(writeScenario(explicit.document)).toContain('heal: [ n');
@@ -87,8 +87,8 @@ describe('a run that heals a quorum core', () => {
   });
 });
 
-describe('a leader that waits for everyone', () => {
-  it('is caught by liveness of the core, and never when everything is healed', () => {
+describe('a leader that waits for all servers', () => {
+  it('violates liveness with a quorum core, but not when all servers are healed', () => {
     const caught = (heal: 'all' | 'quorum-core'): number =>
       seeds.filter((seed) => {
         const liveness = { within: '10s', heal };
@@ -99,7 +99,7 @@ describe('a leader that waits for everyone', () => {
     expect(caught('all')).toBe(0);
   });
 
-  it('shrinks to a scenario that names the core, and fails alike', () => {
+  it('shrinks to a scenario that lists the core and fails in the same way', () => {
     const seed = seeds.find((one) =>
       violated(runScenario(compileDocument(buggy), { seed: one })).includes('liveness'),
     )!;
@@ -116,7 +116,7 @@ describe('a leader that waits for everyone', () => {
   });
 });
 
-describe('a quorum core is refused', () => {
+describe('a quorum core is rejected', () => {
   const refused = (change: object): string => {
     try {
       compileDocument(withDocument(subject, { ...document, ...change }));
@@ -126,13 +126,13 @@ describe('a quorum core is refused', () => {
     return 'compiled';
   };
 
-  it('where the operator may move the quorum out of it', () => {
+  it('if membership changes can move the quorum out of it', () => {
     expect(refused({ config: { reconfigureEvery: '1s' } })).toEqual(
       matchMessage('reconfigureEvery'),
     );
   });
 
-  it('when the servers named cannot serve by themselves, and when nobody has such a name', () => {
+  it('if the listed servers are too few or unknown', () => {
     expect(refused({ liveness: { heal: ['n1', 'n2'] } })).toEqual(matchMessage('n1, n2'));
     expect(refused({ liveness: { heal: ['n1', 'n2', 'n9'] } })).toEqual(matchMessage('"n9"'));
     expect(refused({ liveness: { heal: ['n1', 'n2', 'n3'], left: { n3: 'cut' } } })).toEqual(
@@ -140,11 +140,11 @@ describe('a quorum core is refused', () => {
     );
   });
 
-  it('when servers are left broken and no core is named', () => {
-    expect(refused({ liveness: { left: { n3: 'cut' } } })).toContain('`heal` names none');
+  it('if `left` is set without a list of servers to heal', () => {
+    expect(refused({ liveness: { left: { n3: 'cut' } } })).toContain('`heal` is not a list');
   });
 
-  it('of a protocol that needs every server', () => {
+  it('for a protocol that needs every server', () => {
     const liveness = { heal: 'quorum-core' };
     expect(refused({ protocol: 'commit', workload: undefined, config: {}, liveness })).toEqual(
       matchMessage('commit'),

@@ -10,8 +10,8 @@ function compile(lines: string): Scenario {
   return compileScenario(text, 't.yaml', PROTOCOLS);
 }
 
-describe('the default bound after the heal', () => {
-  it('follows from leases, hold times and time-outs', () => {
+describe('the default liveness bound', () => {
+  it('is derived from leases, hold times and timeouts', () => {
     const boundUs = (config: string): number =>
       compile(`protocol: redlock\nconfig: { ${config} }`).livenessUs!;
     const least = boundUs('');
@@ -20,7 +20,7 @@ describe('the default bound after the heal', () => {
     expect(boundUs('holds: { c1: 30s }')).toBeGreaterThanOrEqual(least + 29_000_000);
   });
 
-  it('lets all clients, one after the other, have a lock that each keeps for a while', () => {
+  it('allows each client in turn to hold a lock for its minimum time', () => {
     const scenario = compile(`protocol: redlock
 config: { lockAtLeast: 8s }
 workload: { mix: { increment: 2, read: 1 }, keys: 2 }`);
@@ -30,7 +30,7 @@ workload: { mix: { increment: 2, read: 1 }, keys: 2 }`);
     }
   });
 
-  it('says what it follows from', () => {
+  it('lists the timeouts that it is derived from', () => {
     expect(compile('protocol: etcd').recovery?.basis).toContain('ttl 10s');
   });
 
@@ -42,7 +42,7 @@ workload: { mix: { increment: 2, read: 1 }, keys: 2 }`);
   });
 
   it.each(['redlock', 'etcd', 'zookeeper'])(
-    'lets the lock of a client that died run out: %s',
+    'allows the lock of a dead client to expire: %s',
     (protocol) => {
       const scenario = compile(`protocol: ${protocol}
 script:
@@ -55,8 +55,8 @@ faults:
   );
 });
 
-describe('a bound that the file states', () => {
-  it('is kept, and a warning says when it is too short', () => {
+describe('an explicit liveness bound', () => {
+  it('is used, with a warning if it is too short', () => {
     const scenario = compile('protocol: redlock\nliveness: 5s');
     expect(scenario.livenessUs).toBe(5_000_000);
     expect(scenario.warnings).toMatchObject([{ line: 6, path: 'liveness' }]);

@@ -17,8 +17,8 @@ function asTold(require: string, ...lines: string[]): { verdict: string; said: s
   return { verdict, said: [sentence, ...because].filter((line) => line !== '') };
 }
 
-describe('a run must go as its `require:` tells', () => {
-  it('operations end as told, with the answer told', () => {
+describe('the `require` section', () => {
+  it('checks the outcomes and return values of operations', () => {
     expect(asTold('{ outcomes: { w1: ok, r1: { ok: 7 } } }')).toEqual({
       verdict: 'holds',
       said: [],
@@ -29,13 +29,13 @@ describe('a run must go as its `require:` tells', () => {
     });
   });
 
-  it('an operation without an answer is unanswered', () => {
+  it('treats a pending operation as unanswered', () => {
     const slow = ['network: { latency: 10ms }', 'duration: 60ms', 'liveness: none'];
     const told = asTold('{ outcomes: { w1: ok, r1: unanswered } }', ...slow);
     expect(told.verdict).toBe('holds');
   });
 
-  it('marks and messages happen as often as told', () => {
+  it('checks the counts of marks and messages', () => {
     expect(
       asTold('{ events: [{ mark: leader, node: n1, times: 1 }, { message: Request }] }').verdict,
     ).toBe('holds');
@@ -47,7 +47,7 @@ describe('a run must go as its `require:` tells', () => {
     ).toEqual([matchMessage('leader', 'n2', 1, 0), matchMessage('Request', 'c2', 'n1', 0)]);
   });
 
-  it('a count is bounded by numbers: no duration passes for one', () => {
+  it('fails if a count metric has a duration as its bound', () => {
     const text = scenarioText(
       [
         'protocol: redlock',
@@ -62,14 +62,14 @@ describe('a run must go as its `require:` tells', () => {
     expect(told?.sentence).toEqual(matchMessage('grants'));
   });
 
-  it('servers stand as told when the fault phase ends', () => {
+  it('checks the server states at the end of the fault phase', () => {
     expect(asTold('{ states: { n1: a register } }').verdict).toBe('holds');
     expect(asTold('{ states: { n1: a queue } }').said).toEqual([
       matchMessage('n1', '"a queue"', '"a register"'),
     ]);
   });
 
-  it('names that mean nothing are refused where they stand', () => {
+  it('reports unknown names at their positions', () => {
     const { text, places } = unmark(
       scenarioText(
         [

@@ -4,7 +4,7 @@ import { check } from '../../../src/checker/check.ts';
 import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import { judgementOf } from '../../../src/scenario/checks/judgement.ts';
 
-it('a history that the budget did not decide names the command that takes a larger one', () => {
+it('an inconclusive history check names the command that accepts a larger budget', () => {
   const builder = new HistoryBuilder();
   const clients = Array.from({ length: 12 }, (_, client) => client);
   for (const reader of ['a', 'b']) builder.invoke(reader, 'read', undefined, null);

@@ -4,8 +4,8 @@ import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
 import { matchMessage } from '../../message.ts';
 import { property, runToy, WORKLOAD } from '../run-toy.ts';
 
-describe("code of a user's protocol", () => {
-  it('that throws crashes its node, not the run: the verdict has the stack, the event and the time', () => {
+describe('user-defined protocol code', () => {
+  it('crashes only its node when it throws, and the verdict has the stack, event and time', () => {
     const result = runToy(['bug: throws', WORKLOAD]);
     const verdict = property(result, 'no-exceptions');
     expect(verdict.verdict).toBe('violated');
@@ -16,7 +16,7 @@ describe("code of a user's protocol", () => {
     expect(outcomeOf(result.properties)).toBe('failed');
   });
 
-  it('that reads the real clock ends the run, with the stack and the run it was seen in', () => {
+  it('aborts the run when it reads the real clock, with the stack, scenario and seed', () => {
     const error = catchError(() => runToy(['bug: reads-the-clock', WORKLOAD], { seed: 's7' }));
     expect(error).toBeInstanceOf(AmbientAccessError);
     expect(error.message).toEqual(matchMessage('Date.now', 'toy-run', 's7'));
@@ -24,13 +24,13 @@ describe("code of a user's protocol", () => {
     expect(error.stack).toMatch(/ToyServer\.#apply \(.*toy-protocol\.ts/);
   });
 
-  it('gets real time back after a run that was refused', () => {
+  it('leaves the real clock usable after an aborted run', () => {
     catchError(() => runToy(['bug: reads-the-clock', WORKLOAD]));
     expect(Date.now()).toBeGreaterThan(0);
   });
 });
 
-describe('what a run is judged by', () => {
+describe('built-in properties', () => {
   it('correct code passes', () => {
     const result = runToy([WORKLOAD]);
     expect(result.properties.map(({ name, verdict }) => [name, verdict])).toEqual([
@@ -52,15 +52,15 @@ describe('what a run is judged by', () => {
     expect(property(result, 'liveness').verdict).toBe('inconclusive');
   });
 
-  it('a stale read violates linearizability, told with the names of the clients', () => {
+  it('a stale read violates linearizability, and the message names the clients', () => {
     const verdict = property(runToy(['bug: stale', WORKLOAD]), 'linearizable');
     expect(verdict.verdict).toBe('violated');
     expect(verdict.sentence).toMatch(/^Stale read: c[12] read x = .* after c[12]'s write x := /);
-    // The read, the write that it missed, and the one whose value it found.
+    // The read, the write that it missed, and the write whose value it returned.
     expect(verdict.operations).toHaveLength(3);
   });
 
-  it('clients that are never served after the heal violate liveness, and prove nothing about the answers', () => {
+  it('clients that are never served violate liveness, and leave linearizability not exercised', () => {
     const result = runToy(['bug: mute', WORKLOAD]);
     expect(property(result, 'liveness')).toMatchObject({
       verdict: 'violated',
@@ -73,7 +73,7 @@ describe('what a run is judged by', () => {
     });
   });
 
-  it('a run cut off by maxEvents leaves liveness open and says how to close it', () => {
+  it('liveness is inconclusive when maxEvents ends the run, and the message names the limit', () => {
     const result = runToy([WORKLOAD, 'maxEvents: 30']);
     expect(property(result, 'liveness')).toMatchObject({
       verdict: 'inconclusive',
@@ -81,19 +81,19 @@ describe('what a run is judged by', () => {
     });
   });
 
-  it('a run cut off by maxEvents is not judged when liveness is not asked either', () => {
+  it('a run that maxEvents ends is also inconclusive without a liveness phase', () => {
     const result = runToy([WORKLOAD, 'maxEvents: 30', 'liveness: none']);
     expect(property(result, 'ends')).toMatchObject({ verdict: 'inconclusive' });
     expect(outcomeOf(result.properties)).toBe('inconclusive');
   });
 
-  it('a run in which nobody asks for anything, breaks anything or requires anything is vacuous', () => {
+  it('a run without requests, faults or requirements is not exercised', () => {
     expect(property(runToy([]), 'coverage')).toMatchObject({ verdict: 'vacuous' });
     const required = runToy(['require: { events: [{ mark: leader }] }']);
     expect(required.properties.map(({ name }) => name)).not.toContain('coverage');
   });
 
-  it('a fault without effect makes the run vacuous, unless it may miss', () => {
+  it('a fault without effect makes the run inconclusive, unless it has mayMiss', () => {
     const fault = (more: string): string =>
       `faults: [{ id: f1, kind: isolate, target: n2, at: 50ms, for: 50ms${more} }]`;
     const result = runToy([WORKLOAD, fault('')]);
@@ -106,7 +106,7 @@ describe('what a run is judged by', () => {
     expect(outcomeOf(runToy([WORKLOAD, fault(', mayMiss: true')]).properties)).toBe('passed');
   });
 
-  it('a fault whose trigger never came is told apart from one that did nothing', () => {
+  it('a fault that was never triggered is distinguished from one without effect', () => {
     const faults = 'faults: [{ id: f1, kind: kill, target: n1, when: { mark: leader, node: n2 } }]';
     expect(property(runToy([WORKLOAD, faults]), 'faults-bite').because).toEqual([
       matchMessage('f1 (kill)'),
@@ -114,7 +114,7 @@ describe('what a run is judged by', () => {
     ]);
   });
 
-  it('required operations that never succeeded under a fault make the run vacuous', () => {
+  it('the run is inconclusive if a required operation never succeeds during a fault', () => {
     const lines = [
       'workload: { mix: { read: 1 }, think: [1ms, 5ms] }',
       'faults: [{ id: f1, kind: isolate, target: n1, at: 0ms, for: 100ms }]',
@@ -128,17 +128,17 @@ describe('what a run is judged by', () => {
 });
 
 describe('declared verdicts', () => {
-  it('a declared violation that occurs is a pass', () => {
+  it('an expected violation that occurs is a pass', () => {
     const result = runToy(['bug: stale', WORKLOAD, 'properties: { linearizable: violated }']);
     expect(outcomeOf(result.properties)).toBe('passed');
   });
 
-  it('a declared violation that does not occur is a failure', () => {
+  it('an expected violation that does not occur is a failure', () => {
     const result = runToy([WORKLOAD, 'properties: { linearizable: violated }']);
     expect(outcomeOf(result.properties)).toBe('failed');
   });
 
-  it('a declared violation that nothing in the run could show is vacuous, not a pass', () => {
+  it('an expected violation of a property that does not apply is inconclusive', () => {
     const result = runToy([WORKLOAD, 'properties: { faults-bite: violated }']);
     expect(property(result, 'faults-bite').verdict).toBe('vacuous');
     expect(outcomeOf(result.properties)).toBe('inconclusive');

@@ -2,7 +2,10 @@ import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import type { History } from '../../../src/history/history.ts';
 import type { StoreRun } from '../../../src/scenario/metrics/store-run.ts';
 
-/** `c0 write 1` asked at 10 and answered at 15 (ms) is `[0, 'write', 1, 10, 15]`; without an end the client waits for ever. */
+/**
+ * One request. `[0, 'write', 1, 10, 15]` means that client 0 writes 1 from 10 ms to 15 ms. Without
+ * an end time it stays pending.
+ */
 export type Asked = readonly [
   client: number,
   f: 'read' | 'write',
@@ -12,7 +15,7 @@ export type Asked = readonly [
   ending?: 'ok' | 'fail' | 'info',
 ];
 
-/** A history of one key, in the order of its times. */
+/** Builds a single-key history in time order. */
 function historyOf(...asked: readonly Asked[]): History {
   const builder = new HistoryBuilder();
   const events = asked.flatMap(([client, f, value, askedMs, endedMs, ending = 'ok']) => [
@@ -28,7 +31,10 @@ function historyOf(...asked: readonly Asked[]): History {
   return builder.build();
 }
 
-/** A run of two servers, 0 and 1, and clients that are nodes from 2 on; it lasted for a second, half of it with faults. */
+/**
+ * Builds a run of 1 s with a fault phase of 500 ms. Nodes 0 and 1 are servers, and the rest are
+ * clients.
+ */
 export function storeRunOf(
   asked: readonly Asked[],
   more: Partial<Omit<StoreRun, 'history'>> = {},

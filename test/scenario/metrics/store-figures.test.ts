@@ -11,8 +11,8 @@ function figures(run: StoreRun): Readonly<Record<string, number>> {
   return Object.fromEntries(storeFigures(run).map(({ name, value }) => [name, value]));
 }
 
-describe('what clients of a store saw', () => {
-  it('is how stale reads were: since when replaced, and by how many writes', () => {
+describe('store metrics', () => {
+  it('measure staleness in time and in missed writes', () => {
     const run = storeRunOf([
       [0, 'write', 1, 10, 15],
       [0, 'write', 2, 20, 25],
@@ -29,7 +29,7 @@ describe('what clients of a store saw', () => {
     });
   });
 
-  it('is how requests ended, without those of the liveness phase', () => {
+  it('count request outcomes, excluding the liveness phase', () => {
     const run = storeRunOf([
       [0, 'write', 1, 10, 20],
       [0, 'write', 2, 30, 40, 'fail'],
@@ -46,7 +46,7 @@ describe('what clients of a store saw', () => {
     });
   });
 
-  it('leaves out a request that the end of the run cut short', () => {
+  it('omit a request that the end of the run cut short', () => {
     const run = storeRunOf(
       [
         [0, 'write', 1, 10, 20],
@@ -55,21 +55,21 @@ describe('what clients of a store saw', () => {
       ],
       { askedUntilUs: 100_000, endUs: 100_000 },
     );
-    // Ten milliseconds is what an answer took: who waited for five may have been about to get one.
+    // The slowest response took 10 ms, so a request pending for 5 ms may still succeed.
     expect(figures(run)).toMatchObject({ requests: 2, answered: 1, unanswered: 1 });
   });
 
-  it('is how long nobody was served, while somebody asked', () => {
+  it('measure the longest outage while requests were pending', () => {
     const run = storeRunOf([
       [0, 'write', 1, 10, 20],
-      // Nobody asks for a while: no outage.
+      // A period without requests is not an outage.
       [0, 'write', 2, 300, 310, 'fail'],
       [1, 'write', 3, 320, 420],
     ]);
     expect(figures(run)['outage-max']).toBe(120_000);
   });
 
-  it('tells the sides of a partition apart, by whom a client reaches and who answers it', () => {
+  it('attribute requests to the sides of a partition', () => {
     const run = storeRunOf(
       [
         [0, 'write', 1, 10, 20],
@@ -99,14 +99,14 @@ describe('what clients of a store saw', () => {
     });
   });
 
-  it('does not count an answer that came when the partition was over', () => {
+  it('do not count a response that arrives after the partition for its side', () => {
     const run = storeRunOf([[0, 'write', 1, 110, 300]], {
       divided: [{ startUs: 100_000, endUs: 200_000, sides: ['larger', 'smaller', 'smaller'] }],
     });
     expect(figures(run)).toMatchObject({ answered: 1, 'smaller-side-answered': 0 });
   });
 
-  it('is how long answers took, by themselves before the first fault', () => {
+  it('measure latency overall and before the first fault', () => {
     const run = storeRunOf(
       [
         [0, 'read', null, 10, 12],
@@ -124,14 +124,14 @@ describe('what clients of a store saw', () => {
     });
   });
 
-  it('has no value for what there was nothing to measure by', () => {
+  it('omit metrics that have no data', () => {
     expect(storeFigures(storeRunOf([]))).toEqual([]);
     const names = storeFigures(storeRunOf([[0, 'write', 1, 10, 20]])).map(({ name }) => name);
     expect(names).not.toContain('reads');
     expect(names).not.toContain('larger-side-availability');
   });
 
-  it('never says 100 % of what was not all', () => {
+  it('never round availability up to 100%', () => {
     const many = Array.from({ length: 2_000 }, (_, at) => {
       const ms = at / 10;
       return [0, 'write', at, ms, ms + 0.05, at === 7 ? 'fail' : 'ok'] as const;
@@ -141,7 +141,7 @@ describe('what clients of a store saw', () => {
 });
 
 describe('percentile', () => {
-  it('is the smallest value that so many of 100 do not exceed', () => {
+  it('uses the nearest rank', () => {
     const values = Array.from({ length: 200 }, (_, index) => index + 1);
     expect([percentile(values, 50), percentile(values, 99), percentile([7], 99)]).toEqual([
       100, 198, 7,
@@ -149,7 +149,7 @@ describe('percentile', () => {
   });
 });
 
-describe('the figures of a run', () => {
+describe('the metrics of a run', () => {
   it.each(['1', '2', '3'])('add up, seed %s', (seed) => {
     const nemesis = 'nemesis: { profile: default, gap: [10ms, 40ms] }';
     const result = runToy([WORKLOAD, nemesis], { seed });
@@ -159,27 +159,27 @@ describe('the figures of a run', () => {
     expect(answered + refused + unanswered).toBe(requests);
   });
 
-  it('have names, units and meanings from one table', () => {
+  it('have their names, units and descriptions in one table', () => {
     const known = new Map(STORE_FIGURES.map(({ name, unit }) => [name, unit]));
     for (const { name, unit } of runToy([WORKLOAD]).figures) expect(known.get(name)).toBe(unit);
     for (const { sentence } of STORE_FIGURES) expect(sentence).not.toBe('');
   });
 });
 
-describe('a bound on a figure', () => {
+describe('a metric bound', () => {
   const asTold = (bound: string): string => {
     const result = runToy([WORKLOAD, `require: { figures: { ${bound} } }`]);
     return property(result, 'as-told').sentence;
   };
 
-  it('holds the run to it', () => {
+  it('fails the run if it is exceeded', () => {
     expect(asTold('availability: { atLeast: 100 }')).toBe('');
     expect(asTold('read-latency-p99: { atMost: 1ms }')).toEqual(
       matchMessage('read-latency-p99', '1 ms', '2 ms'),
     );
   });
 
-  it('fails when there was nothing to measure', () => {
+  it('fails if the metric could not be measured', () => {
     expect(asTold('larger-side-availability: { atLeast: 90 }')).toEqual(
       matchMessage('larger-side-availability'),
     );

@@ -1,4 +1,4 @@
-// Asks its payments until they answer, with a key for each order if it is told so.
+// Retries a payment until it gets a response. It sends an idempotency key if KEY is set.
 import { createServer } from 'node:http';
 
 createServer(async (request, response) => {
@@ -14,7 +14,7 @@ createServer(async (request, response) => {
       });
       break;
     } catch {
-      // Once more.
+      // Retry.
     }
   response.end('paid');
 }).listen(3000);

@@ -1,4 +1,4 @@
-// Answers nobody once its payments have failed.
+// Never responds if the payment fails.
 import { createServer } from 'node:http';
 
 createServer(async (_request, response) => {

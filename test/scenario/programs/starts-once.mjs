@@ -1,4 +1,4 @@
-// Does not start where another one seems to run.
+// Exits if a lock file exists, so it cannot restart after a kill.
 import { existsSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 

@@ -1,4 +1,4 @@
-// The first client writes, the other one reads; neither is told that answers are JSON.
+// Client 0 writes and client 1 reads. The responses are JSON without a Content-Type header.
 export async function client({ id, http, record, wait }) {
   for (let value = 1; value <= 4; value += 1) {
     await wait('150ms');

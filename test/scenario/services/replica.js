@@ -1,4 +1,5 @@
-// A register whose readers see what was written 300 ms ago. It asks itself for it, as a store asks its replica.
+// A register whose reads lag 300 ms behind its writes. It reads through an HTTP request to itself,
+// like a store with a replica.
 import { createServer, get } from 'node:http';
 
 let old = null;

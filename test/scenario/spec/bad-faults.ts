@@ -4,10 +4,10 @@ import type { BadScenario } from './bad-scenarios.ts';
 const fault = (...lines: readonly string[]): string =>
   ['faults:', ...lines.map((line) => `  - ${line}`)].join('\n');
 
-/** Faults, moments and triggers that cannot be, or never come. */
+/** Invalid faults, and triggers that can never fire. */
 export const BAD_FAULTS: readonly BadScenario[] = [
   {
-    mistake: 'ids used twice: two faults, a fault and a step, and the id that an unnamed step gets',
+    mistake: 'duplicate ids among faults, steps and default step ids',
     yaml:
       fault(
         '{ id: f1, kind: kill, target: n1, for: 1s }',
@@ -21,7 +21,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'nodes that do not exist, wherever a fault, a step, a link or a clock names one',
+    mistake: 'unknown nodes in faults, steps, links and clocks',
     yaml:
       fault(
         '{ id: f1, kind: isolate, target: @@n4 }',
@@ -44,7 +44,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'targets that so few servers cannot give',
+    mistake: 'targets that need more nodes than the topology has',
     yaml:
       'topology: { servers: 2, clients: 0 }\n@@workload: { mix: { read: 1 } }\n' +
       fault(
@@ -73,7 +73,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     said: [matchMessage('faults[0].groups[1][0]:', '"n2"')],
   },
   {
-    mistake: 'moments after the fault phase, and faults that last no time',
+    mistake: 'start times after the fault phase, and zero-length faults',
     yaml:
       fault(
         '{ id: f1, kind: isolate, target: n1, @@at: 2s }',
@@ -99,7 +99,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'triggers that wait for what does not exist',
+    mistake: 'triggers that refer to unknown names',
     yaml:
       'maxEvents: 1000\n' +
       fault(
@@ -122,7 +122,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'triggers that wait for themselves, in circles, or for an end that never comes',
+    mistake: 'triggers that form a cycle or wait for a fault that never ends',
     yaml:
       fault(
         '{ id: f1, kind: kill, target: n1, for: 1s, when: { fault: @@f1, is: ended } }',
@@ -151,7 +151,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
     said: [matchMessage('faults[0].when.fault:', '"fault"')],
   },
   {
-    mistake: 'a messages fault that does nothing, and an unknown message type',
+    mistake: 'a messages fault without effect, and an unknown message type',
     yaml: fault(
       '{ id: f1, @@kind: messages }',
       '{ id: f2, kind: messages, drop: 5%, types: [@@Vote] }',

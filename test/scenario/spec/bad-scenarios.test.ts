@@ -4,7 +4,7 @@ import { BAD_FAULTS } from './bad-faults.ts';
 import { BAD_SCENARIOS } from './bad-scenarios.ts';
 import { problemsOf, scenarioText, unmark } from './marked-file.ts';
 
-describe('a scenario file with mistakes is refused, each at its line and column with what to do', () => {
+describe('an invalid scenario file is rejected with the position and the fix of each error', () => {
   it.each([...BAD_SCENARIOS, ...BAD_FAULTS].map((bad) => [bad.mistake, bad] as const))(
     '%s',
     (_, { yaml, said, whole }) => {
@@ -15,7 +15,7 @@ describe('a scenario file with mistakes is refused, each at its line and column 
     },
   );
 
-  it('the message names file, line and column, then the fix, one problem after the other', () => {
+  it('the message lists each problem with its file, line, column and fix', () => {
     const text = scenarioText('seed: 7\nfualts: []');
     expect(problemsOf(text).message.split('\n')).toEqual([
       matchMessage(/^s\.yaml:7:7: seed: /, 7),
@@ -28,13 +28,13 @@ describe('a scenario file with mistakes is refused, each at its line and column 
   it.each([
     ['{"name":"s","seed":7,"fualts":[]}', 'unknown key "fualts"'],
     ['{"name":"s","seed":9007199254740993}', 'write "9007199254740993" in quotes'],
-    ['{"name":"s","name":"t"}', 'written twice'],
-  ])('%s, as programs write it, is told as any other YAML', (json, said) => {
+    ['{"name":"s","name":"t"}', 'duplicate key'],
+  ])('compact JSON %s gets the same error as other YAML', (json, said) => {
     expect(problemsOf(json).message).toContain(said);
     expect(problemsOf(json).message).toBe(problemsOf(`${json}\n`).message);
   });
 
-  it('the scenario that the mistakes are added to has none', () => {
+  it('the base scenario of these tests is valid', () => {
     expect(problemsOf(scenarioText('')).message).toBe('');
   });
 });

@@ -1,8 +1,8 @@
 import { matchMessage, type Message } from '../../message.ts';
-/** One scenario text with mistakes: `@@` marks where each must be reported, and what must be said of each. */
+/** An invalid scenario and its expected errors. `@@` marks the position of each error. */
 export interface BadScenario {
   readonly mistake: string;
-  /** Added to a scenario that compiles (see marked-file.ts), or the whole text when `whole`. */
+  /** Lines to add to a valid scenario (see marked-file.ts), or the whole text if `whole` is set. */
   readonly yaml: string;
   readonly said: readonly Message[];
   readonly whole?: true;
@@ -14,27 +14,27 @@ const REDLOCK = [
   'workload: { mix: { increment: 1 } }',
 ];
 
-/** What a `config:` section says of names, and what an operation makes of it. */
+/** Errors that depend on the protocol's `config` section. */
 const CONFIGS: readonly BadScenario[] = [
   {
-    mistake: 'a hold of a client that is not there',
+    mistake: 'a hold time for an unknown client',
     yaml: [...REDLOCK, 'config: { holds: { @@c3: 1s } }'].join('\n'),
     said: [matchMessage('config.holds.c3:', '"c3"', '"c1"')],
   },
   {
-    mistake: 'an option that another switches off',
+    mistake: 'an option that requires another option',
     yaml: [...REDLOCK, 'config: { @@maxExtensions: 3 }'].join('\n'),
     said: [matchMessage('config.maxExtensions:', 'maxExtensions')],
   },
   {
-    mistake: 'a lock that is called like the counter of another',
+    mistake: 'a lock name that collides with a fencing counter',
     yaml: [...REDLOCK, 'script: [{ at: 0s, client: c1, do: increment, key: @@"fence:x" }]'].join(
       '\n',
     ),
     said: [matchMessage('script[0].key:', '"fence:x"')],
   },
   ...['zookeeper', 'etcd'].map((protocol) => ({
-    mistake: `a lock of ${protocol} among the contenders for another`,
+    mistake: `a ${protocol} lock name nested under another lock`,
     yaml: [
       `protocol: ${protocol}`,
       'topology: { servers: 4, clients: 2 }',
@@ -44,7 +44,7 @@ const CONFIGS: readonly BadScenario[] = [
     said: [matchMessage('script[0].key:', '"a/b"', '"a"')],
   })),
   {
-    mistake: 'a lock of zookeeper on a relative path',
+    mistake: 'a zookeeper lock with a relative path',
     yaml: [
       'protocol: zookeeper',
       'topology: { servers: 4, clients: 2 }',
@@ -79,23 +79,23 @@ const FILES: readonly BadScenario[] = [
     said: [matchMessage('splitbrain list')],
   },
   {
-    mistake: 'a text that is no mapping',
+    mistake: 'text that is not a mapping',
     whole: true,
     yaml: '@@hello world',
     said: [matchMessage('splitbrain list')],
   },
   {
-    mistake: 'what is not YAML',
+    mistake: 'invalid YAML',
     yaml: 'network: { latency: 5ms\n@@faults: []',
     said: [matchMessage()],
   },
   {
-    mistake: 'commas that are missing, each told at its place',
+    mistake: 'several missing commas',
     yaml: 'network: { latency: 5ms @@loss: 5% }\ndisk: { sync: 1ms @@fail: 1% }',
     said: [matchMessage('loss'), matchMessage('fail')],
   },
   {
-    mistake: 'a comma between two mappings that is missing',
+    mistake: 'a missing comma between two mappings',
     yaml: 'script: [{ at: 1s, client: c1, do: read } @@{ at: 2s, client: c1, do: read }]',
     said: [matchMessage('{')],
   },
@@ -144,12 +144,12 @@ const KEYS: readonly BadScenario[] = [
     said: [matchMessage('topology.servers:', 1, 64)],
   },
   {
-    mistake: 'keys with nothing behind them',
+    mistake: 'keys without values',
     yaml: 'faults:@@\nconfig:@@',
     said: [matchMessage('faults:'), matchMessage('config:')],
   },
   {
-    mistake: 'a key that this kind of fault does not take, and one it needs',
+    mistake: 'an unexpected and a missing fault parameter',
     yaml: 'faults:\n  - { id: f1, @@kind: partition, @@target: n1, at: 1s }',
     said: [
       matchMessage('faults[0].kind:', '"groups"'),
@@ -176,24 +176,24 @@ const KEYS: readonly BadScenario[] = [
         'clock-step',
         'clock-freeze',
         'reset-connections',
-        'failing-names',
+        'dns-failure',
         '"isolat"',
         '"isolate"',
       ),
     ],
   },
   {
-    mistake: 'a backup that is no time, or that does not exist yet',
+    mistake: 'a backup time that is invalid or in the future',
     yaml: 'faults:\n  - { id: f1, kind: disk-restore, target: n1, @@to: n2, at: 1s }\n  - { id: f2, kind: disk-restore, target: n1, @@to: 2s, at: 1s }',
     said: [matchMessage('faults[0].to:', '"n2"', '2s'), matchMessage('faults[1].to:', '2s')],
   },
   {
-    mistake: 'config keys that the protocol does not know',
+    mistake: 'an unknown config key',
     yaml: 'config:\n  @@heartbaet: 20ms',
     said: [matchMessage('config.heartbaet:', '"heartbaet"', '"heartbeat"')],
   },
   {
-    mistake: 'a config value that cannot work',
+    mistake: 'an invalid config value',
     yaml: 'config: { @@electionTimeout: [300ms, 150ms] }',
     said: [matchMessage('config.electionTimeout:', '[300ms, 600ms]')],
   },
@@ -211,7 +211,7 @@ const KEYS: readonly BadScenario[] = [
     said: [matchMessage('protocol:', '"rafd"', '"raft"')],
   },
   {
-    mistake: 'operations that the clients do not know',
+    mistake: 'unknown operations',
     yaml: 'workload: { mix: { @@raed: 1 } }\nrequire: { okDuringFaults: [@@wriet] }',
     said: [
       matchMessage('workload.mix.raed:', '"raed"', '"read"'),
@@ -222,17 +222,17 @@ const KEYS: readonly BadScenario[] = [
 
 const VALUES: readonly BadScenario[] = [
   {
-    mistake: 'a part of a count',
+    mistake: 'a fractional metric bound',
     yaml: [...REDLOCK, 'require: { figures: { grants: { atLeast: @@60.5 } } }'].join('\n'),
     said: [matchMessage('require.figures.grants.atLeast:', 7, '150ms', '60.5')],
   },
   {
-    mistake: 'a name with letters of other alphabets',
+    mistake: 'a name with non-ASCII letters',
     yaml: 'name: @@Übergabe/1.é',
     said: [matchMessage('name:', '"Übergabe/1.é"', 'ubergabe-1-e')],
   },
   {
-    mistake: 'a name with what names may not have',
+    mistake: 'a name with invalid characters',
     yaml: 'name: @@My Scenario!',
     said: [matchMessage('name:', '"My Scenario!"', 'my-scenario')],
   },
@@ -242,7 +242,7 @@ const VALUES: readonly BadScenario[] = [
     said: [matchMessage('duration:', '150ms', '"-2s"', 0)],
   },
   {
-    mistake: 'a duration beyond any run',
+    mistake: 'a duration above the maximum',
     yaml: 'duration: @@99999999999999999999s',
     said: [matchMessage('duration:', '500000m', '"99999999999999999999s"')],
   },
@@ -257,7 +257,7 @@ const VALUES: readonly BadScenario[] = [
     said: [matchMessage('duration:', '150ms', '"2sec"', '2s')],
   },
   {
-    mistake: 'percentages without percent, negative and above 100',
+    mistake: 'percentages that lack the sign, are negative or exceed 100',
     yaml: 'network: { loss: @@0.05, duplicate: @@-5%, reorder: @@200% }',
     said: [
       matchMessage('network.loss:', '5%', '0.1%', '0.05'),
@@ -266,12 +266,12 @@ const VALUES: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'a seed that is a number: its digits would be lost',
+    mistake: 'a numeric seed, which would lose digits',
     yaml: 'seed: @@12345678901234567890',
     said: [matchMessage('seed:', '2^53', '12345678901234567890', '"12345678901234567890"')],
   },
   {
-    mistake: 'ranges the wrong way round',
+    mistake: 'reversed ranges',
     yaml: [
       'network:',
       '  @@latency: [5ms, 1ms]',
@@ -290,12 +290,12 @@ const VALUES: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'a word where only some words are known',
+    mistake: 'an invalid enum value',
     yaml: 'properties: { liveness: @@violatd }',
     said: [matchMessage('properties.liveness:', '"violatd"', '"violated"')],
   },
   {
-    mistake: 'weights that leave nothing to do',
+    mistake: 'weights that are all 0',
     yaml: 'workload: { @@mix: { read: 0 } }\nnemesis: { @@weights: { kill-one: 0 } }',
     said: [matchMessage('workload.mix:', 0), matchMessage('nemesis.weights:', 0)],
   },
@@ -303,7 +303,7 @@ const VALUES: readonly BadScenario[] = [
 
 const FORMS: readonly BadScenario[] = [
   {
-    mistake: 'a mistake inside one of several forms is reported where it is',
+    mistake: 'errors inside one alternative of a union',
     yaml: [
       'network: { latency: [5ms, @@10] }',
       'disk: { sync: { lognormal: { median: 5ms, sigma: @@big } } }',
@@ -319,7 +319,7 @@ const FORMS: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'what is none of several forms is told all of them',
+    mistake: 'a value that matches no alternative of a union',
     yaml: 'network: { @@latency: { gaussian: 5ms } }',
     said: [matchMessage('network.latency:', '5ms', '[1ms', '10ms]', '{"gaussian":"5ms"}')],
   },
@@ -327,7 +327,7 @@ const FORMS: readonly BadScenario[] = [
 
 const CAPACITIES: readonly BadScenario[] = [
   {
-    mistake: 'a capacity of nodes and messages that are not there',
+    mistake: 'a capacity for unknown nodes and message types',
     yaml: 'capacity: { service: 1ms, messages: { @@AppendEntrys: none }, nodes: { @@n4: none } }',
     said: [
       matchMessage('capacity.messages.AppendEntrys:', '"AppendEntrys"', '"AppendEntries"'),
@@ -335,12 +335,12 @@ const CAPACITIES: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'slots that nothing ever takes',
+    mistake: 'slots without a service time',
     yaml: 'capacity: { @@slots: 4 }',
     said: [matchMessage('capacity.slots:', 'service: 1ms')],
   },
   {
-    mistake: 'a service time without its unit, and half a place in the line',
+    mistake: 'a service time without its unit, and a fractional queue length',
     yaml: 'capacity: { service: @@5, queue: @@0.5 }',
     said: [
       matchMessage('capacity.service:', '2ms', '[2ms, 5ms]', 5, '5ms'),
@@ -356,12 +356,12 @@ const TOPOLOGIES: readonly BadScenario[] = [
     said: [matchMessage('topology.servers:', 1, 64, 0)],
   },
   {
-    mistake: 'more servers than the simulator takes',
+    mistake: 'more than 64 servers',
     yaml: 'topology: { servers: @@65 }',
     said: [matchMessage('topology.servers:', 1, 64, 65)],
   },
   {
-    mistake: 'names used twice, and a name that targets use',
+    mistake: 'duplicate node names, and a reserved one',
     yaml: 'topology: { servers: [a, b, @@a, @@leader], clients: [@@b, c] }',
     said: [
       matchMessage('topology.servers[2]:', '"a"'),
@@ -370,7 +370,7 @@ const TOPOLOGIES: readonly BadScenario[] = [
     ],
   },
   {
-    mistake: 'a workload that nobody performs',
+    mistake: 'a workload without clients',
     yaml: 'topology: { servers: 3 }\n@@workload: { mix: { read: 1 } }',
     said: [matchMessage('workload:', 'topology.clients')],
   },

@@ -3,7 +3,7 @@ import { meantDuration } from '../../../src/protocols/kit/config/duration-hint.t
 import { matchMessage } from '../../message.ts';
 import { problemsOf, scenarioText, unmark } from './marked-file.ts';
 
-/** Every kind of place that takes a duration; `@` stands for it. */
+/** One sample of each kind of key that takes a duration. `@` is the placeholder. */
 const PLACES = [
   'duration: @',
   'liveness: @',
@@ -22,7 +22,7 @@ const PLACES = [
   'faults: [{ id: f, kind: clock-step, target: n1, by: @ }]',
 ];
 
-describe('a duration of another shape', () => {
+describe('a malformed duration', () => {
   it.each([
     ['100MS', '100ms'],
     ['5S', '5s'],
@@ -40,18 +40,18 @@ describe('a duration of another shape', () => {
     ['1.5.2s', ''],
     ['""', ''],
     ['soon', ''],
-  ])('%s is refused at its line and column, wherever it stands', (written, meant) => {
+  ])('%s is rejected with its position under every key', (written, meant) => {
     for (const place of PLACES) {
       const { text, places } = unmark(scenarioText(place.replace('@', `@@${written}`)));
       const found = problemsOf(text);
       expect([place, found.texts.length]).toEqual([place, 1]);
       expect(found.texts[0]).toContain(meant);
-      // What belongs to a protocol is placed at its key.
+      // An error in `config` points at the key, so compare only the line.
       expect([place, found.places[0]!.split(':')[0]]).toEqual([place, places[0]!.split(':')[0]]);
     }
   });
 
-  it('is understood as people write it elsewhere, or not at all', () => {
+  it('gets a suggestion if it is in a common notation', () => {
     const meant = [
       '0,5 s',
       '.5s',
@@ -98,7 +98,7 @@ describe('a duration of another shape', () => {
     ]);
   });
 
-  it('without a unit gets the one that the other moments of the file have', () => {
+  it("without a unit gets the unit of the file's other fault times", () => {
     const faults = (others: string): string =>
       `faults: [{ id: f1, kind: kill, target: n1, at: 1, ${others} }]`;
     const fixOf = (others: string): string =>
@@ -117,7 +117,7 @@ describe('a duration of another shape', () => {
     expect(fixes).toEqual(['write the unit: -5ms', 'write -60m', 'write -2s']);
   });
 
-  it('of none at all is blamed on the key that says so', () => {
+  it('of zero length is reported at the `duration` key', () => {
     const { text, places } = unmark(scenarioText('duration: @@0s\nnemesis: default'));
     const found = problemsOf(text);
     expect(found.places).toEqual(places);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { matchMessage } from '../../message.ts';
 import { scenarioText, warningsOf } from './marked-file.ts';
 
-describe('a key that changes nothing is warned about, with its place', () => {
+describe('a key without effect gets a warning with its path', () => {
   it.each([
     ['network: { reorderBy: 5ms }', matchMessage('network.reorderBy:', 'reorder')],
     ['network: { queueBytes: 900 }', matchMessage('network.queueBytes:', 'bytesPerSecond')],
@@ -18,7 +18,7 @@ describe('a key that changes nothing is warned about, with its place', () => {
     expect(warnings[0]).toEqual(said);
   });
 
-  it('also where a protocol moves money, and writes no values', () => {
+  it('including `values` for a protocol that generates its own', () => {
     const text = `name: bank\ntitle: t\nprotocol: commit\ntopology: { servers: 3, clients: 1 }\nduration: 1s\n`;
     const mix = 'workload: { mix: { transfer: 1 }, values: 3 }';
     expect(warningsOf(text + mix)).toHaveLength(1);
@@ -28,7 +28,7 @@ describe('a key that changes nothing is warned about, with its place', () => {
     'network: { reorder: 10%, reorderBy: 5ms }',
     'network: { reorder: 10%, links: [{ from: n1, to: n2, reorderBy: 5ms }] }',
     'workload: { mix: { write: 1, read: 1 }, values: 3 }',
-  ])('and not where it does: %s', (line) => {
+  ])('but not if it has an effect: %s', (line) => {
     expect(warningsOf(scenarioText(line))).toEqual([]);
   });
 });

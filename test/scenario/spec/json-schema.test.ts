@@ -14,7 +14,7 @@ interface ForProtocol {
   readonly if: { readonly properties: { readonly protocol: { readonly const: string } } };
   readonly then: Schema;
 }
-// Zod reads no conditions: what holds for one protocol is a schema of its own here.
+// Zod does not support `if`/`then`, so each protocol's branch becomes a separate validator.
 const { then: services, else: protocols } = written as {
   readonly then: Schema;
   readonly else: { readonly allOf: readonly ForProtocol[] };
@@ -36,8 +36,8 @@ const bundled = readdirSync(SCENARIOS, { recursive: true })
   .map(String)
   .filter((file) => file.endsWith('.yaml'));
 
-describe('scenarios/scenario.schema.json', () => {
-  it('is what `splitbrain scenario schema` prints: write it anew after a change of the schema', () => {
+describe('the published JSON Schema', () => {
+  it('matches `splitbrain scenario schema` (regenerate it after changing the schema)', () => {
     expect(written).toEqual(JSON.parse(JSON.stringify(scenarioJsonSchema())));
   });
 
@@ -46,13 +46,13 @@ describe('scenarios/scenario.schema.json', () => {
     expect(complaints(parse(text))).toBe('');
   });
 
-  it.each(bundled)('is named by %s, so that editors find it', (file) => {
+  it.each(bundled)('is referenced by %s, so that editors find it', (file) => {
     const text = readFileSync(join(SCENARIOS, file), 'utf8');
     expect(text).toMatch(/^# yaml-language-server: \$schema=\.\.\/scenario\.schema\.json\n/);
   });
 
   it.each(['fualts: []', 'seed: 7', 'duration: 5', 'network: { loss: 5 }', 'topology: {}'])(
-    'refuses %s',
+    'rejects %s',
     (line) => {
       expect(validator.safeParse(parse(scenarioText(line))).success).toBe(false);
     },
@@ -77,7 +77,7 @@ describe('scenarios/scenario.schema.json', () => {
     { services: { cache: 'redsi' } },
     { services: { cache: { redis: { persistance: 'no' } } } },
     { clients: 2 },
-  ])('refuses beside services %j', (wrong) => {
+  ])('rejects a services file with %j', (wrong) => {
     expect(serviceValidator.safeParse({ ...shop, ...wrong }).success).toBe(false);
   });
 
@@ -87,7 +87,7 @@ describe('scenarios/scenario.schema.json', () => {
     ['raft', 'ttl: 10s', 'ttl'],
     ['redlock', 'wait: pool', 'wait'],
     ['messaging', 'queues: 17', 'queues'],
-  ])('refuses for %s: %s', (protocol, line, key) => {
+  ])('rejects for %s: %s', (protocol, line, key) => {
     expect(complaints({ protocol, config: parse(line) as object })).toContain(key);
   });
 });

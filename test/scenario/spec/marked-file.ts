@@ -2,7 +2,7 @@ import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { ScenarioError } from '../../../src/scenario/spec/scenario-error.ts';
 
-/** Marks, in a scenario text of a test, where a problem must be reported; it is taken out before the text is compiled. */
+/** Marks the expected position of an error in a test's scenario. It is removed before compiling. */
 const MARK = '@@';
 
 const HEAD: Readonly<Record<string, string>> = {
@@ -14,7 +14,10 @@ const HEAD: Readonly<Record<string, string>> = {
   workload: 'workload: { mix: { read: 1, write: 1 } }',
 };
 
-/** A scenario that compiles, plus these lines; a line that begins with one of its keys replaces that line of it. */
+/**
+ * Returns a valid scenario with these lines added. A line replaces the default line with the same
+ * key.
+ */
 export function scenarioText(lines: string): string {
   const own = lines.split('\n').map((line) => line.replaceAll(MARK, ''));
   const kept = Object.entries(HEAD)
@@ -24,14 +27,14 @@ export function scenarioText(lines: string): string {
 }
 
 export interface Found {
-  /** `line:column` of every problem, in order. */
+  /** The `line:column` of each problem, in order. */
   readonly places: readonly string[];
-  /** What was said of each: `path: message / fix`. */
+  /** The text of each problem: `path: message / fix`. */
   readonly texts: readonly string[];
   readonly message: string;
 }
 
-/** Takes the marks out of `marked`: the text, and the places they stood at as `line:column`. */
+/** Removes the marks, and returns the text and their positions as `line:column`. */
 export function unmark(marked: string): { text: string; places: string[] } {
   const places: string[] = [];
   const lines = marked.split('\n').map((line, index) => {
@@ -46,13 +49,13 @@ export function unmark(marked: string): { text: string; places: string[] } {
   return { text: lines.join('\n'), places };
 }
 
-/** What is worth saying about a file that compiles, as {@link Found.texts}. */
+/** Returns the warnings of a valid scenario, in the format of {@link Found.texts}. */
 export function warningsOf(text: string): readonly string[] {
   const { warnings = [] } = compileScenario(text, 's.yaml', PROTOCOLS);
   return warnings.map(({ path, message, fix }) => `${path}: ${message} / ${fix}`);
 }
 
-/** What compiling `text` complains about; nothing when it compiles. */
+/** Returns the errors from compiling `text`. The lists are empty if it is valid. */
 export function problemsOf(text: string): Found {
   try {
     compileScenario(text, 's.yaml', PROTOCOLS);

@@ -11,7 +11,7 @@ const BANK = ['commit', 'three-phase', 'paxos-commit', 'percolator', 'tcc', 'sag
 const TWO_BOOKS = ['messaging', 'notification'];
 const LOCKS = ['redlock', 'zookeeper', 'etcd'];
 
-/** A scenario with one scripted operation; `step`: what follows its client. */
+/** Returns a scenario with one scripted operation. `step` has the keys that follow `client`. */
 function scripted(protocol: string, step: string): string {
   return scenarioText(
     [
@@ -23,7 +23,7 @@ function scripted(protocol: string, step: string): string {
   );
 }
 
-/** `@@` marks the place of the complaint. */
+/** Compiles a step, and returns its errors and whether they are at the `@@` marks. */
 function told(protocol: string, step: string): { found: string[]; there: boolean } {
   const { text, places } = unmark(scripted(protocol, step));
   const problems = problemsOf(text);
@@ -33,7 +33,7 @@ function told(protocol: string, step: string): { found: string[]; there: boolean
   };
 }
 
-describe('the value of a scripted operation is refused where it is written, with the shape that is wanted', () => {
+describe('an invalid operation value is rejected with its position and the expected shape', () => {
   const bank = [...BANK, ...TWO_BOOKS].flatMap((protocol): [string, string, Message][] => [
     [
       protocol,
@@ -62,14 +62,14 @@ describe('the value of a scripted operation is refused where it is written, with
     expect(there).toBe(true);
   });
 
-  it('who pays himself is told so, unless payer and payee are in two books', () => {
+  it('a transfer to the same account is rejected, unless the accounts are in different stores', () => {
     const step = 'do: transfer, key: x, value: { to: x, amount: 3 }';
     for (const protocol of BANK)
       expect(told(protocol, step).found).toEqual([matchMessage('value.to:', 'x', 'to', 'key')]);
     for (const protocol of TWO_BOOKS) expect(told(protocol, step).found).toEqual([]);
   });
 
-  it('every operation of every protocol is looked at: none takes just anything without a word', () => {
+  it('every operation of every protocol validates its value', () => {
     for (const { name, operations } of shippedProtocols())
       for (const f of operations.filter((one) => one !== 'write')) {
         const step = `do: ${f}, key: x, value: { what: ever }`;
@@ -79,7 +79,7 @@ describe('the value of a scripted operation is refused where it is written, with
   });
 });
 
-describe('a value that an operation does not look at is accepted, with a warning', () => {
+describe('a value that an operation ignores is accepted with a warning', () => {
   const bank = [...BANK, ...TWO_BOOKS].flatMap((protocol): [string, string, Message][] => [
     [protocol, 'do: read, key: x, value: 5', matchMessage('value:', 'read', 'outcomes')],
     [
@@ -111,11 +111,11 @@ describe('a value that an operation does not look at is accepted, with a warning
     ['notification', 'do: change, key: x, value: 2', matchMessage('value:', 'change', 'value')],
   ];
 
-  it('null that is written down is meant', () => {
+  it('an explicit null gets no warning', () => {
     expect(warningsOf(scripted('raft', 'do: write, key: x, value: null'))).toEqual([]);
   });
 
-  it.each(LOCKS)('%s: it does not mislead the checker', (protocol) => {
+  it.each(LOCKS)('%s: the value does not affect the checker', (protocol) => {
     const text = scripted(protocol, 'do: increment, key: x, value: 5');
     const { properties } = runScenario(compileScenario(text, 't.yaml', PROTOCOLS), { seed: '1' });
     expect(outcomeOf(properties)).toBe('passed');

@@ -22,7 +22,7 @@ const never = (): never => {
 const simTest = createSimTest(never, never, {});
 const campaign = createCampaignTest(never, never, {});
 
-/** Two nodes, and the times at which the second received the one message of the first. */
+/** Creates two nodes, and records the times at which b receives a's message. */
 function createPair() {
   const arrivalsUs: number[] = [];
   const nodes = {
@@ -75,7 +75,7 @@ describe('the network setting', () => {
     [{ network: { loss: 0.1 } }, /network\.loss: expected a percentage/],
     [{ network: { loss: '1%', lossPpm: 1 } }, /are the same setting/],
     [{ network: { latency: { kind: 'constant', ms: 5 } } }, /unknown key "ms"/],
-    [{ network: { links: [{ from: 'a', to: 'c' }] } }, /no node is called "c"/],
+    [{ network: { links: [{ from: 'a', to: 'c' }] } }, /unknown node "c"/],
     [{ network: 'slow' }, /network: expected a mapping/],
     [{ disk: { synk: '1ms' } }, /did you mean "sync"/],
     [{ capacity: { a: { service: '2ms' } } }, /capacity\.a: unknown key "a"\s+fix: .*nodes/],

@@ -22,8 +22,8 @@ class Liar extends Honest {
 it.each<[string, NodeSources]>([
   ['as a class', { n: Liar }],
   ['as a function', { n: () => new Liar() }],
-  ['with a count, as the nodes themselves', { n: [Liar, 2] }],
-])('plants the nodes of a bug: %s', (_how, nodes) => {
+  ['with a count', { n: [Liar, 2] }],
+])('accepts the nodes of a planted bug %s', (_how, nodes) => {
   const { scenario, protocol } = simulation({
     name: 'village',
     nodes: { n: [Honest, 2] },

@@ -35,12 +35,12 @@ script:
 const scenario = compileScenario(scenarioText(EVERY_KIND), 's.yaml', PROTOCOLS);
 
 describe('schedule.json', () => {
-  it('read back is the schedule, for every kind of fault, trigger and target', () => {
+  it('round-trips every kind of fault, trigger and target', () => {
     const text = JSON.stringify(scenario.faults, null, 2);
     expect(parseSchedule(text, 'schedule.json', scenario)).toEqual(scenario.faults);
   });
 
-  it('read back gives a run with the same hash', () => {
+  it('replays with the same hash after a round trip', () => {
     const drawn = compileScenario(
       scenarioText('nemesis: default\ntopology: { servers: 3, clients: 2 }'),
       's.yaml',
@@ -52,15 +52,15 @@ describe('schedule.json', () => {
   });
 
   it.each([
-    ['not JSON', '@@{"id": ', matchMessage('YAML')],
-    ['no list', '@@{"id": "f1"}', matchMessage()],
+    ['invalid JSON', '@@{"id": ', matchMessage('YAML')],
+    ['a mapping instead of a list', '@@{"id": "f1"}', matchMessage()],
     [
-      'a key that no fault has',
+      'an unknown key',
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":"halves"},@@"for":3}]',
       matchMessage('"for"'),
     ],
     [
-      'a time that is no number',
+      'a time that is not a number',
       '[{"id":"f1","start":{"atUs":@@"5ms"},"end":null,"action":{"kind":"halves"}}]',
       matchMessage('start.atUs', 0, '"5ms"'),
     ],
@@ -75,7 +75,7 @@ describe('schedule.json', () => {
       matchMessage('"n9"', '"n1"'),
     ],
     [
-      'a node of a group that does not exist',
+      'an unknown node in a group',
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":"partition","groups":[["n1"],[@@"n8"]]}}]',
       matchMessage('"n8"'),
     ],
@@ -84,7 +84,7 @@ describe('schedule.json', () => {
       '[{"id":"f1","start":{"atUs":5},"end":null,"action":{"kind":"halves"}},{"id":@@"f1","start":{"atUs":5},"end":null,"action":{"kind":"halves"}}]',
       matchMessage('"f1"'),
     ],
-  ])('with %s is refused at its place', (_, marked, said) => {
+  ])('with %s is rejected at its position', (_, marked, said) => {
     const { text, places } = unmark(marked);
     const error = errorOf(() => parseSchedule(text, 'schedule.json', scenario));
     expect(error.message).toEqual(said);
@@ -101,5 +101,5 @@ function errorOf(action: () => unknown): ScenarioError {
     if (error instanceof ScenarioError) return error;
     throw error;
   }
-  throw new Error('nothing was refused');
+  throw new Error('nothing was thrown');
 }

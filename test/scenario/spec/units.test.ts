@@ -19,7 +19,7 @@ describe('durations', () => {
     expect(parseDurationUs(text)).toBe(us);
   });
 
-  it('written and read back are exactly the same', () => {
+  it('round-trip exactly', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), (us) => {
         expect(parseDurationUs(writeDuration(us)) + 0).toBe(us + 0);
@@ -27,7 +27,7 @@ describe('durations', () => {
     );
   });
 
-  it('are written in the unit that people would take', () => {
+  it('are formatted in the most readable unit', () => {
     expect([0, 80, 1_000, 319_028, 2_000_000, 1_439_874, -1_500].map(writeDuration)).toEqual([
       '0us',
       '80us',
@@ -40,7 +40,7 @@ describe('durations', () => {
     expect([80, 12_500, 1_204_000].map(formatDuration)).toEqual(['80 us', '12.5 ms', '1.204 s']);
   });
 
-  it('percentages are millionths', () => {
+  it('percentages are parsed to parts per million', () => {
     expect(['5%', '0.1%', '100%'].map(parsePercentPpm)).toEqual([50_000, 1_000, 1_000_000]);
   });
 });
