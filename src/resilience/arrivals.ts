@@ -1,7 +1,7 @@
 import type { RandomStream } from '../sim/engine/random.ts';
 import { exponentialQuantiles, QUANTILE_CELLS } from '../sim/network/quantiles.ts';
 
-/** From this time on so many arrive in a second, until the next step. */
+/** An arrival rate that applies from `fromUs` until the next step. */
 export interface RateStep {
   readonly fromUs: number;
   readonly perSecond: number;
@@ -11,14 +11,14 @@ export interface RateStep {
 export type ArrivalPlan =
   | {
       readonly kind: 'rate';
-      /** In order of time. */
+      /** The rate steps, sorted by time. */
       readonly steps: readonly RateStep[];
-      /** `random`: independent of each other, as from many users (Poisson). */
+      /** `random` is a Poisson process, as produced by many independent users. */
       readonly spacing: 'random' | 'even';
-      /** So many arrive together; the rate counts each of them. */
+      /** The number of requests that arrive together. Each one counts toward the rate. */
       readonly burst: number;
     }
-  /** As recorded, in order. */
+  /** Recorded arrival times, in ascending order. */
   | { readonly kind: 'recorded'; readonly atUs: readonly number[] };
 
 const SECOND_US = 1_000_000;
@@ -31,7 +31,7 @@ export class Arrivals {
     this.#source = plan.kind === 'recorded' ? new Recorded(plan.atUs) : new Paced(plan, stream);
   }
 
-  /** In virtual µs; Infinity: nobody comes any more. */
+  /** Returns the next arrival time in virtual µs, or Infinity if there are no more arrivals. */
   nextUs(): number {
     return this.#source.nextUs();
   }
@@ -55,7 +55,7 @@ class Paced {
   readonly #stream: RandomStream;
   #atUs = 0;
   #step = 0;
-  /** Of the burst that arrives now. */
+  /** The number of requests left in the current burst. */
   #left = 0;
 
   constructor(plan: Extract<ArrivalPlan, { kind: 'rate' }>, stream: RandomStream) {
@@ -73,7 +73,10 @@ class Paced {
     return Math.floor(this.#atUs);
   }
 
-  /** Goes on until as many could have come, at the rates on the way, as the gap stands for. */
+  /**
+   * Advances time until the expected number of arrivals, summed over the rate steps, equals the
+   * sampled gap.
+   */
   #advance(): void {
     const { steps, spacing, burst } = this.#plan;
     const isEven = spacing === 'even';

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../sim/engine/random.ts';
 import { OutlierEjection, type EjectionOptions } from './outlier-ejection.ts';
 
-/** `two-choices`: of two drawn servers the one with fewer requests under way, as Envoy's LEAST_REQUEST. */
+/** `two-choices` picks the less loaded of two random servers, like Envoy's LEAST_REQUEST. */
 export const BALANCER_POLICIES = [
   'round-robin',
   'random',
@@ -11,10 +11,10 @@ export const BALANCER_POLICIES = [
 /** The algorithm that a `Balancer` uses to choose a server. */
 export type BalancerPolicy = (typeof BALANCER_POLICIES)[number];
 
-/** How a `Balancer` chooses a server, and when it ejects one. */
+/** The selection policy and the outlier ejection of a `Balancer`. */
 export interface BalancerOptions {
   readonly policy: BalancerPolicy;
-  /** Null: a server that fails gets as many requests as any other. */
+  /** The outlier ejection settings. With null, a failing server keeps receiving requests. */
   readonly ejection: EjectionOptions | null;
 }
 
@@ -23,7 +23,7 @@ export interface BalancerOptions {
  * caller.
  */
 export class Balancer {
-  /** By server: requests under way. */
+  /** The number of requests in progress on each server. */
   readonly active: number[];
   readonly #policy: BalancerPolicy;
   readonly #ejection: OutlierEjection | null;
@@ -44,7 +44,7 @@ export class Balancer {
     this.#ejection = ejection === null ? null : new OutlierEjection(servers, ejection, nowUs);
   }
 
-  /** The server for the next request, which is under way from now on. */
+  /** Chooses the server for a request and counts it as in progress until `end()` is called. */
   begin(): number {
     const server = this.#choose(this.#pool());
     this.active[server]! += 1;
@@ -56,7 +56,7 @@ export class Balancer {
     this.#ejection?.called(server, wentWell);
   }
 
-  /** With nobody left, everybody gets requests again. */
+  /** Returns the servers that are not ejected, or all servers if all are ejected. */
   #pool(): readonly number[] {
     const ejection = this.#ejection;
     if (ejection === null) return this.#all;
@@ -76,7 +76,7 @@ export class Balancer {
         return pool.reduce((least, one) => this.#idler(least, one));
       case 'two-choices': {
         const first = this.#stream.below(pool.length);
-        // Never the same twice.
+        // Choose a second server that differs from the first.
         const second = (first + 1 + this.#stream.below(pool.length - 1)) % pool.length;
         return this.#idler(pool[first]!, pool[second]!);
       }

@@ -2,9 +2,9 @@ import { keyNumber, otherNumber } from './key-number.ts';
 
 /** The size of a `BloomFilter`. */
 export interface BloomFilterOptions {
-  /** How many keys it is made for. */
+  /** The expected number of keys. */
   readonly keys: number;
-  /** With 10, one absent key of 120 is taken for known; with 16, one of 2,000. */
+  /** The false positive rate is about 1 in 120 with 10 bits per key, and 1 in 2,000 with 16. */
   readonly bitsPerKey: number;
 }
 
@@ -15,7 +15,7 @@ export interface BloomFilterOptions {
 export class BloomFilter {
   readonly #bits: Uint8Array;
   readonly #size: number;
-  /** Bits that a key sets: as many as leave half of all bits 0. */
+  /** The number of bits that each key sets. The optimum leaves half of all bits 0. */
   readonly #marks: number;
 
   constructor({ keys, bitsPerKey }: BloomFilterOptions) {
@@ -32,7 +32,7 @@ export class BloomFilter {
     return this.#bitsOf(key).every((bit) => (this.#bits[bit >> 3]! & (1 << (bit & 7))) !== 0);
   }
 
-  /** Two numbers are as good as one for each mark (Kirsch and Mitzenmacher 2006). */
+  /** Double hashing: two hashes are as good as one for each bit (Kirsch and Mitzenmacher 2006). */
   #bitsOf(key: string): number[] {
     const first = keyNumber(key);
     const second = otherNumber(first) | 1;

@@ -26,7 +26,10 @@ export const BREAKER_PRESETS = {
     openUs: 5 * SECOND_US,
     probes: 1,
   },
-  /** Sentinel 1.8, DegradeRule.java, by exception ratio. It has no default for the ratio and the time: 0.5 and 10 s, as its demo. */
+  /**
+   * Sentinel 1.8, DegradeRule.java, by exception ratio. The ratio and the open time have no
+   * defaults, so 0.5 and 10 s come from its demo.
+   */
   sentinel: {
     window: { kind: 'time', us: SECOND_US, buckets: 1 },
     minCalls: 5,
@@ -37,7 +40,7 @@ export const BREAKER_PRESETS = {
     openUs: 10 * SECOND_US,
     probes: 1,
   },
-  /** opossum 10, lib/circuit.js. One failure opens it: `volumeThreshold` is 0. */
+  /** opossum 10, lib/circuit.js. One failure can open it, because `volumeThreshold` is 0. */
   opossum: {
     window: { kind: 'time', us: 10 * SECOND_US, buckets: 10 },
     minCalls: 0,

@@ -1,14 +1,18 @@
 // Not lru-cache: simulations compare eviction policies, and `explore` snapshots the cache's fields.
 import { FrequencySketch } from './frequency-sketch.ts';
 
-/** How libraries use a cache when nobody says anything, in the words of `protocol: tiers`. */
+/** The default cache settings of well-known libraries, as config keys of `protocol: tiers`. */
 export const CACHE_PRESETS = {
   /**
-   * Spring 6, @Cacheable and @CacheEvict with ConcurrentMapCacheManager: entries stay until they are evicted, after the write
-   * (`beforeInvocation` false); null is one (`allowNullValues` true); callers who miss together all ask (`sync` false).
+   * Spring 6, `@Cacheable` and `@CacheEvict` with ConcurrentMapCacheManager. Entries never expire
+   * and are evicted after a write (`beforeInvocation` false). Null is cached (`allowNullValues`
+   * true), and concurrent misses each load the key (`sync` false).
    */
   spring: { ttl: '0s', absent: '60m', coalesce: false, onWrite: 'delete-after', evicts: 'lru' },
-  /** Caffeine 3, `Caffeine.newBuilder().build(loader)`: entries stay; null is none; one caller loads a key for all. */
+  /**
+   * Caffeine 3, `Caffeine.newBuilder().build(loader)`. Entries never expire, null is not cached,
+   * and concurrent misses share one load.
+   */
   caffeine: {
     ttl: '0s',
     absent: '0s',
@@ -18,21 +22,21 @@ export const CACHE_PRESETS = {
   },
 } as const;
 
-/** Who goes when there is no room: the longest unused; nobody, and new entries are refused; or whoever is wanted less often. */
+/** The eviction policies. See {@link Eviction}. */
 export const EVICTIONS = ['lru', 'nothing', 'tiny-lfu'] as const;
 /**
- * What a full `Cache` evicts: the least recently used entry (`lru`), the less frequently used entry
- * (`tiny-lfu`), or `nothing`, which rejects new entries.
+ * The entry that a full `Cache` evicts: the least recently used one (`lru`), the less frequently
+ * used one (`tiny-lfu`), or `nothing`, which rejects new entries.
  */
 export type Eviction = (typeof EVICTIONS)[number];
 
 /** The capacity, eviction policy and lease time of a `Cache`. */
 export interface CacheOptions {
-  /** Infinity: any number. */
+  /** The maximum number of entries, or Infinity for no limit. */
   readonly maxEntries: number;
-  /** Default: `lru`. */
+  /** The eviction policy. Defaults to `lru`. */
   readonly evicts?: Eviction;
-  /** Who has a lease and does not use it for so long has lost it. */
+  /** The time after which an unused lease expires. */
   readonly leaseUs: number;
 }
 
@@ -41,7 +45,7 @@ interface Entry<Value> {
   readonly expiresUs: number;
 }
 
-/** Of entries that are full: how many are looked at for one whose time is over, as by Redis. */
+/** The number of entries that a full cache samples to find an expired one, as in Redis. */
 const LOOKED_AT = 20;
 
 /**
@@ -54,7 +58,7 @@ export class Cache<Value> {
   evictions = 0;
   readonly #options: CacheOptions;
   readonly #nowUs: () => number;
-  /** The longest unused first. */
+  /** Ordered from least to most recently used. */
   readonly #entries = new Map<string, Entry<Value>>();
   readonly #leases = new Map<string, { readonly number: number; readonly untilUs: number }>();
   readonly #wanted: FrequencySketch | null;
@@ -72,7 +76,7 @@ export class Cache<Value> {
     return this.#entries.size;
   }
 
-  /** Undefined: there is none, or its time is over. */
+  /** Returns the value, or undefined if the key is missing or expired. */
   get(key: string): Value | undefined {
     this.#wanted?.add(key);
     const entry = this.#entries.get(key);
@@ -81,7 +85,7 @@ export class Cache<Value> {
       return undefined;
     }
     this.hits += 1;
-    // Where nobody has to go, it does not matter who would.
+    // An unbounded cache never evicts, so it need not track recency.
     if (this.#options.maxEntries < Infinity) this.touch(key, entry);
     return entry.value;
   }
@@ -90,13 +94,13 @@ export class Cache<Value> {
     return expiresUs <= this.#nowUs();
   }
 
-  /** It is the last to go now. */
+  /** Marks an entry as the most recently used. */
   protected touch(key: string, entry: Entry<Value>): void {
     this.#entries.delete(key);
     this.#entries.set(key, entry);
   }
 
-  /** False: there was no room for it. */
+  /** Stores a value. Returns false if the cache is full and the eviction policy rejects it. */
   set(key: string, value: Value, ttlUs: number): boolean {
     this.delete(key);
     if (this.#entries.size >= this.#options.maxEntries && !this.#makesRoomFor(key)) return false;
@@ -130,12 +134,12 @@ export class Cache<Value> {
     this.endLease(key);
   }
 
-  /** Whoever has leave to fill the key in has read what was there before. */
+  /** Invalidates the key's lease, because its holder may have read the previous value. */
   protected endLease(key: string): void {
     this.#leases.delete(key);
   }
 
-  /** For the first who misses a key; null: somebody else is filling it in. */
+  /** Returns a lease to fill a missing key, or null if another caller holds one. */
   lease(key: string): number | null {
     const nowUs = this.#nowUs();
     if ((this.#leases.get(key)?.untilUs ?? -1) > nowUs) return null;
@@ -144,7 +148,10 @@ export class Cache<Value> {
     return this.#lastLease;
   }
 
-  /** False: the lease is void, and the value may be an old one; or there was no room. */
+  /**
+   * Fills a key under a lease. Returns false if the lease is invalid, so that the value may be
+   * stale, or if the cache is full.
+   */
   fill(key: string, value: Value, ttlUs: number, lease: number): boolean {
     return this.#leases.get(key)?.number === lease && this.set(key, value, ttlUs);
   }

@@ -1,11 +1,14 @@
-/** How calls went that a window still covers. */
+/** The outcomes of the calls in a window. */
 export interface CallCounts {
   calls: number;
   failed: number;
   slow: number;
 }
 
-/** What a breaker decides by: the last so many calls, or those of the last so many µs, forgotten a bucket at a time. */
+/**
+ * A circuit breaker's sliding window: the last `calls` calls, or the last `us` microseconds, which
+ * expire one bucket at a time.
+ */
 export type WindowOptions =
   | { readonly kind: 'calls'; readonly calls: number }
   | { readonly kind: 'time'; readonly us: number; readonly buckets: number };

@@ -1,21 +1,24 @@
 // Not opossum or cockatiel: they use the real clock, and this class takes a simulated one.
 import { callWindow, type CallCounts, type CallWindow, type WindowOptions } from './call-window.ts';
 
-/** When a `CircuitBreaker` opens, and how it recovers. */
+/** The thresholds at which a `CircuitBreaker` opens, and the way it recovers. */
 export interface CircuitBreakerOptions {
   readonly window: WindowOptions;
-  /** With fewer calls in the window it stays closed. */
+  /** The breaker stays closed while the window has fewer calls than this. */
   readonly minCalls: number;
-  /** It opens when at least this share of the calls failed, in percent; with `above`, when more did. */
+  /**
+   * The breaker opens when at least this percentage of calls failed, or more than that if `above`
+   * is set.
+   */
   readonly failurePercent: number;
   readonly above: boolean;
-  /** A call that took longer is slow. */
+  /** A call that takes longer than this counts as slow. */
   readonly slowUs: number;
-  /** It also opens when at least this share was slow. */
+  /** The breaker also opens when at least this percentage of calls was slow. */
   readonly slowPercent: number;
-  /** How long it stays open before it lets calls through to see how things are. */
+  /** The time for which the breaker stays open before it becomes half-open. */
   readonly openUs: number;
-  /** How many calls that are. */
+  /** The number of probe calls in the half-open state. */
   readonly probes: number;
 }
 
@@ -24,7 +27,10 @@ export type BreakerState = 'closed' | 'open' | 'half-open';
 
 /** Permission from a `CircuitBreaker` to make one call. Pass it to `end()` with the outcome. */
 export interface Permit {
-  /** How often the state had changed: what a call from before says is about another time. */
+  /**
+   * The breaker's count of state changes when the call began. Results from an earlier state are
+   * ignored.
+   */
   readonly changes: number;
   readonly startUs: number;
 }
@@ -49,7 +55,7 @@ export class CircuitBreaker {
   #window: CallWindow;
   #changes = 0;
   #openedUs = 0;
-  /** Of the half-open state: calls that were let through. */
+  /** The number of probes admitted in the half-open state. */
   #probing = 0;
 
   constructor(options: CircuitBreakerOptions, nowUs: () => number) {
@@ -58,7 +64,7 @@ export class CircuitBreaker {
     this.#window = callWindow(options.window);
   }
 
-  /** Null: the call must not be made. */
+  /** Returns a permit for one call, or null if the call must be rejected. */
   begin(): Permit | null {
     const { openUs } = this.options;
     const startUs = this.#nowUs();
@@ -71,11 +77,14 @@ export class CircuitBreaker {
     return { changes: this.#changes, startUs };
   }
 
-  /** `ignored`: it says nothing of the one who was called, as when the caller gave up. */
+  /**
+   * Records a call's outcome: `well` for a success, `wrong` for a failure, or `ignored` if it says
+   * nothing about the dependency, for example because the caller canceled.
+   */
   end(permit: Permit, went: 'well' | 'wrong' | 'ignored'): void {
     if (!this.isOfNow(permit)) return;
     if (went === 'ignored') {
-      // Somebody else may probe in its place.
+      // Free the slot for another probe.
       if (this.state === 'half-open') this.#probing -= 1;
       return;
     }
@@ -92,7 +101,7 @@ export class CircuitBreaker {
     return probing < this.options.probes;
   }
 
-  /** What a call from before the last change of state says is about another time. */
+  /** Returns whether the call began in the current state. Older results are ignored. */
   protected isOfNow({ changes }: Permit): boolean {
     return changes === this.#changes;
   }

@@ -1,31 +1,36 @@
 import { callWindow, type CallWindow } from './call-window.ts';
 
-/**
- * How bad things are. `warning`: some requests fail, and what is not essential is left out. `error`: so many fail, or so many come, that
- * only the essential is done. `critical`: answers are wrong, and what to do is for people to say.
- */
+/** The degradation levels in increasing severity. See {@link DegradationLevel}. */
 const LEVELS = ['normal', 'warning', 'error', 'critical'] as const;
 /**
- * How far a service is degraded. At `warning` it skips optional work, at `error` it does only
+ * The degradation level of a service. At `warning` it skips optional work, at `error` it does only
  * essential work, and at `critical` its results are wrong and an operator must act.
  */
 export type DegradationLevel = (typeof LEVELS)[number];
 
 /** The time window and the thresholds of a `Degradation`. */
 export interface DegradationOptions {
-  /** The time over which requests are counted. */
+  /** The window over which the success rate is measured. */
   readonly windowUs: number;
-  /** With fewer requests in it nothing is said: one that fails of one is no outage. */
+  /**
+   * The minimum number of requests in the window. One failure out of one request is not an outage.
+   */
   readonly minCalls: number;
-  /** How long things must be better before the level is lowered; else it goes up and down all the time. */
+  /**
+   * The time for which conditions must stay better before the level is lowered. This prevents
+   * flapping.
+   */
   readonly holdUs: number;
 }
 
 /** The success rate and the overload state of a service during one time window. */
 export interface Reading {
-  /** The share of requests that went well. */
+  /** The percentage of requests that succeeded. */
   readonly successPercent: number;
-  /** All threads or connections are taken and others wait, or more come than ever should. */
+  /**
+   * True if all threads or connections are in use and requests are waiting, or if traffic exceeds
+   * its limit.
+   */
   readonly isOverrun: boolean;
 }
 
@@ -44,7 +49,7 @@ export class Degradation {
   protected readonly options: DegradationOptions;
   readonly #nowUs: () => number;
   readonly #window: CallWindow;
-  /** Since when things have been better than the level says. */
+  /** The time since which the readings have been better than the current level. */
   #betterSinceUs = Infinity;
   #overrunUs = -Infinity;
 
@@ -54,24 +59,33 @@ export class Degradation {
     this.#window = callWindow({ kind: 'time', us: options.windowUs, buckets: 10 });
   }
 
-  /** A request has ended. What was left out on purpose is none: else the cure would look like health, or like illness. */
+  /**
+   * Records a completed request. Do not count requests that were shed, because they would distort
+   * the success rate.
+   */
   called(wentWell: boolean): void {
     this.#window.add(this.#nowUs(), !wentWell, false);
     this.#look();
   }
 
-  /** Somebody was turned away for want of room. */
+  /** Records a request that was rejected for lack of capacity. */
   overrun(): void {
     this.#overrunUs = this.#nowUs();
     this.#look();
   }
 
-  /** A request was left out. When nobody asks for anything else, the level falls all the same: else nobody would ever be served again. */
+  /**
+   * Records a request that was shed. This lets the level fall even if all requests are shed, so
+   * that the service can recover.
+   */
   leftOut(): void {
     this.#look();
   }
 
-  /** People say so: wrong answers are seen by nobody else, and only they end it. */
+  /**
+   * Sets the level manually. Only an operator can detect wrong results, so `critical` is entered
+   * and left this way.
+   */
   byHand(level: DegradationLevel): void {
     this.level = level;
     this.#betterSinceUs = Infinity;
@@ -81,7 +95,7 @@ export class Degradation {
     return levelOf(reading);
   }
 
-  /** With so few calls nothing can be said. */
+  /** Returns whether there are too few calls for the success rate to be meaningful. */
   protected isTooFew(calls: number): boolean {
     return calls < this.options.minCalls;
   }
@@ -107,7 +121,7 @@ export class Degradation {
     if (change > 0 || this.isLower(nowUs - this.#betterSinceUs)) this.byHand(level);
   }
 
-  /** Where too little is known, a little more is tried. */
+  /** Returns the next lower level. With too little data, the service tries to serve more. */
   #oneLower(): DegradationLevel {
     return LEVELS[Math.max(0, LEVELS.indexOf(this.level) - 1)]!;
   }

@@ -1,12 +1,17 @@
 import { keyNumber, otherNumber } from './key-number.ts';
 
 const ROWS = 4;
-/** Counts stop here: more says nothing more. */
+/** Counters saturate at this value, because higher counts add no information. */
 const MOST = 15;
-/** After so many questions for each entry all counts are halved, so that old fame fades. */
+/**
+ * All counts are halved after this many accesses per cache entry, so that old popularity decays.
+ */
 const MEMORY = 10;
 
-/** Roughly how often keys were asked for lately, in little room (a count-min sketch, as in Einziger et al. 2017, TinyLFU). */
+/**
+ * Estimates recent access frequencies in little memory. This is the count-min sketch of TinyLFU
+ * (Einziger et al. 2017).
+ */
 export class FrequencySketch {
   readonly #counts: Uint8Array;
   readonly #width: number;
@@ -30,7 +35,7 @@ export class FrequencySketch {
     this.#left = this.#memory;
   }
 
-  /** Never too few, for what has not faded. */
+  /** Returns the estimated frequency. Apart from decay and saturation, it never underestimates. */
   of(key: string): number {
     return Math.min(...this.#placesOf(key).map((at) => this.#counts[at]!));
   }

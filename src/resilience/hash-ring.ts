@@ -1,7 +1,7 @@
 import { firstAtLeast } from '../util/lists.ts';
 import { keyNumber, otherNumber } from './key-number.ts';
 
-/** As many as libketama gives a server. */
+/** The number of points per server, as in libketama. */
 const POINTS = 160;
 
 /**
@@ -9,7 +9,7 @@ const POINTS = 160;
  * leaves, only its own keys move. More points for each server give a more even distribution.
  */
 export class HashRing {
-  /** Where the points stand on the ring, rising, and whose each is. */
+  /** The ring positions in ascending order. `#servers` holds the owner of each. */
   readonly #places: readonly number[];
   readonly #servers: readonly number[];
 
@@ -23,7 +23,9 @@ export class HashRing {
     this.#servers = all.map(({ server }) => server);
   }
 
-  /** The server of a key, without those that are out; -1: all are. */
+  /**
+   * Returns the index of a key's server, skipping ejected servers. Returns -1 if all are ejected.
+   */
   serverOf(key: string, isOut: (server: number) => boolean = () => false): number {
     const servers = this.#servers;
     const first = firstAtLeast(this.#places, placeOf(key));

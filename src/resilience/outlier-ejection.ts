@@ -1,14 +1,20 @@
 const SECOND_US = 1_000_000;
 
-/** When a `Balancer` stops using a failing server, and for how long. */
+/**
+ * The conditions under which a `Balancer` ejects a failing server, and the duration of the
+ * ejection.
+ */
 export interface EjectionOptions {
-  /** So many failures in a row take a server out. */
+  /** The number of consecutive failures that eject a server. */
   readonly failures: number;
-  /** For how long the first time; the n-th time n times as long. */
+  /** The duration of the first ejection. The nth ejection lasts n times as long. */
   readonly baseUs: number;
-  /** But no longer than this. */
+  /** The maximum duration of an ejection. */
   readonly maxUs: number;
-  /** No more than this share of the servers is out at a time: when all are a little ill, somebody must work. */
+  /**
+   * The maximum percentage of servers that are ejected at once, so that some remain if all are
+   * degraded.
+   */
   readonly maxPercent: number;
 }
 
@@ -18,11 +24,16 @@ export const EJECTION_PRESETS = {
   envoy: { failures: 5, baseUs: 30 * SECOND_US, maxUs: 300 * SECOND_US, maxPercent: 10 },
   /** nginx, ngx_http_upstream.c: `max_fails=1 fail_timeout=10s`. */
   nginx: { failures: 1, baseUs: 10 * SECOND_US, maxUs: 10 * SECOND_US, maxPercent: 100 },
-  /** twemproxy, nc_conf.h: `server_failure_limit` and `server_retry_timeout`, with `auto_eject_hosts`, which it has not by itself. */
+  /**
+   * twemproxy, nc_conf.h: `server_failure_limit` and `server_retry_timeout` with
+   * `auto_eject_hosts`, which is off by default.
+   */
   twemproxy: { failures: 2, baseUs: 30 * SECOND_US, maxUs: 30 * SECOND_US, maxPercent: 100 },
 } as const satisfies Record<string, EjectionOptions>;
 
-/** Takes servers that fail out of the pool for a while, by what their callers see of them. */
+/**
+ * Temporarily removes failing servers from the pool, based on the results that the caller observes.
+ */
 export class OutlierEjection {
   protected readonly options: EjectionOptions;
   readonly #nowUs: () => number;
@@ -42,7 +53,7 @@ export class OutlierEjection {
     return this.#outUntilUs[server]! > this.#nowUs();
   }
 
-  /** Whether so many of so many servers may be out together. */
+  /** Returns whether `out` of `servers` servers may be ejected at once. */
   protected mayBeOut(out: number, servers: number): boolean {
     return 100 * out <= this.options.maxPercent * servers;
   }

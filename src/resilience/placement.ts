@@ -1,9 +1,9 @@
 import { HashRing } from './hash-ring.ts';
 import { keyNumber } from './key-number.ts';
 
-/** `modulo`: by the number of servers, which moves nearly all keys when it changes. */
+/** With `modulo`, nearly all keys move when the number of servers changes. */
 export const PLACEMENTS = ['modulo', 'ring'] as const;
-/** How a `Placement` assigns keys: `modulo` the number of servers, or on a hash `ring`. */
+/** The sharding policy of a `Placement`: `modulo` the number of servers, or a hash `ring`. */
 export type PlacementPolicy = (typeof PLACEMENTS)[number];
 
 /** Assigns each key to one of several servers. */
@@ -16,7 +16,10 @@ export class Placement {
     this.#ring = policy === 'ring' ? new HashRing(servers) : null;
   }
 
-  /** Keys of servers that are out belong to others meanwhile. With nobody left, everybody is asked again. */
+  /**
+   * Returns the index of a key's server. The keys of ejected servers move to the others, unless all
+   * are ejected.
+   */
   serverOf(key: string, isOut?: (server: number) => boolean): number {
     const all = this.#all;
     if (all.length === 1) return 0;

@@ -9,7 +9,7 @@ const ALL = 2 ** 32;
  * first.
  */
 export class Popularity {
-  /** Up to which number of 2^32 each is drawn. */
+  /** The cumulative distribution, scaled to 2^32. */
   readonly #upTo: Float64Array;
 
   constructor(things: number, skew: number) {
@@ -24,12 +24,12 @@ export class Popularity {
     });
   }
 
-  /** Which one, counted from 0. */
+  /** Returns the zero-based rank of a random key. */
   draw(stream: RandomStream): number {
     return firstAtLeast(this.#upTo, stream.below(ALL) + 1);
   }
 
-  /** Which part of all draws it is. */
+  /** Returns the probability of the key with this zero-based rank. */
   shareOf(thing: number): number {
     return (this.#upTo[thing]! - (this.#upTo[thing - 1] ?? 0)) / ALL;
   }

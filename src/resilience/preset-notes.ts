@@ -3,7 +3,7 @@ import type { CACHE_PRESETS } from './cache.ts';
 import type { EJECTION_PRESETS } from './outlier-ejection.ts';
 import type { REDELIVERY_PRESETS } from './redelivery.ts';
 
-/** What a preset takes from a real product, where that says so, and what it leaves out. */
+/** Documents a preset: the behavior that it models, the source, and the features that it omits. */
 export interface PresetNote {
   readonly says: string;
   readonly source: string;
@@ -14,78 +14,77 @@ type NotesOf<Presets> = Readonly<Record<keyof Presets, PresetNote>>;
 
 export const BREAKER_NOTES: NotesOf<typeof BREAKER_PRESETS> = {
   resilience4j: {
-    says: 'opens for 60 s when half of the last 100 calls failed, or all took 60 s; ten probes',
+    says: 'opens for 60 s when half of the last 100 calls failed, or all took over 60 s; ten probes',
     source: 'resilience4j 2, CircuitBreakerConfig.java',
-    lacks: 'exceptions that count or do not, states that somebody forces',
+    lacks: 'exception filters, forced states',
   },
   hystrix: {
     says: 'opens for 5 s when half of at least 20 calls in 10 s failed; one probe',
     source: 'Hystrix 1.5, HystrixCommandProperties.java',
-    lacks: 'thread pools (`atATime` bounds calls), caches of requests, requests that are collapsed',
+    lacks: 'thread pools (`maxConcurrency` limits calls), request caching, request collapsing',
   },
   sentinel: {
-    says: 'opens for 10 s when more than half of at least 5 calls in a second failed; one probe',
+    says: 'opens for 10 s when more than half of at least 5 calls in one second failed; one probe',
     source: 'Sentinel 1.8, DegradeRule.java; ratio and time as in its demo',
-    lacks:
-      'breaking by slow calls or by a number of failures; rules for flow, hot parameters, the system',
+    lacks: 'breaking on slow calls or on a failure count; flow, hot parameter and system rules',
   },
   opossum: {
-    says: 'opens for 30 s when more than half of the calls in 10 s failed, also the first; one probe',
+    says: 'opens for 30 s when more than half of the calls in 10 s failed, with no minimum; one probe',
     source: 'opossum 10, lib/circuit.js',
-    lacks: 'warm-up, caches, its own limit of 10 s for a call (`timeout`)',
+    lacks: 'warm-up, caching, its own 10 s call timeout (`timeout`)',
   },
 };
 
 export const EJECTION_NOTES: NotesOf<typeof EJECTION_PRESETS> = {
   envoy: {
-    says: 'five failures in a row take a server out for 30 s, then for longer; at most a tenth of them',
+    says: 'five consecutive failures eject a server for 30 s, longer each time; at most 10% of the servers',
     source: 'Envoy, outlier_detection.proto',
-    lacks: 'ejection by rate of success and by share of failures',
+    lacks: 'ejection by success rate or failure percentage',
   },
   nginx: {
-    says: 'one failure takes a server out for 10 s',
+    says: 'one failure ejects a server for 10 s',
     source: 'nginx, ngx_http_upstream.c',
-    lacks: 'weights, slow starts, health checks',
+    lacks: 'weights, slow start, health checks',
   },
   twemproxy: {
-    says: 'two failures in a row take a server out for 30 s',
+    says: 'two consecutive failures eject a server for 30 s',
     source: 'twemproxy, nc_conf.h, with `auto_eject_hosts`',
-    lacks: 'all else that the proxy does',
+    lacks: 'all other proxy features',
   },
 };
 
 export const CACHE_NOTES: NotesOf<typeof CACHE_PRESETS> = {
   spring: {
-    says: 'entries stay until a write evicts them, also absent ones; all who miss ask',
+    says: 'entries, including null values, stay until a write evicts them; concurrent misses each load the key',
     source: 'Spring 6, @Cacheable and @CacheEvict with ConcurrentMapCacheManager',
-    lacks: 'conditions, `sync`, other managers',
+    lacks: 'conditions, `sync`, other cache managers',
   },
   caffeine: {
-    says: 'entries stay; one caller loads a key for all; what is rarely used goes first',
+    says: 'entries never expire; concurrent misses share one load; rarely used entries are evicted first',
     source: 'Caffeine 3, `Caffeine.newBuilder().build(loader)`',
-    lacks: 'its small window for new entries, refreshing, weights, weak references',
+    lacks: 'the admission window for new entries, refresh, weights, weak references',
   },
 };
 
 export const REDELIVERY_NOTES: NotesOf<typeof REDELIVERY_PRESETS> = {
   kafka: {
-    says: 'a message that fails is delivered again without end, and those behind it wait',
-    source: 'a Kafka consumer that commits only what is done',
-    lacks: 'consumers that come and go, offsets that are committed by time',
+    says: 'a failing message is redelivered forever and blocks the later ones',
+    source: 'a Kafka consumer that commits offsets only after processing',
+    lacks: 'consumer rebalancing, periodic auto-commit',
   },
   'spring-kafka': {
-    says: 'ten attempts without a pause, then it is dropped',
+    says: 'ten attempts without a delay, then the message is dropped',
     source: 'Spring Kafka 3, DefaultErrorHandler, SeekUtils.DEFAULT_BACK_OFF',
-    lacks: 'topics for retries, a recoverer that publishes what failed',
+    lacks: 'retry topics, a recoverer that publishes failed messages',
   },
   rocketmq: {
-    says: '17 attempts with growing pauses, then it is put aside; others pass',
+    says: '17 attempts with increasing delays, then the message is dead-lettered; later messages are not blocked',
     source: 'RocketMQ 5, DefaultMQPushConsumer.maxReconsumeTimes, messageDelayLevel',
-    lacks: 'consumers that keep an order',
+    lacks: 'ordered consumers',
   },
   rabbitmq: {
-    says: '21 attempts, then it is put aside',
-    source: 'RabbitMQ 4, quorum queues with an exchange for dead letters',
-    lacks: 'classic queues, which deliver without end',
+    says: '21 attempts, then the message is dead-lettered',
+    source: 'RabbitMQ 4, quorum queues with a dead-letter exchange',
+    lacks: 'classic queues, which redeliver forever',
   },
 };

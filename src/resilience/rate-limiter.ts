@@ -6,10 +6,13 @@ export type RatePolicy = (typeof RATE_POLICIES)[number];
 /** The algorithm and the rate of a `RateLimiter`. */
 export interface RateLimiterOptions {
   readonly policy: RatePolicy;
-  /** So many requests in each window; a token bucket is filled at that rate. */
+  /** The number of requests per window. A token bucket refills at this rate. */
   readonly limit: number;
   readonly windowUs: number;
-  /** Of a token bucket: how many may come at once after a quiet time. Others do not look at it. */
+  /**
+   * The capacity of a token bucket, which is the largest burst after an idle period. Other policies
+   * ignore it.
+   */
   readonly burst: number;
 }
 
@@ -21,12 +24,12 @@ export interface RateLimiterOptions {
 export class RateLimiter {
   readonly #options: RateLimiterOptions;
   readonly #nowUs: () => number;
-  /** When the last requests passed, as many as fit into a window; the next place is that of the oldest. */
+  /** A ring buffer with the admission times of the last `limit` requests. */
   readonly #passedUs: Float64Array;
   #oldest = 0;
   #windowBeganUs = 0;
   #inWindow = 0;
-  /** When the next request would be due if all kept their distance (GCRA, ITU-T I.371). */
+  /** The theoretical arrival time of the next request (GCRA, ITU-T I.371). */
   #dueUs = 0;
 
   constructor(options: RateLimiterOptions, nowUs: () => number) {
@@ -49,7 +52,10 @@ export class RateLimiter {
     }
   }
 
-  /** As if each request took its part of the window, and so many might come early. */
+  /**
+   * Each request takes an equal slice of the window, and up to `burst` requests may arrive
+   * together.
+   */
   #keepsDistance(burst: number): boolean {
     const { limit, windowUs } = this.#options;
     const nowUs = this.#nowUs();
@@ -60,7 +66,7 @@ export class RateLimiter {
     return true;
   }
 
-  /** Time in which nobody came is not saved up without end. */
+  /** Idle time does not accumulate beyond the burst. */
   protected dueUs(dueUs: number, nowUs: number): number {
     return Math.max(dueUs, nowUs);
   }

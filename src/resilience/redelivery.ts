@@ -1,15 +1,15 @@
 const SECOND_US = 1_000_000;
 const MINUTE_US = 60 * SECOND_US;
 
-/** How a queue retries a message that its consumer fails to process. */
+/** The retry policy of a queue for a message that its consumer fails to process. */
 export interface RedeliveryOptions {
-  /** How often it is delivered in all. */
+  /** The total number of delivery attempts. */
   readonly attempts: number;
-  /** The pause after each failure; the last one stands for all that follow. */
+  /** The delay after each failure. The last value applies to all later failures. */
   readonly pausesUs: readonly number[];
-  /** Whether those behind it wait meanwhile. */
+  /** Whether the message stays at the head of the queue and blocks the later ones. */
   readonly keepsPlace: boolean;
-  /** Put aside for people to look at, or gone. */
+  /** Whether the message is dead-lettered (`set-aside`) or dropped after the last attempt. */
   readonly atLast: 'set-aside' | 'dropped';
 }
 
@@ -17,11 +17,19 @@ const RETRY_SOON_US = 50_000;
 
 /** The default redelivery settings of well-known message brokers and clients. */
 export const REDELIVERY_PRESETS = {
-  /** A Kafka consumer that commits only what is done, and begins again where it was. */
+  /**
+   * A Kafka consumer that commits offsets only after processing, and retries from the same offset.
+   */
   kafka: { attempts: Infinity, pausesUs: [RETRY_SOON_US], keepsPlace: true, atLast: 'dropped' },
-  /** Spring Kafka 3, DefaultErrorHandler with SeekUtils.DEFAULT_BACK_OFF: ten attempts without a pause, then a line in its log. */
+  /**
+   * Spring Kafka 3, DefaultErrorHandler with SeekUtils.DEFAULT_BACK_OFF: ten attempts without a
+   * delay, then the failure is only logged.
+   */
   'spring-kafka': { attempts: 10, pausesUs: [0], keepsPlace: true, atLast: 'dropped' },
-  /** RocketMQ 5, DefaultMQPushConsumer.maxReconsumeTimes and the broker's messageDelayLevel from the third on. */
+  /**
+   * RocketMQ 5, DefaultMQPushConsumer.maxReconsumeTimes and the broker's messageDelayLevel from
+   * level 3 on.
+   */
   rocketmq: {
     attempts: 17,
     pausesUs: [
@@ -32,7 +40,7 @@ export const REDELIVERY_PRESETS = {
     keepsPlace: false,
     atLast: 'set-aside',
   },
-  /** RabbitMQ 4, quorum queues: a delivery limit of 20, with an exchange for dead letters. */
+  /** RabbitMQ 4, quorum queues: a delivery limit of 20, with a dead-letter exchange. */
   rabbitmq: { attempts: 21, pausesUs: [0], keepsPlace: true, atLast: 'set-aside' },
 } as const satisfies Record<string, RedeliveryOptions>;
 

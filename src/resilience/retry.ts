@@ -2,16 +2,21 @@ import type { RandomStream } from '../sim/engine/random.ts';
 
 /** The attempts, backoff and budget of a `Retry`. */
 export interface RetryOptions {
-  /** How often something is tried in all. */
+  /** The total number of attempts, including the first. */
   readonly attempts: number;
-  /** Pause before the second attempt; it doubles with each further one when `doubles`. */
+  /**
+   * The delay before the second attempt. If `doubles` is set, it doubles with each further attempt.
+   */
   readonly pauseUs: number;
   readonly doubles: boolean;
-  /** Draws each pause from 0 to its full length, so that callers who failed together do not come back together. */
+  /**
+   * Whether each delay is random between 0 and its full length, so that callers that failed
+   * together do not retry together.
+   */
   readonly jitter: boolean;
   /**
-   * How many retries there may be for 100 calls, in the long run; Infinity: any number. Without it, everybody who is told to come
-   * back adds to the load that turned them away.
+   * The long-run number of retries allowed per 100 calls, or Infinity for no limit. Without a
+   * budget, retries add to the overload that caused the failures.
    */
   readonly budgetPercent: number;
 }
@@ -28,7 +33,7 @@ export const RESILIENCE4J_RETRY: RetryOptions = {
   budgetPercent: Infinity,
 };
 
-/** So many retries may be saved up. */
+/** The maximum number of retries that the budget can accumulate. */
 const BUDGET_SIZE = 10;
 
 /**
@@ -38,7 +43,7 @@ const BUDGET_SIZE = 10;
 export class Retry {
   readonly #options: RetryOptions;
   readonly #stream: RandomStream;
-  /** In hundredths of a retry. */
+  /** The capacity of the budget, in hundredths of a retry. */
   readonly #most: number;
   #saved: number;
 
@@ -49,12 +54,12 @@ export class Retry {
     this.#saved = this.#most;
   }
 
-  /** A call is made for the first time. */
+  /** Records the first attempt of a call, which adds to the retry budget. */
   called(): void {
     this.#saved = Math.min(this.#most, this.#saved + this.#options.budgetPercent);
   }
 
-  /** How long to wait before the next attempt, after so many have failed; null: it is over. */
+  /** Returns the delay before the next attempt after `failed` failures, or null to give up. */
   pauseUs(failed: number): number | null {
     const { attempts, pauseUs, doubles, jitter } = this.#options;
     if (failed >= attempts || !this.isInBudget(this.#saved)) return null;
@@ -63,7 +68,7 @@ export class Retry {
     return jitter ? this.drawn(longestUs) : longestUs;
   }
 
-  /** `saved`: hundredths of a retry. */
+  /** Returns whether the budget allows a retry. `saved` is in hundredths of a retry. */
   protected isInBudget(saved: number): boolean {
     return saved >= 100;
   }

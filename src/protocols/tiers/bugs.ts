@@ -69,10 +69,10 @@ class TakesCopiesForNew extends Service {
 export const bugs: readonly PlantedBug<TierClasses>[] = [
   {
     id: 'writes-again',
-    mutation: 'A database carries out a write again that its caller repeats after silence.',
+    mutation: 'A database executes a write again when its caller retries after a timeout.',
     source: 'classic: retries without an idempotency key',
     caughtBy: ['linearizable'],
-    needs: ['a lost answer, and a later write of the same key'],
+    needs: ['a lost response, and a later write to the same key'],
     rarity: 'easy',
     setup: {
       serverNames: ['shop', 'db'],
@@ -86,10 +86,10 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
   {
     id: 'fills-without-leave',
     mutation:
-      'A cache takes a value from whoever brings it, also when the key was changed since it was read.',
+      'A cache accepts a fill without checking its lease, even if the key was written after the read.',
     source: 'Nishtala et al. 2013 (Scaling Memcache at Facebook), §3.2.1',
     caughtBy: ['linearizable'],
-    needs: ['a read of the data that a write overtakes'],
+    needs: ['a database read that a write overtakes'],
     rarity: 'medium',
     setup: {
       serverNames: ['shop', 'redis', 'db'],
@@ -102,10 +102,10 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
   },
   {
     id: 'begins-empty',
-    mutation: 'A queue that is back after a crash forgets what it has still to pass on.',
-    source: 'classic: a queue in memory',
+    mutation: 'A queue loses its undelivered writes when it restarts.',
+    source: 'classic: an in-memory queue',
     caughtBy: ['promises-kept', 'kept-order'],
-    needs: ['the end of the queue while writes wait'],
+    needs: ['a crash of the queue while writes are waiting'],
     rarity: 'easy',
     setup: {
       serverNames: ['shop', 'queue', 'db'],
@@ -121,9 +121,8 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
   },
   {
     id: 'serves-before-it-has',
-    mutation:
-      'A new database answers for its keys before it has fetched them from their old place.',
-    source: 'classic: resharding without a copy',
+    mutation: 'A new database serves its keys before fetching them from their previous server.',
+    source: 'classic: resharding without copying the data',
     caughtBy: ['linearizable'],
     needs: ['a key that was written before it moved'],
     rarity: 'easy',
@@ -142,10 +141,10 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
   {
     id: 'takes-any-line',
     mutation:
-      'A queue gives the next write to any consumer, also when another one has the same key.',
+      'A queue assigns each write to any consumer, even if another one is processing the same key.',
     source: 'classic: messages without a partition key',
     caughtBy: ['kept-order'],
-    needs: ['two writes of a key at once'],
+    needs: ['two concurrent writes to one key'],
     rarity: 'easy',
     setup: {
       serverNames: ['shop', 'queue', 'db'],
@@ -157,8 +156,8 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
   },
   {
     id: 'leaves-out-everything',
-    mutation: 'A service in trouble turns away the essential with the rest.',
-    source: 'classic: degradation without classes of requests',
+    mutation: 'A degraded service rejects essential requests along with the others.',
+    source: 'classic: degradation without request priorities',
     caughtBy: ['essentials-served'],
     needs: ['a database that fails'],
     rarity: 'easy',
@@ -170,17 +169,17 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
         },
       },
       faults: [{ id: 'dead', at: '500ms', kind: 'kill', target: 'db', for: '2s' }],
-      // On links that lose messages the trouble does not end, and with it what is left out.
+      // On lossy links the failures never stop, so the service stays degraded.
       breaks: ['liveness'],
     },
     classes: { service: LeavesOutEverything },
   },
   {
     id: 'takes-copies-for-new',
-    mutation: 'A service does the work of a request again that the network brings twice.',
+    mutation: 'A service executes a request again if the network duplicates it.',
     source: 'classic',
     caughtBy: ['one-fate', 'linearizable'],
-    needs: ['messages that arrive twice'],
+    needs: ['duplicated messages'],
     rarity: 'easy',
     classes: { service: TakesCopiesForNew },
   },

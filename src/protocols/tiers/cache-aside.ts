@@ -20,30 +20,33 @@ import type { Source } from './service.ts';
 const NOTHING: Got = { type: 'Got', entry: null, lease: null };
 const NOT_DONE: Done = { type: 'Done', isKept: false };
 const ABSENT: Answer = { type: 'Answer', status: 'ok', value: null, exists: false, reason: null };
-/** No run is that long. */
+/** A TTL that is longer than any run. */
 const FOR_EVER_US = Number.MAX_SAFE_INTEGER / 2;
-/** How often who has no lease looks whether the key is there by now. */
+/** The interval at which a reader without the lease polls for the key. */
 const LOOK_AGAIN_US = 5_000;
 
 /**
- * Cache-aside: the service looks into the cache, asks the data itself for what is missing, and puts it there. Between the two
- * anything may happen: what a write does to the entry decides what others read then.
+ * The cache-aside pattern. The service reads the cache, loads a missing key from the database, and
+ * stores it in the cache. Writes can race with that sequence, so the `onWrite` policy determines
+ * which values readers see.
  */
 export class CacheAside implements Source {
   readonly #env: NodeEnv;
   readonly #data: DirectSource;
-  /** The cache; or one in the memory of this very process. */
+  /** The remote cache servers, or an in-process cache. */
   readonly #at: CacheServers | CacheServer;
   readonly #meetings: Meetings;
   readonly #use: CacheUse;
   readonly #monitor: TiersMonitor | null;
-  /** Missing keys that somebody asks for, and where others wait for the answer. */
+  /**
+   * The missing keys that are being loaded, each with the rendezvous at which other readers wait.
+   */
   readonly #asking = new Map<string, number>();
-  /** Keys that the cache has and the data has not, with the requests that wrote them since. */
+  /** For write-behind, the dirty keys and the ids of the writes that have not been flushed. */
   readonly #behind = new Map<string, string[]>();
-  /** Keys that have a row. Null: none is kept. */
+  /** The keys that have a row, or null if there is no filter. */
   readonly #filter: BloomFilter | null;
-  /** Whether it knows of all that were there before. */
+  /** True once the filter contains all keys that existed at startup. */
   #isFilterWhole = false;
 
   constructor(
@@ -75,7 +78,10 @@ export class CacheAside implements Source {
     });
   }
 
-  /** Reads so many keys of the workload, some at a time. `then`: with all of them together. */
+  /**
+   * Reads the first `keys` keys of the workload with limited concurrency, and passes all results to
+   * `then`.
+   */
   #readFirst(keys: number, then: (found: ReadonlyMap<string, Answer>) => void): void {
     const atATime = Math.min(keys, this.#use.warmUpAtATime);
     const found = new Map<string, Answer>();
@@ -97,7 +103,7 @@ export class CacheAside implements Source {
       const { entry, lease } = got;
       this.#monitor?.lookedUp(entry !== null);
       if (entry !== null) return { type: 'Answer', status: 'ok', reason: null, ...entry };
-      // A cache that is silent gives nobody leave: there is nothing to wait for.
+      // An unresponsive cache grants no leases, so waiting for one is pointless.
       if (this.#use.lease && got === NOTHING) return yield* this.#data.read(key, 'miss');
       if (this.#use.lease && lease === null) yield* this.#env.sleep(LOOK_AGAIN_US);
       else if (this.#use.coalesce && this.#asking.has(key))
@@ -106,7 +112,7 @@ export class CacheAside implements Source {
     }
   }
 
-  /** Asks the data itself, and lets the others know. */
+  /** Loads a key from the database, shares the result with coalesced readers, and caches it. */
   *#fill(key: string, lease: number | null): Task<Answer> {
     const meeting = this.#use.coalesce ? this.#meetings.begin() : null;
     if (meeting !== null) this.#asking.set(key, meeting);
@@ -142,14 +148,17 @@ export class CacheAside implements Source {
     const before = onWrite === 'delete-before' || onWrite === 'delete-twice';
     if (before) yield* this.#delete(key);
     const answer = yield* this.#data.write(request);
-    // Whether it was written or not: it may have been.
+    // Invalidate even after an error, because the write may have succeeded.
     if (onWrite === 'delete-after') yield* this.#delete(key);
     if (onWrite === 'delete-twice') this.#env.spawn(this.#deleteLater(key, againUs));
     if (onWrite === 'set-after') yield* this.#put(key, { ...answer, value }, null);
     return answer;
   }
 
-  /** Done when the cache has it. The data is told later, of several writes in between only the last one. */
+  /**
+   * Completes once the cache has the value. The database later receives only the latest value of
+   * each key.
+   */
   *#writeBehind(request: Write): Task<Answer> {
     const { key, value, id } = request;
     const entry: Entry = { value, exists: true };
@@ -171,7 +180,7 @@ export class CacheAside implements Source {
       yield* this.#env.sleep(this.#use.againUs);
       const ids: readonly string[] = this.#behind.get(key)!;
       const got = yield* this.#ask<Got>({ type: 'Get', key, lease: false }, NOTHING);
-      // A cache that is silent may have it all the same.
+      // The cache did not respond, but it may still have the value.
       if (got === NOTHING) continue;
       const { entry } = got;
       if (entry !== null) {
@@ -183,7 +192,7 @@ export class CacheAside implements Source {
           this.#monitor?.passedOn(this.#env.id, id, tookUs);
         }
       }
-      // Evicted, or gone with the cache: nobody has it any more.
+      // If the entry was evicted or lost with the cache, these writes are lost.
       this.#behind.set(key, this.#behind.get(key)!.slice(ids.length));
     } while (this.#behind.get(key)!.length > 0);
     this.#behind.delete(key);
@@ -198,14 +207,14 @@ export class CacheAside implements Source {
     yield* this.#ask({ type: 'Delete', key }, NOT_DONE);
   }
 
-  /** A cache that does not answer in time has nothing to say. */
+  /** Sends a request to the cache. Returns `fallback` on a timeout. */
   #ask<Reply extends Message>(request: CacheRequest, otherwise: Reply): Task<Reply> {
     const at = this.#at;
     return at instanceof CacheServer ? answerOf(at, request) : at.ask(request, otherwise);
   }
 }
 
-/** Within the service: nobody waits for it. */
+/** Calls an in-process cache, which responds synchronously. */
 // eslint-disable-next-line require-yield -- callers expect a task
 function* answerOf<Reply extends Message>(cache: CacheServer, request: CacheRequest): Task<Reply> {
   return cache.answered(request) as Message as Reply;

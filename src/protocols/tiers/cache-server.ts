@@ -3,12 +3,15 @@ import type { Message, NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env
 import type { TierConfig } from './config.ts';
 import type { CacheRequest, Done, Entry, Got, Put } from './messages.ts';
 
-/** A lease that is not used for so long is given to somebody else. */
+/** An unused lease expires after this time, so that another reader can take it. */
 const LEASE_US = 10_000_000;
 const DONE: Done = { type: 'Done', isKept: true };
 const NO_ROOM: Done = { type: 'Done', isKept: false };
 
-/** A cache as a server of its own, as Redis or memcached, or within a service: what is in it is gone when its process is. */
+/**
+ * An in-memory cache, either a separate server like Redis or memcached, or embedded in a service. A
+ * crash loses its contents.
+ */
 export class CacheServer implements NodeProgram {
   readonly #env: NodeEnv;
   protected readonly cache: Cache<Entry>;
@@ -49,7 +52,7 @@ export class CacheServer implements NodeProgram {
     }
   }
 
-  /** Who fills in a missing key may come too late: then its leave is void. */
+  /** A fill with a lease fails if a write or delete has invalidated that lease. */
   protected put({ key, entry, ttlUs, lease }: Put): boolean {
     return lease === null
       ? this.cache.set(key, entry, ttlUs)

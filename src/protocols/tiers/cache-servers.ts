@@ -4,7 +4,10 @@ import type { Message, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import type { CacheUse } from './config.ts';
 import type { CacheRequest } from './messages.ts';
 
-/** Cache servers, each with its part of the keys. One that is silent may be left out for a while: others have its keys then. */
+/**
+ * A client for sharded cache servers. With outlier ejection, the keys of an unresponsive server
+ * temporarily move to the others.
+ */
 export class CacheServers {
   readonly #env: NodeEnv;
   readonly #ids: readonly NodeId[];
@@ -27,7 +30,7 @@ export class CacheServers {
         : new OutlierEjection(ids.length, EJECTION_PRESETS[ejection], () => env.monotonicUs());
   }
 
-  /** `otherwise`: what it comes to when there is no answer in time. */
+  /** Sends a request to the key's server. Returns `fallback` on a timeout. */
   *ask<Reply extends Message>(request: CacheRequest, otherwise: Reply): Task<Reply> {
     const ejection = this.#ejection;
     const server = this.#placement.serverOf(

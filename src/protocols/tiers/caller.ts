@@ -10,18 +10,23 @@ import type { Meetings } from './meetings.ts';
 import { answerIn, refused, type Answer, type Request } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 
-/** The tier that is asked. */
+/** The tier that a {@link Caller} sends requests to. */
 export interface Target {
   readonly name: string;
   readonly servers: readonly NodeId[];
-  /** Which of them has a key, where each has its own part; null: any of them will do. */
+  /**
+   * For a sharded tier, returns the index of a key's server. Null if any server can handle any key.
+   */
   readonly placeOf: ((key: string) => number) | null;
 }
 
-/** How long the new place of a key is left alone before it is asked again. */
+/** The delay before retrying a request for a key that has moved. */
 const MOVING_US = 5_000;
 
-/** Asks one other tier, with all that stands between: retry, circuit breaker, bulkhead, balancer, hedging. */
+/**
+ * Calls one downstream tier, with retries, a circuit breaker, a bulkhead, load balancing and
+ * hedging.
+ */
 export class Caller {
   readonly #env: NodeEnv;
   readonly #target: Target;
@@ -85,13 +90,16 @@ export class Caller {
     }
   }
 
-  /** The same once more, which is a cause of its own. */
+  /** Returns the request for a retry or a hedge, which counts as a separate cause of a read. */
   #again(request: Request): Request {
     this.#monitor?.retried();
     return request.type === 'Read' ? { ...request, cause: 'retry' } : request;
   }
 
-  /** What stands in the way of nobody costs nothing: each `yield*` more is one more step for every answer. */
+  /**
+   * Skips the guards if none is configured, because every extra `yield*` adds a step to each
+   * response.
+   */
   #attempt(request: Request): Task<Answer> {
     const breaker = this.#breaker;
     return breaker === null && this.#config.atATime === 0
@@ -132,7 +140,7 @@ export class Caller {
     return answer;
   }
 
-  /** Asks again where a key lives that has moved meanwhile. */
+  /** Calls the key's shard, and retries if the key has moved. */
   *#askPlace(first: Request, placeOf: (key: string) => number): Task<Answer> {
     let request = first;
     for (;;) {
@@ -153,7 +161,9 @@ export class Caller {
     return answerIn(result);
   }
 
-  /** Each has a part of the answer: it is there when the slowest has answered. */
+  /**
+   * Fans out to all servers. Each has part of the result, so the slowest determines the latency.
+   */
   *#askAll(request: Request): Task<Answer> {
     const { servers } = this.#target;
     const meeting = this.#meetings.begin();
@@ -191,7 +201,10 @@ export class Caller {
     );
   }
 
-  /** The first good answer, of one who is asked now, and of another who is asked when that takes long (Dean and Barroso 2013). */
+  /**
+   * Sends a hedged request: `later` starts if `now` is slow, and the first success wins (Dean and
+   * Barroso 2013).
+   */
   *#first(now: () => Task<Answer>, later: () => Task<Answer>): Task<Answer> {
     const meeting = this.#meetings.begin();
     /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */

@@ -8,7 +8,10 @@ import type { TiersMonitor } from './monitor.ts';
 
 type Context = ClientContext<TiersConfig, TiersMonitor>;
 
-/** Many users behind one name: each asks the first tier, by a balancer or where its key lives, and waits for so long. */
+/**
+ * One client node that stands for many concurrent users. It sends each request to the first tier,
+ * through a load balancer or to the key's shard, with a timeout.
+ */
 export class TiersClient implements ClientProgram {
   readonly #context: Context;
   readonly #first: Target;

@@ -10,16 +10,16 @@ import {
 import { shownValue } from '../kit/config/durations.ts';
 import { ConfigError } from '../kit/definition/config.ts';
 
-// Rows whose value is a section with keys of its own.
+// Config rows whose value is a nested section.
 
 interface About {
-  /** What such a section is of, for errors: `a cache`. */
+  /** The name of the section in error messages, such as `a cache`. */
   readonly of: string;
   readonly sentence: string;
   readonly example: string;
 }
 
-/** A section that may be left out: null then. */
+/** An optional nested section, which is null if it is omitted. */
 export function section<Table extends ConfigTable>(
   table: Table,
   { of, sentence, example }: About,
@@ -34,7 +34,7 @@ export function section<Table extends ConfigTable>(
   );
 }
 
-/** Such sections by name. */
+/** A map from names to nested sections. */
 export function sections<Table extends ConfigTable>(
   table: Table,
   { of, sentence, example }: About,
@@ -52,7 +52,7 @@ export function sections<Table extends ConfigTable>(
       ]),
     );
   const schema = { type: 'object', additionalProperties: sectionSchema(table) };
-  return row({ type: `by name: ${keysOf(table)}`, unit: '', schema, parse }, {}, sentence, {
+  return row({ type: `map of names to ${keysOf(table)}`, unit: '', schema, parse }, {}, sentence, {
     example,
   });
 }
@@ -79,7 +79,10 @@ function mapping(key: string, value: unknown, example: string): Readonly<Record<
   throw new ConfigError(key, `${key} is ${shownValue(value)}`, `write ${example}`);
 }
 
-/** What is wrong in it is a complaint about the key that holds it, `name` first where there are several. */
+/**
+ * Parses a nested section. Errors are reported on the enclosing key, prefixed with `name` if it is
+ * set.
+ */
 function readSection<Table extends ConfigTable>(
   of: string,
   table: Table,

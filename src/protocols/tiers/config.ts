@@ -25,7 +25,7 @@ const ejections = Object.keys(EJECTION_PRESETS) as (keyof typeof EJECTION_PRESET
 const habits = Object.keys(CACHE_PRESETS) as (keyof typeof CACHE_PRESETS)[];
 const redeliveries = Object.keys(REDELIVERY_PRESETS) as [RedeliveryPreset, ...RedeliveryPreset[]];
 
-/** A list of names; null: the file says none. */
+/** An optional list of names, which is null if it is omitted. */
 function names(sentence: string, example: string): ConfigRow<readonly string[] | null, ''> {
   const parse = (key: string, value: unknown): readonly string[] => {
     if (Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string'))
@@ -37,7 +37,7 @@ function names(sentence: string, example: string): ConfigRow<readonly string[] |
   return row({ type: 'list of names', unit: '', schema, parse }, preset, sentence, { example });
 }
 
-/** A tier by its name; null: the file says none. */
+/** An optional tier name, which is null if it is omitted. */
 function tierName(sentence: string, example: string): ConfigRow<string | null, ''> {
   const parse = (key: string, value: unknown): string => {
     if (typeof value === 'string') return value;
@@ -48,36 +48,39 @@ function tierName(sentence: string, example: string): ConfigRow<string | null, '
   return row(kind, preset, sentence, { example });
 }
 
-/** How one tier asks another. */
+/** The settings for calls from one tier to another. */
 const callTable = {
-  keys: names('The keys that live there. Without it: all that live nowhere else.', '[x, y]'),
-  timeout: period('1s', 'How long an answer is waited for; the other goes on all the same.'),
+  keys: names(
+    'Keys that are routed to this tier; by default, all keys that are not routed elsewhere.',
+    '[x, y]',
+  ),
+  timeout: period('1s', 'Timeout for a response; the called tier keeps working on the request.'),
   breaker: choice(
     ['none', ...breakers],
-    'A circuit breaker, as this library configures it when nobody says anything.',
+    'Circuit breaker, with the default settings of the named library.',
   ),
   atATime: count(
     0,
-    'How many requests may be under way there, more are refused at once: a bulkhead; 0: any number.',
+    'Bulkhead: maximum number of concurrent requests, above which calls are rejected; 0 means no limit.',
   ),
-  attempts: count(1, 'How often a request is tried in all.', [1, 10]),
-  pause: duration('100ms', 'Longest pause before the second attempt; it doubles each time.'),
-  retryBudget: count(0, 'How many retries there may be for 100 requests; 0: any number.'),
-  balancer: choice(
-    BALANCER_POLICIES,
-    'Who of several servers that keep no data gets the next request.',
+  attempts: count(1, 'Total number of attempts per request.', [1, 10]),
+  pause: duration(
+    '100ms',
+    'Maximum backoff before the second attempt; it doubles with each retry.',
   ),
+  retryBudget: count(0, 'Maximum number of retries per 100 requests; 0 means no limit.'),
+  balancer: choice(BALANCER_POLICIES, 'Load balancing policy among stateless servers.'),
   ejection: choice(
     ['none', ...ejections],
-    'Whether servers that fail get no requests for a while, by the defaults of Envoy, nginx or twemproxy.',
+    'Outlier ejection of failing servers, with the defaults of Envoy, nginx or twemproxy.',
   ),
   everyone: flag(
     false,
-    'Whether a read asks all servers of that tier, each of which has a part of the answer, and waits for the slowest.',
+    'Whether a read fans out to all servers of the tier and waits for the slowest.',
   ),
   hedgeAfter: duration(
     '0s',
-    'After which time without an answer a read asks another server as well, and takes the first answer; 0s: never.',
+    'Time after which a read is also sent to another server and the first response wins; 0s disables hedging.',
   ),
 };
 
@@ -90,178 +93,192 @@ const CACHE_WRITES = [
   'none',
 ] as const;
 
-/** Keys that are known to have a row, in few bits. */
+/** The settings of a Bloom filter of the keys that have a row. */
 const filterTable = {
-  keys: count(1000, 'How many keys of the workload it is told of when a service starts.', [1]),
+  keys: count(
+    1000,
+    'Number of workload keys that are loaded into the filter when a service starts.',
+    [1],
+  ),
   bitsPerKey: count(
     10,
-    'With 10, one absent key of 120 is still looked for; with 16, one of 2,000.',
+    'Bits per key; the false positive rate is about 1 in 120 with 10, and 1 in 2,000 with 16.',
     [1, 64],
   ),
 };
 
-/** How a tier uses a cache before those it asks. */
+/** The settings of a tier's cache. */
 const cacheTable = {
   like: choice(
     ['none', ...habits],
-    'A library, whose defaults all other keys then have: Spring with ConcurrentMapCache, or a LoadingCache of Caffeine.',
+    "Library whose defaults apply to the other keys: Spring's ConcurrentMapCache or Caffeine's LoadingCache.",
   ),
   at: tierName(
-    'The tier that is the cache; the tier itself: each of its servers has one in its own memory.',
+    "Tier that serves as the cache; the tier's own name selects an in-process cache on each server.",
     'redis',
   ),
-  ttl: period('60s', 'How long an entry lives; 0s: for ever.', { orZero: true }),
-  jitter: share(0, 'By which share of itself the life of an entry may be shorter.'),
-  timeout: period('50ms', 'How long the cache is waited for; then it has nothing.'),
+  ttl: period('60s', 'TTL of an entry; 0s means no expiry.', { orZero: true }),
+  jitter: share(0, "Maximum fraction by which an entry's TTL is randomly shortened."),
+  timeout: period('50ms', 'Timeout for the cache, after which a lookup counts as a miss.'),
   onWrite: choice(
     CACHE_WRITES,
-    'What becomes of the entry when its key is written: deleted after or before the write, or both, or set after it; write-behind: set at once, and the data is written later.',
+    'Action on a write: delete the entry after it, before it or twice, set the entry after it, or set the entry now and write the database later (write-behind).',
   ),
   again: duration(
     '500ms',
-    'How long after the write it is deleted again (delete-twice), or the data is written (write-behind).',
+    'Delay before the second delete (delete-twice) or the database write (write-behind).',
   ),
-  lease: flag(
-    false,
-    'Whether only who was given leave may fill in a missing key, and not when the key was deleted since.',
-  ),
-  coalesce: flag(false, 'Whether of several requests for one missing key only the first asks on.'),
+  lease: flag(false, 'Whether filling a missing key requires a lease, which a delete invalidates.'),
+  coalesce: flag(false, 'Whether concurrent misses for one key share a single load.'),
   warmUp: count(
     0,
-    'How many keys of the workload a service reads and puts there when it starts, of its own accord.',
+    'Number of workload keys that a service preloads into the cache when it starts.',
   ),
-  warmUpAtATime: count(20, 'How many of them at a time.', [1], { needs: 'warmUp' }),
-  absent: duration('0s', 'How long it is remembered that a key has no row; 0s: not at all.'),
+  warmUpAtATime: count(20, 'Maximum number of concurrent warm-up reads.', [1], { needs: 'warmUp' }),
+  absent: duration(
+    '0s',
+    'TTL of negative entries for keys without a row; 0s disables negative caching.',
+  ),
   filter: section(filterTable, {
     of: 'a Bloom filter',
     sentence:
-      'A Bloom filter in each process, which knows of rows that were there when it started, and of those that it writes itself: for other keys nobody is asked.',
+      'Per-process Bloom filter of the rows that existed at startup or that the process wrote; other keys skip the lookup.',
     example: '{ keys: 200 }',
   }),
   placement: choice(
     PLACEMENTS,
-    'Which of several cache servers has a key: by their number, or on a ring, where few keys move when one is left out.',
+    'Sharding of keys among cache servers: modulo their number, or by consistent hashing on a ring.',
   ),
   ejection: choice(
     ['none', ...ejections],
-    'Whether cache servers that are silent are left out for a while, and others have their keys.',
+    'Outlier ejection of unresponsive cache servers, whose keys move to the other servers.',
   ),
 };
 
-/** When a service does without some of its work, by how its requests go. */
+/** The settings for degrading a service based on its success rate. */
 const levelTable = {
-  essential: names('Keys that are served at every level; at `error` no others are.', '[y]'),
-  window: period('10s', 'The time over which requests are counted.'),
-  minCalls: count(20, 'With fewer in it the level stays as it is.'),
-  hold: duration('10s', 'How long things must be better before the level is lowered.'),
+  essential: names(
+    'Keys that are served at every level; at `error`, no other keys are served.',
+    '[y]',
+  ),
+  window: period('10s', 'Window over which the success rate is measured.'),
+  minCalls: count(20, 'Minimum number of requests in the window for the success rate to count.'),
+  hold: duration('10s', 'Time for which conditions must stay better before the level is lowered.'),
 };
 
-/** How many requests a service takes in a time. */
+/** The settings of a service's rate limit. */
 const limitTable = {
   policy: choice(
     RATE_POLICIES,
-    'How it counts: by tokens that come at the rate, by the last window, by the clock, or at equal distances.',
+    'Rate limiting algorithm: token bucket, sliding window, fixed window or evenly paced.',
   ),
-  requests: count(100, 'So many in each window.', [1]),
-  window: period('1s', 'The time that the limit speaks of.'),
-  burst: count(10, 'Of a token bucket: how many may come at once after a quiet time.', [1]),
+  requests: count(100, 'Maximum number of requests per window.', [1]),
+  window: period('1s', 'Length of the window.'),
+  burst: count(10, 'For a token bucket, the maximum burst after an idle period.', [1]),
 };
 
-/** How a tier that keeps data gets more servers. */
+/** The settings for adding servers to a database tier. */
 const growthTable = {
-  by: names('The servers that are new.', '[db4]'),
+  by: names('Servers to add.', '[db4]'),
   at: duration(
     '5s',
-    'When they take over their part of the keys, each when it is first asked for.',
+    'Time at which the new servers take over their keys, each of which migrates on first access.',
   ),
 };
 
 const tierTable = {
   servers: names(
-    'Its servers. Without it: the one that is called like the tier.',
+    "Servers of the tier; by default, the server with the tier's name.",
     '[shop1, shop2]',
   ),
   asks: sections(callTable, {
-    of: 'a request to another tier',
-    sentence: 'The tiers that it asks. One that asks nobody keeps the data itself.',
+    of: 'a call to another tier',
+    sentence: 'Tiers that this tier calls; a tier that calls none is a database.',
     example: '{ db: { timeout: 500ms } }',
   }),
   consumers: count(
     0,
-    'With 1 or more it is a queue: it answers writes when they are on its disk, and so many consumers pass them on.',
+    'Number of consumers; 1 or more makes the tier a queue that acknowledges writes once they are durable.',
   ),
   redelivery: choice(
     redeliveries,
-    'Of a queue: what it does with a write that cannot be done, by the defaults of this system.',
+    'For a queue, the handling of a failing write, with the defaults of the named system.',
     { needs: 'consumers' },
   ),
-  optional: names(
-    'Keys that it can do without: it answers nothing for them when much is under way.',
-    '[x]',
+  optional: names('Keys whose requests the service rejects under high load.', '[x]'),
+  optionalUpTo: count(
+    10,
+    'Number of requests in progress at which optional keys are rejected.',
+    [1],
+    {
+      needs: 'optional',
+    },
   ),
-  optionalUpTo: count(10, 'How many requests may be under way before it does so.', [1], {
-    needs: 'optional',
-  }),
   levels: section(levelTable, {
     of: 'degradation',
     sentence:
-      'Degradation by levels: at `warning` (less than 100 % succeed) optional keys are left out, at `error` (less than 90 %, or no thread is free) all but the essential.',
+      'Degradation levels: `warning` (below 100% success) rejects optional keys, and `error` (below 90% or no free thread) rejects all but the essential ones.',
     example: '{ essential: [y] }',
   }),
   limit: section(limitTable, {
-    of: 'a limit',
-    sentence: 'How many requests it takes in a time; more are refused at once.',
+    of: 'a rate limit',
+    sentence: 'Rate limit; excess requests are rejected immediately.',
     example: '{ policy: sliding-window, requests: 100 }',
   }),
-  threads: count(0, 'Requests that it has under way at a time, waiting included; 0: any number.'),
-  queue: count(0, 'How many may wait for a thread; more are refused at once.'),
+  threads: count(
+    0,
+    'Maximum number of requests in progress, including those waiting for another tier; 0 means no limit.',
+  ),
+  queue: count(
+    0,
+    'Maximum number of requests that wait for a thread; more are rejected immediately.',
+  ),
   cache: section(cacheTable, {
     of: 'a cache',
-    sentence: 'A cache that it looks into first.',
+    sentence: 'Cache that the tier reads first.',
     example: '{ at: redis, ttl: 60s }',
   }),
   entries: count(
     0,
-    'Of a cache, or a tier with one of its own: how many entries it has room for; 0: any number.',
+    'For a cache or an in-process cache, the maximum number of entries; 0 means no limit.',
   ),
   evicts: choice(
     EVICTIONS,
-    'Which entry goes when there is no room: the longest unused; none, and new ones are refused, as by Redis unless it is told otherwise; or the new one, if it is wanted less often, as by Caffeine.',
+    'Eviction policy: least recently used, nothing (rejects new entries, the Redis default), or TinyLFU (Caffeine).',
     { needs: 'entries' },
   ),
-  exists: count(
-    100,
-    'Of a tier that keeps data: the percentage of keys that have a row at first.',
-    [0, 100],
-  ),
+  exists: count(100, 'For a database, the percentage of keys that initially have a row.', [0, 100]),
   kept: choice(
     ['disk', 'memory'],
-    'Of a tier that keeps data: where; memory ends with its process.',
+    'For a database, where the data is stored; a crash loses data in memory.',
   ),
   placement: choice(
     PLACEMENTS,
-    'Of a tier that keeps data: which of several servers has a key, by their number or on a ring.',
+    'For a database, the sharding of keys: modulo the number of servers, or on a hash ring.',
   ),
   grows: section(growthTable, {
     of: 'growth',
-    sentence: 'Of a tier that keeps data: new servers that it gets while it works.',
+    sentence: 'For a database, servers that are added during the run.',
     example: '{ by: [db4], at: 5s }',
   }),
-  poisoned: names('Of a tier that keeps data: keys that it cannot write.', '[x]'),
+  poisoned: names('For a database, keys whose writes always fail.', '[x]'),
 };
 
 export const configTable = {
-  timeout: period('3s', 'How long clients wait.'),
-  balancer: choice(BALANCER_POLICIES, 'Whom clients ask, of several servers of the first tier.'),
+  timeout: period('3s', 'Timeout of the clients.'),
+  balancer: choice(
+    BALANCER_POLICIES,
+    'Load balancing policy of the clients among the servers of the first tier.',
+  ),
   tiers: sections(tierTable, {
     of: 'a tier',
     sentence:
-      'Who asks whom. Clients ask the first one; without it the first server, which keeps the data.',
+      'Tiers and the calls between them; clients call the first tier, or by default use the first server as a database.',
     example: '{ shop: { asks: { db: {} } } }',
   }),
 };
 
-/** Durations in µs. */
+/** The parsed configuration. Durations are in µs. */
 export type TiersConfig = ConfigOf<typeof configTable>;
 export type TierConfig = ConfigOf<typeof tierTable>;
 export type CallConfig = ConfigOf<typeof callTable>;
@@ -269,12 +286,12 @@ export type CacheUse = ConfigOf<typeof cacheTable>;
 
 const PLAIN_TIER: TierConfig = readConfig('a tier', tierTable, {}, 1);
 
-/** Those that the file says nothing of keep data, on the server of their name. */
+/** Returns a tier's settings. An unconfigured tier is a database on the server with its name. */
 export function tierOf(config: TiersConfig, name: string): TierConfig {
   return config.tiers[name] ?? PLAIN_TIER;
 }
 
-/** The servers of a tier, by name, without those that it gets later. */
+/** Returns the names of a tier's initial servers. */
 export function serversOf(config: TiersConfig, tier: string): readonly string[] {
   return tierOf(config, tier).servers ?? [tier];
 }
@@ -299,7 +316,7 @@ interface WrittenTier {
   readonly cache?: Readonly<Record<string, unknown>> | null;
 }
 
-/** What a file says of caches, with what it does not say as the library that it names has it. */
+/** Fills in the cache settings that a scenario omits from the library that `like:` names. */
 function withHabits({
   tiers,
 }: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
@@ -320,28 +337,28 @@ function refuseUnworkable(name: string, { asks, cache, grows, kept }: TierConfig
   if (grows !== null && grows.by === null)
     throw new ConfigError(
       'tiers',
-      `${name} grows by nothing`,
+      `${name} has grows but lists no new servers`,
       'write grows: { by: [db4], at: 5s }',
     );
   if (grows !== null && kept === 'memory')
     throw new ConfigError(
       'tiers',
-      `${name} grows and keeps its data in memory`,
-      'leave out `kept: memory`: a key on its way must not get lost',
+      `${name} cannot grow while it stores its data in memory`,
+      'remove `kept: memory`, because a key must not be lost while it migrates',
     );
   const forOthers = Object.entries(asks).filter(([, { keys }]) => keys === null);
   if (Object.keys(asks).length > 0 && forOthers.length !== 1)
     throw new ConfigError(
       'tiers',
       forOthers.length === 0
-        ? `${name} knows of no tier where keys live that are not named`
-        : `${name} cannot tell where keys live: ${forOthers.map(([tier]) => tier).join(' or ')}`,
-      'leave out `keys` for one of the tiers that it asks, and write them for the others',
+        ? `${name} has no default tier for the keys that are not listed`
+        : `${name} has several default tiers for unlisted keys: ${forOthers.map(([tier]) => tier).join(' or ')}`,
+      'omit `keys` for exactly one of the tiers that it calls, and set it for the others',
     );
   if (cache !== null && cache.at === null)
     throw new ConfigError(
       'tiers',
-      `${name} has a cache that is nowhere`,
+      `the cache of ${name} has no location (at)`,
       'write cache: { at: redis }',
     );
 }
@@ -353,7 +370,7 @@ interface Written {
   readonly grows?: { readonly by?: readonly string[] };
 }
 
-/** The servers that a `tiers:` section speaks of. */
+/** Returns the names of the servers that a `tiers:` section refers to. */
 export function serversIn(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   const tiers = value as Readonly<Record<string, Written | null>>;

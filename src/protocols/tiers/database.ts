@@ -11,7 +11,7 @@ import {
 } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 
-/** What is written for a key, and by which requests: one that comes again changes nothing. */
+/** A key's value and the ids of the requests that wrote it, which make retries idempotent. */
 export interface Row {
   value: unknown;
   readonly ids: Set<string>;
@@ -26,15 +26,17 @@ interface Written {
 const ROWS = 'rows';
 const SYNC = 0;
 
-/** Keeps the keys of its tier. A write is answered when it is on the disk, and read by others only then. */
+/**
+ * Stores the keys of its tier. A write is acknowledged and becomes visible only once it is durable.
+ */
 export class Database implements NodeProgram {
   protected readonly env: NodeEnv;
   protected readonly monitor: TiersMonitor | null;
   protected readonly rows = new Map<string, Row>();
   readonly #tier: TierConfig;
-  /** What waits for the disk, in order. */
+  /** The callbacks that are waiting for an fsync, in order. */
   readonly #syncing: (() => void)[] = [];
-  /** What it found on its disk is safe there: others may see it. */
+  /** True once the recovered data has been fsynced and may be served. */
   #isOpen = false;
 
   constructor(env: NodeEnv, tier: TierConfig, monitor: TiersMonitor | null) {
@@ -67,9 +69,9 @@ export class Database implements NodeProgram {
     this.env.reply(from, replyTo, refused('server'));
   }
 
-  /** Syncs end in the order in which they began. */
+  /** Fsyncs complete in the order in which they started. */
   onSynced(_token: number, error: unknown): void {
-    // What is on the disk is not known any more.
+    // After a failed fsync, the contents of the disk are unknown.
     if (error !== null) this.env.exit('a sync failed');
     this.#syncing.shift()!();
   }
@@ -93,7 +95,7 @@ export class Database implements NodeProgram {
     });
   }
 
-  /** A request that is repeated after silence may have been carried out. */
+  /** A request that is retried after a timeout may already have been executed. */
   protected hasWritten({ key, id }: Written): boolean {
     return this.rows.get(key)?.ids.has(id) === true;
   }
@@ -102,7 +104,7 @@ export class Database implements NodeProgram {
     if (this.#tier.kept === 'disk') this.env.disk.append(ROWS, written);
   }
 
-  /** `then`: when all that was written before is safe. */
+  /** Calls `then` once all earlier writes are durable. */
   protected sync(then: () => void): void {
     if (this.#tier.kept === 'memory') {
       then();

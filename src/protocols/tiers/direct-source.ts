@@ -3,7 +3,7 @@ import type { Caller } from './caller.ts';
 import type { Answer, Cause, Write } from './messages.ts';
 import type { Source } from './service.ts';
 
-/** Asks the tier where a key lives. */
+/** Calls the tier that a key is routed to. */
 export class DirectSource implements Source {
   readonly #callersByKey: ReadonlyMap<string, Caller>;
   /** Undefined if every called tier lists its keys. */

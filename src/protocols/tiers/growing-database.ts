@@ -7,26 +7,27 @@ import type { TiersMonitor } from './monitor.ts';
 
 const GIVEN = 'given';
 const TAKEN = 'taken';
-/** Who does not answer in this time is asked again. */
+/** The timeout after which a migration request is retried. */
 const PATIENCE_US = 100_000;
 const PAUSE_US = 10_000;
 
-/** A tier that keeps data, as it was before it got more servers. */
+/** The servers of a database tier before it grew. */
 export interface Neighbours {
   readonly before: readonly string[];
   readonly idOf: (name: string) => NodeId;
 }
 
 /**
- * One of several databases that get more of them while they work. Whoever has a key from now on fetches it from its old place when
- * it is first asked for it. From the moment the old place has given it away, it answers nobody for it.
+ * A shard of a database that gains servers during the run. A key's new owner fetches it from the
+ * previous owner on first access. Once the previous owner has handed the key over, it rejects all
+ * requests for it.
  */
 export class GrowingDatabase extends Database {
   readonly #neighbours: Neighbours;
   readonly #before: Placement;
   readonly #given = new Set<string>();
   readonly #taken = new Set<string>();
-  /** What waits for a key that is on its way. */
+  /** The requests that are waiting for each migrating key. */
   readonly #fetching = new Map<string, (() => void)[]>();
 
   constructor(
@@ -61,7 +62,7 @@ export class GrowingDatabase extends Database {
     else this.#fetch(key, goOn);
   }
 
-  /** Whether it has all that there is of the key. */
+  /** Returns whether this server has the key's complete data. */
   protected isFetched(key: string): boolean {
     return this.#taken.has(key) || this.#oldPlaceOf(key) === this.env.name;
   }
@@ -74,7 +75,7 @@ export class GrowingDatabase extends Database {
     const isNews = !this.#given.has(key);
     this.#given.add(key);
     if (isNews) this.env.disk.append(GIVEN, key);
-    // Writes that were taken before are on the disk by then, and belong to it.
+    // After this fsync, all earlier writes are applied and are included in the handover.
     this.sync(() => {
       const row = this.rows.get(key);
       const given: Given = { type: 'Given', value: row?.value ?? null, ids: [...(row?.ids ?? [])] };

@@ -1,3 +1,9 @@
+// Overview: Multi-tier services under load. A scenario describes which tier calls which, and
+// node.ts turns each server into a service, a cache, a queue or a database. Services (service.ts,
+// caller.ts, cache-aside.ts) apply the building blocks of `src/resilience`, such as retries,
+// circuit breakers and rate limits. The monitor accounts for every request and collects the load
+// metrics.
+
 import { defineProtocol } from '../kit/define-protocol.ts';
 import { storeMisfit } from '../kit/operation-values.ts';
 import type { ProtocolDefinition } from '../kit/protocol.ts';
@@ -10,7 +16,7 @@ import { METRICS, TiersMonitor } from './monitor.ts';
 import { createServer, targetOf } from './node.ts';
 import { recovery } from './recovery.ts';
 
-/** Services, caches and databases that ask each other, and what keeps them alive under load. */
+/** Services, caches, queues and databases that call each other under load. */
 const definition = defineProtocol({
   name: 'tiers',
   config: {
@@ -39,7 +45,7 @@ const definition = defineProtocol({
   workload: { operations: ['read', 'write'], maxConcurrency: Infinity, validateValue: storeMisfit },
   checks: {
     model: 'kv',
-    // What a queue has answered is not in the data yet, and readers find it later.
+    // A write that a queue has acknowledged becomes visible to readers only later.
     consistency: ({ tiers }) =>
       Object.values(tiers).some(({ consumers }) => consumers > 0) ? [] : ['linearizable'],
     invariants,
@@ -53,9 +59,9 @@ const definition = defineProtocol({
   bugs: { planted: bugs },
   report: {
     product: {
-      says: 'services, caches, queues and databases that can do only so much',
+      says: 'services, caches, queues and databases with limited capacity',
       lacks:
-        'connections, and what it costs to open one: a request is one message, and so is its answer; how much memory entries take: a cache counts them; locks and threads within a database: it has slots; balancers that ask servers how busy they are; consumers of a queue that come and go, and more than one broker',
+        'connections and their setup cost (a request and its response are one message each); entry sizes (a cache counts entries); database locks and threads (a database has slots); balancers that probe server load; consumer rebalancing and multiple brokers',
     },
   },
 });

@@ -1,17 +1,20 @@
 import type { NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import { answerIn, type Answer, type Join } from './messages.ts';
 
-/** Who asks gives up before that. */
+/** Longer than any caller's timeout. */
 const LONGEST_WAIT_US = 60_000_000;
 
 interface Meeting {
-  /** How many have said that they come, and have not been answered. */
+  /** The number of tasks that have started to wait and have not received the result. */
   expected: number;
   readonly waiting: number[];
   answer: Answer | null;
 }
 
-/** Lets tasks of one process wait for what another of them finds out: a task can wait for nothing but messages. */
+/**
+ * Lets the tasks of one process wait for another task's result. A task can only wait for a message,
+ * so each waiter calls its own node.
+ */
 export class Meetings {
   readonly #env: NodeEnv;
   readonly #open = new Map<number, Meeting>();
@@ -34,10 +37,10 @@ export class Meetings {
     return answerIn(result);
   }
 
-  /** A {@link Join} has come. */
+  /** Handles a {@link Join} message. */
   joined({ meeting }: Join, from: NodeId, replyTo: number): void {
     const open = this.#open.get(meeting);
-    // The network may bring one twice.
+    // The network may duplicate a `Join`.
     if (from !== this.#env.id || open === undefined) return;
     open.waiting.push(replyTo);
     this.#tell(meeting, open);

@@ -1,15 +1,15 @@
 import type { CallResult, Message } from '../../sim/engine/env.ts';
 
 /**
- * Why data is read where it is kept: somebody asked and no cache stands before it, a cache had nothing, whoever asked does so again
- * or asks another server, too, or a cache is filled before anybody asks.
+ * The cause of a database read: a request without a cache, a cache miss, a retry (including hedges
+ * and fan-out), or a cache warm-up.
  */
 export type Cause = 'asked' | 'miss' | 'retry' | 'warm-up';
 
 export interface Read extends Message {
   readonly type: 'Read';
   readonly key: string;
-  /** Of a read of the data itself. */
+  /** The cause of the database read that this request leads to. */
   readonly cause: Cause;
 }
 
@@ -17,19 +17,22 @@ export interface Write extends Message {
   readonly type: 'Write';
   readonly key: string;
   readonly value: unknown;
-  /** Of the client's request: who tries it again sends the same one. */
+  /** The id of the client's request, which stays the same in a retry. */
   readonly id: string;
 }
 
-/** To whom asks for a key. `refused`: nothing has happened. `unknown`: nobody knows. */
+/**
+ * The response to a read or a write. `refused` means that it had no effect, and `unknown` that it
+ * may have had one.
+ */
 export interface Answer extends Message {
   readonly type: 'Answer';
   readonly status: 'ok' | 'refused' | 'unknown';
-  /** Null: the key has no row, or one with nothing in it. */
+  /** Null if the key has no row or the row is empty. */
   readonly value: unknown;
-  /** Whether it has a row. */
+  /** Whether the key has a row. */
   readonly exists: boolean;
-  /** Who refused, or was silent. */
+  /** The reason for the rejection or the unknown outcome. */
   readonly reason: Reason | null;
 }
 
@@ -41,16 +44,16 @@ export type Reason =
   | 'bulkhead'
   | 'server'
   | 'timeout'
-  /** It can never be written. */
+  /** The key can never be written. */
   | 'poisoned'
-  /** The key lives elsewhere by now. */
+  /** The key has moved to another shard. */
   | 'moved';
 
-/** Looks into a cache. */
+/** A cache lookup. */
 interface Get extends Message {
   readonly type: 'Get';
   readonly key: string;
-  /** Asks for leave to fill the key in when it is missing. */
+  /** Whether to request a lease to fill the key on a miss. */
   readonly lease: boolean;
 }
 
@@ -62,7 +65,7 @@ export interface Entry {
 export interface Got extends Message {
   readonly type: 'Got';
   readonly entry: Entry | null;
-  /** Leave to fill it in; null: none was asked for, or somebody else has it. */
+  /** The lease to fill the key. Null if none was requested or another reader holds it. */
   readonly lease: number | null;
 }
 
@@ -81,17 +84,17 @@ interface Drop extends Message {
 
 export interface Done extends Message {
   readonly type: 'Done';
-  /** False: there was no room, or no leave. */
+  /** False if the cache was full or the lease was invalid. */
   readonly isKept: boolean;
 }
 
-/** To itself: waits for what another task of this process finds out. */
+/** A message from a process to itself that waits for another task's result. */
 export interface Join extends Message {
   readonly type: 'Join';
   readonly meeting: number;
 }
 
-/** To the old place of a key: its new one takes over. */
+/** Requests a key from its previous owner during resharding. */
 export interface Give extends Message {
   readonly type: 'Give';
   readonly key: string;
@@ -100,7 +103,7 @@ export interface Give extends Message {
 export interface Given extends Message {
   readonly type: 'Given';
   readonly value: unknown;
-  /** Of all requests that have written it. */
+  /** The ids of all requests that have written the key. */
   readonly ids: readonly string[];
 }
 
@@ -125,7 +128,7 @@ export function refused(reason: Reason): Answer {
   return { type: 'Answer', status: 'refused', value: null, exists: false, reason };
 }
 
-/** Silence may mean anything. */
+/** The result of a timeout, after which the outcome is unknown. */
 const SILENCE: Answer = {
   type: 'Answer',
   status: 'unknown',
@@ -134,7 +137,7 @@ const SILENCE: Answer = {
   reason: 'timeout',
 };
 
-/** What came of asking: the answer, or silence, which leaves open what happened. */
+/** Returns the response of a call, or an `unknown` response if it timed out. */
 export function answerIn(result: CallResult<Answer>): Answer {
   return result.ok ? result.message : SILENCE;
 }

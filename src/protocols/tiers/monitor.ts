@@ -13,36 +13,42 @@ import { RecentRequests } from './recent-requests.ts';
 import { TimeSeries } from './time-series.ts';
 
 export const METRICS = {
-  'data-reads': { unit: 'count', description: 'reads where the data is kept, past all caches' },
-  'data-reads-peak': { unit: 'count', description: 'the most of them within one second' },
+  'data-reads': { unit: 'count', description: 'reads that reached a database' },
+  'data-reads-peak': {
+    unit: 'count',
+    description: 'maximum number of database reads in one second',
+  },
   'cache-hits': {
     unit: 'percent',
-    description: 'the share of look-ups that found something in a cache',
+    description: 'percentage of cache lookups that were hits',
   },
-  refused: { unit: 'count', description: 'requests that a tier turned away at once' },
+  refused: { unit: 'count', description: 'requests that a tier rejected immediately' },
   'under-way-max': {
     unit: 'count',
-    description: 'the most requests that one service had under way',
+    description: 'maximum number of requests in progress in one service',
   },
-  'queued-max': { unit: 'count', description: 'the most writes that waited in a queue' },
+  'queued-max': { unit: 'count', description: 'maximum number of writes waiting in a queue' },
   'queued-longest': {
     unit: 'us',
-    description: 'the longest time from the answer of a queue or a cache to the write itself',
+    description: 'longest time from the acknowledgement by a queue or cache to the database write',
   },
   'set-aside': {
     unit: 'count',
-    description: 'writes that a queue has put aside, since nobody could take them',
+    description: 'writes that a queue dead-lettered',
   },
   'keys-moved': {
     unit: 'count',
-    description: 'keys that a new server has taken over from an old one',
+    description: 'keys that migrated to a new server',
   },
-  'breaker-openings': { unit: 'count', description: 'how often a circuit breaker opened' },
+  'breaker-openings': { unit: 'count', description: 'times that a circuit breaker opened' },
   'best-key-answered': {
     unit: 'percent',
-    description: 'the share of answered requests, for the key that fared best',
+    description: 'success rate of the key with the highest success rate',
   },
-  'worst-key-answered': { unit: 'percent', description: 'the same for the key that fared worst' },
+  'worst-key-answered': {
+    unit: 'percent',
+    description: 'success rate of the key with the lowest success rate',
+  },
 } as const;
 
 const SECOND_US = 1_000_000;
@@ -52,22 +58,27 @@ interface Served {
   answered: number;
 }
 
-/** Counts what goes in and out everywhere: nothing is lost, and nothing comes from nowhere. */
+/** Accounts for all requests and responses, to check that none is lost or invented. */
 export class TiersMonitor {
   readonly #judge: Judge;
   readonly #nowUs: () => number;
-  /** Requests that a service has taken and not answered, by service and sender. */
+  /**
+   * The requests that each service has accepted and not yet responded to, by service and sender.
+   */
   readonly #open: Numbered<true>[][] = [];
-  /** What the data may be read for, and has not been yet. */
+  /** For each cause, the number of database reads that are justified but have not happened yet. */
   readonly #causes: Record<Cause, number> = { asked: 0, miss: 0, retry: 0, 'warm-up': 0 };
-  /** The network may bring a read of the data twice. */
+  /** Deduplicates database reads that the network delivers twice. */
   readonly #recent = new RecentRequests();
   #reads = 0;
   readonly #byKey = new Map<string, Served>();
-  readonly #readsASecond = new TimeSeries('reads of data a second', 'count', SECOND_US, 'sum');
-  readonly #underWay = new TimeSeries('requests under way', 'count', STEP_US, 'most');
-  readonly #queued = new TimeSeries('writes that wait', 'count', STEP_US, 'most');
-  /** Writes that a queue or a cache has answered, and that are not done; with their key where they must be done in that order. */
+  readonly #readsASecond = new TimeSeries('database reads per second', 'count', SECOND_US, 'sum');
+  readonly #underWay = new TimeSeries('requests in progress', 'count', STEP_US, 'most');
+  readonly #queued = new TimeSeries('queued writes', 'count', STEP_US, 'most');
+  /**
+   * The writes that a queue or a cache has acknowledged and not yet applied. The value is the key
+   * if the writes must stay in order.
+   */
   readonly #promised = new Map<string, string | null>();
   readonly #inOrder = new Map<string, string[]>();
   #longestUs = 0;
@@ -87,12 +98,12 @@ export class TiersMonitor {
     ((this.#open[node] ??= [])[from] ??= new Numbered()).set(replyTo, true);
   }
 
-  /** Somebody asks for a key; whom it reaches may have to look where the data is. */
+  /** Records a client request, which may cause one database read. */
   asks(): void {
     this.#causes.asked += 1;
   }
 
-  /** A service answers a request, for the first and only time. */
+  /** Checks that a service responds to a request exactly once. */
   ended(node: NodeId, from: NodeId, replyTo: number, { status }: Answer): void {
     if (status === 'refused') this.#refused += 1;
     if (this.#open[node]?.[from]?.take(replyTo) === true) return;
@@ -100,11 +111,11 @@ export class TiersMonitor {
     this.#judge.violated(
       'one-fate',
       [node],
-      fact`${service} answers request ${replyTo} of ${asker}, which it has not taken, or has answered before.`,
+      fact`${service} responded to request ${replyTo} from ${asker}, which it had not accepted or had already responded to.`,
     );
   }
 
-  /** What a process had under way ends with it. */
+  /** Drops the requests that were in progress in a crashed process. */
   crashed(node: NodeId): void {
     this.#open[node] = [];
     this.#underWay.reset(node, this.#nowUs());
@@ -135,7 +146,7 @@ export class TiersMonitor {
     this.#judge.violated(
       'one-cause',
       [node, from],
-      fact`${asker} reads ${key} from ${data} and calls it "${cause}", and there was no such cause.`,
+      fact`${asker} read ${key} from ${data} with the cause "${cause}", but no such cause had occurred.`,
     );
   }
 
@@ -147,7 +158,10 @@ export class TiersMonitor {
     this.#queued.add(node, this.#nowUs(), writes);
   }
 
-  /** A queue has answered a write, or a cache that writes behind. `key`: null where the order of such writes is not kept. */
+  /**
+   * Records a write that a queue or a write-behind cache has acknowledged. `key` is null if order
+   * is not guaranteed.
+   */
   promised(id: string, key: string | null): void {
     const isNews = !this.#promised.has(id);
     this.#promised.set(id, key);
@@ -157,7 +171,7 @@ export class TiersMonitor {
     else line.push(id);
   }
 
-  /** And it is done. */
+  /** Records that an acknowledged write has been applied. */
   passedOn(node: NodeId, id: string, tookUs: number): void {
     this.#longestUs = Math.max(this.#longestUs, tookUs);
     const first = this.#leavesLine(id);
@@ -166,11 +180,14 @@ export class TiersMonitor {
     this.#judge.violated(
       'kept-order',
       [node],
-      fact`${queue} passes write ${id} on before ${first} of the same key, which it had answered earlier.`,
+      fact`${queue} delivered write ${id} before ${first}, an earlier acknowledged write to the same key.`,
     );
   }
 
-  /** The first write of the same key that is not done; null: it has no order to keep, or was done before. */
+  /**
+   * Removes a pending write and returns the oldest pending write to its key. Returns null if the
+   * write is unordered or was already applied.
+   */
   #leavesLine(id: string): string | null {
     const key = this.#promised.get(id) ?? null;
     this.#promised.delete(id);
@@ -181,23 +198,23 @@ export class TiersMonitor {
     return first;
   }
 
-  /** A service does without a request, though its key is essential. */
+  /** Reports that a service has shed a request for an essential key. */
   leftOut(node: NodeId, key: string): void {
     const service = this.#judge.name(node);
     this.#judge.violated(
       'essentials-served',
       [node],
-      fact`${service} leaves out a request for ${key}, which is essential.`,
+      fact`${service} shed a request for the essential key ${key}.`,
     );
   }
 
-  /** It lies where people look at it. */
+  /** Records that a write was dead-lettered. */
   setAside(id: string): void {
     this.#leavesLine(id);
     this.#setAside += 1;
   }
 
-  /** A new server has a key. */
+  /** Records that a key has migrated to a new server. */
   moved(): void {
     this.#moved += 1;
   }
@@ -210,7 +227,7 @@ export class TiersMonitor {
       broken(
         'promises-kept',
         [],
-        fact`${count} answered writes were never done, the first of them ${first}.`,
+        fact`${count} acknowledged writes were never applied; the first was ${first}.`,
       ),
     ];
   }
@@ -219,7 +236,7 @@ export class TiersMonitor {
     this.#openings += 1;
   }
 
-  /** A client has an answer, or has waited long enough. */
+  /** Records that a client received a response or timed out. */
   answered(key: string, { status }: Answer): void {
     let served = this.#byKey.get(key);
     if (served === undefined) this.#byKey.set(key, (served = { asked: 0, answered: 0 }));
@@ -252,10 +269,10 @@ export class TiersMonitor {
   }
 }
 
-/** Of what changes with each request. */
+/** The time step of the gauges, which change with every request. */
 const STEP_US = 100_000;
 
-/** In tenths, rounded down: 100 % says all. */
+/** Returns a percentage rounded down to tenths, so that 100 means all. */
 function percent(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.floor((1_000 * part) / whole) / 10;
 }

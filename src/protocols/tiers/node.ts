@@ -13,11 +13,11 @@ import type { TiersMonitor } from './monitor.ts';
 const idNamed = (env: NodeEnv, name: string): NodeId =>
   Array.from({ length: env.nodeCount }, (_, id) => id).find((id) => env.nameOf(id) === name)!;
 
-/** All servers that a tier ever has. */
+/** Returns the ids of all servers of a tier, including those that are added later. */
 const idsOf = (env: NodeEnv, config: TiersConfig, tier: string): readonly NodeId[] =>
   allServersOf(config, tier).map((server) => idNamed(env, server));
 
-/** A tier as others ask it. */
+/** Returns the servers and the routing of a tier, for its callers. */
 export function targetOf(env: NodeEnv, config: TiersConfig, name: string): Target {
   const { asks, placement, grows } = tierOf(config, name);
   const servers = idsOf(env, config, name);
@@ -30,7 +30,10 @@ export function targetOf(env: NodeEnv, config: TiersConfig, name: string): Targe
   return { name, servers, placeOf };
 }
 
-/** What a server is follows from who asks whom: a cache is looked into, a service asks others, and who asks nobody keeps the data. */
+/**
+ * Creates a server from its tier's role: a cache if another tier uses it as one, a service if it
+ * calls other tiers, and otherwise a database.
+ */
 export function createServer(
   { env, config, monitor }: ServerContext<TiersConfig, TiersMonitor>,
   classes: TierClasses,

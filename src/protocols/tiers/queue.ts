@@ -27,8 +27,10 @@ const START = 0;
 const WRITE = 1;
 
 /**
- * Answers a write when it is on its own disk, and passes it on as fast as those it asks can take it. Writes of one key stay in
- * order, unless one that fails goes to the end of the line. After a crash all are passed on again: who has had one knows its id.
+ * A durable queue. It acknowledges a write after the fsync and delivers it as fast as the
+ * downstream tier accepts it. Writes to one key stay in order, unless the redelivery policy moves a
+ * failed one to the back. After a crash it redelivers everything, and the database deduplicates by
+ * id.
  */
 export class Queue implements NodeProgram {
   readonly #env: NodeEnv;
@@ -36,11 +38,11 @@ export class Queue implements NodeProgram {
   readonly #redelivery: RedeliveryOptions;
   readonly #meetings: Meetings;
   readonly #monitor: TiersMonitor | null;
-  /** One for each consumer. */
+  /** One partition for each consumer. */
   readonly #lines: Queued[][];
   readonly #writing: { readonly write: Write; readonly from: NodeId; readonly replyTo: number }[] =
     [];
-  /** The network may bring one twice. Of writes the data knows the ids. */
+  /** Deduplicates reads. The database deduplicates writes by id. */
   readonly #reads = new RecentRequests();
   #waiting = 0;
   #isOpen = false;
@@ -74,7 +76,10 @@ export class Queue implements NodeProgram {
     this.#env.disk.sync(START);
   }
 
-  /** What it still has to pass on after a crash: it does not know what was done, and passes on all. */
+  /**
+   * Returns the writes to deliver after a restart. Progress is not persisted, so that is all of
+   * them.
+   */
   protected promised(onDisk: readonly Write[]): readonly Write[] {
     return onDisk;
   }
@@ -129,7 +134,7 @@ export class Queue implements NodeProgram {
     if (line.length === 1) this.#env.spawn(this.#consume(line));
   }
 
-  /** Writes of one key have one consumer. */
+  /** All writes to one key go to the same consumer. */
   protected lineOf({ key }: Write): number {
     return keyNumber(key);
   }

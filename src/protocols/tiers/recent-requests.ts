@@ -1,21 +1,21 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 
-/** The network brings nothing twice that many calls of one sender later. */
+/** A duplicate is assumed to arrive within this many calls from the same sender. */
 const REMEMBERED = 1 << 16;
-/** A bit for each call. */
+/** Each call takes one bit of a 32-bit word. */
 const BITS = 32;
 const WORDS = REMEMBERED / BITS;
 
-/** The last calls of one sender. */
+/** A sliding bitmap of one sender's recent calls. */
 class Sender {
   readonly #seen = new Int32Array(WORDS);
   #last = 0;
 
-  /** True for the first time. */
+  /** Returns true the first time that a call is seen. */
   isNew(call: number): boolean {
     const word = Math.floor(call / BITS);
     if (word <= this.#last - WORDS) return true;
-    // What stood there is of calls long ago.
+    // Clear the words that held calls from before the window.
     while (this.#last < word) this.#seen[++this.#last % WORDS] = 0;
     const bit = 1 << (call % BITS);
     const seen = this.#seen[word % WORDS]!;
@@ -24,7 +24,10 @@ class Sender {
   }
 }
 
-/** Tells requests that the network brings a second time: done again, a write would come back after a later one. */
+/**
+ * Detects requests that the network duplicates. Executing a write again could overwrite a later
+ * one.
+ */
 export class RecentRequests {
   readonly #senders: Sender[] = [];
 

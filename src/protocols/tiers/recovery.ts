@@ -4,10 +4,12 @@ import type { Surroundings, Wait } from '../kit/protocol.ts';
 import { readsOf, wait } from '../kit/waits.ts';
 import type { TiersConfig } from './config.ts';
 
-/** Who was asked in vain is left alone for a while, also when all is well again. */
+/**
+ * After the faults end, open circuit breakers and ejected servers take time to return to service.
+ */
 export function recovery({ timeoutUs, tiers }: TiersConfig, around: Surroundings): readonly Wait[] {
   const calls = Object.entries(tiers).flatMap(([tier, { asks }]) =>
-    Object.entries(asks).map(([asked, call]) => ({ name: `${tier} asks ${asked}`, call })),
+    Object.entries(asks).map(([asked, call]) => ({ name: `${tier} calls ${asked}`, call })),
   );
   return [
     ...calls.flatMap(({ name, call: { breaker, ejection } }) => [

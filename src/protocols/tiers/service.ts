@@ -16,12 +16,12 @@ import {
 import type { TiersMonitor } from './monitor.ts';
 import { RecentRequests } from './recent-requests.ts';
 
-/** Where a service gets its answers: from those it asks, or from a cache before them. */
+/** The backend of a service: the tiers that it calls, or a cache in front of them. */
 export interface Source {
-  /** `cause`: why the service was asked. */
+  /** Reads a key. `cause` is the cause of the incoming request. */
   read(key: string, cause: Cause): Task<Answer>;
   write(request: Write): Task<Answer>;
-  /** The service has just started. */
+  /** Called when the service starts. */
   start?(): void;
 }
 
@@ -31,7 +31,10 @@ interface Job {
   readonly request: Request;
 }
 
-/** Answers by asking others. A request holds a thread until it is answered, also while it only waits. */
+/**
+ * A service that handles requests by calling other tiers. A request occupies a thread until its
+ * response is sent, even while it waits.
+ */
 export class Service implements NodeProgram {
   readonly #env: NodeEnv;
   readonly #config: TierConfig;
@@ -120,12 +123,12 @@ export class Service implements NodeProgram {
     this.#monitor?.underWay(this.#env.id, this.#threads.busy + this.#threads.waiting);
   }
 
-  /** The network may bring a request twice. */
+  /** The network may duplicate a request. */
   protected isNew(from: NodeId, replyTo: number): boolean {
     return this.#requests.isNew(from, replyTo);
   }
 
-  /** What is not essential makes room for the rest. */
+  /** Returns whether to shed a request, which frees capacity for the essential ones. */
   #isLeftOut(key: string): boolean {
     const { optional, optionalUpTo, levels } = this.#config;
     const isOptional = optional?.includes(key) === true;
@@ -135,7 +138,7 @@ export class Service implements NodeProgram {
       case 'warning':
         return isOptional;
       case 'normal':
-      // What to do about wrong answers is for people to say.
+      // At `critical` an operator decides, so there is no additional shedding.
       // falls through
       case 'critical':
         return isOptional && this.#threads.busy + this.#threads.waiting >= optionalUpTo;
@@ -146,7 +149,7 @@ export class Service implements NodeProgram {
     return essential?.includes(key) === true;
   }
 
-  /** A change of level is worth an alarm. */
+  /** Updates the degradation state, and emits the mark `level` if the level changes. */
   #watch(tell: (degradation: Degradation) => void): void {
     const degradation = this.#degradation;
     if (degradation === null) return;
@@ -159,7 +162,7 @@ export class Service implements NodeProgram {
     this.#env.reply(from, replyTo, refused('server'));
   }
 
-  /** One request after the other, for as long as some wait. */
+  /** Runs one thread, which handles requests until the queue is empty. */
   *#thread(first: Job): Task {
     for (let job: Job | undefined = first; job !== undefined; job = this.#nextJob()) {
       const { request } = job;

@@ -10,20 +10,23 @@ import { drawnPauseUs } from './schedule.ts';
 
 export interface Notification extends Fact {
   attempts: number;
-  /** When the next call, or after the last one the end, is due. */
+  /** The time of the next call or, after the last call, of giving up. */
   dueUs: number;
   state: 'pending' | 'success' | 'failed';
-  /** Somebody was told that it has failed. */
+  /** True once the failure alert has been raised. */
   alarmed: boolean;
 }
 
-/** The only notifier, with its own table: tells by a schedule, and gives up with a record and an alarm when it is used up. */
+/**
+ * A single notifier with a local table. It calls the receiver on a schedule. When the schedule is
+ * exhausted, it records the failure and raises an alert.
+ */
 export class Notifier extends LoggedNode<TableRecord> {
   protected readonly config: NotificationConfig;
   protected readonly roles: Roles;
   protected readonly observer: NotificationObserver | null;
   readonly table = new Map<string, Notification>();
-  /** The rows that have not come to their end, in the order of the table. */
+  /** The rows that have neither succeeded nor failed, in table order. */
   readonly #pending = new Set<Notification>();
 
   constructor(
@@ -53,12 +56,12 @@ export class Notifier extends LoggedNode<TableRecord> {
     }
   }
 
-  /** How much an attempt in the log counts after a restart. */
+  /** Returns how much each logged attempt adds to the count after a restart. */
   protected countsAttempts(): number {
     return 1;
   }
 
-  /** A record of giving up may have survived a crash that the alarm did not. */
+  /** Raises any alert that a crash prevented after the failure had been recorded. */
   protected override resume(): void {
     for (const row of this.table.values())
       if (row.state === 'failed' && !row.alarmed) this.#alarm(row);
@@ -89,7 +92,7 @@ export class Notifier extends LoggedNode<TableRecord> {
     else if (message.type === 'CallAck') this.#answered(message as CallAck);
   }
 
-  /** The message is acknowledged when the row is on disk; in memory at once. */
+  /** Acknowledges a message once its row is durable, or immediately with `storage: memory`. */
   protected accept({ key, version, effect }: Publish): void {
     const fact = { key, version, effect };
     if (!this.table.has(nameOf(fact))) {
@@ -102,7 +105,7 @@ export class Notifier extends LoggedNode<TableRecord> {
     });
   }
 
-  /** The clock of the schedule: one that nobody sets. */
+  /** The schedule uses the monotonic clock, which is never set. */
   protected clockUs(): number {
     return this.env.monotonicUs();
   }
@@ -118,7 +121,7 @@ export class Notifier extends LoggedNode<TableRecord> {
     this.env.setTimer('poll', this.config.pollEveryUs);
   }
 
-  /** Every pending row comes up again, called or not, whatever becomes of the others. */
+  /** Every pending row becomes due again, regardless of earlier calls and of other rows. */
   protected isDue(row: Notification): boolean {
     return row.state === 'pending' && row.dueUs <= this.clockUs();
   }
@@ -130,9 +133,9 @@ export class Notifier extends LoggedNode<TableRecord> {
     }
     const { key, version, effect } = row;
     row.attempts += 1;
-    // The pause begins with the call: a slow disk must not bring two calls together.
+    // The backoff starts when the call is sent, so that a slow disk cannot bunch calls together.
     row.dueUs = Infinity;
-    // The attempt is counted before it is made: a crash loop must not call for ever.
+    // Count the attempt before making it, so that a crash loop cannot retry forever.
     this.write('attempt', row);
     this.afterWrite(() => {
       if (row.state !== 'pending') return;
@@ -147,7 +150,7 @@ export class Notifier extends LoggedNode<TableRecord> {
     return this.config.scheduleUs.length;
   }
 
-  /** Silence is not success: the schedule goes on until B answers. */
+  /** A sent call is not yet a success. The schedule continues until B acknowledges it. */
   protected called(row: Notification): void {
     this.env.log(() => `call ${row.attempts} for ${nameOf(row)}`);
   }

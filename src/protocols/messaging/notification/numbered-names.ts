@@ -1,9 +1,9 @@
-/** Words that are remembered at once. */
+/** The maximum number of prefixes in the cache. */
 const WORDS_MAX = 10_000;
 
 /**
- * Names made of a word and a number from 0, such as `x v3`. The same two give the same string each time: a map hashes a new
- * one and compares it letter by letter, which takes longer than all else that is done with it.
+ * Interns names that consist of a prefix and a number, such as `x v3`. A Map has to hash and
+ * compare a newly built string, which would cost more than all other work with that name.
  */
 export class NumberedNames {
   readonly #join: (word: string, number: number) => string;

@@ -3,20 +3,28 @@ import type { LogObserver } from '../../kit/stable-log.ts';
 import type { Fact, NotificationMessage } from './messages.ts';
 import type { ReceiverRecord, SourceRecord, TableRecord } from './records.ts';
 
-/** What the nodes tell a monitor, at the moment it happens. */
+/** The events that the nodes report to the monitor as they happen. */
 export interface NotificationObserver {
   sourceLog(): LogObserver<SourceRecord>;
-  /** Of the notifier's own table, or of the shared database. */
+  /** Observes the notifier's local table or the shared database. */
   tableLog(): LogObserver<TableRecord>;
   receiverLog(receiver: NodeId): LogObserver<ReceiverRecord>;
   sending(from: NodeId, message: NotificationMessage): void;
-  /** Whoever keeps the table has looked for due rows and begun them, at this time of its monotonic clock. */
+  /**
+   * The table's owner has polled for due rows and started them. `clockUs` is its monotonic clock.
+   */
   attended(clockUs: number): void;
-  /** What a node's accounts differ from their beginning by, after a restart or a local transaction. */
+  /**
+   * Reports how a node's accounts differ from their initial values, after a restart or a
+   * transaction.
+   */
   amounts(node: NodeId, drift: ReadonlyMap<string, number>): void;
-  /** A client has read both sides, one account after the other; those of B end in ` at B`. */
+  /**
+   * A client has read all accounts at A and B in sequence. The names of B's accounts end in
+   * ` at B`.
+   */
   audited(amounts: Readonly<Record<string, number>>): void;
-  /** A notification is held for delivered. */
+  /** A notification is recorded as delivered. */
   succeeded(fact: Fact): void;
   alarmed(fact: Fact): void;
 }

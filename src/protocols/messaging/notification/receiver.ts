@@ -6,7 +6,10 @@ import type { Balance, Call, Fact, NotificationMessage, Read, ReconcileReply } f
 import type { NotificationObserver } from './observer.ts';
 import type { ReceiverRecord } from './records.ts';
 
-/** Service B, or one of several: applies what is newer than what it has, and may ask A for everything. */
+/**
+ * A receiving service (B). It applies versions that are newer than its own, and can reconcile with
+ * A.
+ */
 export class Receiver extends LoggedNode<ReceiverRecord> {
   protected readonly config: NotificationConfig;
   protected readonly source: NodeId;
@@ -79,14 +82,14 @@ export class Receiver extends LoggedNode<ReceiverRecord> {
     this.observer?.amounts(this.env.id, this.drift);
   }
 
-  /** One local transaction: the version and what follows from it. */
+  /** Applies the version and its effect in one local transaction. */
   #do({ key, version, effect }: Fact): void {
     this.versions.set(key, version);
     for (const { account, delta } of effect)
       this.drift.set(account, (this.drift.get(account) ?? 0) + delta);
   }
 
-  /** An old notification that comes late is no news. */
+  /** A delayed notification with an old version is ignored. */
   protected isNews({ key, version }: Fact): boolean {
     return version > (this.versions.get(key) ?? 0);
   }

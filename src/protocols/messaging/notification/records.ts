@@ -1,7 +1,7 @@
 import type { Change } from '../../transactions/common/bank.ts';
 import type { Fact } from './messages.ts';
 
-/** A's database: a fact, and with an outbox whether the notifier has it. */
+/** A record in A's database: a fact, or the confirmation that a notifier has received it. */
 export interface SourceRecord extends Fact {
   readonly kind: 'fact' | 'published';
   readonly request: string;
@@ -9,14 +9,14 @@ export interface SourceRecord extends Fact {
 }
 
 /**
- * The table of notifications, the notifier's own or the shared database's: one row a fact, its attempts, what is known of the
- * last one, its end, and that somebody was alarmed.
+ * A record in the notification table, local or shared: a new row, an attempt, its result, or the
+ * alert.
  */
 export interface TableRecord extends Fact {
   readonly kind: 'pending' | 'attempt' | 'unanswered' | 'success' | 'failed' | 'alarmed';
 }
 
-/** B's database. */
+/** A record in B's database. */
 export interface ReceiverRecord extends Fact {
   readonly kind: 'applied';
 }

@@ -2,7 +2,7 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { repetitions, wait } from '../../kit/waits.ts';
 import type { NotificationConfig } from './config.ts';
 
-/** A notification goes through its whole schedule, until B has answered or a person is told. */
+/** A notification may need its whole schedule before B acknowledges it or an alert is raised. */
 export function recovery(config: NotificationConfig, around: Surroundings): readonly Wait[] {
   const { scheduleUs, jitter, clockDrift } = config;
   const calls = scheduleUs.length;

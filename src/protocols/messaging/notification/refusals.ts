@@ -3,7 +3,7 @@ import type { NotificationConfig } from './config.ts';
 import { holdUs } from './schedule.ts';
 import { serverCountOf } from './roles.ts';
 
-/** What no notification service can work with. @throws ConfigError with the place, the reason and the fix */
+/** @throws ConfigError if the keys contradict each other or the topology */
 export function refuseUnworkable(config: NotificationConfig, serverCount: number): void {
   refuseRepetitionsWithoutPause(config);
   refuseSeparateTables(config);
@@ -11,14 +11,14 @@ export function refuseUnworkable(config: NotificationConfig, serverCount: number
   refuseOtherTopology(config, serverCount);
 }
 
-/** A schedule such as [15s, 0s] ends in the moment in which it begins. */
+/** A retry without a delay, as in [15s, 0s], is pointless. */
 function refuseRepetitionsWithoutPause({ scheduleUs }: NotificationConfig): void {
   const at = scheduleUs.findIndex((pauseUs, index) => index > 0 && pauseUs === 0);
   if (at > 0)
     throw new ConfigError(
       'schedule',
-      `call ${at + 1} comes without a pause after call ${at}: it tells B nothing that the call before it does not, and a B that is away is still away`,
-      'write 0s only before the first call, for example [0s, 15s, 30s]',
+      `call ${at + 1} follows call ${at} without a delay, so an unreachable B would miss both`,
+      'use 0s only for the first call, for example [0s, 15s, 30s]',
     );
 }
 
@@ -26,8 +26,8 @@ function refuseSeparateTables({ notifiers, storage }: NotificationConfig): void 
   if (notifiers > 1 && storage !== 'shared')
     throw new ConfigError(
       'notifiers',
-      `${notifiers} notifiers with a table each: what one has told, or claimed, the others do not know`,
-      'write `storage: shared`, and a database after A in the topology',
+      `${notifiers} notifiers with separate tables cannot see each other's claims and deliveries`,
+      'set `storage: shared`, and list a database after A in the topology',
     );
 }
 
@@ -37,8 +37,8 @@ function refuseShortLease(config: NotificationConfig): void {
   const leastUs = Math.ceil((callTimeoutUs * (1 + clockDrift)) / (1 - clockDrift)) + 1_000;
   throw new ConfigError(
     'claimLease',
-    `a claim of ${config.claimLeaseUs / 1_000}ms may run out while its call is still waited for: callTimeout is ${callTimeoutUs / 1_000}ms, and clocks may be wrong by ${clockDrift * 100}%`,
-    `write at least ${Math.ceil(leastUs / 1_000)}ms, or a shorter callTimeout`,
+    `a claim of ${config.claimLeaseUs / 1_000}ms may expire during its call: callTimeout is ${callTimeoutUs / 1_000}ms, and clocks may drift by ${clockDrift * 100}%`,
+    `write at least ${Math.ceil(leastUs / 1_000)}ms, or reduce callTimeout`,
   );
 }
 
@@ -54,7 +54,7 @@ function refuseOtherTopology(config: NotificationConfig, serverCount: number): v
   ];
   throw new ConfigError(
     'topology',
-    `notification has ${count} servers with this configuration, not ${serverCount}`,
-    `name them in this order: ${order.join(', ')}`,
+    `notification needs ${count} servers with this configuration, not ${serverCount}`,
+    `list them in this order: ${order.join(', ')}`,
   );
 }

@@ -3,10 +3,10 @@ import { kindOf, ownerOf } from '../../transactions/common/bank.ts';
 import type { NotificationConfig } from './config.ts';
 import type { Fact } from './messages.ts';
 
-/** Who is who among the servers. */
+/** The role of each server. */
 export interface Roles {
   readonly source: NodeId;
-  /** Null: the notifier has its own table. */
+  /** Null if the notifier has a local table. */
   readonly database: NodeId | null;
   readonly notifiers: readonly NodeId[];
   readonly receivers: readonly NodeId[];
@@ -18,7 +18,9 @@ export function serverCountOf({ storage, notifiers, receivers }: Counts): number
   return 1 + (storage === 'shared' ? 1 : 0) + notifiers + receivers;
 }
 
-/** The servers in topology order: A, the database if there is one, the notifiers, the receivers. */
+/**
+ * Assigns roles in topology order: A, the database if there is one, the notifiers, the receivers.
+ */
 export function rolesOf({ storage, notifiers }: Counts, servers: readonly NodeId[]): Roles {
   const shared = storage === 'shared';
   const first = shared ? 2 : 1;
@@ -30,12 +32,14 @@ export function rolesOf({ storage, notifiers }: Counts, servers: readonly NodeId
   };
 }
 
-/** Which receiver keeps a key or an account; the store is with the first. */
+/** Returns the receiver that owns a key or an account. The first receiver owns the inventory. */
 export function homeOf(name: string, receivers: readonly NodeId[]): NodeId {
   return kindOf(name) === 'goods' ? receivers[0]! : ownerOf(name, receivers);
 }
 
-/** Who is told a fact: the one that keeps the account it changes, or its key. */
+/**
+ * Returns the receiver for a fact: the owner of the account that it changes, or else of its key.
+ */
 export function receiverOf(
   { key, effect }: Pick<Fact, 'key' | 'effect'>,
   receivers: readonly NodeId[],

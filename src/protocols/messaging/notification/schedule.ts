@@ -3,7 +3,7 @@ import type { NotificationConfig } from './config.ts';
 
 type Schedule = Pick<NotificationConfig, 'scheduleUs' | 'callTimeoutUs' | 'jitter' | 'clockDrift'>;
 
-/** The pause before the next call when `attempts` were made; after the last one, before giving up. */
+/** Returns the delay after `attempts` calls: before the next call, or before giving up. */
 function pauseAfterUs(
   { scheduleUs, callTimeoutUs }: Pick<Schedule, 'scheduleUs' | 'callTimeoutUs'>,
   attempts: number,
@@ -11,28 +11,31 @@ function pauseAfterUs(
   return scheduleUs[attempts] ?? callTimeoutUs;
 }
 
-/** The same pause with its jitter, so that what failed together does not come again together. */
+/** Returns that delay with jitter, so that calls that failed together are not retried together. */
 export function drawnPauseUs(config: Schedule, attempts: number, stream: RandomStream): number {
   const pauseUs = pauseAfterUs(config, attempts);
   const widthUs = Math.floor(pauseUs * config.jitter);
   return widthUs === 0 ? pauseUs : stream.between(pauseUs - widthUs, pauseUs + widthUs);
 }
 
-/** The shortest true time between two calls: jitter, and the fastest clock. */
+/**
+ * Returns the minimum true time between two calls, given the jitter and the fastest allowed clock.
+ */
 export function leastSpacingUs(config: Schedule, attempts: number): number {
   const shortestUs = pauseAfterUs(config, attempts) * (1 - config.jitter);
-  // Two readings of a clock in whole microseconds are off by less than one each.
+  // Each of the two clock readings is rounded by less than 1 µs.
   return Math.max(0, Math.floor(shortestUs / (1 + config.clockDrift)) - 2);
 }
 
-/** The longest pause, on the clock of whoever keeps the schedule. */
+/** Returns the maximum delay, on the clock of the node that runs the schedule. */
 export function longestPauseUs(config: Schedule, attempts: number): number {
   return Math.ceil(pauseAfterUs(config, attempts) * (1 + config.jitter));
 }
 
 /**
- * For how long a notifier may rely on a claim, on its own clock and from the moment it asked for it: less than the lease even
- * if the database's clock is as fast, and its own as slow, as `clockDrift` allows.
+ * Returns how long a notifier may rely on a claim, on its own clock and from its request. This is
+ * shorter than the lease even if the database's clock is as fast, and the notifier's as slow, as
+ * `clockDrift` allows.
  */
 export function holdUs({
   claimLeaseUs,
@@ -42,9 +45,9 @@ export function holdUs({
 }
 
 /**
- * The convergence window: how long a fact takes from A's commit until B knows it, at most, in true time, when B comes
- * back `awayUs` after the commit and nothing else goes wrong. A call that may still have been too early is followed by the
- * next one, a step later. Infinity: all calls may be too early.
+ * Returns the convergence window: the maximum true time from A's commit until B applies the fact,
+ * if B comes back `awayUs` after the commit and nothing else fails. A call that may have been too
+ * early is followed by the next one. Returns Infinity if all calls may be too early.
  */
 export function convergenceWindowUs(
   config: NotificationConfig,
@@ -54,7 +57,8 @@ export function convergenceWindowUs(
 ): number {
   const slow = 1 / (1 - config.clockDrift);
   const shared = config.storage === 'shared';
-  // The row is written on the way, and looked at by the next poll; then the attempt is on disk before its call leaves.
+  // The row is written on arrival and found by the next poll. The attempt is fsynced before its
+  // call is sent.
   const recordedUs = (shared ? 2 : 1) * (messageUs + syncUs);
   const lookedAtUs = config.pollEveryUs * slow + (shared ? 2 * messageUs : 0) + syncUs;
   const settledUs = shared ? config.callTimeoutUs * slow + messageUs + syncUs : 0;

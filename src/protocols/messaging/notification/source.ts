@@ -8,7 +8,7 @@ import type { NotificationObserver } from './observer.ts';
 import { receiverOf, type Roles } from './roles.ts';
 import type { SourceRecord } from './records.ts';
 
-/** Service A: changes its state and has it told to the receivers. */
+/** Service A. It commits changes and publishes them for delivery to the receivers. */
 export class Source extends LoggedNode<SourceRecord> {
   protected readonly config: NotificationConfig;
   protected readonly roles: Roles;
@@ -17,7 +17,7 @@ export class Source extends LoggedNode<SourceRecord> {
   readonly facts = new Map<string, Fact>();
   readonly drift = new Map<string, number>();
   readonly #requests = new Map<string, number>();
-  /** Facts on disk that no notifier has yet, as far as A knows. */
+  /** Durable facts that no notifier has acknowledged yet. */
   readonly #unpublished = new Map<string, Fact>();
   #turn = 0;
 
@@ -78,7 +78,7 @@ export class Source extends LoggedNode<SourceRecord> {
       this.drift.set(account, (this.drift.get(account) ?? 0) + delta);
   }
 
-  /** One local transaction: A's own part and the fact. */
+  /** Commits A's changes and the fact in one local transaction. */
   #change(from: NodeId, change: Change, replyTo: number): void {
     const { key, request, debit, effect } = change;
     const known = this.#requests.get(request);
@@ -110,7 +110,7 @@ export class Source extends LoggedNode<SourceRecord> {
     this.#offer(fact);
   }
 
-  /** To one notifier after the other: one that is away must not be asked for ever. */
+  /** Publishes to the notifiers in round-robin order, so that a dead one cannot block a fact. */
   #offer({ key, version, effect }: Fact): void {
     const { notifiers } = this.roles;
     const notifier = notifiers[this.#turn % notifiers.length]!;
@@ -118,7 +118,7 @@ export class Source extends LoggedNode<SourceRecord> {
     this.transmit(notifier, { type: 'Publish', key, version, effect });
   }
 
-  /** The outbox: rows are sent until a notifier has them. */
+  /** Resends each outbox row until a notifier acknowledges it. */
   #republish(): void {
     for (const fact of this.#unpublished.values()) this.#offer(fact);
     this.env.setTimer('republish', this.config.republishUs);

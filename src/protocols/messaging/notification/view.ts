@@ -7,7 +7,9 @@ import { Notifier, type Notification } from './notifier.ts';
 import { Receiver } from './receiver.ts';
 import { Source } from './source.ts';
 
-/** What the source and the receivers know, what is still to be told, and who is about to tell it. */
+/**
+ * Shows the versions at the source and the receivers, the pending rows, and each notifier's calls.
+ */
 export const { view, lane } = tellPrograms([
   told(Notifier, {
     role: 'notifier',
@@ -53,7 +55,7 @@ function heardBy({ versions }: Receiver): string[] {
   return [...versions].map(([key, version]) => nameOf({ key, version }));
 }
 
-/** What is still to be told stands in the lane; each row's attempts and state among its fields. */
+/** Draws the pending rows in the lane, and lists each row's attempts and state as fields. */
 function tableState(
   name: 'notifier' | 'database',
   table: ReadonlyMap<string, Row | Notification>,

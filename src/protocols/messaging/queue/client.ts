@@ -15,21 +15,24 @@ import { rolesOf } from './roles.ts';
 const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
 
 /**
- * A client of one service A: `transfer` from one of A's accounts to one of B's (`value`: `{to, amount}`), `order` pays at A and
- * takes a piece out of the store of B (`value`: `{price}`), `read` at A, `audit` at both, one account after the other.
+ * A client of one service A. Its operations are:
+ * - `transfer`: moves money from an account at A to one at B (`value: {to, amount}`).
+ * - `order`: pays at A and takes one item from B's inventory (`value: {price}`).
+ * - `read`: reads an account at A.
+ * - `audit`: reads the accounts at A and then at B, one at a time.
  */
 export class MessagingClient implements ClientProgram {
   readonly #context: ClientContext<MessagingConfig, MessagingObserver>;
-  /** The database of service A, which answers reads. */
+  /** The database of service A, which serves reads. */
   readonly #a: NodeId;
-  /** Who runs transfers of service A. */
+  /** The processes that run transfers for service A. */
   readonly #instances: readonly NodeId[];
   readonly #b: NodeId;
 
   constructor(context: ClientContext<MessagingConfig, MessagingObserver>) {
     this.#context = context;
     const { producers, instances, consumers } = rolesOf(context.config, context.servers);
-    // Clients follow the servers in the topology: each keeps to one service.
+    // Each client always uses the same service, chosen by its node id.
     this.#a = producers[context.env.id % producers.length]!;
     this.#instances = instances.length > 0 ? instances : [this.#a];
     this.#b = consumers[0]!;
@@ -81,7 +84,7 @@ export class MessagingClient implements ClientProgram {
     const request = transferOf(f, `${env.name}/${token}`, changes);
     const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
     for (let attempt = env.id; env.monotonicUs() < giveUpUs; attempt += 1) {
-      // An instance that is silent may be down: the next one is asked, with the same key.
+      // An instance that does not respond may be down, so retry on the next one with the same key.
       const instance = this.#instances[attempt % this.#instances.length]!;
       const result = yield* env.call<TransferReply>(instance, request, config.attemptTimeoutUs);
       if (!result.ok) continue;
@@ -94,7 +97,9 @@ export class MessagingClient implements ClientProgram {
   }
 }
 
-/** Money is with A; what a transfer credits, and goods, are with B. */
+/**
+ * Splits the changes. Money is debited at A, and transfer credits and inventory changes go to B.
+ */
 function transferOf(f: string, key: string, changes: readonly Change[]): Transfer {
   const debit: Change[] = [];
   const credit: Change[] = [];

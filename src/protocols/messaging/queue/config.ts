@@ -15,95 +15,114 @@ import { refuseUnworkable } from './refusals.ts';
 export const configTable = {
   mode: choice(
     ['half', 'outbox'],
-    'How a message and the local transaction of A become one: half messages with check-back, or an outbox row and a relay.',
+    "Method that makes the message atomic with A's local transaction: half messages with check-back, or an outbox with a relay.",
   ),
-  producers: count(1, 'Services A, each with its own accounts.', [1, 4]),
-  instances: count(0, 'Processes of A that share its database; 0: A is one process.', [0, 4]),
-  relays: count(
+  producers: count(1, 'Number of producing services (A), each with its own accounts.', [1, 4]),
+  instances: count(
     0,
-    'With mode: outbox, processes that carry rows to the broker; 0: A does it itself.',
+    "Number of stateless processes that share A's database; with 0, A is a single process.",
     [0, 4],
   ),
-  replicas: count(0, 'Whether a replica copies the log of the broker (1) or not (0).', [0, 1]),
+  relays: count(
+    0,
+    'With mode: outbox, the number of relay processes; with 0, A relays its own rows.',
+    [0, 4],
+  ),
+  replicas: count(0, "Number of replicas of the broker's log, 0 or 1.", [0, 1]),
   groups: count(
     1,
-    'Consumer groups, each a service with its own database; the first is B.',
+    'Number of consumer groups, each a service with its own database; the first is B.',
     [1, 4],
   ),
-  workers: count(0, 'Processes of B that share its database; 0: B is one process.', [0, 8]),
+  workers: count(
+    0,
+    "Number of stateless workers that share B's database; with 0, B is a single process.",
+    [0, 8],
+  ),
   queues: count(
     2,
-    'Queues that the messages are spread over; those of one account of A are in one queue.',
+    'Number of queues; all messages from one account of A go to the same queue.',
     [1, 16],
   ),
-  threads: count(4, 'Messages of one queue that a consumer carries out at the same time.', [1, 64]),
-  ordered: flag(
-    false,
-    'Whether a queue is carried out one message after the other, and stands still when one fails.',
+  threads: count(
+    4,
+    'Number of messages from one queue that a consumer processes concurrently.',
+    [1, 64],
   ),
+  ordered: flag(false, 'Whether each queue is processed in order and blocks when a message fails.'),
   replication: choice(
     ['async', 'sync'],
-    'Whether the broker answers before its replica has the message, or after.',
+    'Whether the broker responds before or after its replica has the message.',
   ),
   replicaTimeout: delay(
     '80ms',
-    'With replication: sync, time after which the broker tells A that the replica does not answer.',
+    'With replication: sync, the time after which the broker reports to A that the replica is unavailable.',
   ),
   alignTimeout: duration(
     '500ms',
-    'With replication: async, how long a restarted broker waits for what its replica has.',
+    "With replication: async, the time that a restarted broker waits for its replica's log.",
   ),
   opBatch: duration(
     '0s',
-    'How long ends of half messages are collected to be written together; 0s writes each at once.',
+    'Time for which outcomes of half messages are batched; 0s writes each one immediately.',
   ),
-  opBatchMax: count(16, 'Ends that are written without waiting for opBatch.', [1]),
-  pullHold: delay('500ms', 'How long the broker holds a pull when there is nothing to read.'),
-  pullTimeout: duration('1s', 'Silence of the broker after which a consumer pulls again.'),
+  opBatchMax: count(
+    16,
+    'Batch size at which outcomes are written without waiting for opBatch.',
+    [1],
+  ),
+  pullHold: delay(
+    '500ms',
+    'Time for which the broker holds a long poll when there are no messages.',
+  ),
+  pullTimeout: duration('1s', 'Timeout after which a consumer pulls again.'),
   memberTimeout: duration(
     '2s',
-    'Silence of a consumer after which its queues go to the others of its group.',
+    "Time without contact after which a consumer's queues are reassigned within its group.",
   ),
-  flush: choice(['sync', 'async'], 'Whether the broker answers after the disk sync, or before.'),
-  flushEvery: delay('500ms', 'With flush: async, how often the broker syncs its disk.'),
+  flush: choice(['sync', 'async'], 'Whether the broker responds after or before the fsync.'),
+  flushEvery: delay('500ms', "With flush: async, the interval between the broker's fsyncs."),
   ...bankRows,
-  localTx: range(['10ms', '10ms'], 'How long the local transaction of A takes.'),
-  receipts: flag(false, 'Whether B tells A what it has carried out.'),
-  claimLease: duration('1s', 'How long a relay may keep the outbox rows that it has claimed.'),
-  sendTimeout: delay('100ms', 'How long A waits for the broker to take a half message.'),
-  sendRetries: count(2, 'Repetitions of a half message before A gives the transfer up.'),
-  immunity: duration('300ms', 'Age up to which the broker does not check a half message.'),
-  checkInterval: delay('500ms', 'How often the broker asks A about open half messages.'),
+  localTx: range(['10ms', '10ms'], "Duration of A's local transaction."),
+  receipts: flag(false, 'Whether B sends A a receipt for each processed message.'),
+  claimLease: duration('1s', "Time for which a relay's claim on outbox rows is valid."),
+  sendTimeout: delay('100ms', 'Timeout for the broker to accept a half message.'),
+  sendRetries: count(2, 'Number of retries of a half message before A aborts the transfer.'),
+  immunity: duration('300ms', 'Minimum age of a half message before the broker checks it.'),
+  checkInterval: delay(
+    '500ms',
+    'Interval at which the broker checks unresolved half messages with A.',
+  ),
   checkMax: count(
     15,
-    'Checks without an answer after which a half message is discarded, and an operator alarmed.',
+    'Number of inconclusive checks after which a half message is discarded and an alert is raised.',
     [1],
   ),
   lateCommit: choice(
     ['delivered', 'refused'],
-    'What becomes of a commit that comes after a check has rolled its half message back; RocketMQ 4 delivers it.',
+    'Handling of a commit that arrives after a check has rolled its half message back; RocketMQ 4 delivers it.',
   ),
   retryTable: durations(
     ['50ms', '100ms', '200ms', '400ms', '800ms', '1s', '1s', '2s', '2s', '2s'],
-    'Pause before each redelivery; after the last one the message is a dead letter, and an operator is alarmed.',
+    'Delay before each redelivery; after the last one, the message is dead-lettered and an alert is raised.',
   ),
   onDead: choice(
     ['alarm', 'reverse'],
-    'What follows when B refuses a message for good: an alarm only, or A takes the transfer back.',
+    'Whether a message that B permanently rejects only raises an alert or makes A reverse the transfer.',
   ),
   inboxRetention: duration(
     '60m',
-    'How long B keeps the inbox rows by which it recognises a repeated message.',
+    'Time for which B keeps the inbox rows that deduplicate messages.',
   ),
   messageLifetime: duration(
     '60s',
-    'Assumed: no message is delivered later than this after it was sent, whatever stands still; inboxRetention must cover it and all redeliveries.',
+    'Assumed maximum delivery delay of a message; inboxRetention must cover it plus all redeliveries.',
   ),
-  relayEvery: delay('100ms', 'How often the outbox relay looks for unsent rows.'),
+  relayEvery: delay('100ms', 'Interval at which the outbox relay polls for unsent rows.'),
   ...clientRows,
 };
 
-/** Durations in µs of the node's monotonic clock. */
+/** The parsed configuration. Durations are µs on the node's monotonic clock. */
 export type MessagingConfig = ConfigOf<typeof configTable>;
 
 /** Checks the rules between keys and returns the configuration. @throws ConfigError */

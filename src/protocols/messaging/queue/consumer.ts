@@ -18,14 +18,14 @@ import type { MessagingObserver } from './observer.ts';
 import type { Puller, PullerHost } from './puller.ts';
 import type { ConsumerRecord, Content } from './records.ts';
 
-/** Credits to this account always fail at B: a poison message. */
+/** Credits to this account always fail at B, which makes them poison messages. */
 export const CLOSED_ACCOUNT = 'closed';
 
 const CLEAN_EVERY_US = 1_000_000;
 
 /**
- * The database of a consumer group's service: each message takes effect once, because the inbox row and the effect are one
- * local transaction. Without workers it is the group's only process too, and pulls by itself.
+ * The database of a consumer group. Each message takes effect once, because its inbox row and its
+ * effect are written in one local transaction. Without workers, this node also pulls the messages.
  */
 export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   readonly config: MessagingConfig;
@@ -35,10 +35,10 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   readonly drift = new Map<string, number>();
   readonly inbox = new Map<string, 'credited' | 'refused'>();
   readonly #ages = new RowAges();
-  /** Receipts that A has not booked yet: what B publishes is part of its local transaction. */
+  /** Receipts that A has not acknowledged yet. They are written in B's local transaction. */
   readonly #receipts = new Map<string, { readonly producer: NodeId; readonly key: string }>();
 
-  /** `pullerOf`: null when workers pull. */
+  /** `createPuller` is null if workers pull the messages. */
   constructor(
     env: NodeEnv,
     config: MessagingConfig,
@@ -71,7 +71,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     }
     const { kind, key, credit, producer } = record;
     this.inbox.set(key, kind);
-    // Rows found on disk count from the restart.
+    // The age of a recovered row is measured from the restart.
     this.#ages.written(key, this.env.monotonicUs());
     if (kind !== 'credited') return;
     for (const { account, delta } of credit)
@@ -79,7 +79,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     if (this.config.receipts) this.publish(producer, key, key);
   }
 
-  /** A shall know that `key` is carried out; it is told until it has booked the receipt. */
+  /** Queues a receipt for `key`, which is resent until A acknowledges it. */
   protected publish(producer: NodeId, key: string, id: string): void {
     this.#receipts.set(id, { producer, key });
   }
@@ -132,7 +132,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     this.env.send(to, message);
   }
 
-  /** B's accounts begin empty, its store is full. */
+  /** Returns a balance. B's accounts start empty and its inventory starts full. */
   #amount(account: string): number {
     return initialAmount(account, 0, this.config.stock) + (this.drift.get(account) ?? 0);
   }
@@ -148,18 +148,22 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     this.env.setTimer('clean', CLEAN_EVERY_US);
   }
 
-  /** Longer than any message may come again. */
+  /** The retention must exceed the latest possible redelivery. */
   protected retentionUs(): number {
     return this.config.inboxRetentionUs;
   }
 
-  /** The inbox is asked in the same step that writes into it: nothing comes between. */
+  /**
+   * Checks the inbox in the same step that writes to it, so that no duplicate can get in between.
+   */
   protected consume(delivery: Delivery, then: (result: Result) => void): void {
     if (this.seen(delivery)) this.confirm(delivery.content.key, then);
     else this.carryOut(delivery, then);
   }
 
-  /** Inbox row and effect together; a failure is told, and comes again by the retry table. */
+  /**
+   * Writes the inbox row and the effect together. A failure is reported, and the broker redelivers.
+   */
   protected carryOut({ content, attempt }: Delivery, then: (result: Result) => void): void {
     const { key, credit, producer } = content;
     if (this.accepts(credit)) this.write({ kind: 'credited', key, credit, producer });
@@ -177,7 +181,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     });
   }
 
-  /** A repeated message is known by its business key, whatever the broker numbers it. */
+  /** Deduplicates by business key, regardless of the broker's ids. */
   protected seen({ content }: Delivery): boolean {
     return this.inbox.has(content.key);
   }
@@ -189,7 +193,10 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     );
   }
 
-  /** Given up for good: a later delivery must find that too, for A may have taken it back. */
+  /**
+   * Records a permanent rejection. Later deliveries must see it, because A may have reversed the
+   * transfer.
+   */
   protected refuse({ key, credit, producer }: Content): void {
     this.write({ kind: 'refused', key, credit, producer });
   }

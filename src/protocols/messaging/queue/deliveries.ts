@@ -2,8 +2,8 @@ import type { BrokerState } from './broker/broker-state.ts';
 import type { Delivery, Position } from './messages.ts';
 
 /**
- * What a consumer of `group` gets next: at most `room` messages from where it stands. `readable`: how much of each queue it
- * may see; all of those that are left out.
+ * Returns up to `room` messages for a consumer of `group`, starting at its positions. `readable`
+ * limits the length of each queue; queues without an entry are fully readable.
  */
 export function deliveriesFor(
   state: BrokerState,

@@ -1,3 +1,9 @@
+// Overview: Reliable messaging between two services. Service A makes its local transaction and its
+// message atomic, either with RocketMQ's half messages and check-back (transaction-flow.ts) or with
+// a transactional outbox (outbox.ts, relay.ts). The broker in `broker/` delivers at least once,
+// with retries and dead letters, and service B deduplicates with an inbox (consumer.ts). The
+// checkers in `monitor/` follow the logs of all nodes.
+
 import { twoBooksMisfit } from '../../transactions/common/bank-workload.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
 import { bankValueFor } from '../../transactions/common/bank.ts';
@@ -14,14 +20,14 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Now and then a transfer goes to an account that B refuses. */
+/** Generates operation values. 5% of the transfers go to an account that B rejects. */
 function valueFor(f: string, key: string, keys: readonly string[], stream: RandomStream): unknown {
   if (f !== 'transfer') return bankValueFor(f, key, keys, stream);
   const to = stream.chance(50_000) ? CLOSED_ACCOUNT : stream.pick([key, ...keys]);
   return { to, amount: 1 + stream.below(5) };
 }
 
-/** Reliable messages: RocketMQ's half messages with check-back, or an outbox; inbox, retry table, dead letters. */
+/** Reliable messaging with half messages or an outbox, plus an inbox, retries and dead letters. */
 export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = defineProtocol({
   name: 'messaging',
   config: { options: configTable, resolve: resolveConfig },
@@ -58,6 +64,6 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
       stallUs: ({ pullTimeoutUs, memberTimeoutUs }: MessagingConfig) =>
         pullTimeoutUs + memberTimeoutUs,
     },
-    monitorState: { ignored: ['#config', '#messages', '#complaint'] },
+    monitorState: { ignored: ['#config', '#messages', '#cachedViolations'] },
   },
 });

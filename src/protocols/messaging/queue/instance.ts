@@ -14,8 +14,8 @@ import { Process } from './process.ts';
 import type { FlowHost, TransactionFlow } from './transaction-flow.ts';
 
 /**
- * A process of service A without state of its own: it runs transactions, and answers checks for all processes of its group,
- * because they share one database.
+ * A stateless process of service A. It runs transactions, and can respond to checks for any process
+ * of its group because they share one database.
  */
 export class Instance extends Process implements FlowHost {
   readonly service: NodeId;
@@ -48,12 +48,12 @@ export class Instance extends Process implements FlowHost {
     this.#flow.timeout(purpose, key);
   }
 
-  /** The database is asked by the transaction itself. */
+  /** Has no local state. The transaction itself looks the key up in the database. */
   known(): RowState | undefined {
     return undefined;
   }
 
-  /** Only half messages: the outbox is written by the database's own node. */
+  /** Instances support only half messages. The database node writes the outbox. */
   nextOutboxId(): number {
     return 0;
   }
@@ -92,7 +92,9 @@ export class Instance extends Process implements FlowHost {
     this.env.spawn(this.#untilAnswered({ type: 'LedgerRequest', question, transfer }, then));
   }
 
-  /** Every question may be asked twice; silence means nothing. */
+  /**
+   * Retries until there is a response. Every request is idempotent, and a timeout proves nothing.
+   */
   *#untilAnswered(request: LedgerRequest, then: (state: string) => void): Task {
     const { env, config, service } = this;
     const patienceUs = config.attemptTimeoutUs;

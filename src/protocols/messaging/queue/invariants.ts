@@ -1,100 +1,101 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
-/** What `monitor.ts` judges at every event; the last three are asked when the time after the heal is up. */
+/**
+ * The invariants that `monitor.ts` checks at every event. The last three are checked at the
+ * liveness bound.
+ */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'no-phantom',
-    statement: 'A message is visible to B only when A has committed its local transaction.',
+    statement: 'A message is visible to B only after A has committed its local transaction.',
     source: 'RocketMQ transactional messages',
   },
   {
     name: 'effectively-once',
-    statement: 'A takes, and B gives, the amount of a key at most once.',
-    source: 'RocketMQ asks consumers for idempotence',
+    statement: 'Each key is debited at A and credited at B at most once.',
+    source: 'RocketMQ requires idempotent consumers',
   },
   {
     name: 'no-means-no',
-    statement: 'A transfer whose client was refused is not made, then or later.',
-    source: 'AC3 of Babaoglu and Toueg 1993, for the one transaction of A',
+    statement: 'A transfer that was reported to its client as failed never takes effect.',
+    source: "AC3 of Babaoglu and Toueg 1993, applied to A's local transaction",
   },
   {
     name: 'half-ends-once',
     statement:
-      'A half message that has become a message is never rolled back; with `lateCommit: refused` the other way round, too.',
+      'A committed half message is never rolled back; with `lateCommit: refused`, the reverse also holds.',
     source: 'RocketMQ transactional messages',
   },
   {
     name: 'message-once',
-    statement: 'A half message whose end the broker has noted becomes no second message.',
+    statement: 'A half message that is recorded as committed is not queued a second time.',
     source: 'apache/rocketmq#5574',
   },
   {
     name: 'offset-behind-work',
     statement:
-      'A group reports a queue as finished only below its first message that is neither carried out on disk nor sent back.',
+      'A group never commits an offset past a message that is neither durably processed nor sent back.',
     source: 'RocketMQ consumers: at least once',
   },
   {
     name: 'queue-order',
-    statement: 'With `ordered: true` the messages of a queue have their effects in its order.',
+    statement: 'With `ordered: true`, the messages of a queue take effect in queue order.',
     source: 'RocketMQ MessageListenerOrderly',
   },
   {
     name: 'retry-spacing',
     statement:
-      'A message that came back is not delivered again before its pause in the retry table is over.',
+      'A failed message is not redelivered before its delay in the retry table has passed.',
     source: 'RocketMQ TransactionalMessageServiceImpl',
   },
   {
     name: 'sent-back-when-failed',
-    statement: 'A consumer sends back only what has failed: all else is redelivered by its queue.',
+    statement: 'A consumer sends back only messages that have failed.',
     source: 'apache/rocketmq#7182',
   },
   {
     name: 'checked-in-full',
-    statement: 'A half message is discarded only after all the checks it is entitled to.',
+    statement: 'A half message is discarded only after checkMax checks.',
     source: 'apache/rocketmq#8311',
   },
   {
     name: 'conservation',
-    statement:
-      'Debits at A are credits at B, what is under way, and what was taken back: at every instant.',
+    statement: 'Debits at A always equal credits at B plus transfers in flight plus reversals.',
     source: 'bank transfer invariant',
   },
   {
     name: 'durable-before-talk',
-    statement: 'Ends, answers and acknowledgements leave only when what they say is on disk.',
+    statement: 'Commits, responses and acknowledgements are sent only after their data is durable.',
     source: 'Gray 1978, §5.8.3.3',
   },
   {
     name: 'outbox-order',
-    statement:
-      'Outbox mode: the messages of an account reach the broker in the order in which A committed them.',
+    statement: "In outbox mode, the messages of an account reach the broker in A's commit order.",
     source: 'outbox pattern',
   },
   {
     name: 'one-receipt',
-    statement: 'A books one receipt for each message that B has carried out.',
-    source: 'derived: a consumer that publishes in turn does so once',
+    statement: 'A records one receipt for each message that B has processed.',
+    source: 'derived: a consumer that also publishes must do so once',
   },
   {
     name: 'every-row-sent',
     from: 'healed',
-    statement: 'Outbox mode, when all is healed: every committed row is a message B can see.',
+    statement: 'In outbox mode, every committed row becomes visible to B after the faults end.',
     source: 'outbox pattern',
   },
   {
     name: 'no-loss',
     from: 'healed',
     statement:
-      'When all is healed, every committed debit is a message B can see, or a person was alarmed.',
+      'After the faults end, every committed debit is visible to B or has raised an alert.',
     source: 'RocketMQ transactional messages',
   },
   {
     name: 'consumed-in-the-end',
     from: 'healed',
     statement:
-      'When all is healed, every message has its effect, was taken back, or a person was alarmed.',
+      'After the faults end, every message has taken effect, been reversed or raised an alert.',
     source: 'RocketMQ consumers: at least once',
   },
 ];

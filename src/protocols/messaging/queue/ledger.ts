@@ -2,22 +2,29 @@ import type { Transfer } from './messages.ts';
 
 export type RowState = 'debited' | 'barred' | 'reversed';
 
-/** A's database as a process of A sees it. Answers come when they are durable. */
+/**
+ * The interface from a process of A to its database. Callbacks run once their result is durable.
+ */
 export interface Ledger {
-  /** How the key ended; undefined: not yet, or nothing is known here. */
+  /**
+   * Returns the outcome for a key, or undefined if there is none yet or it is not known locally.
+   */
   known(key: string): RowState | undefined;
-  /** Draws the number of an outbox row for a transaction that begins. */
+  /** Allocates the outbox row id for a transaction that is starting. */
   nextOutboxId(): number;
-  /** The local transaction; the same answer when it is asked again. `uncovered`: there is not enough. */
+  /** Runs the local transaction, idempotently. `uncovered` means insufficient funds. */
   debit(
     transfer: Transfer,
     outboxId: number,
     then: (state: 'debited' | 'barred' | 'uncovered') => void,
   ): void;
-  /** Whether there is a debit now; there may be one later. */
+  /** Reads whether a debit exists now. One may still be committed later. */
   select(key: string, then: (committed: boolean) => void): void;
-  /** As {@link select}, and when there is none there will be none: a row of the key bars it (dtm's QueryPrepared). */
+  /**
+   * Like {@link select}, but inserts a barrier row if there is no debit, so that none can follow
+   * (dtm's QueryPrepared).
+   */
   bar(key: string, then: (committed: boolean) => void): void;
-  /** Undoes the debit. Silent when there was never one. */
+  /** Reverses the debit. It does not call back if the key is unknown. */
   takeBack(key: string, then: () => void): void;
 }

@@ -6,16 +6,16 @@ import type { Content, Entry } from './records.ts';
 
 export type { Read, ReadReply };
 
-/** What a message asks of B: the changes that follow from what A has done. */
+/** The changes that a message instructs B to apply. */
 export type Credit = readonly Change[];
 
 export interface Transfer extends Message {
   readonly type: 'Transfer';
-  /** The business key: the same when the client asks again. */
+  /** The business key, which stays the same in a retry. */
   readonly key: string;
-  /** A's own part, one local transaction. */
+  /** A's changes, made in one local transaction. */
   readonly debit: readonly Change[];
-  /** B's part. */
+  /** B's changes. */
   readonly credit: Credit;
 }
 export interface TransferReply extends Message {
@@ -23,7 +23,10 @@ export interface TransferReply extends Message {
   readonly ok: boolean;
   readonly reason: string;
 }
-/** A process of A asks its database; see `Ledger`. Of the transfer only the key counts, but for a debit. */
+/**
+ * A request from a process of A to its database (see `Ledger`). Only `debit` uses more of the
+ * transfer than its key.
+ */
 export interface LedgerRequest extends Message {
   readonly type: 'LedgerRequest';
   readonly question: 'debit' | 'select' | 'bar' | 'takeBack';
@@ -36,20 +39,26 @@ export interface LedgerReply extends Message {
 interface Keyed extends Message {
   readonly key: string;
 }
-/** Stored and invisible until its end is known. `run`: which run of the transaction sends it; the answer says it again. */
+/**
+ * Stores a message that stays invisible until it is committed. `run` identifies the attempt of the
+ * transaction, and the response echoes it.
+ */
 export interface SendHalf extends Message {
   readonly type: 'SendHalf';
   readonly run: string;
   readonly content: Content;
 }
-/** `half`: the copy the broker has stored; each `SendHalf` makes one. `replica-away`: stored by the broker alone. */
+/**
+ * `half` identifies the stored half message; each `SendHalf` creates a new one. `replica-away`
+ * means that only the broker has stored it.
+ */
 export interface SendHalfReply extends Keyed {
   readonly type: 'SendHalfReply';
   readonly run: string;
   readonly half: string;
   readonly status: 'stored' | 'replica-away';
 }
-/** Of the outbox relay: visible at once. */
+/** A message from the outbox relay, which is visible immediately. */
 interface Send extends Message {
   readonly type: 'Send';
   readonly content: Content;
@@ -57,74 +66,85 @@ interface Send extends Message {
 export interface SendReply extends Keyed {
   readonly type: 'SendReply';
 }
-/** A relay asks for rows of the outbox that no other has claimed. */
+/** A relay's request for outbox rows that no other relay has claimed. */
 interface PollOutbox extends Message {
   readonly type: 'PollOutbox';
 }
-/** Each batch is to be sent in its order. */
+/** Claimed outbox rows. Each batch must be sent in order. */
 export interface OutboxRows extends Message {
   readonly type: 'OutboxRows';
   readonly batches: readonly (readonly OutboxRow[])[];
 }
-/** The broker has it. One way. */
+/** Marks a row that the broker has acknowledged. There is no response. */
 interface MarkSent extends Keyed {
   readonly type: 'MarkSent';
 }
 export type Verdict = 'commit' | 'rollback' | 'unknown';
-/** One way; may be lost. */
+/** Commits or rolls back a half message. There is no response, and it may be lost. */
 export interface EndTx extends Keyed {
   readonly type: 'EndTx';
   readonly half: string;
   readonly verdict: Verdict;
 }
-/** The broker asks how a half message ended. */
+/** The broker's request for the outcome of a half message. */
 interface CheckTx extends Keyed {
   readonly type: 'CheckTx';
   readonly half: string;
 }
 
-/** A place in a queue. `epoch`: the life of the broker that gave it; after a restart all places are given anew. */
+/**
+ * A position in a queue. It is only valid within the broker's `epoch`, which changes at a restart.
+ */
 interface Place {
   readonly epoch: number;
   readonly queue: number;
   readonly offset: number;
 }
-/** A message on its way to a consumer; `attempt` counts from 1. */
+/** A message that is delivered to a consumer. `attempt` starts at 1. */
 export interface Delivery {
   readonly queue: number;
   readonly offset: number;
   readonly attempt: number;
   readonly content: Content;
 }
-/** Where a consumer stands in a queue: it has pulled below `next`, and finished below `done`. */
+/**
+ * A consumer's progress in a queue: it has pulled the offsets below `next` and finished those below
+ * `done`.
+ */
 export interface Position {
   readonly queue: number;
   readonly next: number;
   readonly done: number;
 }
-/** A consumer lives, and wants up to `room` messages of its queues; the broker holds the request until it has some. */
+/** A long poll for up to `room` messages. It also serves as the consumer's heartbeat. */
 export interface Pull extends Message {
   readonly type: 'Pull';
-  /** Counts the consumer's pulls: only the answer to the last one is an answer. */
+  /** Numbers the consumer's pulls. Only the response to the latest one is accepted. */
   readonly number: number;
   readonly epoch: number;
   readonly positions: readonly Position[];
   readonly room: number;
 }
-/** `assigned`: the queues that are the consumer's from now on, each from the offset its group has finished; null: as before. */
+/**
+ * `assigned` lists the consumer's new queues with their committed offsets, or is null if they are
+ * unchanged.
+ */
 export interface PullReply extends Message {
   readonly type: 'PullReply';
-  /** The pull that this answers. */
+  /** The number of the pull that this responds to. */
   readonly number: number;
   readonly epoch: number;
   readonly assigned: readonly { readonly queue: number; readonly offset: number }[] | null;
   readonly deliveries: readonly Delivery[];
 }
-/** The group has finished everything in the queue below the place. One way. */
+/** Commits the group's offset in a queue. There is no response. */
 export interface AckOffset extends Message, Place {
   readonly type: 'AckOffset';
 }
-/** `refused`: given up for good, it will not be carried out later. `failed`: again, by the retry table. */
+/**
+ * Returns a message to the broker. `failed` requests a redelivery, and `refused` is a permanent
+ * rejection.
+ */
 export interface SendBack extends Message, Place {
   readonly type: 'SendBack';
   readonly result: 'failed' | 'refused';
@@ -132,7 +152,7 @@ export interface SendBack extends Message, Place {
 export interface SendBackReply extends Message, Place {
   readonly type: 'SendBackReply';
 }
-/** A process of B asks its database for the local transaction. */
+/** A request from a worker of B to its database to run the local transaction. */
 export interface Apply extends Message {
   readonly type: 'Apply';
   readonly delivery: Delivery;
@@ -142,7 +162,7 @@ export interface ApplyReply extends Message {
   readonly type: 'ApplyReply';
   readonly result: Result;
 }
-/** B has carried `key` out, and tells A so until A has booked it; `id` is the same when it is told again. */
+/** Confirms that B has processed `key`. It is resent with the same `id` until A acknowledges it. */
 export interface Receipt extends Keyed {
   readonly type: 'Receipt';
   readonly id: string;
@@ -151,7 +171,7 @@ export interface ReceiptReply extends Message {
   readonly type: 'ReceiptReply';
   readonly id: string;
 }
-/** B could not: A shall take it back. */
+/** Instructs A to reverse a transfer that B could not apply. */
 interface Reverse extends Keyed {
   readonly type: 'Reverse';
 }
@@ -159,7 +179,7 @@ interface Reversed extends Keyed {
   readonly type: 'Reversed';
 }
 
-/** The broker begins a life, and asks its replica what it has. */
+/** Starts a broker epoch and requests the replica's log. */
 export interface Align extends Message {
   readonly type: 'Align';
   readonly epoch: number;
@@ -169,7 +189,10 @@ export interface Aligned extends Message {
   readonly epoch: number;
   readonly entries: readonly Entry[];
 }
-/** Entries from place `from` (counted from 0) of the log. `first`: what the replica has beyond `from` is dropped. */
+/**
+ * Carries log entries starting at index `from`. With `first`, the replica drops its entries from
+ * that index on.
+ */
 export interface Replicate extends Message {
   readonly type: 'Replicate';
   readonly epoch: number;
@@ -177,7 +200,10 @@ export interface Replicate extends Message {
   readonly entries: readonly Entry[];
   readonly first: boolean;
 }
-/** The replica has as many entries; `aligned`: false when it does not know this life of the broker yet. */
+/**
+ * Confirms that the replica has `count` entries. `aligned` is false if it does not know this epoch
+ * yet.
+ */
 export interface Replicated extends Message {
   readonly type: 'Replicated';
   readonly epoch: number;
@@ -197,7 +223,7 @@ export type ToProducer =
   | CheckTx
   | Reverse;
 export type ToBroker = SendHalf | Send | EndTx | Pull | AckOffset | SendBack | Reversed;
-/** From the replica. */
+/** Messages from the replica to the broker. */
 type ToMirrored = Aligned | Replicated;
 type ToConsumer = PullReply | SendBackReply | ReceiptReply;
 export type MessagingMessage =

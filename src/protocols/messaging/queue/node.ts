@@ -35,7 +35,7 @@ export const CORRECT: ServerClasses = {
   puller: Puller,
 };
 
-/** The program of one server, by its place in the topology. */
+/** Creates the server for this node's position in the topology. */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<MessagingConfig, MessagingMonitor>,
   classes: ServerClasses,

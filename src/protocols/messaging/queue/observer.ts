@@ -3,24 +3,27 @@ import type { LogObserver } from '../../kit/stable-log.ts';
 import type { Delivery, MessagingMessage, Result } from './messages.ts';
 import type { ConsumerRecord, Entry, ProducerRecord } from './records.ts';
 
-/** Amounts that differ from the initial ones, by account. */
+/** The change of each account from its initial balance. */
 export type Drift = ReadonlyMap<string, number>;
 
-/** What the nodes tell a monitor, at the moment it happens. */
+/** The events that the nodes report to the monitor as they happen. */
 export interface MessagingObserver {
   producerLog(node: NodeId): LogObserver<ProducerRecord>;
   brokerLog(node: NodeId): LogObserver<Entry>;
   replicaLog(node: NodeId): LogObserver<Entry>;
   consumerLog(node: NodeId): LogObserver<ConsumerRecord>;
   sending(from: NodeId, to: NodeId, message: MessagingMessage): void;
-  /** The database of a group answers whoever carries a message out. */
+  /** A group's database returns the result of processing a message. */
   applied(node: NodeId, delivery: Delivery, result: Result): void;
-  /** A person was told that this message went wrong. */
+  /** An alert was raised for this message. */
   alarmed(key: string): void;
-  /** A client has heard that its transfer is not made. */
+  /** A client was told that its transfer failed. */
   refused(key: string): void;
-  /** A client has read both sides, one account after the other; those of B end in ` at B`. */
+  /**
+   * A client has read all accounts at A and B in sequence. The names of B's accounts end in
+   * ` at B`.
+   */
   audited(amounts: Readonly<Record<string, number>>): void;
-  /** The amounts of a service, after a restart or a local transaction. */
+  /** Reports a service's accounts after a restart or a local transaction. */
   amounts(node: NodeId, drift: Drift): void;
 }

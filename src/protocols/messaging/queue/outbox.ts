@@ -1,9 +1,12 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { Content } from './records.ts';
 
-/** A row of A's outbox, written by the local transaction whose message it holds. */
+/** A row of A's outbox, written in the same local transaction as the debit. */
 export interface OutboxRow {
-  /** Of a sequence that is drawn when the transaction begins: rows become visible out of its order. */
+  /**
+   * A sequence number from the start of the transaction, so rows may become visible out of id
+   * order.
+   */
   readonly id: number;
   readonly content: Content;
 }
@@ -13,13 +16,13 @@ interface Claim {
   readonly untilUs: number;
 }
 
-/** The outbox table of A: rows in the order of their commits, until the broker has them. */
+/** A's outbox table. It holds rows in commit order until the broker has acknowledged them. */
 export class Outbox {
   readonly #leaseUs: number;
   protected readonly unsent = new Map<string, OutboxRow>();
   readonly #claims = new Map<string, Claim>();
 
-  /** `leaseUs`: how long a relay may keep what it has claimed, in µs of the database's clock. */
+  /** `leaseUs` is the duration of a relay's claim, in µs on the database's clock. */
   constructor(leaseUs: number) {
     this.#leaseUs = leaseUs;
   }
@@ -37,17 +40,20 @@ export class Outbox {
       this.#claims.delete(claim);
   }
 
-  /** The rows that a relay may send: those that are committed and not sent. */
+  /** Returns the committed rows that have not been sent. */
   protected due(committed: (key: string) => boolean): readonly OutboxRow[] {
     return [...this.unsent.values()].filter(({ content }) => committed(content.key));
   }
 
-  /** What a relay claims as one: all rows of an account, so that their order is one relay's business. */
+  /** Returns the unit of a claim: the whole account, so that one relay sends its rows in order. */
   protected claimOf({ content }: OutboxRow): string {
     return content.shardKey;
   }
 
-  /** Gives `relay` the rows that no other has claimed, in batches that must each be sent in order. */
+  /**
+   * Claims the unclaimed rows for `relay`, and returns them in batches that must each be sent in
+   * order.
+   */
   poll(
     relay: NodeId,
     nowUs: number,
@@ -65,7 +71,7 @@ export class Outbox {
     return [...batches.values()];
   }
 
-  /** The broker has this row: which rows are sent. */
+  /** Returns the keys to mark as sent when the broker acknowledges `key`. */
   sent(key: string): readonly string[] {
     return this.unsent.has(key) ? [key] : [];
   }

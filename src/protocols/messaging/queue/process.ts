@@ -4,7 +4,7 @@ import type { MessagingConfig } from './config.ts';
 import type { MessagingMessage } from './messages.ts';
 import type { MessagingObserver } from './observer.ts';
 
-/** A process that keeps nothing: all its state is in a database that it asks. */
+/** A stateless process, whose state is in a remote database. */
 export abstract class Process implements NodeProgram {
   readonly env: NodeEnv;
   readonly config: MessagingConfig;

@@ -17,14 +17,14 @@ import type { Content, ProducerRecord } from './records.ts';
 import type { Relay, RelayHost } from './relay.ts';
 import type { FlowHost, TransactionFlow } from './transaction-flow.ts';
 
-/** How a key ended at A. */
+/** The outcome of a transfer at A. */
 interface Row {
   readonly state: RowState;
   readonly debit: readonly Change[];
   readonly credit: Credit;
 }
 
-/** What a process of A is made of. */
+/** The factories for the components of a producer. */
 export interface ProducerParts {
   readonly flowOf: (host: FlowHost) => TransactionFlow;
   readonly outboxOf: () => Outbox;
@@ -32,8 +32,8 @@ export interface ProducerParts {
 }
 
 /**
- * The database of service A with its outbox, and, without instances, the service's only process, which runs the transactions
- * itself.
+ * The database and the outbox of service A. Without instances, this node also runs the
+ * transactions.
  */
 export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, RelayHost {
   readonly config: MessagingConfig;
@@ -43,7 +43,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
   #flow: TransactionFlow;
   readonly drift = new Map<string, number>();
   readonly rows = new Map<string, Row>();
-  /** Keys whose debit is on disk. */
+  /** The keys whose debit is durable. */
   protected readonly committed = new Set<string>();
   #outbox: Outbox;
   #relay: Relay | null;
@@ -89,13 +89,13 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
     this.#relay?.begin();
   }
 
-  /** Null: rows are carried by relays, or there are none. */
+  /** Returns null if separate relays send the rows or there is no outbox. */
   #relayOf(): Relay | null {
     const { mode, relays } = this.config;
     return mode === 'outbox' && relays === 0 ? this.#parts.relayOf(this) : null;
   }
 
-  /** One local transaction, in memory. */
+  /** Applies one local transaction to the in-memory state. */
   #do(record: ProducerRecord): void {
     const { kind, key } = record;
     if (kind === 'debit') {
@@ -175,7 +175,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
     }
   }
 
-  /** A process of A asks its database. */
+  /** Handles a request from a process of A. */
   #serve(from: NodeId, { question, transfer }: LedgerRequest, replyTo: number): void {
     const answer = (state: string): void => {
       this.env.reply(from, replyTo, { type: 'LedgerReply', state });
@@ -200,7 +200,9 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
     return this.rows.get(key)?.state;
   }
 
-  /** A sequence: what a crash took is not given again to what the log has. */
+  /**
+   * Allocates the next id. After a crash, the sequence continues above the highest id in the log.
+   */
   nextOutboxId(): number {
     this.#lastId += 1;
     return this.#lastId;
@@ -262,7 +264,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
     return { key, credit, producer: this.env.id, shardKey: debit[0]?.account ?? key };
   }
 
-  /** Each receipt once, by its id. */
+  /** Records a receipt once, deduplicated by its id. */
   #book(from: NodeId, { id, key }: Receipt): void {
     if (!this.#receipts.has(id)) this.write({ kind: 'receipt', key, id });
     this.log.force(() => {

@@ -10,28 +10,36 @@ import type {
   SendBackReply,
 } from './messages.ts';
 
-/** The process that pulls: it carries messages out, and has timers and a network. */
+/**
+ * The process that hosts a {@link Puller}. It provides timers, the network and message processing.
+ */
 export interface PullerHost {
   readonly env: NodeEnv;
   readonly config: MessagingConfig;
   transmit(to: NodeId, message: MessagingMessage): void;
-  /** Has the message carried out; `then` is told when that is durable. `wanted`: false when nobody waits any more. */
+  /**
+   * Processes a message and calls `then` once the result is durable. `wanted` returns false once
+   * the result is no longer needed.
+   */
   apply(delivery: Delivery, then: (result: Result) => void, wanted: () => boolean): void;
 }
 
-/** A queue that is ours: RocketMQ's ProcessQueue. */
+/** A queue that is assigned to this process, like RocketMQ's ProcessQueue. */
 interface Owned {
   readonly queue: number;
   /** The next offset to pull. */
   next: number;
-  /** Everything below is finished. */
+  /** All offsets below this are finished. */
   done: number;
   readonly finished: number[];
   readonly waiting: Delivery[];
   readonly running: Delivery[];
 }
 
-/** Pulls the messages of one process of a consumer group, and reports how far it is: never beyond what is unfinished. */
+/**
+ * Pulls messages for one process of a consumer group. It never commits an offset past an unfinished
+ * message.
+ */
 export class Puller {
   protected readonly host: PullerHost;
   readonly #broker: NodeId;
@@ -40,9 +48,9 @@ export class Puller {
   #owned: readonly Owned[] = [];
   #silent = 0;
   #number = 0;
-  /** Nothing was asked for: everything is busy. */
+  /** True if the last pull requested no messages because all threads were busy. */
   #full = false;
-  /** What the broker was told of messages that are sent back, by the names of their timers. */
+  /** The result of each unacknowledged `SendBack`, keyed by the name of its retry timer. */
   readonly #results = new Map<string, 'failed' | 'refused'>();
 
   constructor(host: PullerHost, broker: NodeId, replica: NodeId | null) {
@@ -63,7 +71,7 @@ export class Puller {
     return undefined;
   }
 
-  /** After a start or restart: nothing is ours before the broker says so. */
+  /** Called after a start or restart. The process owns no queues until the broker assigns some. */
   begin(): void {
     this.#owned = [];
     this.#results.clear();
@@ -72,7 +80,7 @@ export class Puller {
     this.#pull();
   }
 
-  /** The timer `purpose:subject` fired. Returns false when it is not of a puller. */
+  /** Handles the timer `purpose:subject`. Returns false if it is not one of the puller's timers. */
   timeout(purpose: string, subject: string): boolean {
     if (purpose === 'pull') {
       this.#silent += 1;
@@ -83,7 +91,10 @@ export class Puller {
     return true;
   }
 
-  /** Every second time the broker is silent its replica is asked, which may have more to read. */
+  /**
+   * While the broker is unresponsive, every second pull goes to the replica, which may have more
+   * messages.
+   */
   #pull(): void {
     const { env, config } = this.host;
     this.#number += 1;
@@ -104,18 +115,18 @@ export class Puller {
   }
 
   /**
-   * One answer for each pull, and one pull for each answer: a network that duplicates would have every copy answered, and
-   * every answer pulled for (the Sorcerer's Apprentice of RFC 783, RFC 1123 §4.2.3.1).
+   * Accepts only one response per pull. Otherwise every duplicate would trigger another pull (the
+   * Sorcerer's Apprentice bug of RFC 783; RFC 1123 §4.2.3.1).
    */
   pulled(from: NodeId, { number, epoch, assigned, deliveries }: PullReply): void {
     if (number !== this.#number) return;
     if (from === this.#broker) this.#silent = 0;
     if (epoch !== this.#epoch) {
       if (assigned === null || epoch < this.#epoch) {
-        // A replica behind, or an answer of an earlier life: the timer pulls again.
+        // This is from a lagging replica or an earlier epoch. The timer will pull again.
         return;
       }
-      // Another life of the broker: its offsets mean other messages.
+      // In a new broker epoch, the old offsets refer to other messages.
       this.#owned = [];
       this.#epoch = epoch;
     }
@@ -149,10 +160,10 @@ export class Puller {
       if (!after.includes(owned)) this.lost([...owned.waiting, ...owned.running]);
   }
 
-  /** These belong to another process now, which begins with them. */
+  /** Called with the unfinished messages of a queue that was reassigned to another process. */
   protected lost(deliveries: readonly Delivery[]): void {
-    // The broker hears nothing of them: whoever owns the queue begins with them.
-    this.host.env.log(() => `lets go of ${deliveries.length} messages`);
+    // The broker is not notified. The new owner starts at the committed offset and gets them again.
+    this.host.env.log(() => `abandons ${deliveries.length} messages after a rebalance`);
   }
 
   #work(): void {
@@ -183,7 +194,7 @@ export class Puller {
     else this.sendBack(delivery, result);
   }
 
-  /** Order is kept by waiting: the queue stands still until this message is done or refused. */
+  /** Preserves the order by blocking the queue until this message succeeds or is rejected. */
   #suspend({ queue, offset, attempt }: Delivery): void {
     const { env, config } = this.host;
     const pauseUs = config.retryTableUs[attempt - 1] ?? config.retryTableUs.at(-1)!;
@@ -208,7 +219,10 @@ export class Puller {
     return this.#own(queue)?.running.find((delivery) => delivery.offset === offset);
   }
 
-  /** The broker puts it into the retry table or gives it up; only then it is finished here. */
+  /**
+   * Returns a message to the broker for redelivery or dead-lettering. It is finished only after the
+   * broker confirms.
+   */
   protected sendBack({ queue, offset }: Delivery, result: 'failed' | 'refused'): void {
     const timer = backTimer(queue, offset);
     this.#results.set(timer, result);
@@ -249,7 +263,7 @@ export class Puller {
     if (this.#full) this.#pull();
   }
 
-  /** The lowest unfinished offset: what is finished beyond it is not reported. */
+  /** Returns the lowest unfinished offset. Finished offsets above it are not committed. */
   protected doneBelow(done: number, finished: number[]): number {
     let below = done;
     while (removeItem(finished, below)) below += 1;
@@ -261,7 +275,7 @@ export class Puller {
   }
 }
 
-/** After it, a message is sent back once more. */
+/** Returns the name of the timer that retries a `SendBack`. */
 function backTimer(queue: number, offset: number): string {
   return `back:${queue}/${offset}`;
 }

@@ -5,79 +5,85 @@ import type { Credit } from './messages.ts';
 /** One local transaction of A. */
 export type ProducerRecord =
   | {
-      /** The debit, and in outbox mode the row to be sent, in one transaction. */
+      /** The debit and, in outbox mode, the outbox row, in one transaction. */
       readonly kind: 'debit';
       readonly key: string;
       readonly debit: readonly Change[];
       readonly credit: Credit;
-      /** Of the outbox row; 0 without one. */
+      /** The id of the outbox row, or 0 if there is none. */
       readonly id: number;
     }
-  /** The check-back was answered with rollback: this key may not be committed any more. */
+  /** Prevents a later commit of this key, after A has reported a rollback. */
   | { readonly kind: 'barrier'; readonly key: string }
-  /** Outbox: the broker has it. */
+  /** The broker has acknowledged this outbox row. */
   | { readonly kind: 'sent'; readonly key: string }
-  /** B's receipt is booked. */
+  /** A receipt from B. */
   | { readonly kind: 'receipt'; readonly key: string; readonly id: string }
   | { readonly kind: 'reversed'; readonly key: string };
 
-/** `discarded`: nobody could say how it ended. */
+/** The outcome of a half message. `discarded` means that no check could determine it. */
 export type HalfEnd = 'committed' | 'rolledBack' | 'discarded';
 
-/** What the broker keeps of a message, half or whole. */
+/** The payload of a message or a half message. */
 export interface Content {
-  /** The business key: several messages may have the same. */
+  /** The business key. Duplicate messages share it. */
   readonly key: string;
   readonly credit: Credit;
-  /** The service A that sent it. */
+  /** The service A that sent the message. */
   readonly producer: NodeId;
-  /** Messages with the same sharding key are in the same queue. */
+  /** Messages with the same sharding key go to the same queue. */
   readonly shardKey: string;
 }
 
 export type BrokerRecord =
   | { readonly kind: 'half'; readonly half: string; readonly content: Content }
-  /** A check uses up one of the half message's chances, over restarts too (RocketMQ puts it back with a count). */
+  /**
+   * Counts a check durably, so that the limit survives restarts. (RocketMQ rewrites the half
+   * message with a count.)
+   */
   | { readonly kind: 'checked'; readonly half: string }
-  /** RocketMQ's op queue: how half messages ended, several in one record. */
+  /** An entry in RocketMQ's op queue: the outcomes of several half messages. */
   | {
       readonly kind: 'ops';
       readonly ends: readonly { readonly half: string; readonly end: HalfEnd }[];
     }
-  /** Visible to consumers, at the end of its queue; `half`: the half message it comes from. */
+  /** Appends a visible message to its queue. `half` is the half message that it came from. */
   | { readonly kind: 'message'; readonly content: Content; readonly half: string | null }
-  /** A group has finished everything in a queue below `offset`. */
+  /** Commits a group's offset in a queue. */
   | {
       readonly kind: 'offset';
       readonly group: number;
       readonly queue: number;
       readonly offset: number;
     }
-  /** A group could not: it waits in the retry table, to be tried for the `attempt`-th time. */
+  /** A failed message that waits for delivery number `attempt`. */
   | {
       readonly kind: 'waiting';
       readonly group: number;
       readonly attempt: number;
       readonly content: Content;
     }
-  /** Its pause is over: it stands in the group's retry queue. */
+  /** The delay has passed, so the message enters the group's retry queue. */
   | {
       readonly kind: 'again';
       readonly group: number;
       readonly attempt: number;
       readonly content: Content;
     }
-  /** The group has given it up: in the dead letter queue, or to be taken back by A. */
+  /** The group has given up. The message is dead-lettered, or A must reverse it. */
   | { readonly kind: 'dead' | 'toReverse'; readonly group: number; readonly content: Content }
   | { readonly kind: 'reversed'; readonly key: string };
 
-/** A line of the broker's log: `epoch` is the master's incarnation that wrote it. */
+/** An entry in the broker's log, with the broker epoch that wrote it. */
 export interface Entry {
   readonly epoch: number;
   readonly record: BrokerRecord;
 }
 
-/** One local transaction of B: the inbox row and the effect, with it the receipt that A shall get; `refused` has neither. */
+/**
+ * One local transaction of B. `credited` covers the inbox row, the effect and the receipt for A.
+ * `refused` has no effect and no receipt.
+ */
 export type ConsumerRecord =
   | {
       readonly kind: 'credited' | 'refused';
@@ -85,5 +91,5 @@ export type ConsumerRecord =
       readonly credit: Credit;
       readonly producer: NodeId;
     }
-  /** A has booked the receipt. */
+  /** A has acknowledged the receipt. */
   | { readonly kind: 'receipted'; readonly key: string; readonly id: string };

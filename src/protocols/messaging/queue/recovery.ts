@@ -3,8 +3,8 @@ import { repetitions, wait } from '../../kit/waits.ts';
 import type { MessagingConfig } from './config.ts';
 
 /**
- * The broker asks A about its open half messages, consumers get their queues back, and a message that B refuses goes through
- * the whole retry table before a person is told.
+ * Recovery waits for the check-back of unresolved half messages, for rebalancing, and for a
+ * rejected message to pass through the whole retry table.
  */
 export function recovery(config: MessagingConfig, around: Surroundings): readonly Wait[] {
   const { mode, retryTableUs, replicas } = config;

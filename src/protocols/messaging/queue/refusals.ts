@@ -2,10 +2,10 @@ import { ConfigError } from '../../kit/protocol.ts';
 import type { MessagingConfig } from './config.ts';
 import { serverCountOf } from './roles.ts';
 
-/** One thing that cannot work: when, and the words for it. */
+/** A validation rule: whether it is violated, and the error to report. */
 type Refusal = readonly [when: boolean, key: string, reason: string, fix: string];
 
-/** Refuses a configuration that cannot work, the first reason first. @throws ConfigError with the reason and the fix */
+/** @throws ConfigError for the first violated rule */
 export function refuseUnworkable(config: MessagingConfig, serverCount: number): void {
   const refusals = [
     ...tooShort(config),
@@ -24,35 +24,35 @@ function tooShort(config: MessagingConfig): readonly Refusal[] {
       us: config.pullTimeoutUs,
       than: 'pullHold',
       leastUs: config.pullHoldUs,
-      why: 'every pull that the broker holds would be sent again',
+      why: 'every long poll would time out and be resent',
     },
     {
       key: 'memberTimeout',
       us: config.memberTimeoutUs,
       than: 'pullTimeout',
       leastUs: config.pullTimeoutUs,
-      why: 'one lost pull would cost a consumer its queues',
+      why: 'one lost pull would make a consumer lose its queues',
     },
     {
       key: 'claimLease',
       us: config.claimLeaseUs,
       than: 'sendTimeout',
       leastUs: config.sendTimeoutUs,
-      why: 'two relays would send the same rows all the time',
+      why: 'two relays would constantly send the same rows',
     },
     {
       key: 'inboxRetention',
       us: config.inboxRetentionUs,
-      than: 'messageLifetime and all pauses of retryTable together',
+      than: 'messageLifetime plus all delays in retryTable',
       leastUs: config.messageLifetimeUs + replayUs,
-      why: 'a repeated message may arrive when the row that recognises it is gone',
+      why: 'a duplicate could arrive after its inbox row has been deleted',
     },
   ];
   return pairs.map(({ key, us, than, leastUs, why }) => [
     us <= leastUs,
     key,
     `${key} is not longer than ${than}: ${why}`,
-    `write more than ${leastUs / 1_000}ms, or make the other shorter`,
+    `write more than ${leastUs / 1_000}ms, or reduce the other setting`,
   ]);
 }
 
@@ -62,37 +62,37 @@ function contradictions(config: MessagingConfig): readonly Refusal[] {
     [
       replication === 'sync' && replicas === 0,
       'replication',
-      'replication is sync, and there is no replica',
-      'write replicas: 1 and name the replica after the broker, or replication: async',
+      'replication is sync, but there is no replica',
+      'set replicas: 1 and list the replica after the broker, or set replication: async',
     ],
     [
       relays > 0 && mode === 'half',
       'relays',
-      'half messages need no relay: A sends them itself',
+      'half messages need no relay, because A sends them itself',
       'write mode: outbox, or relays: 0',
     ],
     [
       relays > 0 && producers > 1,
       'relays',
-      'whose outbox the relays carry is not clear: there are several producers',
+      'relays support only one producer, but there are several',
       'write producers: 1, or relays: 0',
     ],
     [
       instances > 0 && mode === 'outbox',
       'instances',
-      "the outbox is written by the node of A's database",
-      'write mode: half, or instances: 0 (relays may carry its rows)',
+      "instances do not support the outbox, which A's database node writes",
+      'write mode: half, or instances: 0 (relays can still send the rows)',
     ],
     [
       instances > 0 && producers > 1,
       'instances',
-      'whose database the instances share is not clear: there are several producers',
+      'instances support only one producer, but there are several',
       'write producers: 1, or instances: 0',
     ],
     [
       onDead === 'reverse' && groups > 1,
       'onDead',
-      'A would take back what one group refuses and another has carried out',
+      'A could reverse a transfer that one group rejects and another has applied',
       'write onDead: alarm, or groups: 1',
     ],
   ];
@@ -104,8 +104,8 @@ function wrongTopology(config: MessagingConfig, serverCount: number): readonly R
     [
       serverCount !== needed,
       'topology',
-      `messaging has ${needed} servers here, not ${serverCount}`,
-      'name them in this order: the producers, their instances, the relays, the broker, its replica, one consumer for each group, the workers; without these counts in config: the producer A, the broker, the consumer B',
+      `messaging needs ${needed} servers with this configuration, not ${serverCount}`,
+      'list them in this order: producers, instances, relays, broker, replica, one consumer per group, workers; with the default config: producer A, broker, consumer B',
     ],
   ];
 }

@@ -5,7 +5,7 @@ import type { MessagingObserver } from './observer.ts';
 import { Process } from './process.ts';
 import type { Relay, RelayHost } from './relay.ts';
 
-/** A relay as a process of its own, without state: it asks A's database for rows. */
+/** A relay that runs as a separate stateless process and polls A's database for rows. */
 export class RelayNode extends Process implements RelayHost {
   readonly #service: NodeId;
   readonly #broker: NodeId;

@@ -3,20 +3,23 @@ import type { MessagingConfig } from './config.ts';
 import type { MessagingMessage } from './messages.ts';
 import type { OutboxRow } from './outbox.ts';
 
-/** The process that carries outbox rows to the broker. */
+/** The process that hosts a {@link Relay}. */
 export interface RelayHost {
   readonly env: NodeEnv;
   readonly config: MessagingConfig;
-  /** Asks for rows; {@link Relay.rows} is called with them. */
+  /** Requests rows, which are passed to {@link Relay.rows}. */
   pollOutbox(): void;
   markSent(key: string): void;
   toBroker(message: MessagingMessage): void;
 }
 
-/** Carries rows to the broker at least once: of each batch one at a time, the next when the broker has the one before. */
+/**
+ * Sends outbox rows to the broker at least once. Within a batch, it waits for each acknowledgement
+ * before it sends the next row.
+ */
 export class Relay {
   protected readonly host: RelayHost;
-  /** Batches under way, by the key of the row that is on its way. */
+  /** The batches in progress, keyed by the row that is in flight. */
   readonly #batches = new Map<string, readonly OutboxRow[]>();
 
   constructor(host: RelayHost) {
@@ -28,11 +31,12 @@ export class Relay {
     this.host.env.setTimer('relay', this.host.config.relayEveryUs);
   }
 
-  /** The timer `purpose:key` fired. Returns false when it is none of these. */
+  /** Handles the timer `purpose:key`. Returns false if it is not one of the relay's timers. */
   timeout(purpose: string, key: string): boolean {
     if (purpose === 'relay') this.begin();
     else if (purpose === 'resend') {
-      // Not again: what it still has to send it gets with the next poll, unless another relay has claimed it.
+      // Do not resend. The next poll returns the unsent rows, unless another relay has claimed
+      // them.
       this.#batches.delete(key);
     } else return false;
     return true;
@@ -57,7 +61,7 @@ export class Relay {
     this.host.toBroker({ type: 'Send', content });
   }
 
-  /** The broker has it: now, and only now, it is sent. */
+  /** Marks a row as sent, which must not happen before the broker has acknowledged it. */
   stored(key: string): void {
     const batch = this.#batches.get(key);
     this.host.markSent(key);

@@ -1,20 +1,26 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { MessagingConfig } from './config.ts';
 
-/** Who is who among the servers, in topology order. */
+/** The role of each server, in topology order. */
 export interface Roles {
-  /** Services A, each with its own database. */
+  /** The services A, each with its own database. */
   readonly producers: readonly NodeId[];
-  /** Processes of the only service A that share its database; none: the database's node runs the transactions. */
+  /**
+   * Stateless processes of a single service A. Without them, the database node runs the
+   * transactions.
+   */
   readonly instances: readonly NodeId[];
-  /** Processes that carry the outbox rows of A to the broker; none: A does it itself. */
+  /** Processes that send A's outbox rows to the broker. Without them, A sends its own rows. */
   readonly relays: readonly NodeId[];
   readonly broker: NodeId;
-  /** A copy of the broker's log. */
+  /** The replica of the broker's log. */
   readonly replica: NodeId | null;
-  /** For each consumer group its service: the database, and the only process when there are no workers. The first is B. */
+  /**
+   * The database node of each consumer group, which also pulls if there are no workers. The first
+   * is B.
+   */
   readonly consumers: readonly NodeId[];
-  /** Processes of service B that share its database. */
+  /** Stateless processes that share B's database. */
   readonly workers: readonly NodeId[];
 }
 
@@ -23,13 +29,13 @@ type Counts = Pick<
   'producers' | 'instances' | 'relays' | 'replicas' | 'groups' | 'workers'
 >;
 
-/** How many servers these counts need: the broker is always there. */
+/** Returns the number of servers that these counts require, including the broker. */
 export function serverCountOf(counts: Counts): number {
   const { producers, instances, relays, replicas, groups, workers } = counts;
   return producers + instances + relays + 1 + replicas + groups + workers;
 }
 
-/** `servers`: as many as {@link serverCountOf} says. */
+/** Assigns the roles. `servers` must have the length that {@link countServers} returns. */
 export function rolesOf(counts: Counts, servers: readonly NodeId[]): Roles {
   const left = [...servers];
   return {
@@ -43,12 +49,12 @@ export function rolesOf(counts: Counts, servers: readonly NodeId[]): Roles {
   };
 }
 
-/** The consumer group of a server: workers are of the first. */
+/** Returns a server's consumer group. Workers belong to the first group. */
 export function groupOf({ consumers }: Roles, node: NodeId): number {
   return Math.max(0, consumers.indexOf(node));
 }
 
-/** The service A of a server: instances are of the only one. */
+/** Returns a server's service A. Instances belong to the only one. */
 export function serviceOf({ producers }: Roles, node: NodeId): NodeId {
   return producers.includes(node) ? node : producers[0]!;
 }

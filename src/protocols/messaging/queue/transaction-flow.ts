@@ -7,27 +7,36 @@ import type { Content } from './records.ts';
 export interface Running {
   readonly transfer: Transfer;
   readonly askers: { readonly from: NodeId; readonly replyTo: number }[];
-  /** A client that asks again begins another run: answers to an earlier one are not for it. */
+  /**
+   * Identifies this attempt. A client's retry starts a new one, which ignores responses to earlier
+   * ones.
+   */
   readonly run: string;
   sends: number;
-  /** The half message that the broker has; null: none yet. */
+  /** The id of the stored half message, or null before the broker has confirmed one. */
   half: string | null;
-  /** Drawn when the local transaction begins. */
+  /** Allocated when the local transaction begins. */
   outboxId: number;
-  /** The local transaction is with the database. */
+  /** True once the local transaction has been sent to the database. */
   committing: boolean;
 }
 
-/** The process of A that runs transactions: its timers, its way to the broker, its database. */
+/**
+ * The process of A that hosts a {@link TransactionFlow}. It provides timers, the broker and the
+ * database.
+ */
 export interface FlowHost extends Ledger {
   readonly env: NodeEnv;
   readonly config: MessagingConfig;
-  /** The node of A's database: whose accounts these are. */
+  /** The node of A's database, which owns the accounts. */
   readonly service: NodeId;
   toBroker(message: MessagingMessage): void;
 }
 
-/** Transactions with half messages as one process of A runs them; in outbox mode the local transaction alone. */
+/**
+ * Runs transactions with half messages in one process of A. In outbox mode it runs only the local
+ * transaction.
+ */
 export class TransactionFlow {
   protected readonly host: FlowHost;
   protected readonly running = new Map<string, Running>();
@@ -66,7 +75,7 @@ export class TransactionFlow {
     this.start(running);
   }
 
-  /** The timer `purpose:key` fired. Returns false when it is none of these. */
+  /** Handles the timer `purpose:key`. Returns false if it is not one of this flow's timers. */
   timeout(purpose: string, key: string): boolean {
     const running = this.running.get(key);
     if (purpose === 'half' && running?.half === null) this.sendHalf(running);
@@ -74,7 +83,7 @@ export class TransactionFlow {
     return purpose === 'half' || purpose === 'local';
   }
 
-  /** Step 1: no local transaction before the broker has the half message. */
+  /** Step 1: the broker must store the half message before the local transaction starts. */
   protected start(running: Running): void {
     if (this.host.config.mode === 'half') this.sendHalf(running);
     else this.beginLocal(running);
@@ -92,12 +101,12 @@ export class TransactionFlow {
     env.setTimer(`half:${running.transfer.key}`, config.sendTimeoutUs);
   }
 
-  /** What the broker keeps: every half message of one transaction has the same key. */
+  /** Returns the payload. All half messages of one transaction have the same key. */
   protected contentOf({ transfer: { key, debit, credit } }: Running): Content {
     return { key, credit, producer: this.host.service, shardKey: debit[0]?.account ?? key };
   }
 
-  /** The local transaction that a half message belongs to. */
+  /** Returns the key of the local transaction that a half message belongs to. */
   protected transactionOf(key: string): string {
     return key;
   }
@@ -110,7 +119,10 @@ export class TransactionFlow {
     else this.withoutReplica(running);
   }
 
-  /** `SLAVE_NOT_AVAILABLE`, `FLUSH_SLAVE_TIMEOUT`: RocketMQ's producer rolls back and runs no local transaction. */
+  /**
+   * On `SLAVE_NOT_AVAILABLE` or `FLUSH_SLAVE_TIMEOUT`, RocketMQ's producer rolls back without
+   * running the local transaction.
+   */
   protected withoutReplica(running: Running): void {
     this.refuse(running, 'the broker has no replica');
   }
@@ -127,7 +139,7 @@ export class TransactionFlow {
     env.setTimer(`local:${key}`, lengthUs);
   }
 
-  /** Step 2: the local transaction. Step 3: its end is told. */
+  /** Step 2: run the local transaction. Step 3: send its outcome to the broker. */
   protected localTransaction(running: Running): void {
     const { key } = running.transfer;
     running.committing = true;
@@ -139,7 +151,10 @@ export class TransactionFlow {
     });
   }
 
-  /** No is an answer for good: the same request may come again, by the network or another process of A, and must find it. */
+  /**
+   * Makes a rejection durable, because a duplicate of the request may arrive later or at another
+   * process of A.
+   */
   protected refuse(running: Running, reason: string): void {
     this.host.bar(running.transfer.key, (committed) => {
       this.ended(running, committed, committed ? '' : reason);
@@ -156,7 +171,10 @@ export class TransactionFlow {
     if (half !== null) this.host.toBroker({ type: 'EndTx', key, half, verdict });
   }
 
-  /** Step 4. What is still running here is unknown; all else the database decides. */
+  /**
+   * Step 4: responds to a check. A transaction that is running here is `unknown`; otherwise the
+   * database decides.
+   */
   check(messageKey: string, half: string): void {
     const key = this.transactionOf(messageKey);
     const running = this.running.get(key);
@@ -165,14 +183,16 @@ export class TransactionFlow {
     else this.resolve(key, half);
   }
 
-  /** Once rollback is said, a late local transaction must find the door shut. */
+  /**
+   * Writes a barrier before reporting a rollback, so that a late local transaction cannot commit.
+   */
   protected resolve(key: string, half: string): void {
     this.host.bar(key, (committed) => {
       this.endTx(key, half, committed ? 'commit' : 'rollback');
     });
   }
 
-  /** Step 5 b: A takes it back. */
+  /** Step 5b: A reverses the transfer. */
   reverse(key: string): void {
     this.host.takeBack(key, () => {
       this.host.toBroker({ type: 'Reversed', key });

@@ -10,7 +10,7 @@ import { RelayNode } from './relay-node.ts';
 import { Replica } from './broker/replica.ts';
 import { Worker } from './worker.ts';
 
-/** The producer's rows, the broker's half and whole messages, the consumer's inbox. */
+/** Shows the producer's rows, the broker's half messages and queues, and the consumer's inbox. */
 export const { view, lane } = tellPrograms([
   told(Producer, {
     role: 'producer',

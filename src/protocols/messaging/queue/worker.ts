@@ -13,7 +13,7 @@ import type { MessagingObserver } from './observer.ts';
 import { Process } from './process.ts';
 import type { Puller, PullerHost } from './puller.ts';
 
-/** A process of service B without state of its own: it pulls, and has its messages carried out by B's database. */
+/** A stateless process of service B. It pulls messages and applies them in B's database. */
 export class Worker extends Process implements PullerHost {
   readonly #database: NodeId;
   readonly puller: Puller;
@@ -47,7 +47,7 @@ export class Worker extends Process implements PullerHost {
     this.env.spawn(this.#apply(delivery, then, wanted));
   }
 
-  /** Silence means nothing: asked again until the database has answered, or the queue is another's. */
+  /** Retries until the database responds or the queue is reassigned. A timeout proves nothing. */
   *#apply(delivery: Delivery, then: (result: Result) => void, wanted: () => boolean): Task {
     const request: MessagingMessage = { type: 'Apply', delivery };
     const patienceUs = this.config.attemptTimeoutUs;

@@ -3,38 +3,41 @@ import type { BrokerRecord, Content, HalfEnd } from '../records.ts';
 export interface Half {
   readonly half: string;
   readonly content: Content;
-  /** Of the monotonic clock of whoever keeps the state; a restart begins it anew. */
+  /** The creation time on the owner's monotonic clock. A restart resets it. */
   readonly bornUs: number;
   checks: number;
 }
 
-/** A message in a queue; `attempt` counts from 1. */
+/** A message in a queue. `attempt` starts at 1. */
 export interface Queued {
   readonly content: Content;
   readonly attempt: number;
 }
 
-/** What one consumer group has done. */
+/** The progress of one consumer group. */
 export interface Group {
-  /** For each queue, the retry queue last: everything below is finished. */
+  /** The committed offset of each queue, with the retry queue last. */
   readonly offsets: number[];
   readonly retryQueue: Queued[];
-  /** In the retry table, by key and attempt. */
+  /** The messages that are waiting for redelivery, by key and attempt. */
   readonly waiting: Map<string, Queued>;
   readonly dead: Set<string>;
 }
 
-/** What a broker's log means: half messages, queues, and how far each group is. No I/O; the monitor keeps one too. */
+/**
+ * The broker's state machine: half messages, queues and the offsets of each group. It does no I/O,
+ * so the monitor can run its own copy.
+ */
 export class BrokerState {
   readonly halves = new Map<string, Half>();
   readonly ended = new Map<string, HalfEnd>();
-  /** Of those that ended without a message: the log still has them. */
+  /** Half messages that were rolled back or discarded. They remain in the log. */
   readonly withheld = new Map<string, Half>();
   readonly queues: readonly Queued[][];
   readonly groups: readonly Group[];
-  /** What A shall take back, by key. */
+  /** The transfers that A must reverse, by key. */
   readonly toReverse = new Map<string, Content>();
-  /** Every key that ever was a message. */
+  /** The keys of all messages that were ever queued. */
   readonly known = new Set<string>();
 
   constructor(queueCount: number, groupCount: number) {
@@ -47,17 +50,17 @@ export class BrokerState {
     }));
   }
 
-  /** The number of every group's retry queue. */
+  /** The queue number of each group's retry queue. */
   get retryQueueNumber(): number {
     return this.queues.length;
   }
 
-  /** The queue with this number as `group` sees it. */
+  /** Returns a queue by number. The retry queue is specific to `group`. */
   queue(group: number, queue: number): readonly Queued[] {
     return queue < this.queues.length ? this.queues[queue]! : this.groups[group]!.retryQueue;
   }
 
-  /** The queue of a sharding key: always the same. */
+  /** Maps a sharding key to its queue. */
   queueOf(shardKey: string): number {
     let sum = 0;
     for (let at = 0; at < shardKey.length; at += 1) sum += shardKey.charCodeAt(at);
@@ -128,7 +131,7 @@ export class BrokerState {
   }
 }
 
-/** Names an entry of {@link Group.waiting}. */
+/** Returns the key of an entry in {@link Group.waiting}. */
 export function waitingKey(key: string, attempt: number): string {
   return `${attempt}:${key}`;
 }

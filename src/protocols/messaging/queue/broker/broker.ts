@@ -12,26 +12,31 @@ import type { MessagingObserver } from '../observer.ts';
 
 const REVERSE_AGAIN_US = 200_000;
 
-/** A process that pulls. */
+/** A consumer process that pulls messages. */
 interface Reader {
   readonly node: NodeId;
   readonly group: number;
   readonly holdTimer: string;
-  /** Its latest. */
+  /** Its latest pull request. */
   pull: Pull;
 }
 
-/** The broker: half messages, queues that consumer groups pull from, a retry table and dead letters for each group. */
+/**
+ * The broker. It stores half messages and the queues that consumer groups pull from, and has a
+ * retry table and a dead-letter queue for each group.
+ */
 export class Broker extends HalfStore {
   protected readonly roles: Roles;
   #members: readonly Membership[] = [];
   #asked = 0;
-  /** Of each queue, how much is safe and may be read. */
+  /** The number of messages in each queue that are durable and therefore readable. */
   #readable: number[] = [];
   readonly #readers: Reader[] = [];
-  /** Those whose pulls wait for messages. */
+  /** The readers whose long poll is waiting for messages. */
   #held: Reader[] = [];
-  /** Places that were sent back in this life, by group: a repeated `SendBack` changes nothing. */
+  /**
+   * The positions that each group has sent back in this epoch. A duplicate `SendBack` is ignored.
+   */
   readonly #sentBack = new Set<string>();
 
   constructor(
@@ -122,7 +127,10 @@ export class Broker extends HalfStore {
     });
   }
 
-  /** Long polling: an answer at once when there is something to say, else when there is, or when the hold is over. */
+  /**
+   * Handles a long poll. It responds as soon as there are messages or a new assignment, or when
+   * `pullHold` expires.
+   */
   #pull(from: NodeId, pull: Pull): void {
     const reader =
       this.#readers.find((entry) => entry.node === from) ?? this.#newReader(from, pull);
@@ -171,7 +179,7 @@ export class Broker extends HalfStore {
     this.#answer(reader, assigned, []);
   }
 
-  /** A new owner begins where the group has finished, not where the last owner was. */
+  /** A new owner starts at the group's committed offset, not at the previous owner's position. */
   protected startOffset(group: number, queue: number): number {
     return this.state.groups[group]!.offsets[queue]!;
   }
@@ -186,13 +194,15 @@ export class Broker extends HalfStore {
     return true;
   }
 
-  /** A consumer gets this message. What counts is what it reports as finished. */
+  /** Called for each delivered message. Only the consumer's acknowledgement advances the offset. */
   protected given(group: number, { queue, offset, content }: Delivery): void {
-    this.env.log(() => `group ${group} gets ${content.key}, queue ${queue} at ${offset}`);
+    this.env.log(
+      () => `delivers ${content.key} to group ${group} from queue ${queue}, offset ${offset}`,
+    );
   }
 
   #serveHeld(): void {
-    // Who is served leaves the list.
+    // A successful delivery removes the reader from the list.
     for (let at = 0; at < this.#held.length;) if (!this.#deliver(this.#held[at]!)) at += 1;
   }
 
@@ -205,14 +215,16 @@ export class Broker extends HalfStore {
     if (epoch === this.epoch) this.#finished(groupOf(this.roles, from), queue, offset);
   }
 
-  /** Offsets go forward only, whoever reports them. */
+  /** Commits an offset. It only moves forward, whichever consumer reports it. */
   #finished(group: number, queue: number, offset: number): void {
     if (offset <= this.state.groups[group]!.offsets[queue]!) return;
     if (offset <= this.state.queue(group, queue).length)
       this.write({ kind: 'offset', group, queue, offset });
   }
 
-  /** Step 5: again by the retry table, or given up, which is reversed or handed to a person. */
+  /**
+   * Step 5: schedules a redelivery. If none is left, it reverses the transfer or raises an alert.
+   */
   #sendBack(from: NodeId, { epoch, queue, offset, result }: SendBack): void {
     const group = groupOf(this.roles, from);
     const queued = this.state.queue(group, queue)[offset];
@@ -232,7 +244,7 @@ export class Broker extends HalfStore {
     });
   }
 
-  /** The pause before the `attempt`-th delivery. */
+  /** Returns the delay before delivery number `attempt`. */
   protected pauseUs(attempt: number): number {
     return this.config.retryTableUs[attempt - 2]!;
   }

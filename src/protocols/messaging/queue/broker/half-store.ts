@@ -4,15 +4,18 @@ import type { EndTx, SendHalf, SendHalfReply } from '../messages.ts';
 import { MirroredNode } from './mirrored-node.ts';
 import type { BrokerRecord, Content, HalfEnd } from '../records.ts';
 
-/** Half messages: stored, ended, or checked until somebody says how they ended. */
+/**
+ * Stores half messages, commits or rolls them back, and checks back with the producer until their
+ * outcome is known.
+ */
 export abstract class HalfStore extends MirroredNode {
   state = this.#empty();
   #stored = 0;
-  /** Answers that wait for the replica. */
+  /** The responses that are waiting for the replica. */
   readonly #unanswered = new Map<string, { readonly to: NodeId; readonly stored: SendHalfReply }>();
-  /** Half messages whose message is being made safe. */
+  /** Half messages whose committed message is not durable yet. */
   protected readonly committing = new Set<string>();
-  /** Ends that wait for the next batch of the op queue. */
+  /** The outcomes that are waiting for the next batch of the op queue. */
   readonly #ops = new Map<string, HalfEnd>();
 
   #empty(): BrokerState {
@@ -47,7 +50,9 @@ export abstract class HalfStore extends MirroredNode {
     else this.mirrorTimeout(purpose);
   }
 
-  /** Every `SendHalf` makes a half message, also when A asks again: the copies end one by one. */
+  /**
+   * Every `SendHalf` creates a half message, even a retry. Each duplicate is resolved separately.
+   */
   protected storeHalf(from: NodeId, { run, content }: SendHalf): void {
     this.#stored += 1;
     const half = `${this.epoch}-${this.#stored}`;
@@ -61,7 +66,7 @@ export abstract class HalfStore extends MirroredNode {
       });
   }
 
-  /** Whether the replica has it by then or not. */
+  /** Responds within `replicaTimeout`, whether or not the replica has confirmed the message. */
   #answerInTime(to: NodeId, stored: SendHalfReply): void {
     const { half } = stored;
     const timer = `replica:${half}`;
@@ -74,7 +79,10 @@ export abstract class HalfStore extends MirroredNode {
     });
   }
 
-  /** `SLAVE_NOT_AVAILABLE`: A may go on or not; the half message stays, and is checked. */
+  /**
+   * Responds with `SLAVE_NOT_AVAILABLE`. A decides whether to continue. The half message remains
+   * and is checked later.
+   */
   #replicaAway(half: string): void {
     const unanswered = this.#unanswered.get(half);
     if (unanswered === undefined || !this.state.halves.has(half)) return;
@@ -94,8 +102,9 @@ export abstract class HalfStore extends MirroredNode {
   }
 
   /**
-   * What a check has rolled back, and a commit brings back: RocketMQ 4 reads the half message from its log by its place, and looks
-   * at no earlier end (EndTransactionProcessor). A commit that comes twice becomes two messages there, and one here.
+   * Returns a rolled-back half message that a late commit revives. RocketMQ 4 reads it from the log
+   * by offset and ignores any earlier outcome (EndTransactionProcessor). A duplicate commit creates
+   * two messages in RocketMQ, but only one here.
    */
   #withheld(half: string): Half | undefined {
     if (this.config.lateCommit === 'refused' || this.committing.has(half)) return undefined;
@@ -103,17 +112,20 @@ export abstract class HalfStore extends MirroredNode {
     return isPending ? this.state.halves.get(half) : this.state.withheld.get(half);
   }
 
-  /** Its end is known, though not in the log yet. */
+  /** Returns whether the outcome is known but not yet in the log. */
   protected isEnding(half: string): boolean {
     return this.committing.has(half) || this.#ops.has(half);
   }
 
-  /** The end of a half message is final; an end that comes again puts no second message into the queue. */
+  /** The outcome of a half message is final, so a duplicate `EndTx` queues no second message. */
   protected lateEnd(half: string, verdict: EndTx['verdict']): void {
-    this.env.log(() => `${verdict} of ${half} changes nothing`);
+    this.env.log(() => `ignores ${verdict} of ${half}`);
   }
 
-  /** First the message, safe, then the end of the half: a crash between repeats, and loses nothing. */
+  /**
+   * Makes the message durable before recording the outcome. A crash in between causes a duplicate,
+   * not a loss.
+   */
   protected end({ half, content }: Half, commit: boolean): void {
     if (!commit) {
       this.op(half, 'rolledBack');
@@ -126,10 +138,12 @@ export abstract class HalfStore extends MirroredNode {
     });
   }
 
-  /** Appends a message; it becomes readable once it is safe. */
+  /** Appends a message, which becomes readable once it is durable. */
   protected abstract put(content: Content, half: string | null, safe: () => void): void;
 
-  /** Ends go to the op queue in batches; one that a crash takes away is asked for again by a check. */
+  /**
+   * Writes outcomes to the op queue in batches. If a crash loses one, a later check recovers it.
+   */
   protected op(half: string, end: HalfEnd): void {
     const { opBatchUs, opBatchMax } = this.config;
     if (opBatchUs === 0) {
@@ -147,7 +161,7 @@ export abstract class HalfStore extends MirroredNode {
     if (ends.length > 0) this.write({ kind: 'ops', ends });
   }
 
-  /** Step 4: asks about every half message that is old enough. */
+  /** Step 4: checks every half message that is old enough with its producer. */
   protected checkBack(): void {
     for (const half of this.state.halves.values()) {
       if (this.isEnding(half.half) || this.immune(half)) continue;
@@ -161,10 +175,13 @@ export abstract class HalfStore extends MirroredNode {
     this.transmit(this.checkTarget(content), { type: 'CheckTx', key: content.key, half });
   }
 
-  /** Only the service that sent it can know (RocketMQ: the producer group): each of its processes, in turn. */
+  /**
+   * Returns the process to check with. Only the sending service (RocketMQ's producer group) knows
+   * the outcome, so its processes are tried in turn.
+   */
   protected abstract checkTarget(content: Content): NodeId;
 
-  /** Too young to be asked about; no check is used up meanwhile. */
+  /** Returns whether a half message is too young to be checked. This does not use up a check. */
   protected immune({ bornUs }: Half): boolean {
     return this.env.monotonicUs() - bornUs < this.config.immunityUs;
   }
@@ -174,7 +191,7 @@ export abstract class HalfStore extends MirroredNode {
     this.alarm(content.key, 'nobody says how this half message ended');
   }
 
-  /** A person is told; scenarios and the monitor see it as a mark. */
+  /** Raises an alert for an operator. Scenarios see it as the mark `alert`. */
   protected alarm(key: string, reason: string): void {
     this.observer?.alarmed(key);
     this.env.mark('alert', { key, reason });

@@ -6,20 +6,23 @@ interface Member {
   holds: readonly number[];
 }
 
-/** The processes of one consumer group, and which queue belongs to which of them. Volatile: after a restart they come again. */
+/**
+ * The processes of one consumer group and their queue assignments. This is volatile, so the members
+ * rejoin after a broker restart.
+ */
 export class Membership {
   readonly #queueCount: number;
   readonly #memberUs: number;
-  /** In the order of their nodes. */
+  /** Sorted by node id. */
   readonly #members: Member[] = [];
 
-  /** `memberUs`: a process that is silent for longer is a member no more. */
+  /** A member is removed after `memberUs` without contact. */
   constructor(queueCount: number, memberUs: number) {
     this.#queueCount = queueCount;
     this.#memberUs = memberUs;
   }
 
-  /** `holds`: the queues that `node` takes for its own. */
+  /** Records contact with a member. `holds` lists the queues that it believes it owns. */
   heard(node: NodeId, holds: readonly number[], nowUs: number): void {
     const members = this.#members;
     const member = members.find((entry) => entry.node === node) ?? this.#join(node, holds, nowUs);
@@ -36,7 +39,10 @@ export class Membership {
     return member;
   }
 
-  /** Its even share of the queues; `letGo`: only those that no other member still holds. */
+  /**
+   * Returns a member's even share of the queues. With `exclusive`, it omits those that another
+   * member still holds.
+   */
   queuesOf(node: NodeId, letGo: boolean): readonly number[] {
     const members = this.#members;
     const share: number[] = [];

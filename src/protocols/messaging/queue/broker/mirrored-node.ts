@@ -6,18 +6,19 @@ import type { MessagingObserver } from '../observer.ts';
 import type { BrokerRecord, Entry } from '../records.ts';
 
 const AGAIN_US = 200_000;
-/** Lives of one incarnation are fewer than this. */
+/** The maximum number of epochs within one incarnation. */
 const LIVES_MAX = 1_000;
 
-/** Something that waits until the log is safe up to `count` entries. */
+/** A callback that waits until `count` entries have been replicated. */
 interface Waiting {
   readonly count: number;
   readonly then: () => void;
 }
 
 /**
- * A server whose log a replica copies (RocketMQ's master and slave: the master never changes). It does not serve before it
- * has asked the replica for what its own disk may have lost: without end when replication is synchronous, else for a while.
+ * A server whose log is copied to a replica, like RocketMQ's master and slave, without failover.
+ * Before it serves requests, it fetches any entries that its own disk has lost from the replica. It
+ * waits for them indefinitely with synchronous replication, and otherwise for `alignTimeout`.
  */
 export abstract class MirroredNode extends LoggedNode<Entry> {
   protected readonly config: MessagingConfig;
@@ -25,11 +26,11 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
   readonly #replica: NodeId | null;
   #entries: Entry[] = [];
   #serving = false;
-  /** Begun again after a failed sync, in this incarnation. */
+  /** The number of recoveries in this incarnation. Each failed fsync causes one. */
   #lives = 0;
-  /** The replica knows this life of the broker, and has so many entries, on its disk or not. */
+  /** The number of entries that the replica has, durable or not. Null until it knows this epoch. */
   #mirrored: number | null = null;
-  /** So many it has confirmed. */
+  /** The number of entries that the replica has confirmed. */
   #confirmed = 0;
   #sent = 0;
   #mirrorSet = false;
@@ -47,16 +48,18 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
     this.#replica = replica;
   }
 
-  /** Places, messages and halves of different lives are never mixed up. */
+  /**
+   * Increases with every recovery, so that offsets and half ids from different epochs never mix.
+   */
   protected get epoch(): number {
     return this.env.incarnation * LIVES_MAX + this.#lives;
   }
 
-  /** Forgets what the log says. */
+  /** Clears the state that is derived from the log. */
   protected abstract forget(): void;
-  /** What a record of the log means. */
+  /** Applies a log record to the state. */
   protected abstract apply(record: BrokerRecord): void;
-  /** The log is complete: take up what was under way. */
+  /** Called when the log is complete, to resume the work that was in progress. */
   protected abstract serve(): void;
   protected abstract handle(from: NodeId, message: Message): void;
 
@@ -104,7 +107,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
     else if (this.#serving) this.handle(from, message);
   }
 
-  /** The timers of the copying. */
+  /** Handles the replication timers. */
   protected mirrorTimeout(purpose: string): void {
     if (purpose === 'align' && this.#mirrored === null) this.#align();
     else if (purpose === 'give-up-alignment') this.#begin();
@@ -124,7 +127,10 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
     this.env.setTimer('align', AGAIN_US);
   }
 
-  /** The replica may have more (this disk lost it), or something else (it was away when this disk lost it). */
+  /**
+   * Reconciles the logs. The replica may have extra entries that this disk lost, or diverging
+   * entries if it was unreachable at the time.
+   */
   #aligned({ epoch, entries }: Aligned): void {
     if (epoch !== this.epoch || this.#mirrored !== null) return;
     const common = commonLength(this.#entries, entries);
@@ -168,8 +174,8 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
   }
 
   /**
-   * `SYNC_FLUSH`: what is answered is on disk; `ASYNC_FLUSH`: it will be. With synchronous replication the replica has it as
-   * well. Whoever waits may wait for long.
+   * Calls `then` once the log is as durable as configured. `SYNC_FLUSH` waits for the fsync and
+   * `ASYNC_FLUSH` does not. Synchronous replication also waits for the replica, without a timeout.
    */
   protected safe(then: () => void): void {
     const flushed = this.awaitsReplica() ? this.#whenConfirmed(this.#entries.length, then) : then;
@@ -177,7 +183,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
     else flushed();
   }
 
-  /** `then`, held back until the replica has `count` entries. */
+  /** Wraps `then` so that it runs once the replica has confirmed `count` entries. */
   #whenConfirmed(count: number, then: () => void): () => void {
     return () => {
       if (this.#confirmed >= count) then();
@@ -185,12 +191,12 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
     };
   }
 
-  /** The replica has not confirmed all that is here. */
+  /** Returns whether the replica has not confirmed all entries yet. */
   protected replicaLags(): boolean {
     return this.awaitsReplica() && this.#confirmed < this.#entries.length;
   }
 
-  /** `SYNC_MASTER`. */
+  /** Returns true for synchronous replication (`SYNC_MASTER`). */
   protected awaitsReplica(): boolean {
     return this.#replica !== null && this.config.replication === 'sync';
   }
@@ -201,7 +207,10 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
   }
 }
 
-/** How long two logs are the same: one life of the broker writes each place once, so the lives tell. */
+/**
+ * Returns the length of the common prefix of two logs. An epoch writes each position only once, so
+ * comparing epochs is enough.
+ */
 export function commonLength(a: readonly Entry[], b: readonly Entry[]): number {
   const most = Math.min(a.length, b.length);
   for (let length = most; length > 0; length -= 1)

@@ -9,15 +9,20 @@ import type { Roles } from '../roles.ts';
 import { groupOf } from '../roles.ts';
 import type { Entry } from '../records.ts';
 
-/** A copy of the broker's log. Consumers read from it when the broker is away; it takes no messages of its own. */
+/**
+ * A replica of the broker's log. Consumers read from it while the broker is unreachable. It accepts
+ * no writes.
+ */
 export class Replica extends LoggedNode<Entry> {
   protected readonly config: MessagingConfig;
   readonly #observer: MessagingObserver | null;
   readonly #roles: Roles;
   #entries: Entry[] = [];
-  /** The broker's life that this copy follows; 0: none yet. */
+  /** The broker epoch that this replica follows, or 0 if there is none yet. */
   #epoch = 0;
-  /** The log is being replaced: what comes meanwhile comes again. */
+  /**
+   * True while the log is being rewritten. Entries that arrive meanwhile are dropped and resent.
+   */
   #rewriting = false;
   state: BrokerState;
 
@@ -66,7 +71,9 @@ export class Replica extends LoggedNode<Entry> {
     this.#transmit(from, { type: 'Aligned', epoch, entries: [...this.#entries] });
   }
 
-  /** Nothing is added behind a gap, and nothing before the copy agrees with this life of the broker. */
+  /**
+   * Appends entries, unless that would leave a gap or the replica is not aligned with this epoch.
+   */
   #replicate(from: NodeId, { epoch, from: at, entries, first }: Replicate): void {
     if (epoch < this.#epoch || this.#rewriting) return;
     if (first && epoch > this.#epoch) {
@@ -88,7 +95,10 @@ export class Replica extends LoggedNode<Entry> {
     else confirm();
   }
 
-  /** What is here and not in the broker's log is dropped, unless the broker has written it since (a delayed message says less). */
+  /**
+   * Drops the entries that are not in the broker's log. It keeps those from the same epoch, because
+   * a delayed message may be out of date.
+   */
   #follow(from: NodeId, epoch: number, at: number, entries: readonly Entry[]): void {
     if (at > this.#entries.length) return;
     const since = this.#entries.slice(at + entries.length).filter((entry) => entry.epoch === epoch);
@@ -110,7 +120,7 @@ export class Replica extends LoggedNode<Entry> {
     };
   }
 
-  /** Reading only: who has which queue is known to the broker alone, and so are offsets. */
+  /** Serves reads only. Queue assignments and offsets are managed by the broker. */
   #pull(from: NodeId, { number, epoch, positions, room }: Pull): void {
     if (epoch !== this.#epoch) return;
     const deliveries = deliveriesFor(this.state, groupOf(this.#roles, from), positions, room);

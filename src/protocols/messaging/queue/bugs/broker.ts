@@ -5,7 +5,7 @@ import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class SilentDeadLetters extends Broker {
   protected override alarm(): void {
-    // Nobody looks into the dead letter queue.
+    // The dead-letter queue is not monitored.
   }
 }
 
@@ -18,7 +18,7 @@ class AnswersBeforeFlush extends Broker {
 
 class XorBackoff extends Broker {
   protected override pauseUs(attempt: number): number {
-    // `2 ^ n` is no power here.
+    // The bug: `^` is XOR, not exponentiation.
     return this.config.retryTableUs[(attempt - 2) ^ 2] ?? super.pauseUs(attempt);
   }
 }
@@ -36,11 +36,11 @@ class TakesOverWhereTheOtherWas extends Broker {
 
 const TALK = 'durable-before-talk';
 
-/** Bugs of the broker with messages: flush, redelivery, queues that change hands, dead letters. */
+/** Broker bugs in flushing, redelivery, rebalancing and dead letters. */
 export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'silent-dead-letters',
-    mutation: 'Dead letters raise no alarm.',
+    mutation: 'Dead letters raise no alert.',
     source: 'classic',
     caughtBy: ['consumed-in-the-end', 'no-loss'],
     needs: ['a poison message'],
@@ -50,16 +50,16 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'answers-before-flush',
-    mutation: 'The broker answers before the disk although synchronous flush was asked for.',
+    mutation: 'The broker responds before the fsync although synchronous flush is configured.',
     source: 'RocketMQ ASYNC_FLUSH',
     caughtBy: [TALK],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { broker: AnswersBeforeFlush },
   },
   {
     id: 'xor-backoff',
-    mutation: 'The pause before a redelivery is computed with an exclusive or in place of a power.',
+    mutation: 'The redelivery delay is computed with XOR instead of a power.',
     source: 'RocketMQ TransactionalMessageServiceImpl',
     caughtBy: ['retry-spacing'],
     needs: ['a message that fails three times'],
@@ -69,10 +69,10 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'takes-over-where-the-other-was',
     mutation:
-      'A queue that goes to another process is continued behind what the last owner was given, finished or not.',
+      'After a rebalance, a queue resumes after the last delivered message instead of the committed offset.',
     source: 'rebalance overlap',
     caughtBy: ['consumed-in-the-end', 'queue-order', 'offset-behind-work'],
-    needs: ['a process of B that is paused, or lost, with messages in its hands'],
+    needs: ['a process of B that pauses or crashes with messages in progress'],
     rarity: 'medium',
     classes: { broker: TakesOverWhereTheOtherWas },
     setup: {

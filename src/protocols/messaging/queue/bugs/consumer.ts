@@ -17,7 +17,7 @@ class NoInbox extends Consumer {
 }
 
 class KnownByDeliveryId extends Consumer {
-  /** The delivery that carried a key out. */
+  /** The id of the delivery that processed each key. */
   readonly #doneBy = new Map<string, string>();
 
   protected override seen(delivery: Delivery): boolean {
@@ -61,7 +61,7 @@ class AckBeforeProcessing extends Consumer {
 
 class RefusesWithoutRow extends Consumer {
   protected override refuse(): void {
-    // The answer says it; no row does.
+    // The rejection is sent but not recorded.
   }
 }
 
@@ -76,27 +76,28 @@ class AcknowledgesTheHighest extends Puller {
 
 class SendsBackWhatItLoses extends Puller {
   protected override lost(deliveries: readonly Delivery[]): void {
-    // A shutdown that means well: what is in hand goes back, and stays in its queue as well.
+    // A well-meant shutdown sends messages in progress back, although they also remain in their
+    // queue.
     for (const delivery of deliveries) this.sendBack(delivery, 'failed');
   }
 }
 
 const TALK = 'durable-before-talk';
 
-/** Bugs of service B: the inbox, the acknowledgement, the refusal. */
+/** Bugs of service B in its inbox, acknowledgements and rejections. */
 export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'inbox-cleaned-early',
-    mutation: 'Rows that recognise a repeated message go before the last repetition.',
+    mutation: 'Deduplication rows are deleted before the last possible redelivery.',
     source: 'NServiceBus documentation',
     caughtBy: ['effectively-once', 'conservation', TALK],
-    needs: ['a redelivery later than the cleaning'],
+    needs: ['a redelivery after the cleanup'],
     rarity: 'medium',
     classes: { consumer: InboxCleanedEarly },
   },
   {
     id: 'no-inbox',
-    mutation: 'B carries out every delivery.',
+    mutation: 'B processes every delivery without deduplication.',
     source: 'classic',
     caughtBy: ['effectively-once', 'conservation', TALK],
     needs: ['a redelivery'],
@@ -105,8 +106,7 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'known-by-delivery-id',
-    mutation:
-      'B recognises a repeated message by the number of its delivery, which is new each time.',
+    mutation: 'B deduplicates by delivery id, which changes with every redelivery.',
     source: 'RocketMQ putBackHalfMsgQueue',
     caughtBy: ['effectively-once', 'conservation'],
     needs: ['a redelivery'],
@@ -115,34 +115,34 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'checks-before-transaction',
-    mutation: 'B looks into its inbox before the transaction that writes into it.',
+    mutation: 'B checks its inbox outside of the transaction that writes to it.',
     source: 'classic',
     caughtBy: ['effectively-once', 'conservation'],
-    needs: ['a duplicate while the disk is at work'],
+    needs: ['a duplicate during an fsync'],
     rarity: 'medium',
     classes: { consumer: ChecksBeforeTransaction },
   },
   {
     id: 'ack-before-durable',
-    mutation: 'B acknowledges before its local transaction is on disk.',
+    mutation: 'B acknowledges before its local transaction is durable.',
     source: 'classic',
     caughtBy: [TALK, 'offset-behind-work'],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { consumer: AckBeforeDurable },
   },
   {
     id: 'ack-before-processing',
-    mutation: 'B acknowledges what it has not done yet.',
+    mutation: 'B acknowledges a message before processing it.',
     source: 'classic',
     caughtBy: [TALK, 'offset-behind-work'],
-    needs: ['nothing; a crash makes it visible'],
+    needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { consumer: AckBeforeProcessing },
   },
   {
     id: 'refuses-without-row',
-    mutation: 'B gives a message up and keeps no row that says so.',
+    mutation: 'B rejects a message permanently without recording that.',
     source: 'derived',
     caughtBy: [TALK, 'offset-behind-work'],
     needs: ['a poison message'],
@@ -152,17 +152,17 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'acknowledges-the-highest',
     mutation:
-      'A consumer that works on several messages at once reports the highest it has finished.',
+      'A concurrent consumer commits the highest finished offset instead of the lowest unfinished one.',
     source: 'confluentinc/confluent-kafka-go#1179',
     caughtBy: ['offset-behind-work'],
-    needs: ['two messages at work in one queue; a crash makes it visible'],
+    needs: ['two concurrent messages in one queue; a crash exposes it'],
     rarity: 'medium',
     classes: { puller: AcknowledgesTheHighest },
   },
   {
     id: 'sends-back-what-it-loses',
     mutation:
-      'A process that loses a queue sends its unfinished messages back, and they stay in the queue too.',
+      'A process that loses a queue sends its unfinished messages back, although they also remain in the queue.',
     source: 'apache/rocketmq#7182',
     caughtBy: ['sent-back-when-failed'],
     needs: ['two processes of B, one of them restarted or paused'],

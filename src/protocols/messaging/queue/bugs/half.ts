@@ -8,7 +8,7 @@ import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class NeverChecks extends Broker {
   protected override checkBack(): void {
-    // The check service is off.
+    // The transaction check service is disabled.
   }
 }
 
@@ -25,12 +25,12 @@ class CheckLoopAborts extends Broker {
     try {
       super.checkBack();
     } catch (error) {
-      // The next round begins with the same half message, and ends there again.
+      // The next round starts with the same half message and aborts there again.
       this.env.log(() => String(error));
     }
   }
   protected override discard({ content }: Half): void {
-    throw new Error(`${content.key} cannot be put into the queue of discarded half messages`);
+    throw new Error(`cannot move ${content.key} to the queue of discarded half messages`);
   }
 }
 
@@ -48,7 +48,7 @@ class EndTwicePutTwice extends Broker {
     super.end(half, commit);
   }
   protected override lateEnd(half: string, verdict: EndTx['verdict']): void {
-    // Whether the op queue has the half message already is not looked at.
+    // This does not check whether the op queue already contains the half message.
     const content = this.#contents.get(half);
     if (verdict === 'commit' && content !== undefined) this.put(content, half, () => undefined);
   }
@@ -62,7 +62,8 @@ class SameMillisecondSkipped extends Broker {
     this.#lookedUs = this.env.monotonicUs() - this.config.immunityUs;
   }
   protected override immune(half: Half): boolean {
-    // Older than the last round: looked at. Younger: next time. In whole milliseconds, some are neither.
+    // Older messages count as already checked and younger ones wait for the next round. Rounding to
+    // milliseconds makes some fall into neither round.
     const bornMs = Math.floor(half.bornUs / 1_000);
     const looked = bornMs <= Math.floor(this.#lookedUs / 1_000) && half.checks === 0;
     return looked || super.immune(half);
@@ -71,7 +72,8 @@ class SameMillisecondSkipped extends Broker {
 
 class EndsWithoutItsMessage extends Broker {
   protected override end(half: Half, commit: boolean): void {
-    // The queue takes no message while the replica is away; the half message ends all the same.
+    // The queue rejects the message while the replica is unreachable, but the half message is still
+    // resolved.
     if (commit && this.replicaLags()) this.op(half.half, 'committed');
     else super.end(half, commit);
   }
@@ -99,20 +101,20 @@ class EndBeforeMessage extends Broker {
   }
 }
 
-/** Bugs of the broker with half messages: how they end, and the checks. */
+/** Broker bugs in resolving and checking half messages. */
 export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'end-before-message',
-    mutation: 'The broker notes the end of a half message on disk before the message itself.',
+    mutation: 'The broker persists the outcome of a half message before the message itself.',
     source: 'the inverse of RocketMQ EndTransactionProcessor',
     caughtBy: ['message-once', 'no-loss'],
-    needs: ['broker crash between'],
+    needs: ['a broker crash between the two writes'],
     rarity: 'medium',
     classes: { broker: EndBeforeMessage },
   },
   {
     id: 'never-checks',
-    mutation: 'The broker never asks how a half message ended.',
+    mutation: 'The broker never checks back on unresolved half messages.',
     source: 'classic',
     caughtBy: ['no-loss'],
     needs: ['a lost EndTx'],
@@ -121,10 +123,10 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'immunity-uses-up-checks',
-    mutation: 'Every look at a half message that is still too young counts as a check.',
+    mutation: 'Scanning a half message that is still too young counts as a check.',
     source: 'apache/rocketmq#8311',
     caughtBy: ['checked-in-full'],
-    needs: ['a lost EndTx; an immunity longer than the checks take'],
+    needs: ['a lost EndTx; an immunity longer than all checks together'],
     rarity: 'easy',
     classes: { broker: ImmunityUsesUpChecks },
     setup: { config: { immunity: '2s', checkInterval: '50ms' } },
@@ -132,17 +134,17 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'check-loop-aborts',
     mutation:
-      'One half message that cannot be discarded ends every round of checks before those behind it.',
+      'A half message that cannot be discarded aborts every check round before the later messages.',
     source: 'apache/rocketmq#9500, #1568',
     caughtBy: ['no-loss'],
-    needs: ['a half message whose checks are used up'],
+    needs: ['a half message with no checks left'],
     rarity: 'medium',
     classes: { broker: CheckLoopAborts },
     setup: { config: { immunity: '1ms', checkInterval: '20ms', checkMax: 1 } },
   },
   {
     id: 'late-end-accepted',
-    mutation: 'The broker changes the end of a half message that has ended.',
+    mutation: 'The broker changes the outcome of an already resolved half message.',
     source: 'derived',
     caughtBy: ['half-ends-once'],
     needs: ['a rollback after a commit'],
@@ -152,7 +154,7 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'end-twice-put-twice',
-    mutation: 'An EndTx that comes again puts the message into its queue again.',
+    mutation: 'A duplicate EndTx queues the message again.',
     source: 'apache/rocketmq#5574',
     caughtBy: ['message-once'],
     needs: ['a duplicate'],
@@ -162,10 +164,10 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'same-millisecond-skipped',
     mutation:
-      'A half message born in the very millisecond where the last round of checks ended is in no round.',
+      'A half message created in the same millisecond as the end of the last check round is never checked.',
     source: 'apache/rocketmq#544',
     caughtBy: ['no-loss'],
-    needs: ['a lost EndTx of a half message of that millisecond'],
+    needs: ['a lost EndTx for a half message from that millisecond'],
     rarity: 'hard',
     classes: { broker: SameMillisecondSkipped },
     setup: { config: { immunity: '2ms', checkInterval: '3ms', localTx: '1ms' } },
@@ -173,7 +175,7 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'ends-without-its-message',
     mutation:
-      'The queue refuses the message while the replica is away, and the half message ends all the same.',
+      'The queue rejects the message while the replica is unreachable, but the half message is still resolved.',
     source: 'apache/rocketmq#7709',
     caughtBy: ['no-loss'],
     needs: ['synchronous replication; a slow or lost replica'],
@@ -184,7 +186,7 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'asks-any-producer',
     mutation:
-      'Services with different databases are one producer group: the broker checks with any of them.',
+      'Services with different databases share one producer group, so the broker checks with any of them.',
     source: 'RocketMQ, constraints of transactional messages',
     caughtBy: ['no-loss', 'no-phantom'],
     needs: ['two services; a lost EndTx'],

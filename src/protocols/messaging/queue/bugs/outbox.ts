@@ -16,7 +16,8 @@ class PolledById extends Outbox {
   #last = 0;
 
   protected override due(committed: (key: string) => boolean): readonly OutboxRow[] {
-    // WHERE id > last: a transaction that began earlier and commits later has a lower id.
+    // `WHERE id > last` misses a transaction that began earlier, and so has a lower id, but commits
+    // later.
     return super.due(committed).filter(({ id }) => id > this.#last);
   }
   override sent(key: string): readonly string[] {
@@ -33,7 +34,7 @@ class ClaimsRows extends Outbox {
 
 class StateOfTheAccount extends Outbox {
   override sent(key: string): readonly string[] {
-    // The state says that the account has been delivered; rows that came meanwhile are part of the account.
+    // Delivery is tracked per account, so rows that were added in the meantime also count as sent.
     const account = this.unsent.get(key)?.content.shardKey;
     const rows = [...this.unsent.values()].filter(({ content }) => content.shardKey === account);
     return rows.map(({ content }) => content.key);
@@ -46,18 +47,18 @@ class PublishesAgain extends Consumer {
   protected override consume(delivery: Delivery, then: (result: Result) => void): void {
     const { key, producer } = delivery.content;
     this.#published += 1;
-    // Outside of the inbox transaction: whenever a message that is done is handled.
+    // This runs outside of the inbox transaction, so it repeats for every duplicate.
     if (this.inbox.get(key) === 'credited')
       this.publish(producer, key, `${key}~${this.#published}`);
     super.consume(delivery, then);
   }
 }
 
-/** Bugs of the outbox, its relay, and of what B publishes in turn. */
+/** Bugs in the outbox, its relay, and the receipts that B publishes. */
 export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'outbox-marked-before-sent',
-    mutation: 'The relay marks a row as sent before the broker has it.',
+    mutation: 'The relay marks a row as sent before the broker has acknowledged it.',
     source: 'classic',
     caughtBy: ['every-row-sent'],
     needs: ['outbox mode; a lost message'],
@@ -68,11 +69,11 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'outbox-polled-by-id',
     mutation:
-      'The relay asks for rows with a higher id than the last it has seen; ids are drawn when a transaction begins.',
+      'The relay polls for ids above the last one seen, although ids are assigned when a transaction begins.',
     source: 'event-driven.io, ordering in a Postgres outbox',
     caughtBy: ['every-row-sent'],
     needs: [
-      'outbox mode; two transactions at once, of which the first to begin is the last to commit',
+      'outbox mode; two concurrent transactions that commit in the opposite order of their start',
     ],
     rarity: 'easy',
     classes: { outbox: PolledById },
@@ -83,8 +84,7 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'outbox-claimed-by-row',
-    mutation:
-      'Each relay takes the rows that no other has, one by one: two rows of an account are under way at once.',
+    mutation: 'Relays claim individual rows, so two rows of one account can be in flight at once.',
     source: 'FOR UPDATE SKIP LOCKED',
     caughtBy: ['outbox-order'],
     needs: ['outbox mode with two relays'],
@@ -98,10 +98,10 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'outbox-state-of-the-account',
     mutation:
-      'What is sent is kept apart from the rows, for each account: rows that come while others are under way count as sent.',
+      'Delivery is tracked per account instead of per row, so rows added during a delivery count as sent.',
     source: 'MassTransit/MassTransit#5339',
     caughtBy: ['outbox-order', 'every-row-sent'],
-    needs: ['outbox mode; a transfer while another of the same account is under way'],
+    needs: ['outbox mode; a transfer while another one from the same account is in flight'],
     rarity: 'easy',
     classes: { outbox: StateOfTheAccount },
     setup: { serverNames: ['a', 'mq', 'b'], config: { mode: 'outbox', relayEvery: '10ms' } },
@@ -109,7 +109,7 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'publishes-again',
     mutation:
-      'B publishes its receipt outside of the inbox transaction: a message that comes again has a second one.',
+      'B publishes its receipt outside of the inbox transaction, so a redelivery publishes a second one.',
     source: 'MassTransit/MassTransit#3791',
     caughtBy: ['one-receipt'],
     needs: ['receipts; a redelivery'],

@@ -10,7 +10,7 @@ class PlainSend extends TransactionFlow {
     this.beginLocal(running);
   }
   protected override endTx(key: string, _half: string | null, verdict: Verdict): void {
-    // One message after the commit: nobody asks when it is lost.
+    // Sends one message after the commit, with no check-back if it is lost.
     const running = this.running.get(key);
     if (verdict === 'commit' && running !== undefined)
       this.host.toBroker({ type: 'Send', content: this.contentOf(running) });
@@ -27,7 +27,7 @@ class EndsBeforeCommit extends TransactionFlow {
 class NaiveCheck extends TransactionFlow {
   override check(messageKey: string, half: string): void {
     const key = this.transactionOf(messageKey);
-    // SELECT: no row, no transaction. One that is still running has no row yet.
+    // This treats a missing row as a rollback, but a running transaction has no row yet.
     this.host.select(key, (committed) => {
       this.endTx(key, half, committed ? 'commit' : 'rollback');
     });
@@ -43,7 +43,7 @@ class CheckSaysCommit extends TransactionFlow {
 class TellsBeforeForce extends TransactionFlow {
   protected override localTransaction(running: Running): void {
     super.localTransaction(running);
-    // The database has it; whether its disk has it is not waited for.
+    // The database has the row, but this does not wait for the fsync.
     const state = this.host.known(running.transfer.key);
     if (state === 'debited') this.endTx(running.transfer.key, running.half, 'commit');
   }
@@ -51,7 +51,7 @@ class TellsBeforeForce extends TransactionFlow {
 
 class DebitsAgain extends Producer {
   override known(): undefined {
-    // The key of the business operation is not looked at.
+    // The idempotency key is ignored.
     return undefined;
   }
 }
@@ -74,20 +74,20 @@ class KeyPerSend extends TransactionFlow {
   }
 }
 
-/** Bugs of service A: when it ends a half message, and what it answers to a check. */
+/** Bugs of service A in resolving half messages and responding to checks. */
 export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'plain-send',
-    mutation: 'A commits, then sends one message: no half message, no outbox.',
+    mutation: 'A commits and then sends a plain message, without a half message or an outbox.',
     source: 'the dual write',
     caughtBy: ['no-loss'],
-    needs: ['a crash or a lost message between'],
+    needs: ['a crash or a lost message between the two'],
     rarity: 'easy',
     classes: { flow: PlainSend },
   },
   {
     id: 'ends-before-commit',
-    mutation: 'A says commit before its local transaction.',
+    mutation: 'A commits the half message before its local transaction.',
     source: 'classic',
     caughtBy: [TALK, 'no-phantom'],
     needs: ['nothing'],
@@ -96,7 +96,7 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'naive-check',
-    mutation: 'The check looks for a row and says rollback while the transaction runs.',
+    mutation: 'The check finds no row and rolls back while the transaction is still running.',
     source: 'dtm QueryPrepared',
     caughtBy: ['no-loss'],
     needs: ['a local transaction slower than immunity'],
@@ -108,7 +108,7 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'check-says-commit',
-    mutation: 'The check answers commit when it does not know.',
+    mutation: 'The check responds with commit when the outcome is unknown.',
     source: 'RocketMQ Example_Transaction.md',
     caughtBy: [TALK, 'no-phantom'],
     needs: ['producer restart'],
@@ -117,39 +117,39 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'tells-before-force',
-    mutation: 'The end of the half message is told before the local transaction is on disk.',
+    mutation: 'A commits the half message before its local transaction is durable.',
     source: 'Gray 1978, §5.8.3.3',
     caughtBy: [TALK],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { flow: TellsBeforeForce },
   },
   {
     id: 'debits-again',
-    mutation: 'A client that asks again, because the answer was lost, has its transfer made again.',
+    mutation: 'A repeats the transfer when a client retries after a lost response.',
     source: 'classic',
     caughtBy: ['effectively-once'],
-    needs: ['a lost answer to a client'],
+    needs: ['a lost response to a client'],
     rarity: 'easy',
     classes: { producer: DebitsAgain },
   },
   {
     id: 'key-per-send',
     mutation:
-      'A half message that is sent again has a key of its own: one transaction becomes several messages.',
+      'Each retry of a half message gets a new key, so one transaction becomes several messages.',
     source: 'RocketMQ DefaultMQProducer, sendMsgTimeout and retries',
     caughtBy: ['no-phantom', 'conservation'],
-    needs: ['a lost answer to a half message'],
+    needs: ['a lost response to a half message'],
     rarity: 'medium',
     classes: { flow: KeyPerSend },
   },
   {
     id: 'forgets-its-refusal',
     mutation:
-      'A refuses a transfer without a row: the same request, late or by another process, is made.',
+      'A rejects a transfer without recording that, so a delayed or rerouted duplicate is executed.',
     source: 'AC3 of Babaoglu and Toueg 1993',
     caughtBy: ['no-means-no'],
-    needs: ['a request that comes twice, and a broker that is silent at first'],
+    needs: ['a duplicate request, and a broker that does not respond at first'],
     rarity: 'medium',
     classes: { flow: ForgetsItsRefusal },
     setup: {

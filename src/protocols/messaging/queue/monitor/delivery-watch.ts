@@ -6,15 +6,17 @@ import type { MessagingConfig } from '../config.ts';
 import type { Delivery, Result, SendBack } from '../messages.ts';
 import type { BrokerRecord, Entry } from '../records.ts';
 
-/** How a message ended at a consumer group, on the disk of its database. */
+/** Returns whether a consumer group has durably processed or rejected a message. */
 export type Ended = (group: number, key: string) => boolean;
 
-/** Clocks drift: a pause by the broker's clock may be shorter in true time, at most by this factor. */
+/**
+ * Allows for drift: a delay on the broker's clock may be this fraction of its length in true time.
+ */
 const DRIFT_ALLOWED = 0.9;
 
 /**
- * Judges what consumer groups do with the queues: offsets, order, retries. It keeps the broker's state from the broker's own
- * log, and believes no node.
+ * Checks the offsets, the order and the retries of consumer groups. It rebuilds the broker's state
+ * from the broker's log instead of trusting the node.
  */
 export class DeliveryWatch {
   state: BrokerState;
@@ -23,17 +25,19 @@ export class DeliveryWatch {
   readonly #broker: NodeId;
   readonly #ended: Ended;
   readonly #nowUs: () => number;
-  /** The broker's life that its consumers know; offsets of earlier ones mean other messages. */
+  /**
+   * The broker epoch that the consumers know. Offsets from earlier epochs refer to other messages.
+   */
   #epoch = -1;
-  /** By group and queue: offsets below have been found finished. */
+  /** For each group and queue, the offset below which all messages are verified as finished. */
   #checkedTo: readonly number[][];
-  /** By `group/attempt:key`: since when it waits for its attempt, in µs of true time. */
+  /** The true time in µs at which each redelivery was scheduled, keyed by `group/attempt:key`. */
   readonly #waitingSinceUs = new Map<string, number>();
-  /** By `group/attempt:key`: this attempt has failed at the database. */
+  /** The attempts that failed in the database, as `group/attempt:key`. */
   readonly #failed = new Set<string>();
-  /** Where each key stands first; kept only where the order counts. */
+  /** The first queue position of each key. Tracked only with `ordered: true`. */
   #places = new Map<string, { readonly queue: number; readonly offset: number }>();
-  /** By `group/queue`: the furthest place that has had its effect. */
+  /** The highest offset that has taken effect, keyed by `group/queue`. */
   readonly #furthest = new Map<string, number>();
   redeliveries = 0;
 
@@ -81,7 +85,7 @@ export class DeliveryWatch {
       this.#judge.violated(
         'retry-spacing',
         [this.#broker],
-        fact`${content.key} is delivered again, as attempt ${attempt}, ${elapsedUs / 1_000} ms after it came back; the retry table says ${pauseUs / 1_000} ms.`,
+        fact`${content.key} was redelivered as attempt ${attempt} after ${elapsedUs / 1_000} ms; the retry table requires ${pauseUs / 1_000} ms.`,
       );
   }
 
@@ -94,7 +98,7 @@ export class DeliveryWatch {
       this.#places.set(key, { queue, offset: this.state.queues[queue]!.length - 1 });
   }
 
-  /** The broker has begun another life: everything it says comes from this log. */
+  /** Called when the broker has recovered its state from these entries. */
   brokerRecovered(entries: readonly Entry[]): void {
     this.state = this.#empty();
     this.#places = new Map();
@@ -104,12 +108,12 @@ export class DeliveryWatch {
     for (const { record } of entries) this.#apply(record);
   }
 
-  /** The consumers hear of this life of the broker. */
+  /** Called when the broker announces its epoch to a consumer. */
   lives(epoch: number): void {
     this.#epoch = epoch;
   }
 
-  /** `from` reports that its group has finished a queue below `offset`. */
+  /** Checks an offset that `from` commits for its group. */
   finished(from: NodeId, group: number, epoch: number, queue: number, offset: number): void {
     if (epoch !== this.#epoch) return;
     const checkedTo = this.#checkedTo[group]!;
@@ -120,7 +124,7 @@ export class DeliveryWatch {
         this.#judge.violated(
           'offset-behind-work',
           [from],
-          fact`${this.#judge.name(from)} reports queue ${queue} as finished below ${offset}, and ${queued.content.key} at ${at} is neither on the disk of its database nor sent back.`,
+          fact`${this.#judge.name(from)} committed offset ${offset} in queue ${queue}, but ${queued.content.key} at offset ${at} is neither durably processed nor sent back.`,
         );
         return;
       }
@@ -149,11 +153,11 @@ export class DeliveryWatch {
       this.#judge.violated(
         'sent-back-when-failed',
         [from],
-        fact`${this.#judge.name(from)} sends ${queued.content.key} back, which has not failed: it comes from its queue and from the retry queue from now on.`,
+        fact`${this.#judge.name(from)} sent ${queued.content.key} back although it had not failed, so it is now in both its queue and the retry queue.`,
       );
   }
 
-  /** A message had its effect for the first time. */
+  /** Called when a message takes effect. */
   credited(from: NodeId, group: number, key: string): void {
     const place = this.#places.get(key);
     if (place === undefined) return;
@@ -163,12 +167,12 @@ export class DeliveryWatch {
       this.#judge.violated(
         'queue-order',
         [from],
-        fact`${key} at ${place.offset} of queue ${place.queue} has its effect after the message at ${furthest}.`,
+        fact`${key} at offset ${place.offset} of queue ${place.queue} took effect after the message at offset ${furthest}.`,
       );
     this.#furthest.set(name, Math.max(furthest, place.offset));
   }
 
-  /** A database has begun another life: effects that were not durable never happened. */
+  /** Called when a database has recovered. Effects that were not durable no longer count. */
   databaseRecovered(group: number, keys: readonly string[], from: NodeId): void {
     if (!this.#config.ordered) return;
     for (const name of [...this.#furthest.keys()])
@@ -179,7 +183,7 @@ export class DeliveryWatch {
   }
 }
 
-/** One attempt of one message at one group. */
+/** Identifies one delivery attempt of a message to a group. */
 function nameOf(group: number, key: string, attempt: number): string {
   return `${group}/${waitingKey(key, attempt)}`;
 }

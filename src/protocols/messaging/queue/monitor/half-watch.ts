@@ -5,19 +5,19 @@ import type { BrokerState } from '../broker/broker-state.ts';
 import type { MessagingConfig } from '../config.ts';
 import type { BrokerRecord, HalfEnd } from '../records.ts';
 
-/** Judges how half messages end, from the broker's log. */
+/** Checks the outcomes of half messages, using the broker's log. */
 export class HalfWatch {
   readonly #judge: Judge;
   readonly #broker: NodeId;
   readonly #checkMax: number;
   readonly #state: () => BrokerState;
   readonly #takesLateCommits: boolean;
-  /** `CheckTx` that were sent, by half message. */
+  /** The number of `CheckTx` messages sent for each half message. */
   readonly #checks = new Map<string, number>();
   checks = 0;
   openMax = 0;
 
-  /** `state`: what the broker's log says, without the record that is judged. */
+  /** `state` returns the broker's state before the record that is being checked. */
   constructor(
     judge: Judge,
     broker: NodeId,
@@ -47,7 +47,7 @@ export class HalfWatch {
     if (half !== null && this.#state().ended.get(half) === 'committed')
       this.#violated(
         'message-once',
-        fact`the half message ${half} has ended, and becomes a message of ${key} once more.`,
+        fact`half message ${half} was already committed, but ${key} was queued again.`,
       );
   }
 
@@ -57,14 +57,14 @@ export class HalfWatch {
     if (before !== undefined && before !== end && !isLateCommit)
       this.#violated(
         'half-ends-once',
-        fact`the half message ${half} ended as ${before} and as ${end}.`,
+        fact`half message ${half} was resolved as ${before} and then as ${end}.`,
       );
     if (end !== 'discarded') return;
     const checks = this.#checks.get(half) ?? 0;
     if (checks < this.#checkMax)
       this.#violated(
         'checked-in-full',
-        fact`the half message ${half} is discarded after ${checks} checks; it is entitled to ${this.#checkMax}.`,
+        fact`half message ${half} was discarded after ${checks} checks; checkMax is ${this.#checkMax}.`,
       );
   }
 

@@ -8,28 +8,28 @@ import type { Drift } from '../observer.ts';
 import type { ProducerRecord } from '../records.ts';
 import type { Roles } from '../roles.ts';
 
-/** Where the money of one key is. */
+/** Ghost state for one transfer: where its money is. */
 interface Ghost {
   readonly key: string;
-  /** In the order in which the keys came up. */
+  /** The order in which the key was first seen. */
   readonly number: number;
-  /** Who has written it last. */
+  /** The producer that last wrote a record for the key. */
   producer: NodeId | null;
   credit: Credit;
-  /** What A has debited and B not credited. */
+  /** The changes that A has debited and B has not yet credited. */
   underWay: Credit | null;
-  /** Committed, and neither carried out everywhere nor given up. */
+  /** True if the transfer is committed, and neither processed by all groups nor given up. */
   isOwed: boolean;
   debits: number;
-  /** Receipts that A has booked. */
+  /** The number of receipts that A has recorded. */
   receipts: number;
   reversals: number;
-  /** Effects, by consumer group. */
+  /** The number of times that each consumer group has applied the transfer. */
   readonly credits: number[];
   alarmed: boolean;
-  /** Its client has heard no. */
+  /** True if the client was told that the transfer failed. */
   refused: boolean;
-  /** True time of the durable debit and of B's first credit, in µs. */
+  /** The true times in µs of the durable debit and of B's first credit. */
   committedUs: number | null;
   creditedUs: number | null;
 }
@@ -40,9 +40,12 @@ interface Complaint {
   readonly violations: readonly InvariantViolation[];
 }
 
-/** Judges that every key is debited once at A, has its effect once at each group, and that nothing comes from nowhere. */
+/**
+ * Checks that each key is debited once at A and applied once by each group, and that money and
+ * goods are conserved.
+ */
 export class MoneyWatch {
-  /** From A's commit to B's effect, in µs, the longest. */
+  /** The longest time from A's commit to B's effect, in µs. */
   #windowMaxUs = 0;
   readonly #judge: Judge;
   readonly #servers: readonly NodeId[];
@@ -50,12 +53,14 @@ export class MoneyWatch {
   readonly #nowUs: () => number;
   readonly #ghosts = new Map<string, Ghost>();
   readonly #owed = new Set<Ghost>();
-  /** How far all accounts of a node together are from what they began with. */
+  /** The total change of each node's accounts from their initial values. */
   readonly #drifts = new Map<NodeId, Sums>();
-  /** These drifts, and all that is under way. */
+  /** The sum of those changes and of the transfers in flight, which must be 0. */
   readonly #surplus: Sums = { money: 0, goods: 0 };
-  /** What was last said to be unfinished; null: something has changed since. It is asked for again and again while a pause lasts. */
-  #complaint: Complaint | null = null;
+  /**
+   * Caches the result of `unfinished`, which is polled often during a pause. Any change resets it.
+   */
+  #cachedViolations: Complaint | null = null;
 
   constructor(judge: Judge, servers: readonly NodeId[], roles: Roles, nowUs: () => number) {
     this.#judge = judge;
@@ -87,7 +92,7 @@ export class MoneyWatch {
     return ghost;
   }
 
-  /** To be called when anything about the key has changed. */
+  /** Updates the derived state. Call this after every change to `ghost`. */
   #sort(ghost: Ghost): void {
     const { debits, reversals, credits, alarmed, committedUs } = ghost;
     const isUnderWay = debits === 1 && reversals === 0 && credits[0] === 0;
@@ -101,7 +106,7 @@ export class MoneyWatch {
     if (isOwed && !ghost.isOwed) this.#owed.add(ghost);
     else if (ghost.isOwed && !isOwed) this.#owed.delete(ghost);
     ghost.isOwed = isOwed;
-    this.#complaint = null;
+    this.#cachedViolations = null;
   }
 
   #count(credit: Credit | null, times: 1 | -1): void {
@@ -116,10 +121,7 @@ export class MoneyWatch {
       ghost.credit = record.credit;
       ghost.debits += 1;
       if (ghost.debits > 1)
-        this.#violated(
-          'effectively-once',
-          fact`A took the amount of ${record.key} ${ghost.debits} times.`,
-        );
+        this.#violated('effectively-once', fact`A debited ${record.key} ${ghost.debits} times.`);
       this.#noMeansNo(ghost);
     } else if (record.kind === 'reversed') ghost.reversals += 1;
     else if (record.kind === 'receipt') {
@@ -128,13 +130,16 @@ export class MoneyWatch {
       if (ghost.receipts > 1)
         this.#violated(
           'one-receipt',
-          fact`A has booked ${ghost.receipts} receipts for ${record.key}.`,
+          fact`A recorded ${ghost.receipts} receipts for ${record.key}.`,
         );
     }
     this.#sort(ghost);
   }
 
-  /** From A's commit to B's effect, the longest, µs; what has not come to its effect counts until now, unless it was given up. */
+  /**
+   * The longest time from A's commit to B's effect, in µs. A pending transfer counts until now,
+   * unless it was given up.
+   */
   get windowMaxUs(): number {
     let longestUs = this.#windowMaxUs;
     for (const { committedUs, creditedUs, reversals, alarmed } of this.#ghosts.values())
@@ -149,7 +154,7 @@ export class MoneyWatch {
     this.#sort(ghost);
   }
 
-  /** What is not in the log any more never happened. */
+  /** Called when a producer has recovered. Records that are no longer in its log do not count. */
   producerRecovered(node: NodeId, records: readonly ProducerRecord[]): void {
     for (const ghost of this.#ghosts.values()) {
       if (ghost.producer !== node) continue;
@@ -172,7 +177,7 @@ export class MoneyWatch {
     if (ghost.credits[group]! > 1)
       this.#violated(
         'effectively-once',
-        fact`${this.#judge.name(this.#roles.consumers[group]!)} carried ${key} out ${ghost.credits[group]!} times.`,
+        fact`${this.#judge.name(this.#roles.consumers[group]!)} applied ${key} ${ghost.credits[group]!} times.`,
       );
   }
 
@@ -192,7 +197,10 @@ export class MoneyWatch {
 
   #noMeansNo({ key, refused, debits, reversals }: Ghost): void {
     if (refused && debits > reversals)
-      this.#violated('no-means-no', fact`the client of ${key} was refused, and A has the debit.`);
+      this.#violated(
+        'no-means-no',
+        fact`the client was told that ${key} failed, but A has debited it.`,
+      );
   }
 
   alarmed(key: string): void {
@@ -201,7 +209,7 @@ export class MoneyWatch {
     this.#sort(ghost);
   }
 
-  /** Debits of A = credits of B + what is under way + what was taken back. */
+  /** Checks that debits at A = credits at B + transfers in flight + reversals. */
   amounts(node: NodeId, drift: Drift): void {
     const { producers, consumers } = this.#roles;
     if (!producers.includes(node) && node !== consumers[0]) return;
@@ -222,22 +230,28 @@ export class MoneyWatch {
   #unbalanced(kind: Kind, surplus: number): void {
     this.#violated(
       'conservation',
-      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}: debits are not credits, reversals and what is under way.`,
+      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'appeared from nowhere' : 'disappeared'}: debits do not equal credits plus reversals plus transfers in flight.`,
     );
   }
 
-  /** Committed debits whose effect has neither happened nor been given up with an alarm or a reversal. `messages`: their keys. */
+  /**
+   * Reports a committed debit that has not taken effect, been reversed or raised an alert.
+   * `messages` holds the keys that the broker has queued.
+   */
   unfinished(
     lost: 'no-loss' | 'every-row-sent',
     messages: ReadonlySet<string>,
   ): readonly InvariantViolation[] {
     if (this.#owed.size === 0) return [];
-    if (this.#complaint === null || this.#complaint.isMessage !== messages.has(this.#complaint.key))
-      this.#complaint = this.#complain(lost, messages);
-    return this.#complaint.violations;
+    if (
+      this.#cachedViolations === null ||
+      this.#cachedViolations.isMessage !== messages.has(this.#cachedViolations.key)
+    )
+      this.#cachedViolations = this.#complain(lost, messages);
+    return this.#cachedViolations.violations;
   }
 
-  /** Of the key that came up first. */
+  /** Creates the violation for the oldest such key. */
   #complain(lost: string, messages: ReadonlySet<string>): Complaint {
     const { key, credit, credits } = [...this.#owed].reduce((a, b) =>
       b.number < a.number ? b : a,
@@ -248,7 +262,7 @@ export class MoneyWatch {
     const violation = broken(
       isMessage ? 'consumed-in-the-end' : lost,
       this.#servers,
-      fact`A committed ${key}, and its ${text} never happened at ${consumer}; nobody was told.`,
+      fact`A committed ${key}, but ${consumer} never applied its ${text}, and no alert was raised.`,
     );
     return { key, isMessage, violations: [violation] };
   }

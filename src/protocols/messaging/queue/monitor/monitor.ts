@@ -21,27 +21,27 @@ export const METRICS = {
   'forced-writes': FORCED_WRITES,
   'window-max': {
     unit: 'us',
-    description: 'the longest time from the commit of the one to the effect at the other',
+    description: "longest time from A's commit to the effect at B",
   },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
-  alarms: { unit: 'count', description: 'how often a person was called' },
+  alarms: { unit: 'count', description: 'alerts raised for an operator' },
   checks: {
     unit: 'count',
-    description: 'how often the broker asked what became of a half message',
+    description: 'check-back requests for unresolved half messages',
   },
-  redeliveries: { unit: 'count', description: 'messages that were delivered again' },
+  redeliveries: { unit: 'count', description: 'redelivered messages' },
   'open-halves-max': {
     unit: 'count',
-    description: 'half messages that waited for their decision at once, at most',
+    description: 'maximum number of unresolved half messages',
   },
   'refused-without-replica': {
     unit: 'count',
-    description: 'messages refused because no copy could be made',
+    description: 'messages rejected because the replica was unavailable',
   },
 } as const;
 
-/** Judges the invariants at every event, from what the nodes say, and from the disks. */
+/** Checks the invariants at every event, using the nodes' messages and logs. */
 export class MessagingMonitor implements MessagingObserver {
   readonly logs = new Map<string, { readonly records: number; readonly forces: number }>();
   readonly #config: MessagingConfig;
@@ -91,7 +91,7 @@ export class MessagingMonitor implements MessagingObserver {
       producer: (node, kind, key) =>
         this.#producers.get(serviceOf(this.#roles, node))?.isDurable(kind, key) === true,
       broker: (kind, key) => this.#broker?.isDurable(kind, key) === true,
-      // With asynchronous flush the replica answers before its disk.
+      // With asynchronous flush, the replica confirms before its fsync.
       replica: (kind, key) =>
         this.#replica?.isDurable(kind, key) === true ||
         (config.flush === 'async' && this.#replicaHas.has(`${kind}:${key}`)),
@@ -99,7 +99,7 @@ export class MessagingMonitor implements MessagingObserver {
     });
   }
 
-  /** From A's commit to B's effect, in µs, the longest. */
+  /** The longest time from A's commit to B's effect, in µs. */
   get windowMaxUs(): number {
     return this.#money.windowMaxUs;
   }
@@ -145,7 +145,7 @@ export class MessagingMonitor implements MessagingObserver {
         this.#judge.violated(
           'no-phantom',
           [producer, this.#roles.broker],
-          fact`${key} is visible to B, and A has not committed its local transaction.`,
+          fact`${key} is visible to B, but A has not committed its local transaction.`,
         );
       this.#outbox?.arrived(record.content);
     }
@@ -262,7 +262,7 @@ function keyedName(record: ProducerRecord | ConsumerRecord): RecordName {
   return [record.kind, record.kind === 'receipt' ? record.id : record.key];
 }
 
-/** Of other records nobody asks. */
+/** Only half messages and messages are ever looked up. */
 function entryName({ record }: Entry): RecordName | null {
   if (record.kind === 'half') return [record.kind, record.half];
   return record.kind === 'message' ? [record.kind, record.content.key] : null;

@@ -3,14 +3,14 @@ import { fact } from '../../../../checker/verdict/fact.ts';
 import type { Judge } from '../../../kit/judge.ts';
 import type { Content, Entry } from '../records.ts';
 
-/** Judges that the messages of an account reach the broker in the order in which A committed them. */
+/** Checks that the messages of an account reach the broker in A's commit order. */
 export class OutboxWatch {
   readonly #judge: Judge;
   readonly #broker: NodeId;
   #commits = 0;
-  /** When each key was committed at A, as a number of the order. */
+  /** The position of each key in A's commit order. */
   readonly #order = new Map<string, number>();
-  /** By account: the latest commit whose message the broker has. */
+  /** For each account, the latest commit whose message has reached the broker. */
   #latest = new Map<string, number>();
   #seen = new Set<string>();
 
@@ -24,7 +24,7 @@ export class OutboxWatch {
     this.#order.set(key, this.#commits);
   }
 
-  /** What is not in the log any more never arrived. */
+  /** Called when the broker has recovered. Messages that are no longer in its log do not count. */
   recovered(entries: readonly Entry[]): void {
     this.#latest = new Map();
     this.#seen = new Set();
@@ -41,7 +41,7 @@ export class OutboxWatch {
       this.#judge.violated(
         'outbox-order',
         [producer, this.#broker],
-        fact`${key} reaches the broker behind a message of account ${shardKey} that A committed after it.`,
+        fact`${key} reached the broker after a message of account ${shardKey} that A had committed later.`,
       );
     this.#latest.set(account, Math.max(order, latest));
   }

@@ -4,7 +4,7 @@ import type { Judge } from '../../../kit/judge.ts';
 import type { MessagingConfig } from '../config.ts';
 import type { Delivery, MessagingMessage, Result } from '../messages.ts';
 
-/** What is on the disks, asked by the names of records. */
+/** Returns whether a record is durable on each kind of node. */
 export interface Disks {
   producer(node: NodeId, kind: string, key: string): boolean;
   broker(kind: string, key: string): boolean;
@@ -12,7 +12,7 @@ export interface Disks {
   consumer(node: NodeId, kind: string, key: string): boolean;
 }
 
-/** Durable before talk: judged at the very message. */
+/** Checks `persist-before-send` at the moment that each message is sent. */
 export class TalkWatch {
   readonly #judge: Judge;
   readonly #config: MessagingConfig;
@@ -31,34 +31,34 @@ export class TalkWatch {
     else if (type === 'Reversed') this.#producer(from, type, 'reversed', message.key);
     else if (type === 'Receipt') {
       if (!this.#disks.consumer(from, 'credited', message.key))
-        this.#violated(from, fact`sends ${type} ${message.key}`);
+        this.#violated(from, fact`sent ${type} ${message.key}`);
     } else if (type === 'ReceiptReply') this.#producer(from, type, 'receipt', message.id);
     else if (type === 'SendReply') this.#broker(from, type, 'message', message.key);
     else if (type === 'SendHalfReply' && message.status === 'stored')
       this.#broker(from, type, 'half', message.half);
   }
 
-  /** The database says that a message is done, or given up. */
+  /** Called when a database reports a message as processed or rejected. */
   applied(node: NodeId, { content: { key } }: Delivery, result: Result): void {
     if (result === 'failed') return;
     const kind = result === 'done' ? 'credited' : 'refused';
     if (!this.#disks.consumer(node, kind, key))
-      this.#violated(node, fact`answers ${`${kind}:${key}`}`);
+      this.#violated(node, fact`responded with ${`${kind}:${key}`}`);
   }
 
   #producer(from: NodeId, type: string, kind: string, key: string): void {
     if (!this.#disks.producer(from, kind, key))
-      this.#violated(from, fact`sends ${type} ${`${kind}:${key}`}`);
+      this.#violated(from, fact`sent ${type} ${`${kind}:${key}`}`);
   }
 
   #broker(from: NodeId, type: string, kind: string, key: string): void {
     if (this.#config.flush === 'sync' && !this.#disks.broker(kind, key))
-      this.#violated(from, fact`sends ${type} ${`${kind}:${key}`}`);
+      this.#violated(from, fact`sent ${type} ${`${kind}:${key}`}`);
     if (this.#config.replication === 'sync' && !this.#disks.replica(kind, key))
       this.#judge.violated(
         'durable-before-talk',
         [from],
-        fact`${this.#judge.name(from)} sends ${type} ${`${kind}:${key}`}, and its replica does not have that.`,
+        fact`${this.#judge.name(from)} sent ${type} ${`${kind}:${key}`} before its replica had that record.`,
       );
   }
 
@@ -66,7 +66,7 @@ export class TalkWatch {
     this.#judge.violated(
       'durable-before-talk',
       [from],
-      fact`${this.#judge.name(from)} ${what}, and that is not on its disk.`,
+      fact`${this.#judge.name(from)} ${what} before that record was durable.`,
     );
   }
 }
