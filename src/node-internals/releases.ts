@@ -1,3 +1,7 @@
+// Overview: All code that depends on the internals of Node.js. `library/` and `fs/` run the real
+// Node.js sources on simulated bindings, `tls/` simulates the TLS handshake, and `host/` wraps
+// private APIs of the real process. This file lists the releases that these were tested on.
+
 /** For each supported major version of Node.js, the newest release that splitbrain was tested on. */
 export const NEWEST_TESTED_RELEASES: readonly string[] = [
   '20.20.2',
@@ -6,7 +10,10 @@ export const NEWEST_TESTED_RELEASES: readonly string[] = [
   '26.15.1',
 ];
 
-/** False for a release that is newer than the newest tested one of its major version, and for any other major version. */
+/**
+ * Whether a release is no newer than the newest tested release of its major version. Other major
+ * versions are untested.
+ */
 export function isTestedRelease(version: string): boolean {
   const [major, minor, patch] = parseVersion(version);
   return NEWEST_TESTED_RELEASES.map(parseVersion).some(

@@ -16,7 +16,7 @@ import { fileWatchOf, statWatchOf } from './watch-handles.ts';
 type Call = (...given: never[]) => unknown;
 type Binding = Readonly<Record<string, unknown>>;
 
-/** libuv's numbers. */
+/** libuv's directory entry types (`UV_DIRENT_*`). */
 const KINDS = { file: 1, folder: 2, link: 3 };
 /** Newer releases read the fragment size after the block size. */
 const HAS_FRAGMENT_SIZE = readLibraryFile('internal/fs/utils').includes('frsize');
@@ -24,7 +24,7 @@ const HAS_FRAGMENT_SIZE = readLibraryFile('internal/fs/utils').includes('frsize'
 const bytesOf = (view: ArrayBufferView): Uint8Array =>
   new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
 
-/** A name as the caller wants it. */
+/** Converts a file name to the encoding that the caller requested. */
 function encoded(name: string, encoding: unknown): string | Buffer {
   if (encoding === undefined || encoding === null || encoding === 'utf8' || encoding === 'utf-8')
     return name;
@@ -33,8 +33,8 @@ function encoded(name: string, encoding: unknown): string | Buffer {
 }
 
 /**
- * What Node's own JavaScript of `fs` stands on (its C++ and libuv), made of simulated system calls. The order and meaning of the
- * arguments are those of Node 20 to 26.
+ * Implements the native `fs` bindings of Node.js on simulated system calls. The argument order and
+ * meaning match Node.js 20 to 26.
  */
 export function fileBindings(calls: SystemCalls): Readonly<Record<string, Binding>> {
   const answerOf = (
@@ -47,7 +47,10 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       : { ...asked, answer: loop.pending(asked.answer) };
   };
 
-  /** Calls that wait for nothing but their turn. */
+  /**
+   * Wraps a call that needs no disk wait. It runs in a later event if the caller passed a request,
+   * and synchronously otherwise.
+   */
   const inTurn = (name: string, make: Call): Call => {
     const atOnce = hidden(make);
     return (...given) => {
@@ -106,7 +109,9 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       parts.push(part.subarray(0, read));
     }
   };
-  /** Opens a path, or takes the descriptor that is in its place. */
+  /**
+   * Calls `use` with a descriptor. If `target` is a path, opens it first and closes it afterward.
+   */
   const withFile = <T>(
     target: FilePath | number,
     flags: number,
@@ -298,7 +303,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     },
   };
 
-  /** Synchronous in every case. */
+  /** Bindings that are always synchronous. */
   const atOnce: Readonly<Record<string, Call>> = {
     cpSyncCheckPaths: (
       from: FilePath,
@@ -389,7 +394,10 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
   };
 }
 
-/** The stack of what `make` throws begins where it was called, as that of an error from C++. */
+/**
+ * Wraps a binding so that the stack of its errors starts at the caller, like an error from native
+ * code.
+ */
 function hidden(make: Call): Call {
   const call: Call = (...given) => {
     try {
@@ -403,7 +411,10 @@ function hidden(make: Call): Call {
   return call;
 }
 
-/** Whether `throwIfNoEntry: false` also covers a path through a file. That depends on the call and on the release, so the host is asked. */
+/**
+ * Whether `throwIfNoEntry: false` also suppresses ENOTDIR. This depends on the call and the Node.js
+ * release, so it is probed on the real `fs`.
+ */
 const IGNORES_ENOTDIR = { stat: ignoresEnotdir(statSync), lstat: ignoresEnotdir(lstatSync) };
 
 function ignoresEnotdir(stat: typeof statSync): boolean {
@@ -425,7 +436,7 @@ function sizeOf(inode: Inode): number {
   return inode.kind === 'file' ? inode.bytes.size : 0;
 }
 
-/** That the process has ended is no answer of the call. */
+/** Passes the result or error of `make` to the callback. A process exit propagates instead. */
 function answerWith(make: () => unknown, answer: (error: unknown, value?: unknown) => void): void {
   let value: unknown;
   try {

@@ -6,7 +6,7 @@ import type { FilePath, SystemCalls } from './system-calls.ts';
 
 const COPY_CHUNK_BYTES = 1 << 20;
 
-/** `mode` holds the `COPYFILE_` flags. */
+/** Copies a file like `uv_fs_copyfile`. `mode` holds the `COPYFILE_*` flags. */
 export function copyFile(calls: SystemCalls, from: FilePath, to: FilePath, mode: number): void {
   const copied = [from, to];
   const source = calls.call('copyfile', copied, () => calls.find(from).inode);
@@ -21,10 +21,10 @@ export function copyFile(calls: SystemCalls, from: FilePath, to: FilePath, mode:
   const change = (): void => {
     calls.changes('copy', calls.absolute(from), calls.absolute(to));
   };
-  // The old bytes may go long before the new ones come: a process may end in between.
+  // Truncating and writing are separate steps, so the process can be killed in between.
   calls.call('copyfile', copied, () => {
     if (source.kind !== 'file') {
-      // libuv takes away what it could not fill, also where something was.
+      // libuv deletes the destination when the copy fails, even if it existed before.
       calls.files.system.removeFile(calls.absolute(to));
       throw new FileError('EISDIR');
     }

@@ -1,3 +1,8 @@
+// Overview: The `fs` module of a simulated process. It runs the real JavaScript sources of Node.js
+// on replacement bindings, so that options, validation and errors match Node.js. `binding.ts`
+// implements the native bindings, `system-calls.ts` manages descriptors and calls the simulated
+// file system, and `watch-handles.ts` backs `fs.watch`.
+
 import type * as nodeFs from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -9,15 +14,18 @@ import { SystemCalls, type FileSite, type FileUser } from './system-calls.ts';
 export type NodeFs = typeof nodeFs;
 
 export interface FsOptions extends Partial<FileUser> {
-  /** What the process has by this name. Default: the host's, with a folder of its own. */
+  /**
+   * The `process` object that the library sees. Defaults to the real one with a separate working
+   * directory.
+   */
   readonly process?: object;
   /** The class that `fs.openAsBlob` creates. */
   readonly Blob?: typeof Blob;
-  /** Modules that Node's own code is to take in place of the host's: `timers`, `path`. */
+  /** Replacements for modules that the `fs` sources load, such as `timers` and `path`. */
   readonly modules?: Readonly<Record<string, unknown>>;
 }
 
-/** Node's `fs` as the process at this site sees it: Node's own JavaScript, standing on the machine's files. `fs.promises` is `fs/promises`. */
+/** Creates the `fs` module of a simulated process. Its `promises` property is `fs/promises`. */
 export function fsOf(site: FileSite, options: FsOptions = {}): NodeFs {
   const user: FileUser = {
     cwd: options.cwd ?? (() => '/'),
@@ -79,7 +87,7 @@ function createFileStream(
   });
 }
 
-/** `resolve` begins at the folder in which the process stands. */
+/** Returns a `path` module that resolves against the simulated working directory. */
 function pathFrom(user: FileUser): typeof path {
   const resolve = (...parts: string[]): string => path.resolve(user.cwd(), ...parts);
   return {
@@ -117,7 +125,10 @@ function processOf(user: FileUser, site: FileSite): object {
   }) as object;
 }
 
-/** `util.promisify` answers with an object where a callback gets two values; the host's knows only its own functions for such. */
+/**
+ * Makes `util.promisify` resolve to an object for callbacks with two results. The real `promisify`
+ * only does that for the real `fs` functions.
+ */
 function answersInObjects(fs: NodeFs): void {
   const names = {
     read: ['bytesRead', 'buffer'],

@@ -5,8 +5,8 @@ import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { ProjectFiles } from '../../sim/files/project-files.ts';
 
 /**
- * The host's folders of these absolute paths, to lie beneath simulated files: the project with its `node_modules`. They are read when a
- * process looks into them, and never written.
+ * Exposes real directories, such as the project and its `node_modules`, to simulated file systems.
+ * They are read on demand and never written.
  */
 export function hostProject(folders: readonly string[]): ProjectFiles {
   const asTool = <T>(work: () => T): T => AmbientGuard.asTool(work);

@@ -15,9 +15,9 @@ const {
   O_DSYNC,
 } = constants;
 
-/** The numbers of the host's system, as programs combine them, in words. */
+/** Decodes the numeric `O_*` flags of the host's platform. */
 export function openFlagsOf(flags: number): OpenFlags {
-  // On a system that lacks one of them its number is undefined.
+  // A flag that the platform lacks is undefined.
   const has = (flag: number | undefined): boolean => flag !== undefined && (flags & flag) !== 0;
   return {
     reads: !has(O_WRONLY),

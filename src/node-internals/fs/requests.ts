@@ -1,14 +1,17 @@
-/** What Node's own code hands to a call that is to be answered later, by a callback. */
+/** The request object that Node.js passes to a binding to get the result through a callback. */
 export class FSReqCallback {
   oncomplete: ((error: Error | null, value?: unknown) => void) | null = null;
 }
 
-/** In the same place: the answer is to be a promise. */
+/** The symbol that Node.js passes instead of a request to get the result as a promise. */
 export const usePromises: unique symbol = Symbol('fs_use_promises_symbol');
 
 export type Answer = (error: unknown, value?: unknown) => void;
 
-/** How an asynchronous call is answered, and what it returns at once; null: the call is synchronous. */
+/**
+ * Finds the request among a binding's arguments. Returns the function that completes it and the
+ * binding's return value, or null if the call is synchronous.
+ */
 export function askedBy(
   given: readonly unknown[],
 ): { readonly answer: Answer; readonly returned: unknown } | null {
@@ -30,7 +33,7 @@ export function askedBy(
   return { answer, returned: undefined };
 }
 
-/** `Promise.withResolvers` is not in Node 20. */
+/** A polyfill for `Promise.withResolvers`, which Node.js 20 lacks. */
 function withResolvers(): {
   readonly promise: Promise<unknown>;
   readonly resolve: (value: unknown) => void;

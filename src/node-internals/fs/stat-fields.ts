@@ -8,7 +8,10 @@ const DEVICE = 1;
 const SECTOR_BYTES = 512;
 const FOLDER_BYTES = 4096;
 
-/** The fields of a `stat` in the order in which Node's own code reads them; times as seconds and nanoseconds. */
+/**
+ * Returns the `stat` fields in the order that Node.js reads them. Each time is a seconds and
+ * nanoseconds pair.
+ */
 export function statFields(inode: Inode): number[] {
   const { kind, mode, links, uid, gid, number, times } = inode;
   const size =
@@ -33,7 +36,7 @@ export function statFields(inode: Inode): number[] {
   ];
 }
 
-/** Whole seconds, rounded down, and the nanoseconds beyond. */
+/** Splits a time into whole seconds, rounded down, and the remaining nanoseconds. */
 function secondsOf(timeUs: number): [number, number] {
   const seconds = Math.floor(timeUs / 1e6);
   return [seconds, Math.round((timeUs - seconds * 1e6) * 1000)];

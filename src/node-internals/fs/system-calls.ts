@@ -11,25 +11,25 @@ import type { EventLoop } from '../library/event-loop.ts';
 import { openFlagsOf } from './open-flags.ts';
 import { systemError } from './system-error.ts';
 
-/** What files need to know of the process that uses them. */
+/** The state of a process that file system calls depend on. */
 export interface FileUser {
   cwd(): string;
-  /** Permission bits that new files do not get. */
+  /** The permission bits to clear on new files. */
   readonly umask: number;
-  /** Takes what is written to standard output (1) and standard error (2). */
+  /** Receives the bytes written to standard output (1) and standard error (2). */
   print(descriptor: number, bytes: Uint8Array): void;
-  /** By which it goes on for as long as an answer or a change is to come. */
+  /** The event loop that pending calls and watchers keep alive. */
   readonly loop?: Pick<EventLoop, 'pending' | 'task'>;
 }
 
-/** Where the process runs. */
+/** The machine and the incarnation that a process runs on. */
 export interface FileSite {
   readonly files: MachineFiles;
   readonly env: NodeEnv;
   readonly onMove?: (startAnew: () => void) => void;
 }
 
-/** As Node's own functions get it. */
+/** A path as Node.js passes it to its bindings. */
 export type FilePath = string | Uint8Array;
 
 const FIRST_DESCRIPTOR = 3;
@@ -39,7 +39,8 @@ const PERMISSIONS = 0o7777;
 const EXT4_MAGIC = 0xef53;
 
 /**
- * The system calls of one process on its machine's files: each is made at once, counted, and fails with the error that Node makes of it.
+ * The file system calls of one process. Each runs synchronously, is reported to fault triggers if
+ * it changes the disk, and fails with the same error as in Node.js.
  */
 export class SystemCalls {
   readonly user: FileUser;
@@ -62,7 +63,7 @@ export class SystemCalls {
     return this.#site.env;
   }
 
-  /** Makes a call. `paths` are those that its error names. */
+  /** Runs a system call, and converts a `FileError` into a Node.js error that names `paths`. */
   call<T>(syscall: string, paths: readonly (FilePath | undefined)[], make: () => T): T {
     this.files.called(this.env);
     try {
@@ -74,7 +75,7 @@ export class SystemCalls {
     }
   }
 
-  /** Says what is about to change: the process may be killed before it does. */
+  /** Reports a change before it is made. A fault may kill the process here. */
   changes(change: string, ...paths: readonly string[]): void {
     const folder = `${this.user.cwd()}/`;
     const short = paths.map((path) => (path.startsWith(folder) ? path.slice(folder.length) : path));
@@ -86,7 +87,10 @@ export class SystemCalls {
     this.changes(change, `${above === '/' ? '' : above}/${name}`);
   }
 
-  /** Also where the path leads nowhere: the call itself says why. */
+  /**
+   * Whether a path exists. Also returns true if it cannot be resolved, so that the call itself
+   * reports the error.
+   */
   #isThere(path: string): boolean {
     try {
       return this.files.system.find(path, 'name').inode !== undefined;
@@ -109,7 +113,7 @@ export class SystemCalls {
     return { ...place, inode };
   }
 
-  // Descriptors.
+  // File descriptors.
 
   open(path: FilePath, flags: number, mode: number, syscall = 'open'): number {
     return this.call(syscall, [path], () => {
@@ -138,10 +142,10 @@ export class SystemCalls {
     return file;
   }
 
-  /** Fills the views one after the other; `position` null or negative: from where the last read ended. */
+  /** Fills the views in order. A null or negative `position` reads from the current file offset. */
   read(descriptor: number, views: readonly Uint8Array[], position: number | bigint | null): number {
     return this.call('read', [], () => {
-      // Nobody types.
+      // Standard input is always at EOF.
       if (descriptor === 0) return 0;
       const file = this.fileOf(descriptor);
       let at = position === null || Number(position) < 0 ? null : Number(position);
@@ -189,7 +193,7 @@ export class SystemCalls {
     });
   }
 
-  /** As {@link sync}, while the process goes on; `done` hears of the end. */
+  /** The asynchronous version of {@link sync}, which calls `done` on completion. */
   syncLater(
     syscall: 'fsync' | 'fdatasync',
     descriptor: number,
@@ -205,7 +209,7 @@ export class SystemCalls {
     });
   }
 
-  // Names.
+  // Directory operations.
 
   makeFolder(path: FilePath, mode: number): void {
     this.call('mkdir', [path], () => {
@@ -218,7 +222,10 @@ export class SystemCalls {
     this.files.system.makeFolder(path, mode & ~this.user.umask & PERMISSIONS);
   }
 
-  /** Makes also the folders above, in the steps of libuv; returns the first that was missing. */
+  /**
+   * Creates a directory and its missing parents in the same steps as libuv. Returns the first
+   * directory created.
+   */
   makeFolders(path: FilePath, mode: number): string | undefined {
     const waiting = [textOf(path)];
     let first: string | undefined;
@@ -331,7 +338,7 @@ export class SystemCalls {
     });
   }
 
-  /** The path without links. */
+  /** Returns the canonical path, with all symbolic links resolved. */
   realPath(path: FilePath): string {
     return this.call('realpath', [path], () => {
       const { folder, name, inode } = this.find(path);
@@ -341,7 +348,7 @@ export class SystemCalls {
     });
   }
 
-  /** Sorted as libuv sorts them: by their bytes. */
+  /** Lists a directory, sorted by bytes as libuv does. */
   entriesOf(path: FilePath, syscall = 'scandir'): [name: string, inode: Inode][] {
     return this.call(syscall, [path], () => {
       const { inode } = this.find(path);
@@ -352,7 +359,7 @@ export class SystemCalls {
     });
   }
 
-  // Attributes.
+  // File attributes.
 
   stat(syscall: 'stat' | 'lstat', path: FilePath): Inode {
     return this.call(
@@ -362,7 +369,7 @@ export class SystemCalls {
     );
   }
 
-  /** Null: nothing is there. It is no error to ask. */
+  /** Returns the type of the file at a path, or null if there is none. */
   kindOf(path: FilePath): Inode['kind'] | null {
     return this.findOrNull(path, 'target')?.kind ?? null;
   }
@@ -378,7 +385,7 @@ export class SystemCalls {
     }
   }
 
-  /** Type, block size, blocks, free ones, those for everybody, inodes, free ones. */
+  /** Returns the `statfs` fields: type, bsize, blocks, bfree, bavail, files and ffree. */
   statFs(path: FilePath): number[] {
     return this.call('statfs', [path], () => {
       this.find(path);
@@ -392,13 +399,13 @@ export class SystemCalls {
   access(path: FilePath, mode: number): void {
     this.call('access', [path], () => {
       const { inode } = this.find(path);
-      // Its own user may do all but run what is no program.
+      // The process has every permission, except to execute a file that has no execute bit.
       const isRefused = inode.kind === 'file' && (inode.mode & 0o111) === 0;
       if ((mode & constants.X_OK) !== 0 && isRefused) throw new FileError('EACCES');
     });
   }
 
-  /** Undefined and -1 leave an attribute as it is. */
+  /** Changes the mode or owner. A value of undefined or -1 leaves that attribute unchanged. */
   change(
     syscall: string,
     path: FilePath | number,

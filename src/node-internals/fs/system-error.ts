@@ -14,7 +14,10 @@ export function errnoOf(code: FileErrorCode): number {
   return entryOf(code)[0];
 }
 
-/** The error of a failed call, as Node words it; without a stack, as one that comes from a thread of the pool. */
+/**
+ * Creates the error that Node.js reports for a failed system call. It has no stack, like errors
+ * from the thread pool.
+ */
 export function systemError(
   code: FileErrorCode,
   syscall: string,

@@ -5,7 +5,7 @@ import { statArray, statFields } from './stat-fields.ts';
 import { errnoOf } from './system-error.ts';
 import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
 
-/** The process goes on for as long as it watches, unless it was told not to. */
+/** The base class of watchers. A watcher keeps the process alive unless it is unref'd. */
 class WatchHandle {
   protected readonly task: LoopTask | undefined;
 
@@ -26,7 +26,7 @@ class WatchHandle {
   }
 }
 
-/** The number that libuv returns for what `make` fails with; 0 when it does not. */
+/** Runs `make` and returns its libuv error number, or 0 on success. */
 function errnoFrom(make: () => void): number {
   try {
     make();
@@ -39,7 +39,7 @@ function errnoFrom(make: () => void): number {
 
 type OnChange = (status: number, change: FileChange, name: string | Buffer) => void;
 
-/** What Node's `fs.watch` has under it: hears of each change as an event of its own. */
+/** Defines the native handle behind `fs.watch`. Each change is delivered in a separate event. */
 export function fileWatchOf(calls: SystemCalls): new () => WatchHandle {
   return class FSEvent extends WatchHandle {
     onchange: OnChange | null = null;
@@ -93,7 +93,7 @@ type OnStat = (status: number, now: ArrayLike<number | bigint>) => void;
 const FIELDS = 18;
 const NO_FIELDS: readonly number[] = Array.from({ length: FIELDS }, () => 0);
 
-/** What Node's `fs.watchFile` has under it: looks at the file again and again. */
+/** Defines the native handle behind `fs.watchFile`, which polls the file with `stat`. */
 export function statWatchOf(calls: SystemCalls): new (asBigint: boolean) => WatchHandle {
   return class StatWatcher extends WatchHandle {
     onchange: OnStat | null = null;
@@ -139,7 +139,7 @@ export function statWatchOf(calls: SystemCalls): new (asBigint: boolean) => Watc
   };
 }
 
-/** But for when it was read. */
+/** The indexes of the access time, which does not count as a change. */
 const ACCESSED = [10, 11];
 
 function isUnchanged(one: readonly number[], other: readonly number[]): boolean {

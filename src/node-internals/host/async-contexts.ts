@@ -1,12 +1,18 @@
+// Overview: Every use of private APIs in the real Node.js process, kept in one place so that a new
+// release is easy to audit. `tick-queue.ts` drains ticks and promise jobs synchronously, and this
+// file repairs the async context stack after a tick throws. `strict-rejections.ts` keeps simulated
+// rejections from terminating the process, and `originals.ts` captures globals before the guard
+// replaces them.
+
 import { withoutDeprecationWarnings } from './deprecations.ts';
 
-/** Runs `work` with access to the host's timers. */
+/** Runs `work` with access to the real timers. */
 export type Unguarded = (work: () => unknown) => unknown;
 type PopContext = (asyncId: number) => unknown;
 
 interface HostProcess {
   binding?(name: 'async_wrap'): { readonly popAsyncContext?: PopContext };
-  /** Handles an uncaught exception, and leaves all async contexts. */
+  /** Handles an uncaught exception and clears the async context stack. */
   _fatalException?(error: unknown): boolean;
   hasUncaughtExceptionCaptureCallback?(): boolean;
   setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null): void;
@@ -21,8 +27,9 @@ const asyncHooks = (globalThis as Partial<typeof globalThis>).process?.getBuilti
 export const executionAsyncId: () => number = asyncHooks?.executionAsyncId ?? (() => 0);
 
 /**
- * A tick that throws leaves Node in the tick's async context; Node ends the whole process when it finds that out. Nothing public puts
- * it right but an uncaught exception, which would be a test runner's.
+ * Pops async contexts until `outside` is current. A tick that throws leaves its context on the
+ * stack, and Node.js aborts when it detects that. The only public way to clear it is an uncaught
+ * exception, which a test runner would report.
  */
 export function unwindAsyncContexts(outside: number, unguarded: Unguarded): void {
   if (executionAsyncId() === outside) return;
@@ -32,7 +39,7 @@ export function unwindAsyncContexts(outside: number, unguarded: Unguarded): void
   else while (executionAsyncId() !== outside) if (pop(executionAsyncId()) !== true) return;
 }
 
-/** Up to Node 22. */
+/** Returns the binding that pops one context. It is only available up to Node.js 22. */
 function popContextOf(host: HostProcess): PopContext | undefined {
   try {
     return withoutDeprecationWarnings(() => host.binding?.('async_wrap').popAsyncContext);
@@ -48,8 +55,8 @@ export function leaveAllContexts(unguarded: Unguarded): void {
     return;
   host.setUncaughtExceptionCaptureCallback(() => undefined);
   try {
-    // It asks for a turn of the host's event loop.
-    unguarded(() => host._fatalException!(new Error('a tick has thrown')));
+    // `_fatalException` schedules a real immediate.
+    unguarded(() => host._fatalException!(new Error('a process.nextTick() callback threw')));
   } finally {
     host.setUncaughtExceptionCaptureCallback(null);
   }

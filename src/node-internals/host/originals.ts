@@ -1,16 +1,22 @@
-/** The host's own, as they were before any run: what a simulated process gets of them, it gets knowingly. */
+/**
+ * The real globals, captured before any run can replace them. Only deliberate uses should import
+ * these.
+ */
 export const HostDate = Date;
 export const hostNextTick = process.nextTick.bind(process);
 export const hostQueueMicrotask = queueMicrotask;
 
 type Method = (...given: unknown[]) => unknown;
 
-// A run replaces them for simulated code.
+// The guard replaces these methods during a run.
 const deref = Reflect.get(WeakRef.prototype, 'deref') as Method;
 const register = Reflect.get(FinalizationRegistry.prototype, 'register') as Method;
 const unregister = Reflect.get(FinalizationRegistry.prototype, 'unregister') as Method;
 
-/** What holds on to nothing, and how it is told that `owner` is gone: for what is not the run's, as native memory. */
+/**
+ * Returns a weak getter for `owner` that bypasses the guard. Use it only for things that cannot
+ * affect a run, such as native memory.
+ */
 export function weakly<T extends object>(owner: T): () => T | undefined {
   const reference = new WeakRef(owner);
   return () => Reflect.apply(deref, reference, []) as T | undefined;
@@ -23,12 +29,12 @@ export class Forgotten<T extends object> {
     this.#registry = new FinalizationRegistry(free);
   }
 
-  /** Frees `held` when nobody knows `owner` any more. */
+  /** Frees `held` after `owner` has been garbage collected. */
   freeAfter(owner: object, held: T): void {
     Reflect.apply(register, this.#registry, [owner, held, held]);
   }
 
-  /** It has been freed. */
+  /** Unregisters a value that has already been freed. */
   drop(held: T): void {
     Reflect.apply(unregister, this.#registry, [held]);
   }

@@ -3,7 +3,9 @@ import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 
-/** A process's machine, as the bindings see it. `Site` in src/services/runtime implements it. */
+/**
+ * The context of a simulated process that the bindings need. `src/services/runtime` implements it.
+ */
 export interface BindingSite {
   readonly env: NodeEnv;
   readonly host: NodeHost;

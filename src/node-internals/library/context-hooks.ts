@@ -2,23 +2,24 @@ import { AsyncResource } from 'node:async_hooks';
 
 type Callback = (...given: unknown[]) => unknown;
 
-/** Runs work in the context in which the scope was made. */
+/** Runs `work` in the async context in which the scope was created. */
 export type Scope = <T>(work: () => T) => T;
 
 export interface ContextHooks {
-  /** In place of Node's `internal/async_hooks`. */
+  /** The replacement for `internal/async_hooks`. */
   readonly module: object;
-  /** `AsyncLocalStorage` is used from now on. */
+  /** Turns on context propagation, once the process uses `AsyncLocalStorage`. */
   readonly track: () => void;
   readonly scope: () => Scope;
 }
 
-/** Where Node's timers keep what is to be called. */
+/** The properties in which Node.js timers store their callbacks. */
 const CALLBACKS = ['_onTimeout', '_onImmediate'] as const;
 
 /**
- * In place of Node's own book-keeping of asynchronous work. What `AsyncLocalStorage` keeps follows promises and ticks by itself; from
- * the first use of it on, timers and what comes from outside carry it, too. Who does not use it does not pay.
+ * Replaces the async bookkeeping of Node.js. `AsyncLocalStorage` already follows promises and
+ * ticks, and these hooks make it follow simulated timers and I/O too. They cost nothing until
+ * `track` is called.
  */
 export function contextHooks(): ContextHooks {
   let isTracked = false;

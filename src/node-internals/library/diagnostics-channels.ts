@@ -18,7 +18,9 @@ const nothing = (): undefined => undefined;
 export function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsChannels {
   const channels: Channel[] = [];
 
-  /** Strong, because a run must not depend on garbage collection. */
+  /**
+   * Holds a strong reference despite its name, because a run must not depend on garbage collection.
+   */
   class WeakReference {
     readonly incRef = nothing;
     readonly decRef = nothing;

@@ -3,7 +3,7 @@ import type { BindingSite } from './binding-site.ts';
 import type { Scope } from './context-hooks.ts';
 import { LoopPhases } from './loop-phases.ts';
 
-/** Something for which the process stays alive, unless it was told not to. */
+/** A libuv-style handle, which keeps the process alive while it is active and referenced. */
 export interface LoopTask {
   begin(): void;
   end(): void;
@@ -12,14 +12,20 @@ export interface LoopTask {
   readonly hasRef: boolean;
 }
 
-/** What the parts of Node's ground need of the one process that they belong to. */
+/**
+ * The event loop of one simulated process, as its bindings use it: callback scheduling, liveness
+ * and name resolution.
+ */
 export class EventLoop {
   readonly #site: BindingSite;
-  /** For what is asked for now and comes later. */
+  /** Captures the current async context for a callback that runs later. */
   readonly scope: () => Scope;
   readonly phases: LoopPhases;
   #alive = 0;
-  /** How often the process has moved to another run: what packages keep from an earlier one is of no account. */
+  /**
+   * The number of times that the process has been reused for another run. Handles from earlier runs
+   * are ignored.
+   */
   moves = 0;
 
   constructor(site: BindingSite, scope: () => Scope) {
@@ -32,27 +38,30 @@ export class EventLoop {
     });
   }
 
-  /** By the machine's clock that nobody sets. */
+  /** The machine's monotonic time. */
   get nowUs(): number {
     return this.#site.env.monotonicUs();
   }
 
-  /** Whether anything is under way for which the process goes on. */
+  /** Whether any pending request or referenced handle keeps the process alive. */
   get isAlive(): boolean {
     return this.#alive > 0;
   }
 
-  /** The process has ended, or was killed. */
+  /** Whether the process has exited or been killed. */
   get isOver(): boolean {
     return this.#site.isLeft;
   }
 
-  /** Lets ticks and promise jobs run in the middle of an event, as Node does after each call from its C++. */
+  /**
+   * Runs ticks and promise jobs within an event, as Node.js does after each callback from native
+   * code.
+   */
   settle(): void {
     if (!this.isOver) settle(this.#site.host);
   }
 
-  /** As a callback of the event loop: after all ticks, before anything else that is still to come. */
+  /** Schedules `callback` as an I/O callback, which runs after the pending ticks. */
   later(name: string, tell: () => void): void {
     if (this.isOver) return;
     this.phases.scheduleCallback(name, this.pending(tell));
@@ -63,7 +72,10 @@ export class EventLoop {
     if (!this.isOver) this.phases.scheduleClose(this.pending(callback));
   }
 
-  /** The process waits for `answer` to be called, and hears it in the context in which it asked. */
+  /**
+   * Wraps a completion callback. The process stays alive until it is called, and it runs in the
+   * current async context.
+   */
   pending<T extends unknown[]>(answer: (...given: T) => void): (...given: T) => void {
     const scope = this.scope();
     this.#alive += 1;
@@ -105,12 +117,12 @@ export class EventLoop {
     };
   }
 
-  /** Whether the name server keeps silent now. `localhost` needs none. */
+  /** Whether a DNS fault makes this lookup fail. `localhost` does not need DNS. */
   isNameless(hostname: string): boolean {
     return hostname !== 'localhost' && this.#site.tcp.misses();
   }
 
-  /** Every node is called by its name. Null: nobody is called so. */
+  /** Resolves a node's name to its address. Returns null if no node has that name. */
   lookUp(hostname: string): string | null {
     const name = hostname.toLowerCase().replace(/\.$/, '');
     if (name === 'localhost') return '127.0.0.1';
@@ -121,7 +133,7 @@ export class EventLoop {
     return null;
   }
 
-  /** Null: no node has this address. */
+  /** Returns the name of the node with this address, or null if there is none. */
   nameOf(address: string): string | null {
     const node = this.#site.network.nodeAt(address);
     return node < 0 ? null : this.#site.network.simulation.nameOf(node);

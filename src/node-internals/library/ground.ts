@@ -13,7 +13,7 @@ import { constants as zlibConstants } from 'node:zlib';
 import { hostNextTick, hostQueueMicrotask } from '../host/originals.ts';
 import { hostBinding, NodeLibrary } from './node-library.ts';
 
-/** Of Node's own files those that know nothing of a process: all processes share them. */
+/** Node.js library files without per-process state, which all simulated processes share. */
 const SHARED = [
   'errors',
   'util',
@@ -26,11 +26,17 @@ const SHARED = [
   'freelist',
 ].map((name) => `internal/${name}`);
 
-/** Those that each process has for itself: they keep what belongs to it, as its timers and its pool of connections. */
+/**
+ * Library files that are loaded once per process, because they hold state such as timers and
+ * connection pools.
+ */
 const OWN =
   /^(?:(?:internal\/)?(?:fs|timers|dns)(?:\/|$)|internal\/deps\/minimatch|internal\/streams\/fast-utf8-stream|internal\/stream_base_commons$|(?:internal\/)?(?:http2?|zip)(?:\/|$)|diagnostics_channel$|net$|zlib$|https?$|_http_)/;
 
-/** Symbols by which Node marks objects for itself, one for each name that is asked for. */
+/**
+ * Creates an object that returns a unique symbol for every name, to replace the internal symbol
+ * tables of Node.js.
+ */
 function anySymbol(): object {
   const made = new Map<string | symbol, symbol>();
   const get = (_: object, name: string | symbol): symbol => {
@@ -41,7 +47,7 @@ function anySymbol(): object {
   return new Proxy({}, { get });
 }
 
-/** Makes properties that load a file when they are first read. */
+/** Creates a `defineLazyProperties` whose properties load a module on first access. */
 function lazyProperties(load: (id: string) => unknown) {
   return (target: object, id: string, names: readonly string[], enumerable = true): void => {
     for (const name of names) {
@@ -63,7 +69,7 @@ function lazyProperties(load: (id: string) => unknown) {
   };
 }
 
-/** In place of Node's C++, as far as files need it. */
+/** Replacements for native bindings that have no per-process state. */
 const BINDINGS: Readonly<Record<string, () => object>> = {
   constants: () => ({ os: osConstants, fs: fsConstants, zlib: zlibConstants }),
   buffer: () => ({ isUtf8, mask: applyMask }),
@@ -84,7 +90,7 @@ const BINDINGS: Readonly<Record<string, () => object>> = {
   messaging: () => ({ DOMException }),
   os: () => ({}),
   task_queue: () => ({ enqueueMicrotask: hostQueueMicrotask }),
-  // Where `internal/net` writes to a socket past JavaScript.
+  // `internal/net` uses this to write to a socket synchronously.
   fs: () => ({ writeBuffer: nothing }),
   trace_events: () => ({
     getCategoryEnabledBuffer: () => new Uint8Array(1),
@@ -94,7 +100,10 @@ const BINDINGS: Readonly<Record<string, () => object>> = {
   }),
 };
 
-/** For `http.websocketMask`. The first byte of the key is the lowest of `key`. */
+/**
+ * Applies a WebSocket mask for `http.websocketMask`. The lowest byte of `key` is the first mask
+ * byte.
+ */
 function applyMask(
   source: ArrayBufferView,
   output: ArrayBufferView,
@@ -118,7 +127,7 @@ function isLikeUrl(path: unknown): boolean {
   return Boolean(href && protocol) && auth === undefined && ofOldUrl === undefined;
 }
 
-/** `FileHandle` is an event emitter by this, beside what else it is. */
+/** Mixes `EventEmitter` into a class, as `FileHandle` requires. */
 function eventEmitterMixin(Base: new (...given: never[]) => object): unknown {
   class Mixed extends Base {
     constructor(...given: never[]) {
@@ -132,7 +141,7 @@ function eventEmitterMixin(Base: new (...given: never[]) => object): unknown {
   return Mixed;
 }
 
-// What cannot be sent to another thread has nothing beyond an object.
+// Simulated objects are never transferred between threads, so the base class is empty.
 // eslint-disable-next-line @typescript-eslint/no-extraneous-class
 class NotTransferable {}
 
@@ -142,19 +151,19 @@ const never = (): boolean => false;
 /** The default of `--max-http-header-size`. */
 export const MAX_HEADER_BYTES = 16_384;
 
-/** What Node is told on its command line, where its own JavaScript needs an answer. */
+/** The command-line options that the Node.js library reads. */
 const OPTIONS: Readonly<Record<string, unknown>> = {
   '--max-http-header-size': MAX_HEADER_BYTES,
   '--network-family-autoselection': true,
   '--network-family-autoselection-attempt-timeout': 250,
 };
 
-/** Node's buffers are made of a part of others by this. */
+/** Replaces the internal constructor with which Node.js creates buffer views. */
 function FastBuffer(...given: Parameters<typeof Buffer.from> | []): Buffer {
   return given.length === 0 ? Buffer.alloc(0) : Buffer.from(...given);
 }
 
-/** In place of other files of Node's, as far as its own JavaScript needs them. */
+/** Minimal replacements for the other internal modules that the loaded files require. */
 const MODULES: Readonly<Record<string, () => unknown>> = {
   'internal/url': () => ({
     toPathIfFileURL,
@@ -258,7 +267,7 @@ const shared = new NodeLibrary({
   process,
 });
 
-/** What a process has in place of what all share. */
+/** The per-process overrides of the shared bindings and modules. */
 export interface ProcessGround {
   readonly bindings: Readonly<Record<string, unknown>>;
   readonly modules: Readonly<Record<string, unknown>>;
@@ -268,7 +277,10 @@ export interface ProcessGround {
   readonly utilities?: Readonly<Record<string, unknown>>;
 }
 
-/** Node's own `fs`, `net`, `http`, `timers` and `dns` with all that belongs to them, on the ground of one process. */
+/**
+ * Creates one process's instance of the Node.js library (`fs`, `net`, `http`, `timers`, `dns` and
+ * their internals).
+ */
 export function processLibrary({
   bindings,
   modules,

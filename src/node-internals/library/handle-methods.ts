@@ -63,10 +63,10 @@ function findHandleCalls(id: string, source: string, member: RegExp): ReadonlyMa
 }
 
 export interface MissingMethod {
-  /** As in messages: `internalBinding('tcp_wrap').TCP#setNoDelay`. */
+  /** The method's name for error messages, such as `internalBinding('tcp_wrap').TCP#setNoDelay`. */
   readonly part: string;
   readonly name: string;
-  /** The file works without the method. */
+  /** Whether the file checks for the method and works without it. */
   readonly isOptional: boolean;
   readonly prototypes: readonly object[];
 }
@@ -96,7 +96,7 @@ export function findMissingMethods(
 
 const stubs = new WeakSet<object>();
 
-/** Does not call getters, which fail on a prototype. */
+/** Checks for a real method without calling getters, which fail on a prototype. */
 function hasMethod(prototype: object, name: string): boolean {
   return (
     name in prototype &&
@@ -104,7 +104,10 @@ function hasMethod(prototype: object, name: string): boolean {
   );
 }
 
-/** Makes a call of one of these methods a limit of the simulator, where it would be a TypeError in the service. */
+/**
+ * Adds stubs that report a missing method as an unsupported feature. Otherwise the service would
+ * get a TypeError.
+ */
 export function stubMissingMethods(methods: readonly MissingMethod[]): void {
   for (const { part, name, isOptional, prototypes } of methods) {
     if (isOptional) continue;

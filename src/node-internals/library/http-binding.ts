@@ -9,7 +9,7 @@ import { hostModule } from './node-library.ts';
 
 type Callback = (this: Parser, ...given: unknown[]) => unknown;
 
-/** Node's own parser, in C++. */
+/** The native HTTP parser of Node.js (llhttp). */
 interface NativeParser {
   [callback: number]: (...given: unknown[]) => unknown;
   initialize(type: number, resource: object, maxHeaderBytes: number, lenient: number): void;
@@ -34,14 +34,23 @@ const { kOnMessageBegin, kOnHeaders, kOnHeadersComplete, kOnBody, kOnMessageComp
 const CALLBACKS = [kOnMessageBegin, kOnHeaders, kOnHeadersComplete, kOnBody, kOnMessageComplete];
 const NO_TIMEOUT = 0;
 
-/** Native parsers live until they are closed, whoever has forgotten them: a world that is left in the middle of a run does. */
+/**
+ * Native parsers are only freed when closed. This closes those that an abandoned simulation leaves
+ * open.
+ */
 const forgotten = new Forgotten<NativeParser>((native) => {
   native.close();
 });
-/** Holds on to nothing: what a native object begins in would never be freed. */
+/**
+ * An empty async context in which to initialize parsers. A native object would keep its creation
+ * context alive forever.
+ */
 const outside = new AsyncResource('HTTPPARSER');
 
-/** By the numbers that the parser gives them, which Node tells nobody. */
+/**
+ * HTTP methods indexed by the parser's method number. Node.js does not expose this table, so it is
+ * probed.
+ */
 const allMethods = numberedMethods();
 
 function numberedMethods(): string[] {
@@ -61,12 +70,12 @@ function numberedMethods(): string[] {
 }
 
 /**
- * One connection's parser. The native one behind it knows it by a weak reference alone, so that it goes with the world that it
- * belongs to.
+ * The parser of one connection. The native parser refers to it only weakly, so that it is collected
+ * with its simulation.
  */
 class Parser {
   [callback: number]: Callback | null;
-  /** When the message under way began; 0: there is none. */
+  /** The time at which the current message began, or 0 if there is none. */
   startedUs = 0;
   hasHeaders = false;
   readonly #loop: EventLoop;
@@ -93,7 +102,7 @@ class Parser {
   ): void {
     this.#scope = this.#loop.scope();
     this.#connections = connections;
-    // Who connects and says nothing is waited for as well.
+    // Start the timeout now, so that it also applies to a client that connects and sends nothing.
     this.#begin();
     outside.runInAsyncScope(() => {
       // With 0 the parser would use the host's --max-http-header-size.
@@ -129,7 +138,7 @@ class Parser {
   }
 }
 
-// What the native one does alone.
+// These methods are forwarded directly to the native parser.
 for (const name of ['execute', 'finish', 'pause', 'resume', 'getCurrentBuffer'])
   Object.defineProperty(Parser.prototype, name, {
     value(this: Parser, ...given: unknown[]) {
@@ -137,7 +146,7 @@ for (const name of ['execute', 'finish', 'pause', 'resume', 'getCurrentBuffer'])
     },
   });
 
-/** A server's connections, and how long it has waited for their requests. */
+/** Tracks a server's connections and enforces its header and request timeouts. */
 class ConnectionsList {
   readonly #all = new Set<Parser>();
   readonly #active = new Set<Parser>();
@@ -149,7 +158,7 @@ class ConnectionsList {
 
   begin(parser: Parser): void {
     this.#all.add(parser);
-    // The last one to begin is the last one in order.
+    // Re-insert the parser to keep the set ordered by start time.
     this.#active.delete(parser);
     this.#active.add(parser);
   }
@@ -175,11 +184,11 @@ class ConnectionsList {
     return this.all().filter((parser) => !this.#active.has(parser));
   }
 
-  /** Those that are late. They are told once. */
+  /** Returns the connections that have timed out. Each is returned only once. */
   expired(headersMs: number, requestMs: number): Parser[] {
     const isLate = (parser: Parser, afterMs: number): boolean =>
       afterMs !== NO_TIMEOUT && this.#loop.nowUs - parser.startedUs > afterMs * 1_000;
-    // Headers are a part of the request.
+    // The request timeout also limits the headers.
     const forHeadersMs =
       requestMs === NO_TIMEOUT ? headersMs : Math.min(headersMs || Infinity, requestMs);
     const late = this.active().filter(
@@ -190,7 +199,10 @@ class ConnectionsList {
   }
 }
 
-/** What Node's own `http` stands on: its parser, and a server's connections in simulated time. */
+/**
+ * Implements the `http_parser` binding: the real parser, with connection timeouts in simulated
+ * time.
+ */
 export function httpBinding(loop: EventLoop): object {
   class HTTPParser extends Parser {
     constructor() {

@@ -8,7 +8,7 @@ import { readSettings, SETTINGS_LENGTH, writeSettings } from './http2-settings.t
 import { Http2StreamHandle } from './http2-stream.ts';
 import type { Request } from './stream-writes.ts';
 
-/** As `tcpBindings` has it. */
+/** The `stream_wrap` binding that `createTcpBindings` returns. */
 export interface StreamWrap extends StreamPlaces {
   readonly WriteWrap: new () => Request;
   readonly streamBaseState: Int32Array;
@@ -16,14 +16,14 @@ export interface StreamWrap extends StreamPlaces {
 
 const OPTIONS_LENGTH = 16;
 const STATE_LENGTH = 9;
-/** What nghttp2 says to its numbers, as far as Node's JavaScript meets them. */
+/** The nghttp2 messages for the error codes that the Node.js library can encounter. */
 const WORDS: Readonly<Record<number, string>> = {
   [-501]: 'Invalid argument',
   [-505]: 'Protocol error',
   [-509]: 'Stream ID is not available',
   [-510]: 'Stream was already closed or invalid',
 };
-/** Of those that streams end with, by number. */
+/** The names of HTTP/2 error codes, indexed by code. */
 const ERROR_NAMES = [
   'NO_ERROR',
   'PROTOCOL_ERROR',
@@ -42,7 +42,7 @@ const ERROR_NAMES = [
 ].map((name) => `NGHTTP2_${name}`);
 const hostRequire = createRequire(import.meta.url);
 
-/** What Node's own `http2` stands on in place of nghttp2. */
+/** Implements the `http2` binding in JavaScript, in place of nghttp2. */
 export function http2Binding(
   loop: EventLoop,
   wrap: StreamWrap,
@@ -53,7 +53,7 @@ export function http2Binding(
   const streamState = new Float64Array(STATE_LENGTH);
   const sessionState = new Float64Array(STATE_LENGTH);
   const callbacks: Record<string, unknown> = {};
-  /** How many calls of JavaScript are under way since the event loop called. */
+  /** The nesting depth of JavaScript callbacks since the event loop made the outermost call. */
   const depth = { ofCalls: 1 };
   const ground: Http2Ground = {
     loop,

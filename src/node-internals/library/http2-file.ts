@@ -7,7 +7,7 @@ import { errorNumber } from './uv.ts';
 const CHUNK_BYTES = 65_536;
 const TO_THE_END = -1;
 
-/** A part of an open file, from which a stream is fed without JavaScript in between. */
+/** A range of an open file that is piped into an HTTP/2 stream. */
 class FileHandle {
   onread: (() => void) | null = null;
   readonly #fs: typeof nodeFs;
@@ -22,7 +22,7 @@ class FileHandle {
     this.#left = length < 0 ? Infinity : length;
   }
 
-  /** No bytes: that was all. */
+  /** Reads the next chunk. An empty buffer means the end of the range. */
   read(then: (error: Error | null, bytes: Buffer) => void): void {
     const bytes = Buffer.alloc(Math.min(CHUNK_BYTES, this.#left));
     if (bytes.length === 0) {
@@ -54,7 +54,7 @@ interface Sink extends StreamWrites {
   shutdown(): number;
 }
 
-/** What `respondWithFile` stands on. */
+/** Implements the bindings that `respondWithFile` needs. */
 export function fileBindings(
   fs: () => typeof nodeFs,
   { streamBaseState: state, WriteWrap, kReadBytesOrError }: StreamWrap,
@@ -89,7 +89,7 @@ export function fileBindings(
   }
 
   return {
-    // `internal/net` writes to a socket past JavaScript with the first.
+    // `internal/net` uses `writeBuffer` to write to a socket synchronously.
     fs: {
       writeBuffer: () => undefined,
       FileHandle: class extends FileHandle {

@@ -3,18 +3,18 @@ import type { Readable } from 'node:stream';
 import type { EventLoop } from './event-loop.ts';
 import type { Request } from './stream-writes.ts';
 
-/** `name\0value\0flag` for each header, and their number. */
+/** Headers as Node.js encodes them: `name\0value\0flag` for each, and the header count. */
 export type HeaderList = readonly [text: string, count: number];
 
 type Callback = (this: object, ...given: unknown[]) => unknown;
 
-/** What Node's JavaScript wants to be told, in the order in which it hands these over. */
+/** The callbacks that Node.js passes to `setCallbackFunctions`, in argument order. */
 export const CALLBACKS = [
   ...(['error', 'priority', 'settings', 'ping', 'headers', 'frameError'] as const),
   ...(['goaway', 'altsvc', 'origin', 'trailers', 'streamClose'] as const),
 ] as const;
 
-/** Places in `streamBaseState`, as `tcpBindings` has them. */
+/** The indexes into `streamBaseState`. */
 export interface StreamPlaces {
   readonly kReadBytesOrError: number;
   readonly kArrayBufferOffset: number;
@@ -22,10 +22,10 @@ export interface StreamPlaces {
   readonly kLastWriteWasAsync: number;
 }
 
-/** What all connections of a process share. */
+/** The state that all HTTP/2 sessions of a process share. */
 export interface Http2Ground {
   readonly loop: EventLoop;
-  /** That of which this is the handle. */
+  /** Returns the socket that owns a handle. */
   readonly socketOf: (handle: object) => Readable | undefined;
   readonly state: Int32Array;
   readonly places: StreamPlaces;
@@ -34,8 +34,13 @@ export interface Http2Ground {
   readonly settingsBuffer: Uint32Array;
   readonly sessionState: Float64Array;
   readonly streamState: Float64Array;
-  /** Calls JavaScript; ticks and promise jobs that it leaves run before anything else, unless a caller is JavaScript itself. */
+  /**
+   * Calls into JavaScript. If this is the outermost call, pending ticks and promise jobs run
+   * afterward.
+   */
   readonly call: <T>(work: () => T) => T;
-  /** Whatever `work` calls, comes from the event loop. */
+  /**
+   * Runs `work` as a callback from the event loop, so that each `call` in it is an outermost call.
+   */
   readonly fromLoop: (work: () => void) => void;
 }

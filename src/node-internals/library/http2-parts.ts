@@ -12,13 +12,16 @@ type Exports = Record<string, unknown>;
 
 const hostRequire = createRequire(import.meta.url);
 
-/** Whatever `load` gives, loaded when it is first asked for. */
+/** Returns a function that calls `load` once and caches the result. */
 function late<T extends object>(load: () => T): () => T {
   const loaded: { value?: T } = {};
   return () => (loaded.value ??= load());
 }
 
-/** What Node's own `http2` needs beside the rest of its library. Most processes never ask for it. */
+/**
+ * Creates the extra bindings and modules that `http2` needs. They load lazily, because most
+ * processes never use HTTP/2.
+ */
 export function http2Parts(
   loop: EventLoop,
   wrap: StreamWrap,
@@ -34,7 +37,7 @@ export function http2Parts(
   const socketOf = late(() => {
     const net = builtIn('net') as unknown as typeof nodeNet;
     const StreamSocket = streamSocketOf(net, wrap);
-    // A session takes over the handle of any socket; other streams are given one.
+    // A session takes over a socket's handle. Any other stream is wrapped in a socket first.
     return (stream: Duplex): nodeNet.Socket => {
       const hasHandle = stream instanceof net.Socket && Reflect.get(stream, '_handle') != null;
       const socket = hasHandle ? stream : new StreamSocket(stream);
@@ -63,7 +66,7 @@ export function http2Parts(
         Object.defineProperty(own, name, {
           enumerable: true,
           configurable: true,
-          // Every `fetch` reads them, and has no other use for HTTP/2.
+          // `fetch` always reads `constants`, which must not load the whole module.
           get: () => (name === 'constants' ? host[name] : load()[name]),
         });
       return own;

@@ -10,17 +10,17 @@ import { readSettings, writeSettings } from './http2-settings.ts';
 import { headersOf, Http2StreamHandle } from './http2-stream.ts';
 import type { Request, StreamWrites } from './stream-writes.ts';
 
-/** nghttp2's kinds of headers. */
+/** The header categories of nghttp2. */
 const CATEGORY = { request: 0, response: 1, pushResponse: 2, headers: 3 } as const;
 const PROTOCOL_ERROR = -505;
 const MOST_OUTSTANDING = 10;
 const EMPTY_PAYLOAD = 1;
 export const FIELD_BYTES = 12;
-/** Places in `fields`, and bits of the first one. */
+/** The indexes into `fields`. `BIT` lists the flags in its first byte. */
 export const FIELD = { bits: 0, priorityListeners: 1, frameErrorListeners: 2 } as const;
 export const BIT = { settingsListeners: 0, settingsKnown: 1, pingListeners: 2, altsvc: 3 } as const;
 
-/** A socket's handle, of which the session takes what comes and to which it writes. */
+/** The handle of the socket that a session reads from and writes to. */
 export interface SocketHandle extends StreamWrites {
   onread: ((this: unknown, buffer?: ArrayBufferLike) => unknown) | null;
   readStart(): number;
@@ -32,7 +32,7 @@ interface Outstanding {
   readonly sinceUs: number;
 }
 
-/** What Node's `Http2Session` stands on: an end of a connection, and the socket below it. */
+/** The native handle behind `Http2Session`, which connects an HTTP/2 endpoint to its socket. */
 export class Http2Session {
   readonly fields = new Uint8Array(FIELD_BYTES);
   readonly connection: Http2Connection;
@@ -54,7 +54,7 @@ export class Http2Session {
   #isClosed = false;
   #isClosing = false;
   #closesGracefully = false;
-  /** What streams that were reset during a write do after it. */
+  /** Stream resets that are deferred until the current write completes. */
   #afterWrite: (() => void)[] = [];
 
   constructor(ground: Http2Ground, type: number) {
@@ -109,9 +109,9 @@ export class Http2Session {
     return this.#ground.call(() => this.#ground.callbacks[callback].apply(handle, given));
   }
 
-  // --- the socket ---
+  // Socket I/O.
 
-  /** From now on the session reads the socket. */
+  /** Takes over reading from the socket. */
   consume(below: SocketHandle): void {
     this.#below = below;
     this.#before = below.onread;
@@ -125,7 +125,7 @@ export class Http2Session {
       });
       return undefined;
     };
-    // What came with the end of a TLS greeting is the socket's already.
+    // The socket may already have buffered bytes that arrived with the end of the TLS handshake.
     hostNextTick(() => {
       const socket = this.#ground.socketOf(below);
       for (let early = read(socket); early !== null; early = read(socket)) this.receive(early);
@@ -143,7 +143,7 @@ export class Http2Session {
     this.schedule();
   }
 
-  /** What is to be sent is, when all that happens now has happened. */
+  /** Schedules a write of the pending frames after the current callbacks have finished. */
   schedule(): void {
     if (this.#isReceiving || this.#isScheduled || this.#isClosed) return;
     if (!this.connection.wantsToWrite) {
@@ -156,7 +156,7 @@ export class Http2Session {
     });
   }
 
-  /** Sends all that waits, then calls. */
+  /** Sends all pending frames and then calls `action`. */
   whenSent(action: () => void): void {
     if (this.#send()) action();
     else this.#afterWrite.push(action);
@@ -166,7 +166,7 @@ export class Http2Session {
     if (!handle.isDestroyed) for (const action of this.#afterWrite.splice(0)) action();
   }
 
-  /** False: a write is under way. */
+  /** Writes the pending frames. Returns false if another write is still in progress. */
   #send(): boolean {
     if (this.#isClosed) return true;
     this.#isScheduled = false;
@@ -201,7 +201,7 @@ export class Http2Session {
     return true;
   }
 
-  /** Who does not take what is said to him is not listened to. */
+  /** Applies backpressure: stops reading while the peer is not accepting our writes. */
   #stopReading(): void {
     if (this.#isClosing || this.#below === null) return;
     if (!this.connection.wantsToRead || this.#isSending) this.#below.readStop();
@@ -213,7 +213,7 @@ export class Http2Session {
     this.#ground.call(() => this.ongracefulclosecomplete?.());
   }
 
-  // --- what Node's JavaScript says ---
+  // Methods that the Node.js library calls.
 
   request(list: HeaderList, options: number): Http2StreamHandle {
     const { headers, secret } = headersOf(list);
@@ -357,13 +357,13 @@ export class Http2Session {
     if (!this.#isSending) this.#done();
   }
 
-  /** The socket is read again, to see it end. */
+  /** Finishes closing, and resumes reading so that the socket sees EOF. */
   #done(): void {
     this.#ground.call(() => this.ondone?.());
     this.#below?.readStart();
   }
 
-  // --- what the other end says ---
+  // Frames from the peer.
 
   #onHeaders(id: number, block: DecodedHeaders & HeadersFacts): void {
     const stream = this.connection.streams.get(id)!;

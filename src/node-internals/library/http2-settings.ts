@@ -1,6 +1,6 @@
 import { SETTING, type Settings } from '../../services/wire/http2/frames.ts';
 
-/** By their places in the buffer that Node's JavaScript shares with its ground. */
+/** The settings, in the order of the buffer that the Node.js library shares with the binding. */
 const PLACES = [
   SETTING.headerTableSize,
   SETTING.enablePush,
@@ -15,7 +15,7 @@ const OTHERS = FLAGS + 1;
 const MOST_OTHERS = 10;
 export const SETTINGS_LENGTH = OTHERS + 1 + 2 * MOST_OTHERS;
 
-/** Those that are set in the buffer. */
+/** Returns the settings that are flagged as present in the buffer, followed by the custom ones. */
 export function readSettings(buffer: Uint32Array): Settings {
   const known = PLACES.flatMap((setting, place) =>
     (buffer[FLAGS]! & (1 << place)) === 0 ? [] : [[setting, buffer[place]!] as const],

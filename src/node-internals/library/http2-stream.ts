@@ -6,13 +6,13 @@ import type { Http2Session } from './http2-session.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
 import { errorNumber } from './uv.ts';
 
-/** `streamOptions` of Node's JavaScript. */
+/** The `streamOptions` flags of the Node.js library. */
 const EMPTY_PAYLOAD = 1;
 const GET_TRAILERS = 2;
-/** nghttp2's states of a stream. */
+/** The stream states of nghttp2. */
 const STATE = { idle: 1, open: 2, localOver: 5, remoteOver: 6 } as const;
 
-/** What Node's `Http2Stream` stands on: one stream of a connection. */
+/** The native handle behind `Http2Stream`. */
 export class Http2StreamHandle extends StreamWrites {
   readonly isStreamBase = false;
   reading = false;
@@ -21,7 +21,7 @@ export class Http2StreamHandle extends StreamWrites {
   readonly #session: Http2Session;
   readonly #ground: Http2Ground;
   #isReading = false;
-  /** Has come while nobody read. */
+  /** The number of bytes that were received while reading was stopped. */
   #unread = 0;
   #isShut = false;
   #isDestroyed = false;
@@ -47,7 +47,7 @@ export class Http2StreamHandle extends StreamWrites {
     return 0;
   }
 
-  // What Node's JavaScript says.
+  // Methods that the Node.js library calls.
 
   respond(list: HeaderList, options: number): number {
     const { headers, secret } = headersOf(list);
@@ -80,12 +80,12 @@ export class Http2StreamHandle extends StreamWrites {
     return this.#session.add(stream, options);
   }
 
-  /** Up to Node 22. */
+  /** Node.js only calls this up to version 22. */
   priority(parent: number, weight: number, isExclusive: boolean, isSilent: boolean): void {
     if (!isSilent) this.#session.prioritize(this.stream.id, parent, weight, isExclusive);
   }
 
-  /** What waits is sent first. */
+  /** Resets the stream after the pending frames have been sent. */
   rstStream(code: number): void {
     this.#session.whenSent(() => {
       if (!this.#isDestroyed) this.#session.connection.reset(this.stream, code);
@@ -113,7 +113,7 @@ export class Http2StreamHandle extends StreamWrites {
     return given === null ? request : 0;
   }
 
-  /** 1: done already. */
+  /** Closes the write side. Returns 1, which means that the shutdown completed synchronously. */
   shutdown(): number {
     if (this.#isDestroyed) return errorNumber('EPIPE');
     this.#isShut = true;
@@ -167,7 +167,7 @@ export class Http2StreamHandle extends StreamWrites {
     }
   }
 
-  // What has come.
+  // Data from the peer.
 
   received(bytes: Buffer): void {
     const { state, places } = this.#ground;
@@ -185,7 +185,7 @@ export class Http2StreamHandle extends StreamWrites {
   }
 }
 
-/** Node's JavaScript hands over `name\0value\0flag` for each, and their number. */
+/** Decodes a {@link HeaderList}. `secret` holds the names that must never be indexed. */
 export function headersOf([text]: HeaderList): { headers: Header[]; secret: ReadonlySet<string> } {
   const headers: Header[] = [];
   const secret = new Set<string>();

@@ -30,7 +30,7 @@ export interface LibraryParts {
   readonly evaluate: (source: string, file: string) => Exports;
 }
 
-/** How `fetch` finds its connections. */
+/** The part of undici that selects the connection pool for `fetch`. */
 interface Dispatching {
   getGlobalDispatcher(): { readonly constructor: new () => object };
   setGlobalDispatcher(dispatcher: object): void;
@@ -42,7 +42,7 @@ const MODULES =
 /** Bindings that programs may load, and that are the same in all processes. */
 const HOST_BINDINGS = ['uv', 'constants', 'natives', 'util', 'config'];
 
-/** The built-in modules of one process that are Node's own JavaScript on simulated bindings. */
+/** The built-in modules of one process that run the real Node.js sources on simulated bindings. */
 export class LibraryModules {
   readonly timers: TimersBinding;
   readonly loop: EventLoop;
@@ -104,7 +104,7 @@ export class LibraryModules {
       new parts.Date().toUTCString();
   }
 
-  /** Returns undefined if the built-in module is not one of these. */
+  /** Loads a built-in module. Returns undefined if this class does not provide it. */
   require(name: string): object | undefined {
     if (!MODULES.test(name)) return undefined;
     const load = (): Exports => this.#library.require(name) as Exports;
@@ -113,7 +113,7 @@ export class LibraryModules {
     return load();
   }
 
-  /** `process.binding`, in which old packages look for sockets. */
+  /** Implements `process.binding`, which old packages use to reach socket internals. */
   binding(name: string): unknown {
     const own =
       this.#bindings[name] ?? (HOST_BINDINGS.includes(name) ? hostBinding(name) : undefined);

@@ -4,7 +4,7 @@ import { settle } from '../../sim/engine/settle.ts';
 import type { NamedTimer } from '../../sim/engine/timers.ts';
 import type { BindingSite } from './binding-site.ts';
 
-/** The names of the node's two timers. */
+/** The names of the two simulator timers that drive the process's timers and immediates. */
 export const TIMERS = 'timers';
 export const IMMEDIATES = 'immediates';
 
@@ -12,7 +12,10 @@ export const IMMEDIATES = 'immediates';
 const PHASES = [TIMERS, 'poll', IMMEDIATES] as const;
 type Phase = (typeof PHASES)[number];
 
-/** Consecutive turns of the loop, each scheduled by the previous one without waiting for anything. */
+/**
+ * A run of consecutive loop iterations, each scheduled by the previous one without waiting for
+ * anything.
+ */
 interface Spin {
   readonly turns: number;
   readonly spentUs: number;
@@ -20,17 +23,21 @@ interface Spin {
 
 const NO_SPIN: Spin = { turns: 0, spentUs: 0 };
 
-// A spin must take simulated time, or timers and I/O would never run. A turn takes 1 µs at first, about
-// as in Node.js. Turns then slow down, so that seconds of spinning do not take millions of them.
+// A spin must take simulated time, or timers and I/O would never run. After the free iterations,
+// each takes 1 µs, about as in Node.js. Later ones take longer, so that seconds of spinning do not
+// need millions of iterations.
 const FREE_TURNS = 64;
-/** A turn of immediates takes this fraction of the time that the spin has taken so far. */
+/** One iteration takes this fraction of the time that the spin has taken so far. */
 const TURN_SHARE = 1 / 30_000;
-/** One event covers at most this fraction of that time, so that many turns share an event. */
+/**
+ * One event covers at most this fraction of the spin's time so far, so many iterations share an
+ * event.
+ */
 const EVENT_SHARE = 1 / 100;
 const MAX_EVENT_US = 1_000;
 /** About one round trip through libuv's thread pool. */
 const MAX_CALLBACK_US = 100;
-/** The summary mentions a spin whose turns have become this slow. */
+/** The run summary mentions a spin whose iterations have become this slow. */
 const SLOW_TURN_US = 20;
 
 const clamp = (us: number, maxUs: number): number => Math.min(Math.max(1, Math.floor(us)), maxUs);
@@ -124,7 +131,9 @@ export class LoopPhases implements ProgramLoop {
     this.#phase = TIMERS;
   }
 
-  /** Runs immediates and then close callbacks; during a long spin, for several turns of the loop. */
+  /**
+   * Runs immediates and then close callbacks. During a long spin, it runs several loop iterations.
+   */
   runCheck(immediates: { run(): void; readonly arePending: () => boolean }): void {
     const { host } = this.#site;
     const check = this.#check;

@@ -1,7 +1,10 @@
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 
-/** By the global object of their process. Library files that all processes share cannot tell who calls them. */
+/**
+ * The host of each process, by its global object. Shared library files have no other way to
+ * identify their caller.
+ */
 const hostsByGlobals = new WeakMap<object, NodeHost>();
 
 /** Makes {@link rejectMissingPart} report to this host while its process runs. */
@@ -9,7 +12,10 @@ export function reportMissingPartsTo(host: NodeHost, globals: object): void {
   hostsByGlobals.set(globals, host);
 }
 
-/** Makes the run inconclusive, and throws: Node's library needs a part of Node.js that splitbrain does not provide. */
+/**
+ * Marks the run as inconclusive and throws, because the Node.js library needs an internal API that
+ * splitbrain does not implement.
+ */
 export function rejectMissingPart(part: string, cause?: Error): never {
   const globals = AmbientGuard.ownGlobals;
   const host = globals === null ? undefined : hostsByGlobals.get(globals);

@@ -4,14 +4,16 @@ import { errorNumber } from './uv.ts';
 
 type Answer = { oncomplete(error: unknown, ...answer: unknown[]): void };
 
-// Node's JavaScript gives it what it needs.
+// The Node.js library assigns all properties of a request.
 // eslint-disable-next-line @typescript-eslint/no-extraneous-class
 class RequestWrap {}
 
 const NOT_FOUND = 'ENOTFOUND';
 const NAME_SERVER = ['127.0.0.53', 53];
 
-/** What Node's own `dns` stands on: every node is found by its name, at one address of IPv4. */
+/**
+ * Implements the `cares_wrap` binding behind `dns`. Each node's name resolves to one IPv4 address.
+ */
 export function namesBinding(loop: EventLoop): object {
   const later = (request: Answer, answer: () => readonly unknown[]): number => {
     loop.later('lookup', () => {
@@ -20,7 +22,7 @@ export function namesBinding(loop: EventLoop): object {
     return 0;
   };
 
-  /** A question to a name server. `A` is the one kind of record that simulated machines have. */
+  /** Fails a DNS query, because simulated machines only have `A` records. */
   const none = (request: Answer): number => later(request, () => [NOT_FOUND]);
   class ChannelWrap {
     queryA(request: Answer, hostname: string): number {
@@ -40,11 +42,11 @@ export function namesBinding(loop: EventLoop): object {
     }
 
     setLocalAddress(): void {
-      // There is one name server, and everybody reaches it.
+      // There is one name server, which every address can reach.
     }
 
     cancel(): void {
-      // Answers come at once.
+      // Queries complete immediately, so there is nothing to cancel.
     }
   }
   for (const kind of ['Any', 'Aaaa', 'Caa', 'Cname', 'Mx', 'Ns', 'Txt', 'Tlsa', 'Srv', 'Ptr'])

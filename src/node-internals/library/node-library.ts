@@ -1,3 +1,8 @@
+// Overview: Runs the real JavaScript sources of Node.js (`net`, `http`, `timers`, `dns` and others)
+// once per simulated process, on replacements for their native bindings. This file loads the
+// sources from the running Node.js binary, and `ground.ts` defines what is shared or stubbed. The
+// `*-binding.ts` files implement the bindings, and `loop-phases.ts` reproduces libuv's event order.
+
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
 
@@ -24,12 +29,12 @@ interface HostProcess {
 
 const hostRequire = createRequire(import.meta.url);
 
-/** What Node lets everybody have of its inside. */
+/** Returns one of the native bindings that `process.binding` exposes. */
 export function hostBinding(name: string): Exports {
   return withoutDeprecationWarnings(() => (process as unknown as HostProcess).binding(name));
 }
 
-/** A module of the host's that nobody is meant to use, as `_http_common`. */
+/** Loads a deprecated internal module of the real Node.js, such as `_http_common`. */
 export function hostModule(name: string): Exports {
   return withoutDeprecationWarnings(() => hostRequire(name) as Exports);
 }
@@ -45,12 +50,18 @@ export function readLibraryFile(id: string): string {
   return typeof source === 'string' ? source : rejectMissingPart(`require('${id}')`);
 }
 
-/** Compiled once; the name makes its frames in a stack look as they do in a real process. */
+/**
+ * Compiles a library file under its `node:` name, so that stack traces look as they do in a real
+ * process.
+ */
 function compile(id: string, parameters: readonly string[]): (...given: unknown[]) => unknown {
   return compileFunction(readLibraryFile(id), parameters, { filename: `node:${id}` }) as never;
 }
 
-/** The functions of the language as Node's own files take them, safe from changes by programs. */
+/**
+ * Returns the primordials: the copies of built-in functions that Node.js uses so that programs
+ * cannot patch them.
+ */
 function languageFunctions(): Exports {
   if (primordials !== null) return primordials;
   primordials = {};
@@ -60,8 +71,8 @@ function languageFunctions(): Exports {
 }
 
 /**
- * Files of Node's own JavaScript, which every Node carries within it, run once more on other ground: on `bindings` in place of Node's
- * C++, and with `modules` in place of some of its other files.
+ * A module loader for the JavaScript sources that are embedded in Node.js. It runs them again with
+ * `bindings` in place of native code, and `modules` in place of some other library files.
  */
 export class NodeLibrary {
   readonly #isOwn: (id: string) => boolean;
@@ -72,12 +83,12 @@ export class NodeLibrary {
   readonly #loaded = new Map<string, { exports: unknown }>();
 
   constructor(parts: {
-    /** Which files are to be run; `modules` has all others. */
+    /** Selects the files to run. `modules` provides the others. */
     readonly isOwn: (id: string) => boolean;
     readonly modules: (id: string) => unknown;
     readonly bindings: (name: string) => unknown;
     readonly process: object;
-    /** In place of some of the language's functions, by the names that Node's files have for them: `Date`, `MathRandom`. */
+    /** Overrides for primordials, such as `Date` and `MathRandom`. */
     readonly language?: Readonly<Record<string, unknown>>;
   }) {
     this.#isOwn = parts.isOwn;
@@ -91,8 +102,9 @@ export class NodeLibrary {
   }
 
   /**
-   * Tells where a module comes from. `unlisted` is an internal file that splitbrain neither lists nor replaces. It is run like a
-   * listed one, because new releases split files and add helpers.
+   * Determines where a module comes from. `unlisted` is an internal file that splitbrain neither
+   * lists nor replaces. It runs like a listed one, because new Node.js releases split files and add
+   * helpers.
    */
   resolve(id: string): { readonly replacement: unknown } | 'listed' | 'unlisted' | 'host' {
     if (this.#isOwn(id)) return 'listed';

@@ -5,10 +5,10 @@ import { hostNextTick } from '../host/originals.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
 import { errorNumber } from './uv.ts';
 
-/** A socket whose bytes go through any stream of JavaScript's. */
+/** A socket that reads from and writes to an arbitrary JavaScript stream. */
 export type StreamSocketClass = new (stream: Duplex) => nodeNet.Socket;
 
-/** As `tcpBindings` has it. */
+/** The `stream_wrap` binding that `createTcpBindings` returns. */
 interface StreamWrap {
   readonly WriteWrap: new () => Request;
   readonly streamBaseState: Int32Array;
@@ -18,7 +18,10 @@ interface StreamWrap {
   readonly kLastWriteWasAsync: number;
 }
 
-/** What Node makes of a stream that is no socket where it needs one, as below TLS. */
+/**
+ * Defines `JSStreamSocket`, with which Node.js wraps a stream that must act as a socket, for
+ * example below TLS.
+ */
 export function streamSocketOf(net: typeof nodeNet, wrap: StreamWrap): StreamSocketClass {
   const { WriteWrap, streamBaseState: state } = wrap;
 
@@ -26,7 +29,7 @@ export function streamSocketOf(net: typeof nodeNet, wrap: StreamWrap): StreamSoc
     readonly isStreamBase = false;
     reading = false;
     onread: ((buffer?: ArrayBufferLike) => unknown) | null = null;
-    /** Programs look it up. */
+    /** Some packages read this private property. */
     _parentWrap: nodeNet.Socket | null = null;
     readonly #stream: Duplex;
 
@@ -62,7 +65,8 @@ export function streamSocketOf(net: typeof nodeNet, wrap: StreamWrap): StreamSoc
       this.#stream.write(bytes, (error) => {
         request.oncomplete(error == null ? 0 : errorNumber('EPIPE'), this);
       });
-      // Only now: the stream may have written to a socket meanwhile, which tells it in the same place.
+      // Set the shared state after the write, because the stream may have written to a socket and
+      // overwritten it.
       state[wrap.kBytesWritten] = bytes.length;
       state[wrap.kLastWriteWasAsync] = 1;
       return given === null ? request : 0;

@@ -1,4 +1,4 @@
-/** What Node's JavaScript hands over with a call that is answered later. */
+/** The request object that the Node.js library passes to an asynchronous binding call. */
 export interface Request {
   oncomplete(
     this: Request,
@@ -11,9 +11,15 @@ export interface Request {
 
 const IS_TEXT = ['latin1', 'utf8', 'ascii', 'ucs2'] as const;
 
-/** The ways in which Node's JavaScript writes to a stream of its C++: all end in bytes. */
+/**
+ * The write methods of a native stream handle. They all convert their input to bytes and call
+ * `writeBuffer`.
+ */
 export abstract class StreamWrites {
-  /** Newer versions of Node hand over no request: they get one back, if the answer comes later. */
+  /**
+   * Newer Node.js releases pass no request, and expect one back if the write completes
+   * asynchronously.
+   */
   abstract writeBuffer(given: Request | null, bytes: Uint8Array): number | Request;
 
   writev(

@@ -16,14 +16,14 @@ import { createPipeBinding } from './pipe-binding.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
 import { errorNumber } from './uv.ts';
 
-/** An address as Node's JavaScript wants it told. */
+/** The object that `getsockname` and `getpeername` fill in. */
 interface Name {
   address?: string;
   port?: number;
   family?: string;
 }
 
-/** Places in `streamBaseState`. */
+/** The indexes into `streamBaseState`. */
 const STATE = {
   kReadBytesOrError: 0,
   kArrayBufferOffset: 1,
@@ -53,15 +53,15 @@ const isWildcard = (address: string): boolean =>
   address === ANY_ADDRESS || address === ANY_ADDRESS_6;
 
 /**
- * What Node's own `net` stands on (its C++ and libuv), made of simulated TCP. The order and meaning of the arguments are those of
- * Node 20, 22 and 24.
+ * Implements the native bindings behind `net` on simulated TCP. The argument order and meaning
+ * match Node.js 20, 22 and 24.
  */
 export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record<string, object>> {
   const state = new Int32Array(Object.keys(STATE).length);
   const pipes = createPipeBinding(site, loop);
 
   class Tcp extends StreamWrites implements EndOwner {
-    /** Node's HTTP server would read it past its JavaScript. */
+    /** If true, the HTTP server would read from the handle in native code and bypass this class. */
     readonly isStreamBase = false;
     reading = false;
     onread: ((buffer?: ArrayBufferLike) => unknown) | null = null;
@@ -78,7 +78,10 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     #userBuffer: Uint8Array | null = null;
     readonly #task = loop.task();
     #scope = loop.scope();
-    /** Who writes later may no longer know. */
+    /**
+     * The user's source line that started the request. It is the fallback for later writes that
+     * have no user frame.
+     */
     #askedAt = site.lines?.now() ?? null;
 
     static of(end: TcpEnd): Tcp {
@@ -89,7 +92,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       return handle;
     }
 
-    // What a server asks for.
+    // Server methods.
 
     bind(address: string, port = 0, flags = 0): number {
       const local = unmap(address);
@@ -118,7 +121,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       return 0;
     }
 
-    // What a client asks for.
+    // Client methods.
 
     connect(request: Request, address: string, port: number): number {
       pipes.noteTcpConnect();
@@ -141,7 +144,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       return this.connect(request, normalizeIpv6(address), port);
     }
 
-    /** An agent of HTTP gives the connection to the next request. */
+    /** Called when an HTTP agent reuses the connection for another request. */
     asyncReset(): void {
       this.#scope = loop.scope();
       this.#askedAt = site.lines?.now() ?? null;
@@ -210,7 +213,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       });
     }
 
-    // What is asked about it.
+    // Addresses, counters and socket options.
 
     getsockname(name: Name): number {
       if (this.#end === null) {
@@ -268,7 +271,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       return 0;
     }
 
-    /** Small writes are never held back, so there is nothing to switch off. */
+    /** Nagle's algorithm is not simulated, so there is nothing to disable. */
     setNoDelay(): number {
       return 0;
     }
@@ -313,7 +316,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       return this.#task.hasRef;
     }
 
-    // What the kernel tells.
+    // Callbacks from the simulated kernel.
 
     connected(failure: TcpFailure | null): void {
       const tell = this.#connected!;
@@ -382,7 +385,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
   };
 }
 
-/** Node's JavaScript gives it the rest. */
+/** The Node.js library assigns the remaining properties. */
 class RequestWrap {
   readonly writeStatus = null;
 }

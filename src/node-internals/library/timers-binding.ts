@@ -3,14 +3,17 @@ import { settle } from '../../sim/engine/settle.ts';
 import type { BindingSite } from './binding-site.ts';
 import { IMMEDIATES, TIMERS, type LoopPhases } from './loop-phases.ts';
 
-/** What `getTimerCallbacks` of Node's own timers gives. */
+/** The result of `getTimerCallbacks` in `internal/timers`. */
 interface Callbacks {
   processImmediate(): void;
-  /** The time of the next timer, negative where nothing refers to it; 0: there is none. */
+  /**
+   * Runs due timers. Returns the next expiry, which is negative if it is unref'd, or 0 if there is
+   * none.
+   */
   processTimers(nowMs: number): number;
 }
 
-/** Node's `internal/timers`. */
+/** The parts of `internal/timers` that this binding uses. */
 interface TimersLibrary {
   readonly getTimerCallbacks: (runNextTicks: () => void) => Callbacks;
   readonly timerListMap: object;
@@ -18,13 +21,13 @@ interface TimersLibrary {
   readonly immediateQueue: { head: unknown; tail: unknown };
 }
 
-/** Places in `immediateInfo`. */
+/** The indexes into `immediateInfo`. */
 const COUNT = 0;
 const WANTED = 1;
 
 /**
- * What Node's own timers stand on: one timer for all that have a time, and one for those that are to come at once. Both are the node's,
- * so that they follow its clock and wait while it is paused.
+ * Implements the `timers` binding with two simulator timers, one for timeouts and one for
+ * immediates. They therefore follow the node's clock and do not fire while it is paused.
  */
 export class TimersBinding {
   readonly timeoutInfo = new Int32Array(1);
@@ -34,7 +37,10 @@ export class TimersBinding {
   readonly #phases: LoopPhases;
   #library: TimersLibrary | null = null;
   #callbacks: Callbacks | null = null;
-  /** While timers run, whose process it is: what a callback throws is that one's affair, and the others still run. */
+  /**
+   * The host whose timers are running. It handles exceptions from callbacks, and the remaining
+   * timers still run.
+   */
   #host: NodeHost | null = null;
 
   constructor(site: BindingSite, phases: LoopPhases) {
@@ -45,7 +51,7 @@ export class TimersBinding {
     });
   }
 
-  /** Node's `internal/timers` has been loaded on this ground. */
+  /** Connects the binding to the process's `internal/timers` once that has loaded. */
   use(library: TimersLibrary): void {
     this.#library = library;
     this.#callbacks = library.getTimerCallbacks(() => {
@@ -53,7 +59,7 @@ export class TimersBinding {
     });
   }
 
-  /** No timer is under way any more. */
+  /** Cancels all timers and immediates. */
   #forget(): void {
     const { timerListMap, timerListQueue, immediateQueue } = this.#library!;
     for (const delayMs of Object.keys(timerListMap)) Reflect.deleteProperty(timerListMap, delayMs);
@@ -61,11 +67,11 @@ export class TimersBinding {
     immediateQueue.head = immediateQueue.tail = null;
     this.timerInfo.fill(0);
     this.immediateInfo.fill(0);
-    // It forgets for when it was to be called.
+    // This resets the next expiry that the library has cached.
     this.#callbacks!.processTimers(0);
   }
 
-  /** Whether the process goes on for one of them. */
+  /** Whether a referenced timer or immediate keeps the process alive. */
   get isWanted(): boolean {
     return this.timeoutInfo[0]! > 0 || this.immediateInfo[WANTED]! > 0;
   }
@@ -84,7 +90,9 @@ export class TimersBinding {
     if (isWanted) this.#phases.scheduleImmediates();
   };
 
-  /** The node's timer of this name has come; false: it is none of these. */
+  /**
+   * Handles a simulator timer. Returns false if the name is not one of this binding's two timers.
+   */
   fire(name: string, host: NodeHost): boolean {
     this.#host = host;
     if (name === TIMERS) {
@@ -104,7 +112,10 @@ export class TimersBinding {
     return true;
   }
 
-  /** An exception ends the call in the middle; if the process goes on, so do its timers. */
+  /**
+   * Calls `work` again after each exception, because the remaining timers must run if the process
+   * survives it.
+   */
   #untilDone<T>(work: () => T): T | undefined {
     const host = this.#host!;
     const result: { value?: T } = {};

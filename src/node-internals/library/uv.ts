@@ -1,6 +1,8 @@
 import { getSystemErrorMap } from 'node:util';
 
-/** libuv's numbers of errors on this system, by name: `ECONNREFUSED` is -111 on Linux. */
+/**
+ * The libuv error numbers of this platform, by name. For example, `ECONNREFUSED` is -111 on Linux.
+ */
 const numbers = new Map([...getSystemErrorMap()].map(([number, [name]]) => [name, number]));
 
 export function errorNumber(name: string): number {

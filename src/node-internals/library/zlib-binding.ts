@@ -4,7 +4,7 @@ import { hostBinding } from './node-library.ts';
 
 type Method = (...given: unknown[]) => unknown;
 
-/** One stream of zlib, Brotli or Zstandard, in C++. */
+/** A native zlib, Brotli or Zstandard stream. */
 interface NativeStream {
   onerror: Method;
   init: Method;
@@ -12,7 +12,10 @@ interface NativeStream {
   writeSync: Method;
 }
 
-/** What Node's own `zlib` stands on: the host's, but what its threads would do is done at once and answered as an event. */
+/**
+ * Wraps the real `zlib` binding. Work that would go to the thread pool runs synchronously, and
+ * completes in a simulated event.
+ */
 export function zlibBinding(loop: EventLoop): object {
   const binding = { ...hostBinding('zlib') };
   for (const [name, native] of Object.entries(binding))
@@ -50,7 +53,8 @@ function answeringInTime(
     };
   };
   return new Proxy(Answering, {
-    // Node tells of it as work for the host's threads, which it never becomes.
+    // Creating a stream triggers async hooks although it never uses a thread here, so bypass the
+    // guard.
     construct: (target, given, made) =>
       AmbientGuard.asTool(() => Reflect.construct(target, given, made) as NativeStream),
   });

@@ -87,7 +87,8 @@ function findFailure(
     return isTrusted ? 'UNABLE_TO_GET_ISSUER_CERT' : 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY';
   }
   const isUnsuitable = (certificate: X509Certificate, depth: number): boolean => {
-    // The extended key usage, despite its name; absent means any.
+    // Despite its name, `keyUsage` holds the extended key usage. If it is absent, any usage is
+    // allowed.
     const usage = certificate.keyUsage as readonly string[] | undefined;
     const mayIssue = certificate.ca || isSelfSigned(certificate);
     return usage?.includes(PURPOSES[role]) === false || (depth > 0 && !mayIssue);

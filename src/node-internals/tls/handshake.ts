@@ -21,7 +21,7 @@ export interface Finished {
   readonly chain: readonly string[];
 }
 
-/** The sender has given up; the receiver fails with this OpenSSL reason. */
+/** Aborts the handshake. The receiver fails with this OpenSSL reason. */
 interface Alert {
   readonly type: 'alert';
   readonly reason: string;
@@ -55,7 +55,7 @@ export function decodeMessage(
   }
 }
 
-/** The error that Node.js makes of an OpenSSL reason such as `wrong version number`. */
+/** Creates the error that Node.js reports for an OpenSSL reason such as `wrong version number`. */
 export function createSslError(reason: string): Error {
   const code = `ERR_SSL_${reason.toUpperCase().replaceAll(' ', '_')}`;
   return Object.assign(new Error(reason), { library: 'SSL routines', reason, code });

@@ -78,7 +78,7 @@ export class SecureContexts {
       versions: listVersions(options),
       algorithms: listAlgorithms(options),
     });
-    // SNI callbacks may answer with the inner object.
+    // An SNI callback may return the inner context object.
     this.#credentials.set(context.context as object, this.#credentials.get(context)!);
     return context;
   }

@@ -1,3 +1,8 @@
+// Overview: Simulated TLS. The handshake exchanges JSON messages (`handshake.ts`) and verifies real
+// certificates (`certificates.ts`), but the data that follows is not encrypted, which keeps runs
+// deterministic and traces readable. This file implements `TLSSocket`, and `secure-contexts.ts`
+// reads the TLS options.
+
 import type { X509Certificate } from 'node:crypto';
 import type * as nodeNet from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -44,7 +49,7 @@ export interface TlsOptions
 export interface SimulatedTlsSocket extends nodeNet.Socket {
   authorized: boolean;
   authorizationError: string | null;
-  /** Null if the peer's certificate is valid and trusted. */
+  /** Returns the verification error, or null if the peer's certificate is valid and trusted. */
   verifyPeer(): (Error & { readonly code: string }) | null;
   getPeerCertificate(detailed?: boolean): hostTls.PeerCertificate;
 }
@@ -104,7 +109,7 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
     servername: string | false = false;
     secureConnecting = true;
     #isSecure = false;
-    /** A TLS 1.3 client finishes its handshake before it learns that the server refuses it. */
+    /** A TLS 1.3 client finishes its handshake before it learns that the server has rejected it. */
     #expectsAlert = false;
     #received = NO_BYTES as Buffer;
     #version = 'TLSv1.3';
@@ -253,7 +258,10 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
       this.#send({ type: 'server-hello', protocol, version, chain, clientCertificate });
     }
 
-    /** False: ALPN is not used. Undefined: the ends have no protocol in common. */
+    /**
+     * Returns the ALPN protocol, false if ALPN is not used, or undefined if the two ends have none
+     * in common.
+     */
     #selectProtocol(protocols: readonly string[]): string | false | undefined {
       const { ALPNCallback, ALPNProtocols } = this.#options;
       if (protocols.length === 0) return false;

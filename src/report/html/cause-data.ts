@@ -2,7 +2,10 @@ import { proveCause, type CauseProof, type RerunLimits } from '../../search/shri
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { RunData } from './report-data.ts';
 
-/** Adds what reruns show about the cause of the run's violation. Call it last: reruns reset the run's database servers. */
+/**
+ * Reruns the scenario to find the cause of its violation and adds the result. Call this last,
+ * because reruns reset the database servers of the original run.
+ */
 export function addCause(data: RunData, result: RunResult, limits?: Partial<RerunLimits>): RunData {
   const violation = result.properties[data.head.told];
   if (violation?.verdict !== 'violated') return data;
@@ -12,18 +15,18 @@ export function addCause(data: RunData, result: RunResult, limits?: Partial<Reru
 }
 
 function describeProof(proof: CauseProof | null): string {
-  if (proof === null) return 'No fault began before the violation.';
+  if (proof === null) return 'No fault was injected before the violation.';
   const { faults, isReduced, occursWithoutFaults, candidates, checked } = proof;
   if (occursWithoutFaults)
     return 'No fault was proven to be the cause: a rerun without any fault has the same kind of violation.';
   if (checked === 0)
-    return 'The cause was not checked: this run is too long to repeat for each fault.';
+    return 'The cause was not checked: this run is too long to rerun once for each fault.';
   const rest =
     checked === candidates
       ? ''
-      : ` ${candidates - checked} of ${candidates} faults were not checked, because the limit for reruns was reached.`;
+      : ` ${candidates - checked} of ${candidates} faults were not checked, because the rerun limit was reached.`;
   if (faults.length === 0)
-    return `No single fault was proven to be the cause: no rerun without one fault showed that the property holds.${rest}`;
+    return `No single fault was proven to be the cause: no rerun with one fault removed passed the check.${rest}`;
   const [label, which] = faults.length === 1 ? ['cause', 'it'] : ['causes', 'any one of them'];
   const evidence = isReduced
     ? `The same violation occurs without the unrelated faults, and disappears when ${which} is left out too. The other faults cause a different violation.`

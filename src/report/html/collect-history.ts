@@ -9,9 +9,9 @@ import type { NodeData, RunData } from './report-data.ts';
 import { collectTransactions } from './transaction-data.ts';
 import { valueList } from './value-list.ts';
 
-/** How a history was judged. */
+/** The result of checking a history. */
 export interface HistoryVerdict {
-  /** The model that judged single operations; null for transactions. */
+  /** The sequential model that the operations were checked against, or null for transactions. */
   readonly model: string | null;
   readonly consistency: string;
   readonly verdict: 'holds' | 'violated' | 'inconclusive' | 'not judged';
@@ -24,7 +24,10 @@ export interface HistoryVerdict {
 const WIDTH = 100;
 const MAX_OPERATIONS = 8;
 
-/** A history without a run as a report's data: every process is a lane, and nothing travels between them. */
+/**
+ * Builds report data for a standalone history. Each process becomes a lane, and there are no
+ * messages.
+ */
 export function collectHistory(
   history: History,
   name: string,

@@ -27,16 +27,20 @@ import type { RowPlaces } from './source-places.ts';
 import { collectTransactions } from './transaction-data.ts';
 
 export interface CollectOptions {
-  /** The command that repeats the run. */
+  /** The command that reproduces the run. */
   readonly reproduce: string;
   readonly places?: RowPlaces;
-  /** The command that finds the smallest schedule. */
+  /** The command that shrinks the fault schedule. */
   readonly shrinkCommand?: string;
-  /** A sentence that outranks every verdict: the run did not repeat. */
+  /**
+   * Lines that explain why the run was not reproducible. They take precedence over every verdict.
+   */
   readonly nondeterminism?: readonly string[];
 }
 
-/** A finished run (trace level `full`, watched by the probe) as a report's data. */
+/**
+ * Builds report data from a finished run. The run must have used trace level `full` and the probe.
+ */
 export function collectRun(result: RunResult, probe: RunProbe, options: CollectOptions): RunData {
   const { scenario, trace } = result;
   const nodes: NodeData[] = [
@@ -130,7 +134,10 @@ function figureData({ figures, scenario }: RunResult): FigureData[] {
   }));
 }
 
-/** What a monitor saw, with what the clients that it names had under way: where their story begins. */
+/**
+ * Adds to an invariant violation the operations that the affected clients had in flight, so that
+ * the initial view includes their start.
+ */
 function withOpenOperations(
   property: PropertyResult,
   { world }: RunResult,
@@ -156,7 +163,7 @@ function isConsistency({ name }: PropertyResult): boolean {
   return (CONSISTENCIES as readonly string[]).includes(name);
 }
 
-/** Where to look first; -1 when nothing is wrong. */
+/** Returns the row at which the report opens, or -1 if nothing was violated. */
 function violationRow(
   { trace }: RunResult,
   told: PropertyResult | undefined,

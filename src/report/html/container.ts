@@ -14,7 +14,7 @@ import { fromResiduals, toResiduals } from './row-residuals.ts';
 import { type Numbers, unpackJson } from './unpack-json.ts';
 import { decodeColumn, decodeNumbers, encodeColumn, type ColumnMode } from './varint-column.ts';
 
-/** A part of the bytes: how many numbers, in how many bytes. */
+/** One section of the packed report: the number of values and their size in bytes. */
 interface Part {
   readonly count: number;
   readonly bytes: number;
@@ -22,7 +22,7 @@ interface Part {
 
 interface PackedRun {
   readonly head: RunHead;
-  /** Of the payloads, and of the changes of states. */
+  /** Table headers for the payloads and for the state deltas, in that order. */
   readonly tables: readonly [JsonTableHead, JsonTableHead];
   readonly parts: readonly Part[];
 }
@@ -42,7 +42,10 @@ const ROW_COLUMNS: readonly (readonly [keyof RowColumns, ColumnMode])[] = [
 const STATE_COLUMNS = ['row', 'node', 'look'] as const;
 const HEADER_BYTES = 4;
 
-/** A report as bytes: the length of a JSON text, the text, then the columns it lists. Equal reports give equal bytes. */
+/**
+ * Serializes a report as the length of a JSON header, the header, and the columns that it lists.
+ * Equal reports produce equal bytes.
+ */
 export function packReport(report: ReportData): Uint8Array {
   const blocks: Uint8Array[] = [];
   const runs = report.runs.map((run) => packRun(run, blocks));
@@ -84,12 +87,15 @@ function packRun({ head, rows, payloads, states }: RunData, blocks: Uint8Array[]
   return { head, tables: [payloadTable, addJson(states.deltas)], parts };
 }
 
-/** Reads {@link packReport}'s bytes. @throws Error with a sentence for people when they are no report of this version. */
+/**
+ * Parses the output of {@link packReport}.
+ * @throws Error with a user-facing message if the data is truncated or has another format version.
+ */
 export function unpackReport(bytes: Uint8Array): ReportData {
-  if (bytes.length < HEADER_BYTES) throw new Error('The data of this report is cut off.');
+  if (bytes.length < HEADER_BYTES) throw new Error('The report data is truncated.');
   const jsonLength = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
   if (HEADER_BYTES + jsonLength > bytes.length)
-    throw new Error('The data of this report is cut off.');
+    throw new Error('The report data is truncated.');
   const json = new TextDecoder().decode(bytes.subarray(HEADER_BYTES, HEADER_BYTES + jsonLength));
   const packed = JSON.parse(json) as Omit<ReportData, 'runs' | 'format'> & {
     readonly format: string;
@@ -97,7 +103,7 @@ export function unpackReport(bytes: Uint8Array): ReportData {
   };
   if (packed.format !== REPORT_FORMAT)
     throw new Error(
-      `The data of this report has the format ${packed.format}; this page reads ${REPORT_FORMAT}.`,
+      `The report data has format ${packed.format}, but this page only reads ${REPORT_FORMAT}.`,
     );
   const reader = new PartReader(bytes, HEADER_BYTES + jsonLength);
   const runs = packed.runs.map((run) => unpackRun(run, reader));
@@ -115,7 +121,7 @@ class PartReader {
 
   take({ bytes }: Part): Uint8Array {
     const end = this.#at + bytes;
-    if (end > this.#bytes.length) throw new Error('The data of this report is cut off.');
+    if (end > this.#bytes.length) throw new Error('The report data is truncated.');
     const taken = this.#bytes.subarray(this.#at, end);
     this.#at = end;
     return taken;
@@ -139,7 +145,7 @@ function unpackRun({ head, tables, parts }: PackedRun, reader: PartReader): RunD
   };
   const json = (table: JsonTableHead): ValueList => {
     const literals = texts();
-    // Unpacked when somebody looks at the first value: the picture comes before it.
+    // Decode lazily on the first access, so that the diagram can be drawn first.
     const packed = Array.from({ length: packedColumns(table) }, () => {
       const part = queue.shift()!;
       return { count: part.count, bytes: reader.take(part) };

@@ -6,7 +6,7 @@ import type { Cuts } from '../../sim/network/partition.ts';
 import { describeFault } from '../text/describe-fault.ts';
 import type { FaultData } from './report-data.ts';
 
-/** The faults of a run's schedule with what became of them. */
+/** Returns each fault of the run's schedule with its actual start, end, targets and effect. */
 export function collectFaults({ schedule, faults, trace, scenario }: RunResult): FaultData[] {
   const names = [...scenario.servers, ...scenario.clients];
   const edges = faultEdges(trace);
@@ -33,7 +33,7 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
 }
 
 interface Edges {
-  /** By the fault's id, the rows of its begin and end. */
+  /** The rows at which each fault starts and ends, by fault id. */
   readonly start: ReadonlyMap<string, number>;
   readonly end: ReadonlyMap<string, number>;
   readonly links: ReadonlyMap<string, Cuts>;
@@ -54,7 +54,7 @@ function faultEdges(trace: RunResult['trace']): Edges {
   return { start, end, links };
 }
 
-/** The groups between which nothing passes; empty when they are not cut off from each other entirely. */
+/** Returns the sides of a partition, or an empty list if the cuts leave the nodes connected. */
 function sidesOf(links: Cuts, targets: readonly number[]): number[][] {
   const cut = new Set(links.map(([from, to]) => `${from} ${to}`));
   const hear = (a: number, b: number): boolean => !cut.has(`${a} ${b}`) || !cut.has(`${b} ${a}`);

@@ -1,31 +1,36 @@
 /**
- * JSON texts in columns: objects with the same keys share a shape, every key of a shape is a column, and equal values
- * below the top are kept once. Messages repeat themselves: this packs to about a quarter of what their texts pack to.
+ * Header of a columnar encoding of JSON values. Objects with the same keys share a shape, each key
+ * of a shape is a column, and equal nested values are stored once. Messages are repetitive, so this
+ * compresses to about a quarter of the size of compressed JSON text.
  */
 export interface JsonTableHead {
   readonly shapes: readonly Shape[];
-  /** For every column, the tag that all its cells have; {@link MIXED} when a column of tags says it. */
+  /** The tag shared by all cells of each column, or {@link MIXED} if tags are stored per cell. */
   readonly tags: readonly number[];
 }
 
-/** An object's keys; a list; or an object whose keys are rare, as pairs. */
+/** The keys of an object, a list, or key-value pairs for an object with an uncommon set of keys. */
 export type Shape = readonly string[] | typeof LIST | typeof PAIRS;
 
 export const LIST = 'list';
 export const PAIRS = 'pairs';
 
-/** What a cell is: a whole number, a JSON text of its own, or a row of the shape with the number `tag - ROW_TAG`. */
+/** Cell tags. A cell is an integer, a JSON literal, or a row of shape number `tag - ROW_TAG`. */
 export const INTEGER_TAG = 0;
 export const LITERAL_TAG = 1;
 export const ROW_TAG = 2;
 export const MIXED = -1;
 
-/** For every column of the table its tags, its values, and which literals are new in it. */
+/**
+ * Each table column is packed as three: its tags, its values, and the literals that it introduces.
+ */
 export function packedColumns({ tags }: JsonTableHead): number {
   return tags.length * 3;
 }
 
-/** Lists and pairs begin with a column of their lengths. */
+/**
+ * Returns the number of columns of a shape. Lists and pairs have an extra first column of lengths.
+ */
 export function columnCount(shape: Shape): number {
   if (shape === LIST) return 2;
   return shape === PAIRS ? 3 : shape.length;

@@ -4,7 +4,9 @@ import type { Trace } from '../../sim/engine/trace.ts';
 import { operationRows } from '../trace/operation-rows.ts';
 import type { OperationData } from './report-data.ts';
 
-/** The operations of a history; with a trace, with the rows in which each was asked and answered. */
+/**
+ * Lists the operations of a history. Given a trace, it adds their invocation and completion rows.
+ */
 export function collectOperations(
   history: History,
   trace: Trace | null,

@@ -6,7 +6,10 @@ import { canonicalJson } from '../../history/canonical-json.ts';
 import { ABSENT } from '../../history/value-table.ts';
 import type { ModelData, OrderData } from './report-data.ts';
 
-/** Beyond this the order is not looked for again: it would cost as much as the verdict did. */
+/**
+ * Longer histories get no linearization order, because finding one costs as much as the check
+ * itself.
+ */
 const MOST_ORDERED_OPERATIONS = 20_000;
 
 export interface HistoryOrders {
@@ -14,7 +17,9 @@ export interface HistoryOrders {
   readonly culprit: number | null;
 }
 
-/** The model that a page can replay; null for a specification of somebody's own, and for a model it does not know by name. */
+/**
+ * Returns the data that the page needs to replay the model, or null if it is not a built-in model.
+ */
 export function modelData(history: History, model: string | Model | null): ModelData | null {
   if (typeof model !== 'string' || !MODELS.some(({ name }) => name === model)) return null;
   const { initial, nilRead, casFail } = history.dialect;
@@ -22,8 +27,9 @@ export function modelData(history: History, model: string | Model | null): Model
 }
 
 /**
- * An order that explains every answer; when there is none (`core` is not empty), one of what had been answered before
- * the culprit was: the operation of the core that completed last.
+ * Finds a linearization of the history. If there is none (`core` is not empty), finds one for the
+ * operations invoked before the culprit completed. The culprit is the operation of the minimal
+ * counterexample that completed last.
  */
 export function collectOrders(
   history: History,
@@ -52,12 +58,12 @@ export function collectOrders(
   return { orders, culprit };
 }
 
-/** What a report of this history has to say of the order that it does not give. */
+/** Returns a note for the reader if the history is too long to show a linearization. */
 export function leftOut({ length }: History, model: string | Model | null): string[] {
   return model === null || length <= MOST_ORDERED_OPERATIONS
     ? []
     : [
-        `no order of the ${length} operations is given: it is looked for up to ${MOST_ORDERED_OPERATIONS}`,
+        `linearization not shown: the history has ${length} operations, and the limit is ${MOST_ORDERED_OPERATIONS}`,
       ];
 }
 
@@ -84,7 +90,10 @@ function beforeCulprit(history: History, culprit: number): number[] {
   );
 }
 
-/** These operations only; what was not answered before the culprit was has an unknown outcome. */
+/**
+ * Returns a history of the selected operations. Those that completed after the culprit get an
+ * unknown outcome.
+ */
 function part(
   { columns, dialect }: History,
   kept: readonly number[],

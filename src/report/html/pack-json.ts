@@ -14,22 +14,22 @@ import type { TextBlock } from './report-data.ts';
 import { TextBlockBuilder } from './text-block.ts';
 import type { ValueList } from './value-list.ts';
 
-/** Differences of larger numbers may not be exact: such numbers are texts. */
+/** Larger numbers are stored as literals, because their differences may not be exact. */
 const MAX_INTEGER = 2 ** 50;
-/** Keys that come together less often are no shape of their own. */
+/** Minimum number of objects that must share a set of keys before it gets its own shape. */
 const MIN_SHAPE_USES = 8;
-/** A row and its tag are kept as one number while there are fewer tags. */
+/** A row and its tag are cached as one number, which requires `tag < MAX_TAGS`. */
 const MAX_TAGS = 2 ** 16;
 const NO_PLACE = -1;
 
 export interface PackedJson {
   readonly head: JsonTableHead;
   readonly literals: TextBlock;
-  /** In the order in which `unpackJson` takes them; to be read once. */
+  /** The columns in the order that `unpackJson` reads them. They can be iterated only once. */
   readonly columns: Iterable<ArrayLike<number>>;
 }
 
-/** Packs values. */
+/** Encodes JSON values in the columnar format that {@link JsonTableHead} describes. */
 export function packJson(list: ValueList): PackedJson {
   const values = Array.from({ length: list.count }, (_, index) => list.at(index));
   const table = new Table();
@@ -38,9 +38,11 @@ export function packJson(list: ValueList): PackedJson {
   return table.build();
 }
 
-/** Keys that come together: each leads on to the next, so that nobody has to make a name of them. */
+/**
+ * A trie node for a sequence of object keys. The trie avoids building a string for each key set.
+ */
 class Keys {
-  /** How many objects have these and no more. */
+  /** Number of objects that have exactly these keys. */
   uses = 0;
   rows: Rows | null = null;
   readonly #next = new Map<string, Keys>();
@@ -55,7 +57,10 @@ class Keys {
   }
 }
 
-/** Numbers below each other, in the smallest array that holds them: a long run has millions. */
+/**
+ * A growable list of numbers in the narrowest typed array that fits. A long run has millions of
+ * them.
+ */
 class Numbers {
   count = 0;
   #values: Int32Array | Float64Array = new Int32Array(8);
@@ -82,16 +87,18 @@ class Numbers {
   }
 }
 
-/** Cells that stand below each other: what each is, and its value. */
+/** One table column, which stores a tag and a value for each cell. */
 class Column {
   readonly values = new Numbers();
-  /** Of the lists and the pairs that stand here: those of other places hold different things. */
+  /**
+   * Lists and pairs get separate tables per column, because different fields hold different data.
+   */
   readonly rows: { list: Rows | null; pairs: Rows | null } = { list: null, pairs: null };
   #first = INTEGER_TAG;
-  /** Null while all are the first. */
+  /** Per-cell tags, or null as long as every cell has the tag of the first. */
   #tags: Numbers | null = null;
 
-  /** The tag of all cells, or {@link MIXED}. */
+  /** The tag shared by all cells, or {@link MIXED}. */
   get tag(): number {
     return this.#tags === null ? this.#first : MIXED;
   }
@@ -112,8 +119,10 @@ class Column {
   }
 
   /**
-   * The tags when they are mixed, the values, and the literals that are new here. Numbers, and rows of each shape, are differences from the
-   * one before in this column. A literal is 0 when it is new, else 1 plus its distance from the newest.
+   * Yields the tags (if mixed), the values, and the literals that first occur in this column.
+   * Integers and row references are delta-encoded against the previous cell with the same tag. A
+   * literal is encoded as 0 if it is new, and otherwise as 1 plus its distance from the newest
+   * literal.
    */
   *coded(): Generator<ArrayLike<number>> {
     yield this.#tags?.all() ?? [];
@@ -138,7 +147,7 @@ class Column {
   }
 }
 
-/** Cells that stand in no column yet: those of a row come one after another, at the end. */
+/** A stack of cells that are not yet in a column. The cells of the current row are on top. */
 class LooseCells {
   count = 0;
   readonly tags: number[] = [];
@@ -150,15 +159,15 @@ class LooseCells {
   }
 }
 
-/** Objects with the same keys, or lists of one place, each once. */
+/** The deduplicated rows of one shape: objects with the same keys, or the lists of one column. */
 class Rows {
   readonly columns: readonly Column[];
   readonly shape: Shape;
   readonly tag: number;
   readonly #isMany: boolean;
-  /** Of lists and pairs: where the items of each begin. */
+  /** For lists and pairs, the index of the first item of each row. */
   readonly #starts: number[] = [];
-  /** By the hash of its cells the newest row, and by row the one before it with the same hash. */
+  /** A chained hash table. `#newest` maps a hash to its last row, and `#before` to earlier ones. */
   readonly #newest = new Map<number, number>();
   readonly #before: number[] = [];
 
@@ -169,7 +178,10 @@ class Rows {
     this.columns = Array.from({ length: columnCount(shape) }, () => new Column());
   }
 
-  /** The row with these cells, from `start` on; they are written down when they are new. */
+  /**
+   * Returns the index of the row that consists of the cells from `start` on, adding it if it is
+   * new.
+   */
   rowOf(cells: LooseCells, start: number): number {
     const { tags, values, count } = cells;
     let hash = 0;
@@ -186,7 +198,10 @@ class Rows {
     return row;
   }
 
-  /** Lists of other lengths differ in their first cell. */
+  /**
+   * Compares a stored row with the cells. Lists of different lengths already differ in the first
+   * cell.
+   */
   #isRow(row: number, { tags, values }: LooseCells, start: number): boolean {
     let at = start;
     for (let index = 0; index < this.columns.length; index += 1) {
@@ -218,10 +233,12 @@ class Table {
   readonly #literals = new TextBlockBuilder();
   readonly #literalIndex = new Map<unknown, number>();
   readonly #cells = new LooseCells();
-  /** Objects, each with its row and tag once it has one: many messages carry the same entries. */
+  /** Caches the row and tag of each object, because many messages share the same log entries. */
   readonly #known = new Map<object, number>();
 
-  /** Tells of every value before the first is added: which keys come together often. */
+  /**
+   * Counts how often each key set occurs. Call this for every value before the first {@link add}.
+   */
   countKeys(value: unknown): void {
     if (typeof value !== 'object' || value === null) return;
     if (Array.isArray(value)) {
@@ -240,7 +257,7 @@ class Table {
     this.#roots.add(this.#cells.tags[0]!, this.#cells.values[0]!);
   }
 
-  /** One cell more, for this column. */
+  /** Pushes the cell for `value`, which will be stored in `column`. */
   #write(value: unknown, column: Column): void {
     if (typeof value === 'number' && Number.isInteger(value) && Math.abs(value) <= MAX_INTEGER)
       this.#cells.add(INTEGER_TAG, value);
@@ -270,7 +287,7 @@ class Table {
     if (rows.tag < MAX_TAGS) this.#known.set(value, row * MAX_TAGS + rows.tag);
   }
 
-  /** Lists of one length, each for a column of its own, after a column with the length. */
+  /** Writes equally long lists as one row: the length first, and then one column per list. */
   #writeMany(
     kind: typeof LIST | typeof PAIRS,
     column: Column,
@@ -284,7 +301,7 @@ class Table {
     this.#endRow(rows, start);
   }
 
-  /** In the place of a row's cells stands the row. */
+  /** Replaces the cells of a finished row on the stack with a reference to that row. */
   #endRow(rows: Rows, start: number): number {
     const row = rows.rowOf(this.#cells, start);
     this.#cells.count = start;
@@ -323,7 +340,9 @@ class Table {
   }
 }
 
-/** One after another: all at once would take as much memory as the run. */
+/**
+ * Encodes columns lazily, because encoding all at once would need as much memory as the run itself.
+ */
 function* codedOf(columns: readonly Column[]): Generator<ArrayLike<number>> {
   for (const column of columns) yield* column.coded();
 }

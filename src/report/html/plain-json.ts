@@ -1,6 +1,7 @@
 /**
- * A value as JSON has it: what JSON leaves out is left out, and what it would refuse or empty (data of people's own nodes)
- * becomes the text, list or object that says the most. The value itself when it is so already.
+ * Converts a value to plain JSON data. User-defined nodes may hold values that `JSON.stringify`
+ * rejects or empties (bigint, symbol, Map, Set), and these become strings, objects or lists.
+ * Returns the value itself if it is already plain.
  */
 export function plainJson(value: unknown): unknown {
   return isPlain(value) ? value : (converted(value) ?? null);

@@ -1,3 +1,8 @@
+// Overview: Builds the self-contained HTML report. `collect-run.ts` and `collect-history.ts` turn a
+// run or a history into the data described in `report-data.ts`, and `run-probe.ts` records node
+// states during the run. `container.ts` packs that data into delta-encoded varint columns. This
+// file compresses the result and embeds it in the page that is built from `../page`.
+
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 
@@ -5,24 +10,28 @@ import { packagePath } from '../../util/package-paths.ts';
 import { packReport } from './container.ts';
 import type { ReportData } from './report-data.ts';
 
-/** What the templates hold in the places of the data and the title; both appear once. */
+/** Placeholders for the data and the title. Each occurs once in a template. */
 const DATA_PLACE = '@@splitbrain-report-data@@';
 const TITLE_PLACE = '@@splitbrain-report-title@@';
 
-/** The templates are missing: this checkout was not built. */
+/** Thrown when the page templates are missing because the checkout has not been built. */
 export class PageMissingError extends Error {
   constructor(file: string) {
-    super(`${file} is missing: run \`npm run build\` first, which makes the report's page`);
+    super(`${file} is missing: run \`npm run build\` to build the report page`);
     this.name = 'PageMissingError';
   }
 }
 
-/** A report as one HTML file that needs nothing else. Equal data and equal template give equal bytes. */
+/**
+ * Renders a report as one self-contained HTML file. The output depends only on the data and
+ * template.
+ */
 export function renderReport(report: ReportData): string {
   const template = readTemplate(report.live === null ? 'report.html' : 'live.html');
   const data = deflateRawSync(packReport(report), { level: 6, memLevel: 9 }).toString('base64');
   const title = escapeHtml(report.title);
-  // Base64 and an escaped text: neither can end the element they stand in, and `$` in them means nothing.
+  // Neither base64 nor escaped text can close its HTML element. The replacer functions keep `$` in
+  // the title from being read as a replacement pattern.
   return template.replace(DATA_PLACE, () => data).replace(TITLE_PLACE, () => title);
 }
 

@@ -7,17 +7,17 @@ import type { FaultKind } from '../../sim/faults/fault.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
 import type { ValueList } from './value-list.ts';
 
-/** What a report file carries; `container.ts` turns it into bytes and back. */
+/** The data embedded in a report file. `container.ts` serializes and parses it. */
 export interface ReportData {
   readonly format: typeof REPORT_FORMAT;
-  /** The version of splitbrain that wrote it. */
+  /** The version of splitbrain that wrote the report. */
   readonly splitbrain: string;
   readonly title: string;
-  /** One run, two runs side by side, or the failures of a campaign. */
+  /** One run, two runs to compare, or the failing runs of a campaign. */
   readonly runs: readonly RunData[];
   readonly divergence: DivergenceData | null;
   readonly campaign: CampaignData | null;
-  /** Present in a report that can run again: what to compile. */
+  /** The inputs for rerunning the scenario in the browser. Null unless the report is live. */
   readonly live: LiveData | null;
 }
 
@@ -30,41 +30,43 @@ export interface RunData {
   readonly states: StateColumns;
 }
 
-/** The trace's rows in columns; `-1` means none. */
+/** The rows of the trace, stored as columns. In index columns, -1 means none. */
 export interface RowColumns {
-  /** The number of the event a row happened in, from 1. */
+  /** The number of the event that produced the row, starting at 1. */
   readonly event: Int32Array;
   readonly timeUs: Float64Array;
-  /** `event-kind.ts`. */
+  /** One of the constants in `event-kind.ts`. */
   readonly kind: Uint8Array;
   readonly node: Int16Array;
   readonly peer: Int16Array;
   readonly a: Int32Array;
-  /** The row that made this one happen: the send of a delivery or loss, the event of a row inside it. */
+  /**
+   * The row that caused this one: the send for a delivery or drop, or the event that contains it.
+   */
   readonly cause: Int32Array;
-  /** Index into the payloads. */
+  /** Index into {@link RunData.payloads}. */
   readonly payload: Int32Array;
   /** Index into {@link RunHead.places}. */
   readonly place: Int32Array;
-  /** Random numbers drawn in the run by then. */
+  /** Total number of random draws in the run up to this row. */
   readonly draws: Int32Array;
 }
 
-/** Texts one after another in UTF-8, decoded when somebody looks. */
+/** Concatenated UTF-8 strings, which are decoded on demand. */
 export interface TextBlock {
   readonly bytes: Uint8Array;
-  /** Where each text ends; one entry a text. */
+  /** The end offset of each string in `bytes`. */
   readonly ends: Float64Array;
 }
 
-/** Every change of a node's state, in order of time. */
+/** All changes of node state, in time order. */
 export interface StateColumns {
-  /** The last row of the event that changed it. */
+  /** The last row of the event that changed the state. */
   readonly row: Int32Array;
   readonly node: Int16Array;
   /** Index into {@link RunHead.looks}. */
   readonly look: Int32Array;
-  /** One difference (`FieldsDelta`) for each change. */
+  /** One `FieldsDelta` per change. */
   readonly deltas: ValueList;
 }
 
@@ -83,7 +85,7 @@ export interface PropertyData {
   readonly name: string;
   readonly verdict: PropertyVerdict;
   readonly declared: 'holds' | 'violated';
-  /** Why nobody judged it; absent: it was judged. */
+  /** The reason why the property was not checked. Absent if it was checked. */
   readonly notJudged?: string;
   readonly sentence: string;
   readonly because: readonly string[];
@@ -95,18 +97,18 @@ export interface PropertyData {
 export interface FaultData {
   readonly id: string;
   readonly kind: FaultKind;
-  /** As a person writes it: `cut  at 2s  isolate leader  for 800ms`. */
+  /** A one-line description of the fault for display. */
   readonly text: string;
   readonly startUs: number | null;
-  /** Null: to the end of the run. */
+  /** Null if the fault lasted until the end of the run. */
   readonly endUs: number | null;
-  /** Rows of its begin and end; -1 when it never began or ended. */
+  /** The rows at which the fault started and ended, or -1 if it never did. */
   readonly startRow: number;
   readonly endRow: number;
   readonly targets: readonly number[];
-  /** The directed links it was about. */
+  /** The directed links that the fault affected. */
   readonly links: Cuts;
-  /** Who could still talk to whom while it lasted, for partitions; empty otherwise. */
+  /** For a partition, the groups of nodes that could still communicate. Empty for other faults. */
   readonly sides: readonly (readonly number[])[];
   readonly effect: number;
 }
@@ -114,48 +116,57 @@ export interface FaultData {
 export interface OperationData {
   readonly index: number;
   readonly process: number | string;
-  /** The node that asked; -1 in a history without a run. */
+  /** The node that invoked the operation, or -1 in a standalone history. */
   readonly node: number;
   readonly f: string;
-  /** `undefined`, and so absent from the file: no key, no argument, no answer. */
+  /** `key`, `input` and `output` are omitted from the file when the operation has none. */
   readonly key?: unknown;
   readonly input?: unknown;
   readonly output?: unknown;
   readonly status: Status;
   readonly error: string | null;
-  /** Positions in the total order of invocations and completions; `complete` is null for an unknown outcome. */
+  /**
+   * Positions in the total order of invocations and completions. `complete` is null if the outcome
+   * is unknown.
+   */
   readonly invoke: number;
   readonly complete: number | null;
-  /** Null when the history has no times. */
+  /** Null if the history has no timestamps. */
   readonly invokeUs: number | null;
   readonly completeUs: number | null;
   readonly invokeRow: number;
   readonly completeRow: number;
-  /** Of reads whose writer is known: how long their value had been replaced when they began; 0: it may have been current. */
+  /**
+   * For a read whose writer is known, how long ago its value had been overwritten when the read
+   * began. 0 means that the value may have been current.
+   */
   readonly staleUs?: number;
-  /** Of what was asked while the servers were divided: where it went, and what became of it by the end of the partition. */
+  /**
+   * For a request sent during a partition, the side it went to and its outcome when the partition
+   * ended.
+   */
   readonly divided?: DividedRequest;
 }
 
-/** How a node's wall clock stood to true time, from `timeUs` on. */
+/** The offset and drift of a node's wall clock relative to true time, from `timeUs` on. */
 export interface ClockPoint {
   readonly node: number;
   readonly timeUs: number;
   readonly offsetUs: number;
-  /** 0: true rate; -1,000,000: frozen. */
+  /** 0 is the true rate, and -1,000,000 is a frozen clock. */
   readonly driftPpm: number;
 }
 
-/** A sequential order that explains the answers of one object's operations. */
+/** A linearization: a sequential order that explains the responses of one object's operations. */
 export interface OrderData {
-  /** The key; null when the history is one object. */
+  /** The object's key, or null if the whole history is about one object. */
   readonly object: string | null;
   readonly order: readonly number[];
-  /** Everything is explained, or only what had been answered before the culprit was. */
+  /** False if the order only covers the operations invoked before the culprit completed. */
   readonly complete: boolean;
 }
 
-/** What judges the history, for the page to replay: a model by name and how to read values. */
+/** The name of the checker's model and its options, so that the page can replay operations. */
 export interface ModelData {
   readonly name: string;
   readonly initial: unknown;
@@ -177,21 +188,21 @@ export interface CycleData {
 }
 
 export interface TransactionsData {
-  /** Every isolation level asked, the weakest first. */
+  /** The result for each isolation level that was checked, weakest first. */
   readonly levels: readonly {
     readonly name: string;
     readonly verdict: string;
     readonly summary: string;
   }[];
   readonly cycles: readonly CycleData[];
-  /** Anomalies that are no cycles. */
+  /** Anomalies that are not dependency cycles. */
   readonly others: readonly { readonly sentence: string; readonly because: readonly string[] }[];
 }
 
 export interface ScheduleData {
-  /** The faults of this run as a scenario file writes them. */
+  /** The faults of this run in scenario file syntax. */
   readonly yaml: string;
-  /** The smallest run that still fails, when it was asked for. */
+  /** The smallest schedule that still fails, or null if shrinking was not requested. */
   readonly shrunk: {
     readonly yaml: string;
     readonly sizes: string;
@@ -204,7 +215,7 @@ export interface ScheduleData {
     }[];
     readonly twin: readonly string[];
   } | null;
-  /** The command that finds it. */
+  /** The command that shrinks the schedule. */
   readonly command: string;
 }
 
@@ -214,7 +225,9 @@ interface MomentData {
   readonly text: string;
 }
 
-/** A client believed to hold a lock, and the service had given it up. */
+/**
+ * A period in which a client believed that it held a lock that the service had already released.
+ */
 export interface OverrunData {
   readonly node: number;
   readonly fromUs: number;
@@ -223,14 +236,14 @@ export interface OverrunData {
 
 export interface FigureData {
   readonly name: string;
-  /** With its unit. */
+  /** The formatted value, including its unit. */
   readonly value: string;
   readonly sentence: string;
 }
 
 /** The cause of the violation, as far as reruns proved it. */
 export interface CauseData {
-  /** Ids of the faults without which the violation disappears. Empty: none was proven. */
+  /** Ids of the faults without which the violation disappears. Empty if no cause was proven. */
   readonly faults: readonly string[];
   readonly sentence: string;
 }
@@ -247,20 +260,23 @@ export interface RunHead {
   readonly outcome: RunOutcome | 'nondeterministic';
   readonly events: number;
   readonly virtualUs: number;
-  /** When the fault phase ended; null when the run ended before. */
+  /** The time at which the fault phase ended, or null if the run ended earlier. */
   readonly healUs: number | null;
   readonly nodes: readonly NodeData[];
-  /** What the command line prints about this run, line by line. */
+  /** The lines that the command line prints for this run. */
   readonly text: readonly string[];
   readonly reproduce: string;
   readonly properties: readonly PropertyData[];
-  /** The property the text tells first; -1 when all is as declared and nothing was violated. */
+  /** Index of the property that is reported first, or -1 if all passed as expected. */
   readonly told: number;
-  /** The operation whose answer no order explains. */
+  /** Index of the operation whose response no linearization can explain. */
   readonly culprit: number | null;
-  /** The row to look at first: the culprit's answer, or the event at which an invariant broke. */
+  /**
+   * The row at which the report opens: the culprit's response, or the event that broke an
+   * invariant.
+   */
   readonly violationRow: number;
-  /** Absent: it was not checked. */
+  /** Absent if the cause was not checked. */
   readonly cause?: CauseData;
   readonly faults: readonly FaultData[];
   readonly operations: readonly OperationData[];
@@ -271,31 +287,31 @@ export interface RunHead {
   readonly schedule: ScheduleData;
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly looks: readonly Look[];
-  /** Source lines: `protocols/consensus/raft/raft.ts:88`. */
+  /** Source locations, such as `protocols/consensus/raft/raft.ts:88`. */
   readonly places: readonly string[];
-  /** What of the run is not in the file, in words. Empty: all of it is. */
+  /** Notes on the parts of the run that were omitted from the file. Empty if it is complete. */
   readonly left: readonly string[];
-  /** Users come by themselves, and the run is seen in its rates. */
+  /** True for an open-loop workload, whose report opens on the metrics tab. */
   readonly isUnderLoad?: true;
-  /** What the scenario is about, as it happened. */
+  /** The key events that the scenario's `require:` list matched, in time order. */
   readonly moments?: readonly MomentData[];
-  /** Of lock services. */
+  /** Present for lock protocols. */
   readonly overruns?: readonly OverrunData[];
-  /** What the run measured, with the meaning of each figure. */
+  /** The metrics of the run, each with its description. */
   readonly figures?: readonly FigureData[];
-  /** What the protocol measured of its nodes over time. */
+  /** Per-node time series that the protocol recorded. */
   readonly series?: readonly FigureSeries[];
-  /** Rows of the run, also of those left out. */
+  /** The number of rows in the run, including any that were omitted from the file. */
   readonly rowsInRun: number;
 }
 
-/** Where two runs part. */
+/** The point at which two runs diverge. */
 interface DivergenceData {
-  /** Null: they are equal. */
+  /** The first event that differs, or null if the runs are identical. */
   readonly event: number | null;
-  /** The first row that differs, in each run; -1: that run had ended. */
+  /** The first differing row in each run, or -1 for a run that had already ended. */
   readonly rows: readonly [number, number];
-  /** What became of it, in a sentence. Absent: the runs should have been equal. */
+  /** One sentence on how the outcomes differ. Absent if the runs were expected to be identical. */
   readonly summary?: string;
   readonly text: readonly string[];
 }
@@ -314,7 +330,7 @@ export interface CampaignData {
     readonly count: number;
     readonly sentence: string;
     readonly reproduce: string;
-    /** Index into the runs of the file; null when its run is not in it. */
+    /** Index into {@link ReportData.runs}, or null if the run is not included in the file. */
     readonly run: number | null;
     readonly note: string;
   }[];
@@ -340,9 +356,9 @@ export interface CampaignData {
 export interface LiveData {
   readonly scenarioText: string;
   readonly scenarioFile: string;
-  /** How a command names it. */
+  /** The argument that names the scenario on the command line. */
   readonly scenarioWord: string;
   readonly seed: string;
-  /** The schedule the run was given; null: the scenario's own. */
+  /** The fault schedule that was passed to the run, or null if it used the scenario's own. */
   readonly scheduleText: string | null;
 }

@@ -9,7 +9,10 @@ export interface CollectedRows {
   readonly payloads: ValueList;
 }
 
-/** The trace (level `full`) in columns, with the row that caused each. `places`: one a row, or none at all. */
+/**
+ * Converts a trace of level `full` to columns and adds the cause of each row. `places` has either
+ * one entry per row or none.
+ */
 export function collectRows(
   run: Pick<RecordedRun, 'result'>,
   places: ArrayLike<number>,
@@ -46,7 +49,7 @@ export function collectRows(
   return { rows, payloads: valueList(payloads.values) };
 }
 
-/** Payloads, each object once. */
+/** Stores each payload object once and assigns it an index. */
 class PayloadTable {
   readonly values: unknown[] = [];
   readonly #indexes = new Map<unknown, number>();

@@ -1,7 +1,7 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { RowColumns } from './report-data.ts';
 
-/** Codes of a payload that follows from what came before; other payloads are their index plus {@link GIVEN}. */
+/** Codes for predictable payloads. Any other payload is coded as its index plus `INDEX_OFFSET`. */
 const AS_CAUSE = 0;
 const NEXT_NEW = 1;
 const NONE = 2;
@@ -10,9 +10,10 @@ const GIVEN = 3;
 type Coded = Pick<RowColumns, 'node' | 'peer' | 'a' | 'cause' | 'payload'>;
 
 /**
- * What of a row does not follow from its cause: a delivery is between the nodes of its send the other way round, with the
- * same contents and the same call; a row inside an event is of that event's node. Most of these numbers are 0, which
- * packs to almost nothing.
+ * Encodes each row as its difference from a prediction based on the row that caused it. A delivery
+ * is predicted to have the payload and call number of its send, with sender and receiver swapped. A
+ * row inside an event is predicted to be on that event's node. Most residuals are 0 and compress
+ * well.
  */
 export function toResiduals(rows: RowColumns): Coded {
   return convert(rows, (coded, row, guess, newest) => {
@@ -33,7 +34,7 @@ export function toResiduals(rows: RowColumns): Coded {
   });
 }
 
-/** Puts back into `rows`, which carry residuals in these columns, what {@link toResiduals} took away. */
+/** Reverses {@link toResiduals} in place. */
 export function fromResiduals(rows: RowColumns): void {
   const { cause, node, peer, a, payload } = rows;
   for (let row = 0; row < cause.length; row += 1)
@@ -62,7 +63,10 @@ interface Guess {
   payload: number;
 }
 
-/** Goes over the rows with a guess for each; `code` returns the row's payload, from which the newest one is known. */
+/**
+ * Calls `code` for each row with its prediction. `code` returns the row's payload index, which is
+ * used to track the newest payload.
+ */
 function convert(
   rows: RowColumns,
   code: (coded: Coded, row: number, guess: Guess, newest: number) => number,
@@ -83,7 +87,7 @@ function convert(
   return coded;
 }
 
-/** From the row's cause, which comes before it and is whole already. */
+/** Predicts a row from its cause, which comes earlier and is therefore already decoded. */
 function guessOf({ kind, node, peer, a, payload, cause }: RowColumns, row: number): Guess {
   const from = cause[row]!;
   if (from < 0) return { node: 0, peer: -1, a: 0, payload: -1 };

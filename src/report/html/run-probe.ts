@@ -8,8 +8,9 @@ import { valueList } from './value-list.ts';
 const DRIFT_BASE_US = 1_000_000;
 
 /**
- * Watches a run for its report: after every event the states of the nodes it touched, and what their clocks show. Give
- * {@link attach} to `runScenario` as `prepare`. Changes nothing of the run.
+ * Records the data that a report needs beyond the trace: the state of each affected node after
+ * every event, and clock changes. Pass {@link attach} to `runScenario` as `prepare`. It does not
+ * affect the run.
  */
 export class RunProbe {
   readonly clocks: ClockPoint[] = [];
@@ -25,7 +26,7 @@ export class RunProbe {
   readonly #clockChanged = new Set<number>();
   #world: World | null = null;
   #read: LaneReader | null = null;
-  /** A fault may change how several nodes are seen; a row of the world itself touches none. */
+  /** Index of the appearance of a node that is down. */
   #down = -1;
 
   readonly attach = (world: World): void => {
@@ -55,7 +56,7 @@ export class RunProbe {
     };
   };
 
-  /** What was seen. */
+  /** Returns the recorded state changes. */
   states(): StateColumns {
     return {
       row: Int32Array.from(this.#rows),
@@ -119,5 +120,5 @@ function isLook(look: Look, { tone, role, label }: Look): boolean {
   return look.tone === tone && look.role === role && look.label === label;
 }
 
-/** A node of a protocol, or of a kind, that shows nothing of its state. */
+/** The state shown for a running node whose protocol does not expose any. */
 const PLAIN_UP: LaneState = { tone: 'rest', role: 'up', label: '', fields: {} };

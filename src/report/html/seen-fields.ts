@@ -2,21 +2,21 @@ import type { LaneList, LaneState, LaneValue } from '../../protocols/kit/lane.ts
 import { diffFields, type Fields, type FieldsDelta } from './state-delta.ts';
 
 interface SeenList {
-  /** The items, or what they were told of. */
+  /** The items, or the objects that they were derived from. */
   readonly sources: unknown[];
   lineage: object;
 }
 
-/** What was last seen of a node's fields and lists, to tell what changed since. */
+/** Remembers the last observed fields and lists of a node, in order to compute deltas. */
 export class SeenFields {
   #fields: Fields = {};
   readonly #lists = new Map<string, SeenList>();
 
-  /** Null when nothing differs. */
+  /** Returns the delta since the previous call, or null if nothing changed. */
   change({ fields, lists = {} }: Pick<LaneState, 'fields' | 'lists'>): FieldsDelta | null {
     const delta = diffFields(this.#fields, fields);
     this.#fields = fields;
-    // Mostly nothing of a list has changed: this is asked after every event.
+    // Allocate lazily, because this runs after every event and lists rarely change.
     let tail: Record<string, readonly [number, ...LaneValue[]]> | null = null;
     let count = 0;
     for (const name in lists) {
@@ -33,14 +33,17 @@ export class SeenFields {
     };
   }
 
-  /** The lists that are no longer there. */
+  /** Removes the lists that no longer exist and returns their names. */
   #forget(lists: object): string[] {
     const gone = [...this.#lists.keys()].filter((name) => !(name in lists));
     for (const name of gone) this.#lists.delete(name);
     return gone;
   }
 
-  /** How many items of a list stay, and what follows them; null when it is as it was. */
+  /**
+   * Returns the length of the unchanged prefix followed by the new items, or null if nothing
+   * changed.
+   */
   #endOf(name: string, list: LaneList): readonly [number, ...LaneValue[]] | null {
     const sourceAt = list.sourceAt ?? list.at;
     let seen = this.#lists.get(name);

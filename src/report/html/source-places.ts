@@ -4,21 +4,21 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
 
-/** Rows made by code of a node: somebody may want to see its line. */
+/** Row kinds that node code produces, for which the report shows a source location. */
 const PLACED: ReadonlySet<number> = new Set([Kind.SEND, Kind.MARK, Kind.INVOKE, Kind.COMPLETE]);
-/** Frames looked at where the engine's own stand on top of the node's. */
+/** Number of stack frames to search when engine frames are above the node's own. */
 const STACK_FRAMES = 9;
 
-/** Where in the source the rows of a run were made. */
+/** The source locations that produced the rows of a run. */
 export interface RowPlaces {
-  /** `protocols/consensus/raft/raft.ts:88`. */
+  /** Distinct locations, such as `protocols/consensus/raft/raft.ts:88`. */
   readonly names: readonly string[];
-  /** By row the index of its place; -1 where it is no code of a node. */
+  /** Index into `names` for each row, or -1 if node code did not produce the row. */
   readonly rows: ArrayLike<number>;
 }
 
 type Recorder = Trace['record'];
-/** A function that is only compared with what runs. */
+/** A function that is only used to identify a stack frame and is never called. */
 type Running = (...args: never) => unknown;
 
 const running = (name: 'send' | 'reply' | 'mark'): Running =>
@@ -26,12 +26,12 @@ const running = (name: 'send' | 'reply' | 'mark'): Running =>
 const [SEND, REPLY, MARK] = [running('send'), running('reply'), running('mark')];
 
 /**
- * Watches a run for the lines of node code that make its rows: a position in the running file is looked up once. The package
- * joins its sources to few files; their source maps tell which line of TypeScript it was. Give {@link attach} to
- * `runScenario` as `prepare`. Changes nothing of the run, and takes as long as it.
+ * Records the line of node code that produces each row of a run. Each call site is resolved to its
+ * TypeScript line once and then cached. Pass {@link attach} to `runScenario` as `prepare`. It does
+ * not affect the run, but about doubles its duration.
  */
 export class SourcePlaces {
-  /** By running file and position in it: the place's number, -1 where it is no code of a node. */
+  /** Caches the location index by file and position. -1 means that the frame is not node code. */
   readonly #known = new Map<string | null, Map<number, number>>();
   readonly #names: string[] = [];
   readonly #rows: number[] = [];
@@ -49,7 +49,9 @@ export class SourcePlaces {
     return { names: this.#names, rows: Int32Array.from(this.#rows) };
   }
 
-  /** Mostly the node's own code called the engine: then one frame says it all, and each more costs time. */
+  /**
+   * Tries the direct caller first. It is usually the node's code, and each extra frame costs time.
+   */
   #placeOf(recorder: Recorder, kind: number, a: number): number {
     const called = calledFor(kind, a);
     const [caller] = called === null ? [] : framesBelow(called, 1);
@@ -62,7 +64,10 @@ export class SourcePlaces {
     return -1;
   }
 
-  /** Called for every row of a run. A position alone is cheap to ask for; line and path are not. */
+  /**
+   * This runs for every row, so the cache key is the position. Line numbers and paths are slow to
+   * get.
+   */
   #numberOf(frame: NodeJS.CallSite): number {
     const [file, position] = [frame.getFileName(), frame.getPosition()];
     const ofFile = this.#known.get(file) ?? new Map<number, number>();
@@ -81,14 +86,18 @@ export class SourcePlaces {
   }
 }
 
-/** What a node calls for such a row; null: nothing of its own. */
+/**
+ * Returns the `env` method that a node calls to produce this kind of row, or null if there is none.
+ */
 function calledFor(kind: number, a: number): Running | null {
   if (kind === Kind.MARK) return MARK;
   if (kind !== Kind.SEND) return null;
   return a < 0 ? REPLY : SEND;
 }
 
-/** Who called the running function `above`, and who called them. Nobody when it does not run. */
+/**
+ * Returns the callers of the running function `above`, or an empty list if it is not on the stack.
+ */
 function framesBelow(above: Running, limit: number): readonly NodeJS.CallSite[] {
   const { stackTraceLimit } = Error;
   const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');

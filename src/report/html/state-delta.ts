@@ -2,15 +2,18 @@ import type { LaneValue } from '../../protocols/kit/lane.ts';
 
 export type Fields = Readonly<Record<string, LaneValue>>;
 
-/** How fields change: new values, the changed end of a list, and what is gone. A node that is down keeps the last it had. */
+/**
+ * A change of a node's fields: new values, new list tails and removed fields. A node that is down
+ * keeps its last fields.
+ */
 export interface FieldsDelta {
   readonly set?: Fields;
-  /** Of a list, how many items stay, and what follows them. */
+  /** For each changed list, the length of the unchanged prefix followed by the new items. */
   readonly tail?: Readonly<Record<string, readonly [keep: number, ...items: LaneValue[]]>>;
   readonly gone?: readonly string[];
 }
 
-/** Null when nothing differs. */
+/** Returns null if the fields are equal. */
 export function diffFields(before: Fields, after: Fields): FieldsDelta | null {
   const set: Record<string, LaneValue> = {};
   const tail: Record<string, readonly [number, ...LaneValue[]]> = {};
@@ -42,7 +45,7 @@ function commonLength(a: readonly LaneValue[], b: readonly LaneValue[]): number 
   return length;
 }
 
-/** The order of an object's keys says nothing. */
+/** Compares values deeply, ignoring the order of object keys. */
 function sameValue(a: LaneValue | undefined, b: LaneValue): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -1,6 +1,6 @@
 import type { TextBlock } from './report-data.ts';
 
-/** Gathers texts into one block of bytes. */
+/** Concatenates strings into one block of UTF-8 bytes. */
 export class TextBlockBuilder {
   readonly #encoder = new TextEncoder();
   readonly #ends: number[] = [];
@@ -38,7 +38,6 @@ export class TextBlockBuilder {
 
 const decoder = new TextDecoder();
 
-/** The text with this index. */
 export function textAt({ bytes, ends }: TextBlock, index: number): string {
   const start = index === 0 ? 0 : ends[index - 1]!;
   return decoder.decode(bytes.subarray(start, ends[index]));

@@ -6,7 +6,9 @@ import { factText } from '../../checker/verdict/fact.ts';
 import type { History } from '../../history/history.ts';
 import type { CycleData, TransactionsData } from './report-data.ts';
 
-/** The verdicts and the cycles of a history of transactions; null when its operations are none. */
+/**
+ * Returns the isolation verdicts and dependency cycles, or null if the history has no transactions.
+ */
 export function collectTransactions(history: History): TransactionsData | null {
   const { functions } = history.columns;
   if (history.length === 0 || !functions.every((f) => f === 'txn' || f === '')) return null;

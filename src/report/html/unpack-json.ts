@@ -13,12 +13,12 @@ import type { TextBlock } from './report-data.ts';
 import { textAt } from './text-block.ts';
 import type { ValueList } from './value-list.ts';
 
-/** Numbers of a packed column; the smallest kind of array that holds them. */
+/** A decoded column, in the narrowest typed array that holds its values. */
 export type Numbers = Int32Array | Float64Array;
 
 /**
- * The values that `packJson` was given. `next` hands out the columns one after another; they and the values are read when
- * the first value is asked for.
+ * Decodes the output of `packJson` lazily, on the first access to a value. Each call of `next` must
+ * return the next column.
  */
 export function unpackJson(
   head: JsonTableHead,
@@ -30,7 +30,7 @@ export function unpackJson(
   return {
     count,
     at: (index) => {
-      if (index >= count) throw new RangeError(`there is no value ${index} in a list of ${count}`);
+      if (index >= count) throw new RangeError(`index ${index} is out of range for a list of ${count} values`);
       table ??= new PackedTable(head, literals, next);
       return table.root(index);
     },
@@ -90,7 +90,7 @@ class PackedTable {
   }
 }
 
-/** As `JSON.parse` does: `__proto__` is a key like others. */
+/** Sets a property like `JSON.parse` does, treating `__proto__` as an ordinary key. */
 function put(object: Record<string, unknown>, key: string, value: unknown): void {
   if (key === '__proto__')
     Object.defineProperty(object, key, {
@@ -102,7 +102,7 @@ function put(object: Record<string, unknown>, key: string, value: unknown): void
   else object[key] = value;
 }
 
-/** A column whose cells are as they were again: differences are added up, literals found. */
+/** A decoded column, with deltas summed and literal references resolved. */
 class Column {
   readonly values: Numbers;
   readonly #tag: number;
@@ -111,7 +111,7 @@ class Column {
   constructor(tag: number, tags: Numbers, codes: Numbers, fresh: Numbers) {
     this.#tag = tag;
     this.#tags = tags;
-    // Sums of small differences may be large.
+    // Sums of 32-bit deltas may exceed 32 bits.
     const values = new Float64Array(codes.length);
     const last: number[] = [];
     let newest = 0;
@@ -135,7 +135,7 @@ class Column {
 class Rows {
   readonly shape: Shape;
   readonly columns: readonly Column[];
-  /** Where the items of each list end. */
+  /** The end offset of the items of each list. */
   readonly #ends: Numbers;
 
   constructor(shape: Shape, columns: readonly Column[]) {

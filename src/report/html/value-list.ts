@@ -1,19 +1,19 @@
 import { plainJson } from './plain-json.ts';
 
-/** Values as JSON has them, that are read by their index, and made only when somebody reads them. */
+/** An indexed list of JSON values that are computed on access. */
 export interface ValueList {
   readonly count: number;
-  /** @throws RangeError when there is no such index. */
+  /** @throws RangeError if the index is out of range. */
   readonly at: (index: number) => unknown;
 }
 
-/** Values at hand as a list; those that are no JSON are made so. */
+/** Wraps an array as a {@link ValueList}, converting each value to plain JSON on access. */
 export function valueList(values: readonly unknown[]): ValueList {
   return {
     count: values.length,
     at: (index) => {
       if (index >= values.length)
-        throw new RangeError(`there is no value ${index} in a list of ${values.length}`);
+        throw new RangeError(`index ${index} is out of range for a list of ${values.length} values`);
       return plainJson(values[index]);
     },
   };

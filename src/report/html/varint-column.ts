@@ -1,7 +1,10 @@
-/** How the numbers of a column are written: as they are, or as differences from the one before. */
+/** Whether a column stores its numbers directly or as differences from the previous number. */
 export type ColumnMode = 'plain' | 'delta';
 
-/** Whole numbers (below 2^53 in size) as zigzag varints, seven bits a byte, the lowest first. */
+/**
+ * Encodes integers of magnitude below 2^53 as zigzag varints: seven bits per byte, lowest bits
+ * first.
+ */
 export function encodeColumn(values: ArrayLike<number>, mode: ColumnMode): Uint8Array {
   let bytes = new Uint8Array(Math.max(16, values.length * 2));
   let at = 0;
@@ -25,7 +28,10 @@ export function encodeColumn(values: ArrayLike<number>, mode: ColumnMode): Uint8
   return bytes.slice(0, at);
 }
 
-/** Reads a column back into `into`. @throws RangeError when the bytes end too early. */
+/**
+ * Decodes a column into `into`.
+ * @throws RangeError if the bytes end too early.
+ */
 export function decodeColumn(
   bytes: Uint8Array,
   mode: ColumnMode,
@@ -34,7 +40,7 @@ export function decodeColumn(
   let at = 0;
   let before = 0;
   for (let index = 0; index < into.length; index += 1) {
-    // Most numbers take one byte.
+    // Fast path: most numbers fit in one byte.
     const first = bytes[at];
     if (first !== undefined && first < 0x80) {
       at += 1;
@@ -48,7 +54,7 @@ export function decodeColumn(
     let byte: number;
     do {
       if (at >= bytes.length)
-        throw new RangeError(`a column of ${into.length} numbers ends after ${index}`);
+        throw new RangeError(`column is truncated: expected ${into.length} numbers, found ${index}`);
       byte = bytes[at++]!;
       value += (byte & 0x7f) * scale;
       scale *= 0x80;
@@ -59,7 +65,7 @@ export function decodeColumn(
   }
 }
 
-/** Reads a column of `count` numbers written `plain` into the smallest kind of array that holds them. */
+/** Decodes `count` numbers of a `plain` column into the narrowest typed array that holds them. */
 export function decodeNumbers(bytes: Uint8Array, count: number): Int32Array | Float64Array {
   const values = new Float64Array(count);
   decodeColumn(bytes, 'plain', values);

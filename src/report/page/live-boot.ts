@@ -1,8 +1,8 @@
 import { unpackText } from './data/unpack-text.ts';
 import { showFailure } from './view/failure.ts';
 
-// A live report carries the simulator: packed, it is a third of its size. It runs as a script of the page, since the
-// page's policy refuses code made from text.
+// A live report embeds the simulator, compressed to a third of its size. It is run by adding a
+// script element, because the page's Content Security Policy forbids `eval`.
 unpackText(document.getElementById('code')?.textContent ?? '')
   .then((bytes) => {
     const script = document.createElement('script');

@@ -13,11 +13,17 @@ export type ServiceTime = LatencyModel | { readonly kind: 'list'; readonly us: r
  * service time, and then reaches the program, even if its sender has timed out.
  */
 export interface Capacity extends Partial<SlotQueueOptions> {
-  /** Null: messages take no time and no slot, but for those of {@link messages}. */
+  /**
+   * The service time of a message. With null, only the types in {@link messages} take time and a
+   * slot.
+   */
   readonly service: ServiceTime | null;
-  /** By message type, in place of {@link service}. */
+  /** Service times by message type, which override {@link service}. */
   readonly messages?: Readonly<Record<string, ServiceTime | null>>;
-  /** What has waited longer is thrown away when its turn comes. Default: nothing is. */
+  /**
+   * A message that has been queued for longer is dropped when it reaches a slot. Defaults to no
+   * limit.
+   */
   readonly maxWaitUs?: number;
 }
 

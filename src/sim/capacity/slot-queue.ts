@@ -6,9 +6,9 @@ export type Discipline = 'fifo' | 'lifo';
 
 /** The number of slots, the queue length and the queue order of a `SlotQueue`. */
 export interface SlotQueueOptions {
-  /** How many are worked on at a time. */
+  /** Maximum number of jobs that run concurrently. */
   readonly slots: number;
-  /** How many may wait. Default: any number. */
+  /** Maximum number of queued jobs. Defaults to no limit. */
   readonly queue?: number;
   readonly discipline?: Discipline;
 }
@@ -16,12 +16,12 @@ export interface SlotQueueOptions {
 /** The decision of a `SlotQueue` about a new job: start it, queue it, or reject it. */
 export type Admission = 'begins' | 'waits' | 'refused';
 
-/** How much is taken from the front of the line before it is moved up. */
+/** The array is compacted after this many jobs have been removed from its front. */
 const GAP = 1024;
 
 /** A fixed number of slots with a bounded queue, as in a thread pool or a connection pool. */
 export class SlotQueue<Job> {
-  /** Slots that are taken. */
+  /** Number of slots in use. */
   busy = 0;
   readonly #options: SlotQueueOptions;
   #line: Job[] = [];
@@ -46,7 +46,10 @@ export class SlotQueue<Job> {
     return 'waits';
   }
 
-  /** A job is done: the one that takes over its slot, or undefined when nobody waits and the slot is free. */
+  /**
+   * Finishes a job. Returns the queued job that takes over its slot, or undefined if the slot
+   * becomes free.
+   */
   next(): Job | undefined {
     if (this.waiting === 0) {
       this.busy -= 1;
@@ -55,7 +58,10 @@ export class SlotQueue<Job> {
     return this.#options.discipline === 'lifo' ? this.#line.pop() : this.#shift();
   }
 
-  /** `Array.shift` moves all others each time, and lines of an overloaded server are long. */
+  /**
+   * Dequeues in amortized constant time. `Array.shift` is linear, and an overloaded server has a
+   * long queue.
+   */
   #shift(): Job {
     const job = this.#line[this.#first]!;
     this.#first += 1;

@@ -1,3 +1,8 @@
+// Overview: Models limited server capacity as a queueing station: a fixed number of slots, a
+// bounded queue and a random service time per message. `capacity.ts` defines the options,
+// `slot-queue.ts` implements the queue, and this file places a station between the network and a
+// node's program.
+
 import type { Message, NodeId } from '../engine/env.ts';
 import { DROP, DROP_REASONS, SERVED, type DropReason } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
@@ -12,7 +17,7 @@ import {
 } from './capacity.ts';
 import { SlotQueue, type SlotQueueOptions } from './slot-queue.ts';
 
-/** A message that waits or is worked on. */
+/** A message that is queued or being served. */
 interface Job {
   readonly station: Station;
   readonly from: NodeId;
@@ -21,32 +26,34 @@ interface Job {
   readonly message: Message;
   readonly arrivedUs: number;
   readonly serviceUs: number;
-  /** The trace row that sent it. */
+  /** The trace row of the send. */
   readonly cause: number;
 }
 
-/** What became of the messages that had to wait their turn. All others are still there. */
+/**
+ * Counts the outcomes of the messages that arrived at a station. The remainder is queued or in
+ * service.
+ */
 export interface StationCount {
   arrived: number;
   served: number;
-  /** The line was full. */
+  /** Rejected because the queue was full. */
   refused: number;
-  /** They had waited too long when their turn came. */
+  /** Dropped because they had been queued for longer than `maxWaitUs`. */
   expired: number;
-  /** They went down with the process. */
+  /** Lost in a crash of the process. */
   lost: number;
 }
 
 /**
- * The capacity of one machine: stands before its program and lets messages through when they have
- * been worked on.
+ * The queueing station of one node. It delivers each message to the program after its service time.
  * @internal
  */
 export class Station implements Intake {
   readonly count: StationCount = { arrived: 0, served: 0, refused: 0, expired: 0, lost: 0 };
-  /** Of all slots together. */
+  /** Total service time, summed over all slots. */
   busyUs = 0;
-  /** Of all that were worked on. */
+  /** Total queueing time of the messages that reached a slot. */
   waitedUs = 0;
   readonly #host: NodeHost;
   readonly #options: SlotQueueOptions;
@@ -54,7 +61,10 @@ export class Station implements Intake {
   readonly #maxWaitUs: number;
   readonly #usual: ServiceSampler | null;
   readonly #byType: ReadonlyMap<string, ServiceSampler | null>;
-  /** Of its own, and drawn at the arrival: another discipline gives no message another service time. */
+  /**
+   * Service times come from a separate stream and are sampled on arrival, so that they do not
+   * depend on the queue discipline.
+   */
   readonly #stream: RandomStream;
 
   constructor(host: NodeHost, capacity: Capacity) {
@@ -116,7 +126,7 @@ export class Station implements Intake {
     simulation.schedule(simulation.nowUs + serviceUs, SERVED, id, incarnation, call, digest, job);
   }
 
-  /** The work on a message is done: the program gets it, and its slot goes to the next. */
+  /** Completes a job: delivers its message to the program and passes the slot to the next job. */
   done(job: Job): void {
     const { simulation } = this.#host;
     this.count.served += 1;
@@ -124,7 +134,7 @@ export class Station implements Intake {
     simulation.trace.blame(job.cause);
     const queue = this.#queue;
     simulation.reach(this.#host, job.from, job.call, job.digest, job.message);
-    // Unless the program crashed over it: then nobody waits any more.
+    // If the handler crashed the node, the queue has been replaced and there is no slot to pass on.
     if (queue === this.#queue) this.#passOn();
   }
 
@@ -154,7 +164,10 @@ function samplerOf(time: ServiceTime | null): ServiceSampler | null {
   return time === null ? null : createServiceSampler(time);
 }
 
-/** Gives nodes a capacity; all others answer at once, whatever they are asked. By node, in the order of the nodes. */
+/**
+ * Creates a station for each node that has a capacity, in node order. Other nodes process messages
+ * instantly.
+ */
 export function buildStations(
   simulation: Simulation,
   capacities: ReadonlyMap<NodeId, Capacity>,

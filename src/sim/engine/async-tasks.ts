@@ -4,9 +4,9 @@ import { AmbientAccessError } from '../guard/guard.ts';
 import type { NodeHost } from './node-host.ts';
 
 /**
- * Promises over virtual time, for people's own code. After an event that woke a promise the loop lets all promise jobs run
- * before it takes the next event. No `await` of anything but these promises is allowed in simulated code; a foreign promise
- * would settle in real time.
+ * Provides promises over virtual time for user code. After an event settles one of them, the event
+ * loop runs all promise jobs before the next event. Simulated code must not await any other
+ * promise, because that would settle in real time.
  * @internal
  */
 export class AsyncTasks {
@@ -17,17 +17,21 @@ export class AsyncTasks {
   }
 
   spawn(task: () => Promise<unknown>): void {
-    this.follow('a task of env.spawnAsync', task());
+    this.follow('a task started with env.spawnAsync', task());
   }
 
-  /** `name`: what is told when nobody can wait for it, see `Simulation.run`. */
+  /**
+   * Crashes the node if the promise rejects. `name` appears in the error that `Simulation.run`
+   * throws when it cannot run promise jobs.
+   */
   follow(name: string, running: Promise<unknown>): void {
     const host = this.#host;
     const { incarnation, simulation } = host;
     simulation.asyncWoken = true;
     simulation.firstAsync ??= name;
     running.catch((error: unknown) => {
-      // The guard has kept it and ends the run with it; thrown from here it would reach nobody.
+      // The guard has recorded this error and will fail the run. Rethrowing it here would have no
+      // handler.
       if (error instanceof AmbientAccessError) return;
       if (host.incarnation === incarnation) host.fail(error);
     });
@@ -48,7 +52,7 @@ export class AsyncTasks {
 
   #wait<T>(env: IncarnationEnv, step: Parameters<NodeHost['tasks']['wait']>[0]): Promise<T> {
     return new Promise<T>((resolve) => {
-      // A task that outlived its incarnation waits for ever: the process is gone.
+      // The promise of a crashed incarnation never settles, because its process no longer exists.
       if (this.#host.env !== env) return;
       this.#host.tasks.wait(step, resolve as (value: unknown) => void);
     });

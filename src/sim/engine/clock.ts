@@ -1,11 +1,12 @@
-/** When simulated time begins, for who asks what day it is: 2026-01-01, in ms since 1970. */
+/** The calendar date at which simulated time starts: 2026-01-01, in milliseconds since 1970. */
 export const EPOCH_MS = 1_767_225_600_000;
 
-/** One million parts per million: a clock that runs at the true rate. */
+/** The rate of a clock without drift, in parts per million. */
 const NOMINAL_PPM = 1_000_000;
 
 /**
- * A piecewise-linear clock over true virtual time: `reading = base + (now - since) * rate / 1,000,000`, whole µs.
+ * A piecewise linear clock in whole microseconds:
+ * `reading = base + (now - since) * rate / 1,000,000`, where `now` is true virtual time.
  */
 class LinearClock {
   #baseUs = 0;
@@ -18,7 +19,7 @@ class LinearClock {
     return this.#baseUs + Math.floor((elapsedUs * this.#ratePpm) / NOMINAL_PPM);
   }
 
-  /** The true time at which the clock will first read `readingUs` or more; Infinity while it stands still. */
+  /** Returns the true time at which the clock reaches `readingUs`, or Infinity if it is frozen. */
   timeOf(readingUs: number, nowUs: number): number {
     const missingUs = readingUs - this.read(nowUs);
     if (missingUs <= 0) return nowUs;
@@ -40,19 +41,20 @@ class LinearClock {
 }
 
 /**
- * A node's two clocks. The wall clock may be offset, step either way, drift and freeze; the monotonic clock drifts and
- * freezes but never steps. Drift and freeze touch both (one oscillator), a step only the wall clock (that is what NTP
- * and people do to it).
+ * The wall clock and the monotonic clock of a node. Drift and freezes affect both, because they
+ * share an oscillator. A step, such as an NTP correction, affects only the wall clock.
  */
 export class NodeClock {
   readonly #wall = new LinearClock();
   readonly #monotonic = new LinearClock();
   #driftPpm = 0;
   #frozen = false;
-  /** True while drift is 0 and nothing is frozen: the monotonic clock is true time, shifted. */
+  /** Whether the clocks run at the true rate, with no drift and no freeze. */
   nominal = true;
 
-  /** `wallOffsetUs`: how far the wall clock is ahead of true virtual time at the start (negative: behind). */
+  /**
+   * @param wallOffsetUs The initial offset of the wall clock from true time. Negative means behind.
+   */
   constructor(wallOffsetUs = 0) {
     this.#wall.jump(wallOffsetUs);
   }
@@ -65,21 +67,26 @@ export class NodeClock {
     return this.#monotonic.read(nowUs);
   }
 
-  /** The true time at which the monotonic clock reads `monotonicUs`; Infinity while frozen. */
+  /**
+   * Returns the true time at which the monotonic clock reaches `monotonicUs`, or Infinity if it is
+   * frozen.
+   */
   trueTimeOf(monotonicUs: number, nowUs: number): number {
     return this.#monotonic.timeOf(monotonicUs, nowUs);
   }
 
-  /** Steps the wall clock by `byUs` (either sign). */
+  /** Steps the wall clock forward, or backward if `byUs` is negative. */
   step(byUs: number): void {
     this.#wall.jump(byUs);
   }
 
-  /** Lets both clocks gain (positive) or lose `driftPpm` µs a second; -999,999..1,000,000. */
+  /**
+   * Makes both clocks gain `driftPpm` microseconds per second. The range is -999,999 to 1,000,000.
+   */
   setDrift(driftPpm: number, nowUs: number): void {
     if (!Number.isInteger(driftPpm) || driftPpm <= -NOMINAL_PPM || driftPpm > NOMINAL_PPM)
       throw new RangeError(
-        `clock drift ${driftPpm} ppm: expected a whole number in -999999..1000000`,
+        `clock drift of ${driftPpm} ppm is invalid: expected an integer from -999999 to 1000000`,
       );
     this.#driftPpm = driftPpm;
     this.#apply(nowUs);

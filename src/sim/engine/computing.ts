@@ -1,7 +1,7 @@
 import { BUSY } from './event-kind.ts';
 import type { NodeHost } from './node-host.ts';
 
-/** What a process did when it had computed for so long. */
+/** The side effects that a process produced after `computedUs` of CPU time within one event. */
 export interface Step {
   readonly computing: Computing;
   readonly computedUs: number;
@@ -9,23 +9,24 @@ export interface Step {
 }
 
 /**
- * The time that a process takes within one event. Its code runs at once, ahead of the world; what it does on the way happens when the
- * world has got there, and what comes to it meanwhile waits until it is free. Killed before that, it never got so far: what it sent
- * later never left. What it wrote to files by then is there all the same, as if it had been quicker.
+ * Models the CPU time that a process spends within one event. Its code runs immediately, ahead of
+ * simulated time. Its side effects are deferred until simulated time catches up, and incoming
+ * events wait until it is idle. If the process is killed earlier, the deferred messages are never
+ * sent. File writes are not deferred, so they remain as if the process had been faster.
  */
 export class Computing {
-  /** Its process was killed. */
+  /** Whether the process was killed, which cancels the remaining steps. */
   isVoid = false;
   readonly #host: NodeHost;
   #last: Step | null = null;
-  /** What the world got to while the process was paused. */
+  /** Steps that became due while the process was paused. */
   #waiting: Step[] = [];
 
   constructor(host: NodeHost) {
     this.#host = host;
   }
 
-  /** `action` happens when the world has got to where the process is now. */
+  /** Defers `action` until simulated time reaches the process's current local time. */
   add(action: () => void): void {
     const computedUs = this.#host.aheadUs;
     if (this.#last?.computedUs !== computedUs) {
@@ -40,7 +41,7 @@ export class Computing {
     simulation.schedule(atUs, BUSY, id, -1, step.computedUs, 0, step);
   }
 
-  /** The world has got to a step. */
+  /** Runs a step that has become due. */
   reached(step: Step): void {
     const host = this.#host;
     if (this.isVoid) return;
@@ -52,7 +53,7 @@ export class Computing {
     for (const action of step.actions) action();
   }
 
-  /** Its process was paused, and is no more. */
+  /** Reschedules the steps that became due during a pause. */
   resume(): void {
     const waiting = this.#waiting;
     this.#waiting = [];

@@ -3,31 +3,37 @@ const scratch = new Float64Array(1);
 const scratchWords = new Int32Array(scratch.buffer);
 
 /**
- * 32-bit digests of plain data, for the trace hash: equal data give equal digests on every machine. Strings are hashed
- * once and remembered while they repeat (field names and message types do for ever).
+ * Computes 32-bit digests of plain data for the trace hash. Equal data gives equal digests on every
+ * machine. String hashes are cached, because field names and message types repeat constantly.
  * @internal
  */
 export class Digester {
-  /** Strings seen lately, and those of the generation before: what is asked for goes on, what never repeats is dropped. */
+  /**
+   * A two-generation cache of string hashes. Strings that are used again move to `#young`, and the
+   * others are eventually dropped.
+   */
   #young = new Map<string, number>();
   #old: ReadonlyMap<string, number> = new Map();
-  /** The last string seen with a given length and first character: field names hit it, by one pointer comparison. */
+  /** A direct-mapped cache in front of the generations. A hit costs one pointer comparison. */
   readonly #recent: string[] = new Array<string>(RECENT).fill('');
   readonly #recentHash: Int32Array = new Int32Array(RECENT).fill(EMPTY_STRING_HASH);
 
-  /** By the place of a name, and RECENT for the first: the place of the name that came next, the last time. */
+  /**
+   * Predicts the cache slot of the next field name from the slot of the current one. Index `RECENT`
+   * predicts the first field.
+   */
   readonly #next: Uint8Array = new Uint8Array(RECENT + 1);
   readonly #names: string[] = new Array<string>(RECENT).fill('');
   readonly #nameHash: Int32Array = new Int32Array(RECENT).fill(EMPTY_STRING_HASH);
 
   readonly #isOn: boolean;
 
-  /** `isOn` false: every digest is the same. */
+  /** With `isOn` false, all hashing is skipped and every digest is the same. */
   constructor(isOn = true) {
     this.#isOn = isOn;
   }
 
-  /** Digest of any plain value; object fields count in their insertion order. */
+  /** Returns the digest of a plain value. The order of object fields matters. */
   of(value: unknown): number {
     return this.#isOn ? this.#of(value) : 0;
   }
@@ -45,7 +51,7 @@ export class Digester {
     }
     let hash = 0x7b;
     let before = RECENT;
-    // A plain object's own fields; for..in is the one way to walk them without building a list of keys.
+    // Only for..in can iterate over the fields without allocating a list of keys.
     // eslint-disable-next-line determinism/no-for-in
     for (const key in value) {
       const field = (value as Record<string, unknown>)[key];
@@ -60,18 +66,18 @@ export class Digester {
       before = place;
       hash = mix((hash + this.#nameHash[place]!) | 0, fieldDigest);
     }
-    // What has no fields may have elements.
+    // A Map or Set has no enumerable fields, so hash its elements instead.
     return hash === 0x7b && (value instanceof Map || value instanceof Set)
       ? this.#of([...(value as Set<unknown>)])
       : hash;
   }
 
-  /** As of a list of these two, which need not be made. */
+  /** Returns the digest of `[first, second]` without allocating the array. */
   ofPair(first: unknown, second: unknown): number {
     return mix(mix(0x5b ^ 2, this.of(first)), this.of(second));
   }
 
-  /** Finds the place of a field's name, and expects it from now on after the one that stands `before` it. */
+  /** Caches a field name, and predicts that it will follow the name in slot `before` again. */
   #learn(name: string, before: number): number {
     const place = placeOf(name);
     if (this.#names[place] !== name) {
@@ -90,7 +96,7 @@ export class Digester {
     if (text.length === 0) return EMPTY_STRING_HASH;
     const place = placeOf(text);
     if (this.#recent[place] === text) return this.#recentHash[place]!;
-    // To hash a few letters takes less time than to find them again.
+    // Hashing a short string is faster than a map lookup.
     const hash = text.length <= SHORT ? hashOf(text) : this.#lookUp(text);
     this.#recent[place] = text;
     this.#recentHash[place] = hash;
@@ -113,10 +119,10 @@ export class Digester {
 const RECENT = 256;
 const SHORT = 16;
 const EMPTY_STRING_HASH = 0x811c9dc5 | 0;
-/** Strings in a generation. */
+/** Maximum number of strings in one cache generation. */
 const GENERATION = 4096;
 
-/** For runs whose hash nobody reads: to digest every message takes up to a tenth of a run. */
+/** A digester for runs whose hash is not used. Digesting every message takes up to 10% of a run. */
 export const NO_DIGESTS: Digester = new Digester(false);
 
 function placeOf(text: string): number {
@@ -127,7 +133,7 @@ function placeOf(text: string): number {
   );
 }
 
-/** FNV-1a, folded. */
+/** FNV-1a, with the high bits folded into the low bits. */
 function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   for (let index = 0; index < text.length; index += 1)
@@ -142,7 +148,7 @@ function mix(hash: number, word: number): number {
 
 function digestNumber(value: number): number {
   if ((value | 0) === value) return Math.imul(value ^ 0x6e756d, 0x85ebca6b);
-  // Engines and machines differ in the bits of a not-a-number.
+  // The bit pattern of NaN differs between engines and CPUs.
   if (Number.isNaN(value)) return 0x4e614e;
   scratch[0] = value;
   return mix(scratchWords[0]!, scratchWords[1]!);

@@ -1,25 +1,29 @@
 import type { Trace, TraceRow } from './trace.ts';
 
-/** The first row at which two traces differ; a side is null when its trace had already ended. */
+/**
+ * The first row at which two traces differ. `left` or `right` is null if that trace had already
+ * ended.
+ */
 export interface Divergence {
-  /** The event in which it happened. */
+  /** The number of the event that contains the row. */
   readonly event: number;
-  /** Its number, the same in both traces: all rows before it are equal. */
+  /** The index of the row in both traces. All earlier rows are equal. */
   readonly row: number;
   readonly left: TraceRow | null;
   readonly right: TraceRow | null;
 }
 
 /**
- * Where two runs part: bisection over the checkpoints of their hashes, then row by row. Both traces must have kept their
- * rows (level `events` or `full`): a RangeError otherwise. Null when they are equal.
+ * Finds the first row at which two traces differ, by bisecting their hash checkpoints and then
+ * comparing rows. Returns null if the traces are equal.
+ * @throws RangeError if the traces differ and one was recorded at level `off`.
  */
 export function firstDivergence(left: Trace, right: Trace): Divergence | null {
   if (left.hash() === right.hash() && left.rows === right.rows) return null;
   for (const { level } of [left, right])
     if (level === 'off')
       throw new RangeError(
-        "two runs differ, but a trace kept no rows to find the place: run both with trace level 'events'",
+        "the runs differ, but a trace has no rows to compare: run both with trace level 'events'",
       );
   const from = left.firstRowOf(lastEqualCheckpoint(left, right) + 1);
   for (let index = from; index < Math.max(left.keptRows(), right.keptRows()); index += 1) {
@@ -32,13 +36,13 @@ export function firstDivergence(left: Trace, right: Trace): Divergence | null {
   return null;
 }
 
-/** The last event at which both hashes were still equal, by bisection; 0 when there is none. */
+/** Returns the last checkpoint event at which both hashes are equal, or 0 if there is none. */
 function lastEqualCheckpoint(left: Trace, right: Trace): number {
   const a = left.checkpoints();
   const b = right.checkpoints();
   let low = 0;
   let high = Math.min(a.length, b.length);
-  // Once the hashes differ they stay different: the first differing checkpoint is found by halving.
+  // Binary search works because rolling hashes stay different once they have diverged.
   while (low < high) {
     const middle = (low + high) >> 1;
     if (a[middle]!.hash === b[middle]!.hash) low = middle + 1;

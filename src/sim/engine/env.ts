@@ -18,25 +18,32 @@ export interface Message {
  * `env.sleepAsync()` and `env.callAsync()`. Run such nodes with `simulateAsync()` or `simTest()`.
  */
 export interface NodeProgram {
-  /** Called once when the incarnation starts, first boot or restart; recover from `env.disk` here. */
+  /**
+   * Called once per incarnation, on the first boot and on each restart. Recover state from
+   * `env.disk` here.
+   */
   onStart?(): unknown;
   /**
-   * A message arrived. `replyTo` is 0 for a one-way message, else the request's number: answer it with
-   * `env.reply(from, replyTo, answer)`, now or later.
+   * Called when a message arrives. `replyTo` is 0 for a one-way message. Otherwise it identifies a
+   * request, which you can respond to now or later with `env.reply(from, replyTo, response)`.
    */
   onMessage?(from: NodeId, message: Message, replyTo: number): unknown;
   /**
-   * A message found the node's line full, where it has a capacity: it is not worked on. Say so at once, or let it be lost, as
-   * without this method.
+   * Called instead of `onMessage` when the node has a `capacity` and its queue is full. Reply here
+   * to reject the request. By default the message is dropped silently.
    */
   onQueueFull?(from: NodeId, message: Message, replyTo: number): unknown;
-  /** The named timer fired; it is no longer set. */
+  /** Called when the named timer fires. Timers fire once, so set it again to repeat it. */
   onTimer?(name: string): unknown;
-  /** An `env.disk.sync(token)` came to its end: `error` is null when everything written before it is durable. */
+  /**
+   * Called when `env.disk.sync(token)` completes. If `error` is null, all writes before that call
+   * are durable.
+   */
   onSynced?(token: number, error: DiskError | null): unknown;
   /**
-   * The process is asked to end (SIGTERM): put things in order, then `env.exit`. Without this method it ends at once; one that
-   * never does is killed when the fault's time is over.
+   * Called on SIGTERM. Shut down gracefully and then call `env.exit()`. Without this method, the
+   * process exits immediately. A process that does not exit is killed when the fault's time limit
+   * expires.
    */
   onStop?(): unknown;
 }
@@ -59,19 +66,28 @@ export const TORN_RECORD: unique symbol = Symbol('torn record');
  * loss only after a later sync has completed.
  */
 export interface Disk {
-  /** Nothing was ever synced here: whoever runs the machine sets it up anew, as before its first boot. */
+  /**
+   * True if nothing has ever been synced to this disk, so the node must initialize it as on its
+   * first boot.
+   */
   readonly isNew?: boolean;
-  /** The file's records as a process would read them now; an absent file is empty. Do not change the array. */
+  /**
+   * Returns the records of a file, including unsynced ones. A missing file is empty. Do not modify
+   * the array.
+   */
   read(file: string): readonly unknown[];
-  /** Adds one record at the file's end. */
+  /** Appends one record to a file, creating the file if necessary. */
   append(file: string, record: unknown): void;
-  /** Keeps the first `length` records. */
+  /** Truncates a file to its first `length` records. */
   truncate(file: string, length: number): void;
-  /** Replaces the whole file by one record (write a new file, rename over the old one). */
+  /** Atomically replaces a file with a single record, like writing a new file and renaming it. */
   put(file: string, record: unknown): void;
-  /** Removes the file. */
+  /** Deletes a file. */
   remove(file: string): void;
-  /** Makes everything written so far durable; `onSynced(token, error)` tells when. Several may be under way; they end in order. */
+  /**
+   * Starts an fsync of all writes so far, and calls `onSynced(token, error)` when it completes.
+   * Concurrent syncs complete in the order in which they were started.
+   */
   sync(token: number): void;
 }
 
@@ -82,7 +98,10 @@ export interface Disk {
 export type CallResult<M extends Message = Message> =
   { readonly ok: true; readonly message: M } | { readonly ok: false; readonly reason: 'timeout' };
 
-/** What a generator task yields to the scheduler; made only by `env.sleep` and `env.call`. */
+/**
+ * A value that a generator task yields to the scheduler. Only `env.sleep()` and `env.call()` create
+ * one.
+ */
 export type TaskStep =
   | { readonly kind: 'sleep'; readonly delayUs: number }
   | {
@@ -110,33 +129,60 @@ export type Task<T = void> = Generator<TaskStep, T, unknown>;
 export interface NodeEnv {
   readonly id: NodeId;
   readonly name: string;
-  /** How many nodes the topology has, clients included; ids are 0..nodeCount-1. */
+  /**
+   * The number of nodes in the topology, including clients. Node ids range from 0 to
+   * `nodeCount - 1`.
+   */
   readonly nodeCount: number;
-  /** 1 for the first boot, one more after each restart. */
+  /** The boot count: 1 on the first boot, and one more after each restart. */
   readonly incarnation: number;
   readonly disk: Disk;
 
   nameOf(id: NodeId): string;
-  /** This node's wall clock in µs; it may be wrong, drift, jump either way and freeze. */
+  /**
+   * Returns the node's wall clock in microseconds. Faults can make it drift, freeze, or jump in
+   * either direction.
+   */
   wallUs(): number;
-  /** This node's monotonic clock in µs: never goes back; may drift or freeze. Timers follow it. */
+  /**
+   * Returns the node's monotonic clock in microseconds. It never goes backward, but can drift or
+   * freeze. Timers use this clock.
+   */
   monotonicUs(): number;
-  /** The stream `node/<name>/<purpose>`; the same object every time, also in later incarnations. */
+  /**
+   * Returns the seeded random stream `node/<name>/<purpose>`. The same purpose always gives the
+   * same stream, even after a restart.
+   */
   random(purpose: string): RandomStream;
 
-  /** Sends one way; may be lost, delayed, duplicated, reordered. Sending to oneself goes through the loopback link. */
+  /**
+   * Sends a one-way message, which may be dropped, delayed, duplicated or reordered. A message to
+   * the node itself uses a loopback link.
+   */
   send<M extends Message>(to: NodeId, message: M): void;
-  /** Answers the request `replyTo` that came from `to`. */
+  /**
+   * Sends the response to a request. Pass the `from` and `replyTo` values that `onMessage`
+   * received.
+   */
   reply<M extends Message>(to: NodeId, replyTo: number, message: M): void;
-  /** Sets (or moves) the named timer; it fires `delayUs` of the monotonic clock from now. Data, not a closure. */
+  /**
+   * Sets or resets the named timer. `onTimer(name)` is called after `delayUs` on the monotonic
+   * clock.
+   */
   setTimer(name: string, delayUs: number): void;
   cancelTimer(name: string): void;
 
-  /** Runs a generator task until it ends or the incarnation does. An exception in it is this node's crash. */
+  /**
+   * Runs a generator task until it returns or the node crashes. An uncaught exception in it crashes
+   * the node.
+   */
   spawn(task: Task<unknown>): void;
-  /** In a task: `yield* env.sleep(us)`. */
+  /** Suspends a generator task for `delayUs`. Use it as `yield* env.sleep(delayUs)`. */
   sleep(delayUs: number): Task;
-  /** In a task: sends a request and waits for its reply, at most `timeoutUs`. */
+  /**
+   * Sends a request from a generator task and waits up to `timeoutUs` for the response. Use it with
+   * `yield*`.
+   */
   call<M extends Message = Message>(
     to: NodeId,
     message: Message,
@@ -144,13 +190,14 @@ export interface NodeEnv {
   ): Task<CallResult<M>>;
 
   /**
-   * Runs an async function as a task; the world must be driven by `Simulation.runAsync`. It may await nothing but
-   * `sleepAsync` and `callAsync`: any other promise settles in real time.
+   * Runs an async function as a task. This requires `simulateAsync()` or `Simulation.runAsync()`.
+   * The task may await only `sleepAsync()` and `callAsync()`, because any other promise would
+   * settle in real time.
    */
   spawnAsync(task: () => Promise<unknown>): void;
-  /** In an async task: `await env.sleepAsync(us)`. */
+  /** Suspends an async task for `delayUs`. Use it as `await env.sleepAsync(delayUs)`. */
   sleepAsync(delayUs: number): Promise<void>;
-  /** In an async task: as {@link call}. */
+  /** The version of {@link call} for async tasks. */
   callAsync<M extends Message = Message>(
     to: NodeId,
     message: Message,
@@ -158,13 +205,19 @@ export interface NodeEnv {
   ): Promise<CallResult<M>>;
 
   /**
-   * Ends this process on purpose, as after a failed sync; nothing after the call runs. Unlike an exception it is no failure
-   * of the code. A fault that led to it starts the node again when it ends.
+   * Exits the process deliberately, for example after a failed sync. Unlike an exception, this does
+   * not count as a bug. If a fault caused the exit, the node is restarted when that fault ends.
    */
   exit(reason: string): never;
 
-  /** Notes a change of state that others may wait for (`when: { mark: leader, node: n1 }`) and the story shows. Hashed. */
+  /**
+   * Records a named event, which appears in the timeline and can trigger faults
+   * (`when: { mark: leader, node: n1 }`). Marks are part of the trace hash.
+   */
   mark(name: string, detail?: Readonly<Record<string, unknown>>): void;
-  /** A line for the story. Not hashed, and not even built when nobody reads it. */
+  /**
+   * Adds a log line to the timeline. It is not part of the trace hash, and `text` is only called
+   * when a full trace is recorded.
+   */
   log(text: () => string): void;
 }

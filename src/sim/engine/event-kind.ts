@@ -1,37 +1,52 @@
-/** The kinds of trace row. The first group are events (dispatched by the loop, counted); the rest happen inside one. */
+/**
+ * The kinds of trace rows. Kinds below `FIRST_INNER_KIND` are events, which the loop dispatches and
+ * counts. The others occur within an event.
+ */
 
-/** A node boots: first start or restart. */
+/** A node boots, either for the first time or after a crash. */
 export const START = 1;
-/** A message reaches its node. `peer` is the sender, `a` the call number (0 one-way, negative a reply). */
+/**
+ * A message is delivered. `peer` is the sender, and `a` is the call number (0 for one-way, negative
+ * for a response).
+ */
 export const DELIVER = 2;
-/** A named timer fires. `a` is the timer's number on its node. */
+/** A named timer fires. `a` is the timer's id on its node. */
 export const TIMER = 3;
-/** A sleeping task wakes, or its call timed out. `a` is the task's number. */
+/** A task finishes sleeping, or its call times out. `a` is the task's id. */
 export const WAKE = 4;
-/** A disk sync ends. `a` is the token. */
+/** A disk sync completes. `a` is the token. */
 export const SYNCED = 5;
-/** Something outside the nodes acts: a fault, a script step, a workload. `peer` is -1. */
+/**
+ * An action outside the nodes runs, such as a fault, a script step or the workload. `peer` is -1.
+ */
 export const CONTROL = 6;
-/** The next thing in the buffers of a resumed node reaches it. Only in the queue: its row is of the kind that waited. */
+/**
+ * A resumed node receives its next buffered event. The trace records the kind of that event
+ * instead.
+ */
 export const HANDOVER = 7;
-/** The next message piled up on an unclogged link arrives. Only in the queue, as {@link HANDOVER}. */
+/** An unclogged link delivers its next held message. The trace records the delivery instead. */
 export const RELEASE = 8;
-/** A process has computed for `a` µs, and now does something or is free again. */
+/**
+ * A process has used `a` microseconds of CPU time, and now performs a side effect or becomes idle.
+ */
 export const BUSY = 9;
-/** A node with a capacity has worked on a message. Only in the queue: its row is that of the delivery. */
+/** The service time of a queued message ends. The trace records the delivery instead. */
 export const SERVED = 10;
 
-/** A call of the file system is made and answered. Its payload names the call. */
+/** An asynchronous file system call runs and completes. The payload is the name of the call. */
 export const FILE = 13;
-/** A kernel tells its process something of a socket. `a` is the number of the connection, or the port. */
+/**
+ * The kernel notifies a process about a socket. `a` is the connection number or the listening port.
+ */
 export const SOCKET = 14;
-/** A kernel's timer for a connection: a segment is sent again, or whether the other end is there is asked. */
+/** A TCP retransmission or keep-alive timer fires. */
 export const TCP_TIMER = 15;
 
-/** Kinds at or above this are not events of their own but rows inside the event that caused them. */
+/** Kinds from this value on are rows within an event, not events themselves. */
 export const FIRST_INNER_KIND = 16;
 export const SEND = 16;
-/** A message is lost. `a` is the reason, see {@link DROP_REASONS}. */
+/** A message is dropped. `a` is an index into {@link DROP_REASONS}. */
 export const DROP = 17;
 export const MARK = 18;
 export const CRASH = 19;
@@ -44,14 +59,17 @@ export const COMPLETE = 25;
 export const DUPLICATE = 26;
 export const CLOCK = 27;
 export const POWER_LOSS = 28;
-/** In its `a`, where else the number of lost writes stands: everything went, or an earlier state came back. */
+/**
+ * In a `POWER_LOSS` row, `a` is the number of lost writes or one of these: the disk was wiped, or
+ * restored from a backup.
+ */
 export const DISK_LOST = -1;
 export const DISK_RESTORED = -2;
 
-/** A line that an unmodified program prints. */
+/** A simulated Node.js process prints a line. */
 export const PRINT = 29;
 
-/** An unmodified program changes its files. The payload says how. */
+/** A simulated Node.js process modifies a file. The payload describes the change. */
 export const FILE_CHANGE = 30;
 
 export const KIND_NAMES: Readonly<Record<number, string>> = {
@@ -82,7 +100,7 @@ export const KIND_NAMES: Readonly<Record<number, string>> = {
   [FILE_CHANGE]: 'file-change',
 };
 
-/** Why a message was lost; a DROP row's `a` indexes this list. */
+/** The reasons for dropping a message, indexed by the `a` of a `DROP` row. */
 export const DROP_REASONS = [
   'loss',
   'burst loss',

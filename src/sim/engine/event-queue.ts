@@ -3,49 +3,52 @@ import { CHECK_INVARIANTS, invariant } from './invariant.ts';
 import type { WakeLane } from './wake-lane.ts';
 
 /**
- * The pending events, in one total order: virtual time, then the tie-break number given at `push`. An event's fields sit in
- * parallel arrays under a slot number, so that neither pushing nor popping allocates. Read the fields of the popped slot, then
- * `release` it.
+ * A priority queue of pending events, ordered by virtual time and then by the tie-breaker passed to
+ * `push`. Event fields are stored in parallel arrays indexed by slot, so `push` and `pop` do not
+ * allocate. Read the fields of a popped slot, then `release` it.
  *
- * Most events come soon, as messages do: for these there is a wheel of short spans of time, each with its events in order, in
- * which a place is found at once. The others wait in a binary heap, and so do those that find their span crowded.
+ * Most events are due soon, and go into a timing wheel with a sorted list per span of time. Events
+ * beyond the wheel, or whose span is crowded, go into a binary heap.
  * @internal
  */
 export class EventQueue {
   size = 0;
-  /** Fields of a slot; valid from `push` to `release`. */
+  /** The event fields by slot. They are valid from `push` until `release`. */
   kind: Uint8Array = new Uint8Array(INITIAL_CAPACITY);
   node: Int32Array = new Int32Array(INITIAL_CAPACITY);
   peer: Int32Array = new Int32Array(INITIAL_CAPACITY);
   a: Int32Array = new Int32Array(INITIAL_CAPACITY);
   digest: Int32Array = new Int32Array(INITIAL_CAPACITY);
   payload: unknown[] = new Array<unknown>(INITIAL_CAPACITY).fill(undefined);
-  /** Those that others follow when they have had their turn. */
+  /**
+   * If the event is the head of a timeout queue, that queue. Its next entry is pushed when this one
+   * is popped.
+   */
   readonly lane: (WakeLane | undefined)[] = new Array<undefined>(INITIAL_CAPACITY).fill(undefined);
-  /** The trace row that led to the event; set by whoever wants it kept. */
+  /** The trace row that caused the event. Callers set it only when the trace stores rows. */
   cause: Int32Array = new Int32Array(INITIAL_CAPACITY);
 
   #capacity = INITIAL_CAPACITY;
   #free = new Int32Array(INITIAL_CAPACITY);
   #freeCount = 0;
-  /** By slot. */
+  /** The sort keys by slot. */
   #time = new Float64Array(INITIAL_CAPACITY);
   #tie = new Float64Array(INITIAL_CAPACITY);
-  /** By slot: who comes next in the same span; after the last one the first. */
+  /** The next slot in the same span. Each span is a circular linked list. */
   #next = new Int32Array(INITIAL_CAPACITY);
-  /** By span: the slot of the last event in it and one more, 0 for none. */
+  /** For each span, the slot of its last event plus 1, or 0 if the span is empty. */
   readonly #lasts = new Int32Array(SPANS);
-  /** A bit for each span that has events, and one for each word of such bits. */
+  /** A two-level bitmap of non-empty spans: one bit per span, and one bit per word of those. */
   readonly #taken = new Int32Array(SPANS / 32);
   #takenWords = 0;
-  /** The number of the span that time has got to, counted from time 0; the wheel holds it and those after it. */
+  /** The current span, counted from time 0. The wheel covers `SPANS` spans from this one. */
   #span = 0;
-  /** Slots of the heap. */
+  /** The binary heap, as slots. */
   #heap = new Int32Array(INITIAL_CAPACITY);
-  /** Their times, and Infinity where the heap has ended. */
+  /** The times of the heap's entries, followed by Infinity as a sentinel. */
   #heapTime = new Float64Array(INITIAL_CAPACITY + 1).fill(Infinity);
   #heapSize = 0;
-  /** The slot of the next event, -1 when it has to be looked for. */
+  /** The cached slot of the next event, or -1 if it must be recomputed. */
   #first = -1;
 
   constructor() {
@@ -53,14 +56,14 @@ export class EventQueue {
       this.#free[this.#freeCount++] = slot;
   }
 
-  /** The time of the next event, or Infinity. */
+  /** Returns the time of the next event, or Infinity if the queue is empty. */
   nextTimeUs(): number {
     if (this.size === 0) return Infinity;
     if (this.#first < 0) this.#first = this.#findFirst();
     return this.#time[this.#first]!;
   }
 
-  /** Returns the slot of the new event. */
+  /** Adds an event and returns its slot. */
   push(
     timeUs: number,
     tie: number,
@@ -71,7 +74,8 @@ export class EventQueue {
     digest: number,
     payload: unknown,
   ): number {
-    // Not `size`: while an event is handled its slot is out of the queue and not free either.
+    // `size` cannot be used here, because the slot of the event being handled is neither queued nor
+    // free.
     if (this.#freeCount === 0) this.#grow();
     const slot = this.#free[--this.#freeCount]!;
     this.kind[slot] = kind;
@@ -88,7 +92,7 @@ export class EventQueue {
     return slot;
   }
 
-  /** False when the event is no matter of the wheel. */
+  /** Returns false if the event is beyond the wheel or its span is too crowded. */
   #addToWheel(slot: number, timeUs: number): boolean {
     const span = Math.floor(timeUs / SPAN_US);
     const ahead = span - this.#span;
@@ -129,7 +133,7 @@ export class EventQueue {
     return far >= 0 && this.#isBefore(far, near) ? far : near;
   }
 
-  /** The place of the first span from now on that has events, -1 for none. */
+  /** Returns the wheel index of the first non-empty span from now on, or -1 if there is none. */
   #firstTaken(): number {
     const words = this.#takenWords;
     if (words === 0) return -1;
@@ -137,7 +141,7 @@ export class EventQueue {
     const word = now >> 5;
     const rest = this.#taken[word]! & (-1 << (now & 31));
     if (rest !== 0) return (word << 5) + lowestBit(rest);
-    // Round the wheel: the words after this one, then all from the first one on.
+    // Search the later words first, then wrap around.
     const later = words & (-2 << word);
     const found = lowestBit(later === 0 ? words : later);
     return (found << 5) + lowestBit(this.#taken[found]!);
@@ -202,7 +206,7 @@ export class EventQueue {
     slots[hole] = slot;
   }
 
-  /** Removes the first one; the last one sinks from there to its place. */
+  /** Removes the root of the heap, and sifts the last entry down from there. */
   #takeFromHeap(): void {
     const time = this.#heapTime;
     const slots = this.#heap;
@@ -215,7 +219,7 @@ export class EventQueue {
     for (let child = 1; child < size; child = 2 * hole + 1) {
       const leftTime = time[child]!;
       const rightTime = time[child + 1]!;
-      // Added, not branched to: no processor can foretell which of the two comes first.
+      // Use arithmetic instead of a branch, because the CPU cannot predict which child is smaller.
       child += Number(rightTime < leftTime);
       if (
         rightTime === leftTime &&
@@ -235,14 +239,17 @@ export class EventQueue {
     slots[hole] = slot;
   }
 
-  /** Gives the slot back; its payload is dropped. */
+  /** Frees a slot and drops the reference to its payload. */
   release(slot: number): void {
     this.payload[slot] = undefined;
     this.kind[slot] = FREE;
     this.#free[this.#freeCount++] = slot;
   }
 
-  /** Puts all events into `into` from `at` on, for {@link replaceBy}; returns where they end. Not while an event is handled. */
+  /**
+   * Saves all events into `into` from index `at`, for {@link replaceBy}, and returns the end index.
+   * Do not call this while an event is being handled.
+   */
   copyTo(into: unknown[], at: number): number {
     let end = at;
     for (let slot = 0; slot < this.#capacity; slot += 1) {
@@ -262,7 +269,10 @@ export class EventQueue {
     return end;
   }
 
-  /** From now on holds the events that were copied to `from`, and no others. Not while an event is handled. */
+  /**
+   * Replaces all events with those that {@link copyTo} saved. Do not call this while an event is
+   * being handled.
+   */
   replaceBy(from: readonly unknown[], start: number, end: number): void {
     while (this.size > 0) {
       const slot = this.pop();
@@ -318,15 +328,15 @@ function lowestBit(bits: number): number {
   return 31 - Math.clz32(bits & -bits);
 }
 
-/** The kind of a slot without an event. */
+/** The kind of an unused slot. */
 const FREE = 0;
-/** On the wheel, which has a word of 32 bits for the words of 32 spans. */
+/** Number of spans in the wheel. The two-level bitmap allows at most 32 * 32. */
 const SPANS = 1024;
 const SPAN_US = 64;
-/** So many events are passed in search of a place in a span. */
+/** Maximum number of events to scan when inserting into a span. */
 const CROWD = 16;
 const INITIAL_CAPACITY = 32;
-/** Who needs more than that needs much more: to grow takes as long as many events. */
+/** The first growth step is large, because growing costs as much as handling many events. */
 const NEXT_CAPACITY = 128;
-/** Of an event, in {@link EventQueue.copyTo}. */
+/** Number of values per event in {@link EventQueue.copyTo}. */
 const COPIED_FIELDS = 10;

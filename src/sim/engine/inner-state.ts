@@ -1,10 +1,11 @@
 /**
- * Under this name a class tells what it keeps in private fields, as far as that decides what it does next, so that whoever
- * compares states sees it; public and protected fields are seen anyway. A subclass adds its own to its parent's.
+ * The key of a method that exposes the private fields that determine an object's behavior, so that
+ * state comparison can include them. Public and protected fields are included automatically. A
+ * subclass must add its own fields to those of its parent.
  */
 export const INNER_STATE: unique symbol = Symbol('inner state');
 
-/** A state that can be compared with others, although it has private fields. */
+/** An object that exposes its private state for comparison. */
 export interface WithInnerState {
   [INNER_STATE](): unknown;
 }

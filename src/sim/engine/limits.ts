@@ -1,26 +1,29 @@
-/** A program does not come to the end of one event: the run cannot go on, and nobody knows what would have come of it. */
+/**
+ * Thrown when a program does not return from an event handler. The run cannot continue, and its
+ * result is unknown.
+ */
 export class EndlessEventError extends Error {
   constructor(message: string) {
     super(message);
     this.name = 'EndlessEventError';
-    // It was broken off from outside: no frame of the stack would be the program's.
+    // The program was interrupted from outside, so no frame of this stack belongs to it.
     this.stack = `${this.name}: ${message}`;
   }
 }
 
 /** A feature that simulated code used and that splitbrain does not simulate. */
 export interface UnsupportedFeature {
-  /** The node that asked for it. */
+  /** The name of the node that used the feature. */
   readonly node: string;
-  /** The command, option, flag or API, as the user would search for it: `worker_threads.Worker`. */
+  /** The command, option, flag or API, in searchable form, such as `worker_threads.Worker`. */
   readonly feature: string;
-  /** Full sentences: who used what and where, and what to do instead. */
+  /** A message that says which feature was used, where, and what to do instead. */
   readonly message: string;
 }
 
 /** A caveat that is shown in the summary of a run. It does not change the verdict. */
 export interface RunNote {
-  /** A stable name for programs and tests: `native-add-on`. */
+  /** A stable identifier for programs and tests, such as `native-add-on`. */
   readonly kind: string;
   readonly message: string;
 }

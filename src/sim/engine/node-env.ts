@@ -8,8 +8,8 @@ import { CallStep, SleepStep } from './tasks.ts';
 const NO_DETAIL: Readonly<Record<string, unknown>> = Object.freeze({});
 
 /**
- * The {@link NodeEnv} of one incarnation. Once the host has another env, this one's effects are
- * refused silently.
+ * The {@link NodeEnv} of one incarnation. After that incarnation has ended, its methods have no
+ * effect.
  * @internal
  */
 export class IncarnationEnv implements NodeEnv {
@@ -19,13 +19,13 @@ export class IncarnationEnv implements NodeEnv {
   readonly incarnation: number;
   readonly disk: Disk;
   readonly #host: NodeHost;
-  /** By purpose: to put the whole name together takes longer than to draw. */
+  /** Caches streams by purpose, because building the full name costs more than drawing a number. */
   readonly #streams = new Map<string, RandomStream>();
 
-  /** The machine on which a process runs: for what stands beneath it, not for the process itself. */
+  /** Returns the machine behind an env. This is for simulator internals, not for node code. */
   static hostOf(env: NodeEnv): NodeHost {
     if (!(env instanceof IncarnationEnv))
-      throw new TypeError('expected the env that a node was given, not one made of it');
+      throw new TypeError('expected the original env that was passed to the node, not a copy or wrapper');
     return env.#host;
   }
 
@@ -68,7 +68,7 @@ export class IncarnationEnv implements NodeEnv {
     const host = this.#host;
     if (!(replyTo > 0))
       throw new RangeError(
-        `reply to call ${replyTo}: expected the positive replyTo that onMessage got (0 means one-way)`,
+        `env.reply(): replyTo is ${replyTo}, but must be the positive number that onMessage received (0 means a one-way message)`,
       );
     if (host.env === this) host.simulation.transport.send(host.id, to, message, -replyTo);
   }
@@ -137,7 +137,7 @@ export class IncarnationEnv implements NodeEnv {
   }
 }
 
-/** Whether a node is called `name`, or `name` and a number: `c` means c1, c2, ... */
+/** Whether `node` is `name`, or `name` followed by a number. For example, `c` matches c1 and c2. */
 export function isCalled(node: string, name: string): boolean {
   return node === name || (node.startsWith(name) && /^\d+$/.test(node.slice(name.length)));
 }

@@ -11,20 +11,23 @@ import type { Simulation } from './simulation.ts';
 import { TaskRunner, type RunningTask } from './tasks.ts';
 import { NamedTimers } from './timers.ts';
 
-/** `paused`: alive but not scheduled (SIGSTOP, a long garbage collection); what arrives waits in its buffers. */
+/**
+ * The status of a node. A `paused` node is alive but not running, as after SIGSTOP or in a long
+ * garbage collection, and its events are buffered.
+ */
 export type NodeStatus = 'down' | 'up' | 'paused';
 
-/** How an error got past the program, in Node's words. */
+/** The way in which an error escaped the program, named after the Node.js `process` event. */
 export type UncaughtOrigin = 'uncaughtException' | 'unhandledRejection';
 
-/** An event that came while its node could not take it. */
+/** An event that was buffered because its node was paused or busy. */
 export interface BacklogEvent {
   readonly kind: number;
   readonly peer: number;
   readonly a: number;
   readonly digest: number;
   readonly payload: unknown;
-  /** The trace row that led to it. */
+  /** The trace row that caused the event. */
   readonly cause: number;
 }
 
@@ -42,7 +45,10 @@ export interface ProgramLoop {
   resume(pausedAtUs: number): void;
 }
 
-/** A machine: it outlives its incarnations and keeps what a machine keeps (clock, call numbers, its name). */
+/**
+ * A simulated machine. It keeps the state that outlives a crash of its process: its name, clock and
+ * call counter.
+ */
 export class NodeHost {
   readonly simulation: Simulation;
   readonly id: NodeId;
@@ -52,27 +58,35 @@ export class NodeHost {
   incarnation = 0;
   program: NodeProgram | null = null;
   env: IncarnationEnv | null = null;
-  /** A fault keeps the machine down: a start finds it without power. */
+  /** Whether a fault holds the machine down, so that attempts to start it have no effect. */
   keptDown = false;
-  /** What arrives must wait: the node is paused or computes, or earlier arrivals still wait. */
+  /** Whether new events must be buffered, because the node is paused or busy or has a backlog. */
   buffering = false;
-  /** Null: what arrives reaches the program at once, however much it is. */
+  /**
+   * The capacity limit in front of the program. If null, every message is delivered immediately.
+   */
   intake: Intake | null = null;
-  /** How far its code is ahead of the world, since it computes within the event under way. */
+  /**
+   * The CPU time that the process has used in the current event, by which it is ahead of simulated
+   * time.
+   */
   aheadUs = 0;
-  /** Whether the program itself takes what nobody caught; it is asked before it crashes for that. */
+  /** The program's handler for uncaught errors. If it returns true, the node does not crash. */
   onUncaught?:
     ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean) | undefined =
     undefined;
-  /** Told after each event of a program that lives by notices, when its ticks and promise jobs have run. */
+  /** Called after each socket or file event, once its ticks and promise jobs have run. */
   onQuiet?: (() => void) | undefined = undefined;
-  /** What its program has in place of the host's globals; absent: nothing, and it must not use those. */
+  /**
+   * The program's replacements for the real globals. Without them, using the real clock or I/O is
+   * an error.
+   */
   ownGlobals?: object | undefined = undefined;
   /** @deprecated Always undefined: each process has its own built-in objects. */
   declare readonly additions?: { within(work: () => void): void } | undefined;
-  /** Absent: nobody on this machine talks over TCP. */
+  /** The machine's TCP stack. Undefined if the simulation does not use TCP. */
   sockets?: SocketFaults | undefined = undefined;
-  /** Absent: waiting events are delivered in the order of their arrival. */
+  /** The program's event loop. If undefined, buffered events are delivered in arrival order. */
   loop?: ProgramLoop | undefined = undefined;
   timers: NamedTimers;
   tasks: TaskRunner;
@@ -81,7 +95,7 @@ export class NodeHost {
   #calls = 0;
   #pausedAtUs = 0;
   #backlog: BacklogEvent[] = [];
-  /** While it was paused. */
+  /** Whether a SIGTERM arrived while the process was paused or busy. */
   #askedToStop = false;
   #computing: Computing | null = null;
 
@@ -96,22 +110,22 @@ export class NodeHost {
     this.asyncTasks = new AsyncTasks(this);
   }
 
-  /** As its status says, in less time: asked of every event. */
+  /** Equivalent to `status === 'down'` but faster, because it is checked for every event. */
   get isDown(): boolean {
     return this.env === null;
   }
 
-  /** True time, as far as its code has got. */
+  /** The true time as the process sees it, including the CPU time used in the current event. */
   get nowUs(): number {
     return this.simulation.nowUs + this.aheadUs;
   }
 
-  /** It is still busy with an event that came earlier. */
+  /** Whether the process is still busy with an earlier event. */
   get isComputing(): boolean {
     return this.#computing !== null && this.aheadUs === 0;
   }
 
-  /** Its code, which runs now, takes so long for what it does. */
+  /** Charges `forUs` of CPU time to the code that is running now. */
   compute(forUs: number): void {
     if (forUs <= 0) return;
     const { simulation } = this;
@@ -123,13 +137,18 @@ export class NodeHost {
     this.aheadUs += forUs;
   }
 
-  /** Does what its code asks for, when the world has got to where that is. */
+  /**
+   * Runs `action` when simulated time has caught up with the CPU time that the process has used.
+   */
   whenThere(action: () => void): void {
     if (this.aheadUs === 0 || this.#computing === null) action();
     else this.#computing.add(action);
   }
 
-  /** The event in which it computed is over: it is busy until the world has got there. */
+  /**
+   * Ends an event in which the process used CPU time. It stays busy until simulated time has caught
+   * up.
+   */
   endOfEvent(): void {
     const computing = this.#computing;
     if (this.status !== 'down' && computing !== null) {
@@ -153,7 +172,10 @@ export class NodeHost {
     this.buffering = this.#backlog.length > 0;
   }
 
-  /** The number of a new call; never reused, so that a late reply finds nobody, not somebody else. */
+  /**
+   * Returns a new call number. Numbers are never reused, so a late response cannot match another
+   * call.
+   */
   nextCall(): number {
     this.#calls += 1;
     return this.#calls;
@@ -163,7 +185,7 @@ export class NodeHost {
     return this.status === 'down' && !this.keptDown;
   }
 
-  /** Boots a new incarnation; does nothing unless {@link canBoot}. Call it from a START event. */
+  /** Boots a new incarnation if {@link canBoot} allows it. Call this from a `START` event. */
   boot(): void {
     if (!this.canBoot()) return;
     this.status = 'up';
@@ -184,11 +206,13 @@ export class NodeHost {
     }
   }
 
-  /** Ends the incarnation. What the disk keeps is the cause's business (see DiskArray.powerLoss). */
+  /**
+   * Ends the incarnation. The caller decides what happens to the disk (see `DiskArray.powerLoss`).
+   */
   crash(cause: CrashCause, reason: string = cause): void {
     if (this.status === 'down') return;
     this.status = 'down';
-    // What it did before it ended itself stays.
+    // A kill cancels deferred side effects. They remain if the process exits in the current event.
     if (this.#computing !== null && this.aheadUs === 0) this.#computing.isVoid = true;
     if (this.aheadUs === 0) this.#computing = null;
     this.program = null;
@@ -202,7 +226,10 @@ export class NodeHost {
     simulation.observer?.onNodeChange?.(this.id, 'crash');
   }
 
-  /** SIGTERM: a program that has to put things in order first ends itself. A paused or busy one hears of it when it goes on. */
+  /**
+   * Sends SIGTERM. The program's `onStop` handles it, or else the process exits. A paused or busy
+   * process receives it when it continues.
+   */
   askToStop(): void {
     this.#askedToStop = this.status === 'paused' || this.isComputing;
     if (this.status !== 'up' || this.#askedToStop) return;
@@ -223,7 +250,7 @@ export class NodeHost {
     this.simulation.observer?.onNodeChange?.(this.id, 'pause');
   }
 
-  /** Lets a paused node go on: everything that waited reaches it now, in the order it came. */
+  /** Resumes a paused node and delivers its buffered events. */
   resume(): void {
     if (this.status !== 'paused') return;
     this.status = 'up';
@@ -239,20 +266,26 @@ export class NodeHost {
     if (this.#askedToStop) this.askToStop();
   }
 
-  /** Keeps an event that came while {@link buffering}. */
+  /** Adds an event to the backlog while {@link buffering} is true. */
   hold(kind: number, peer: number, a: number, digest: number, payload: unknown): void {
     const cause = this.simulation.trace.lastCause;
     this.#backlog.push({ kind, peer, a, digest, payload, cause });
     if (this.status === 'up' && !this.isComputing) this.#scheduleHandover();
   }
 
-  /** Every handover takes the oldest, whatever the order of ties: buffers do not reorder. */
+  /**
+   * Schedules the delivery of one buffered event. The event is chosen at delivery, so shuffled ties
+   * cannot reorder the backlog.
+   */
   #scheduleHandover(): void {
     const { simulation } = this;
     simulation.schedule(simulation.nowUs, HANDOVER, this.id, -1, 0, 0, undefined);
   }
 
-  /** Lets `take` act on the next event that waits; nothing, when the node was paused again or crashed meanwhile. */
+  /**
+   * Passes the next buffered event to `take`. Does nothing if the node has since paused, crashed or
+   * become busy.
+   */
   handOver(take: (waiting: BacklogEvent) => void): void {
     if (this.status !== 'up' || this.isComputing) return;
     const index = this.#backlog.length > 1 ? (this.loop?.pickNext(this.#backlog) ?? 0) : 0;
@@ -267,7 +300,7 @@ export class NodeHost {
     return this.status === 'paused';
   }
 
-  /** After any change of `clock`: what waits for the monotonic clock is scheduled anew. */
+  /** Reschedules timers and tasks. Call this after every change of `clock`. */
   clockChanged(): void {
     this.simulation.record(CLOCK, this.id, -1, 0, 0, undefined);
     if (this.status === 'down') return;
@@ -300,7 +333,7 @@ export class NodeHost {
     }
   }
 
-  /** The time of a task's wait is over. */
+  /** Resumes a task whose sleep or call timeout has expired. */
   wake(task: RunningTask): void {
     if (this.ownGlobals !== undefined) {
       this.act(() => {
@@ -325,13 +358,16 @@ export class NodeHost {
     }
   }
 
-  /** An async handler goes on after its first `await`: as a task of this node, before the next event. */
+  /**
+   * If a handler returned a promise, tracks it as a task of this node that continues before the
+   * next event.
+   */
   #follow(handler: string, answer: unknown): void {
     if (answer === undefined) return;
     if (answer instanceof Promise) this.asyncTasks.follow(`${this.name}.${handler}`, answer);
   }
 
-  /** Runs `action` as this node's own code: an exception in it is the node's crash. */
+  /** Runs `action` as code of this node, so that an exception in it crashes the node. */
   act(action: () => void): void {
     const { realm } = this.simulation;
     const outer = AmbientGuard.ownGlobals;
@@ -345,7 +381,10 @@ export class NodeHost {
     if (outer !== null) realm?.switchTo?.(outer);
   }
 
-  /** An exception left the node's code: the node crashes, the tool does not. Ambient access is no crash: it ends the run. */
+  /**
+   * Handles an exception that escaped the node's code by crashing the node. An `AmbientAccessError`
+   * is rethrown instead, and ends the run.
+   */
   fail(error: unknown, origin: UncaughtOrigin = 'uncaughtException', promise?: unknown): void {
     if (error instanceof AmbientAccessError) throw error;
     if (error instanceof ProcessExit) {

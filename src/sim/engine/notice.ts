@@ -2,21 +2,29 @@ import type { NodeHost } from './node-host.ts';
 import { settle } from './settle.ts';
 import type { Simulation } from './simulation.ts';
 
-/** What a kernel tells its process: an event of its own, which waits while the process is paused and is void when it has ended. */
+/**
+ * A notification from the simulated kernel to a process. It is delivered as a separate event, is
+ * buffered during a pause, and is discarded if the process has exited.
+ */
 export interface Notice {
-  /** With `number` what the trace knows of it. */
+  /** The name and number identify the notification in the trace. */
   readonly name: string;
   readonly number: number;
-  /** Its event has come: whether there still is something to tell. */
+  /**
+   * Called when the event is dispatched. Returns false if there is no longer anything to deliver.
+   */
   comesUp(): boolean;
   tell(): void;
 }
 
-/** Notices of one kind of event. What a process does in ticks and promise jobs because of one comes before the next event. */
+/**
+ * Schedules and delivers the notifications of one event kind. The ticks and promise jobs that a
+ * notification causes run before the next event.
+ */
 export class Notices {
   readonly #simulation: Simulation;
   readonly #kind: number;
-  /** For people: `a socket`. */
+  /** Describes the source in error messages, for example `socket I/O`. */
   readonly #source: string;
 
   constructor(simulation: Simulation, kind: number, source: string) {
@@ -51,14 +59,17 @@ export class Notices {
     host.act(() => {
       notice.tell();
     });
-    // Where it is impossible the simulation says so.
+    // If promise jobs cannot run here, the event loop tries again and reports the error.
     if (settle(host)) host.onQuiet?.();
     else this.awaits(host);
   }
 
-  /** Code of this node has used the source: what it does in ticks and promise jobs comes before the next event. */
+  /**
+   * Records that the node has pending async work, whose ticks and promise jobs must run before the
+   * next event.
+   */
   awaits(host: NodeHost): void {
     this.#simulation.asyncWoken = true;
-    this.#simulation.firstAsync ??= `${this.#source} of ${host.name}`;
+    this.#simulation.firstAsync ??= `${this.#source} on ${host.name}`;
   }
 }

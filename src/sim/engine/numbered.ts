@@ -2,19 +2,19 @@ const MOST_PLACES = 1024;
 const FEW_PLACES = 16;
 
 /**
- * What is under way, by its number: numbers begin at 1 and rise, and most things go soon. A `Map` would do, but one in which much
- * comes and goes gets a new table again and again, and a table that a collection has moved to the old ones keeps alive
- * whatever follows it.
+ * A map for short-lived entries with increasing positive integer keys, such as pending calls. A
+ * `Map` with this much churn keeps reallocating its table, and a table in V8's old generation keeps
+ * all its successors alive.
  */
 export class Numbered<T> {
   size = 0;
-  /** Whose place it is, or 0. */
+  /** The key in each slot, or 0 if the slot is free. */
   #numbers = new Array<number>(FEW_PLACES).fill(0);
   #things = new Array<T | undefined>(FEW_PLACES).fill(undefined);
-  /** Those whose place is taken. */
+  /** Entries whose slot was occupied when the table was at its maximum size. */
   readonly #others = new Map<number, T>();
 
-  /** In place of what has the same number, if anything. */
+  /** Adds an entry, replacing any entry with the same key. */
   set(number: number, thing: T): void {
     this.take(number);
     this.size += 1;
@@ -36,7 +36,7 @@ export class Numbered<T> {
     this.#things[place] = thing;
   }
 
-  /** False: there are places enough. */
+  /** Doubles the table. Returns false if it is already at its maximum size. */
   #grow(): boolean {
     const numbers = this.#numbers;
     const things = this.#things;
@@ -48,7 +48,7 @@ export class Numbered<T> {
     return true;
   }
 
-  /** Removes it; undefined: it is not here. */
+  /** Removes an entry and returns its value, or undefined if there is none. */
   take(number: number): T | undefined {
     const place = this.#placeOf(number);
     if (this.#numbers[place] === number) {
@@ -66,7 +66,7 @@ export class Numbered<T> {
     return thing;
   }
 
-  /** All that are here, in the order of their numbers. */
+  /** Returns all entries, sorted by key. */
   entries(): [number, T][] {
     const placed = this.#things.flatMap((thing, place): [number, T][] =>
       thing === undefined ? [] : [[this.#numbers[place]!, thing]],

@@ -1,42 +1,45 @@
 import type { Disk, DiskError, Message, NodeId } from './env.ts';
 import type { Simulation } from './simulation.ts';
 
-/** What carries messages between nodes; the network room implements it. */
+/** Carries messages between nodes. `Network` implements it. */
 export interface Transport {
-  /** `call` is 0 for a one-way message, positive for a request, negative for the reply to that request. */
+  /**
+   * Sends a message. `call` is 0 for a one-way message, positive for a request, and negated for its
+   * response.
+   */
   send(from: NodeId, to: NodeId, message: Message, call: number): void;
 }
 
-/** What gives nodes their disks; the storage room implements it. */
+/** Provides the disks of nodes. `DiskArray` implements it. */
 export interface DiskProvider {
-  /** The disk as the given incarnation of the node finds it at its start. */
+  /** Returns the disk for one incarnation of a node. */
   open(node: NodeId, incarnation: number): Disk;
 }
 
 /**
- * What stands before a node's program: messages reach it when {@link Simulation.reach} is called
- * for them.
+ * A queue in front of a node's program. It delivers each message by calling
+ * {@link Simulation.reach}.
  * @internal
  */
 export interface Intake {
-  /** `call` as in {@link Transport.send}; never an answer: what a node has asked for itself reaches it at once. */
+  /** Accepts a request or one-way message. Responses to the node's own calls bypass the intake. */
   arrive(from: NodeId, call: number, digest: number, message: Message): void;
-  /** The process is gone, and with it all that had not reached it. */
+  /** Discards all undelivered messages after the process has crashed. */
   clear(): void;
 }
 
-/** What a world without a network answers. */
+/** The default transport, which throws because the simulation has no network. */
 export const noTransport: Transport = {
   send: () => {
-    throw new Error('this simulation has no network: build one with new Network(simulation, ...)');
+    throw new Error('this simulation has no network: create one with new Network(simulation, ...)');
   },
 };
 
 function noDisk(): never {
-  throw new Error('this simulation has no disks: build them with new DiskArray(simulation, ...)');
+  throw new Error('this simulation has no disks: create them with new DiskArray(simulation, ...)');
 }
 
-/** What a world without storage answers. */
+/** The default disk provider, whose disks throw because the simulation has no storage. */
 export const noDisks: DiskProvider = {
   open: () => ({
     read: noDisk,
@@ -48,10 +51,10 @@ export const noDisks: DiskProvider = {
   }),
 };
 
-/** Why a node went down. */
+/** The reason that a node went down. */
 export type CrashCause = 'process-kill' | 'power-loss' | 'exception' | 'exit';
 
-/** How a process ends itself: thrown by `env.exit`, caught by its host; no failure of the code. */
+/** Thrown by `env.exit()` and caught by the node's host. It is a deliberate exit, not a bug. */
 export class ProcessExit extends Error {
   constructor(reason: string) {
     super(reason);
@@ -59,7 +62,7 @@ export class ProcessExit extends Error {
   }
 }
 
-/** An exception that left a node's own code: the node's crash, not the tool's. */
+/** An uncaught exception in a node's code. It crashes that node, and the simulation continues. */
 export interface NodeFailure {
   readonly node: NodeId;
   readonly incarnation: number;
@@ -68,41 +71,44 @@ export interface NodeFailure {
   readonly error: Error;
 }
 
-/** What befalls a node from outside; its program is told of none. A clock-step is one of the wall clock. */
+/**
+ * A change of a node's status that its program is not notified of. `clock-step` is a jump of the
+ * wall clock.
+ */
 export type NodeChange = 'crash' | 'pause' | 'resume' | 'clock-step';
 
 /**
- * What faults do to the sockets of a machine.
+ * The operations that faults use on a machine's sockets.
  * @internal
  */
 export interface SocketFaults {
-  /** Returns how many there were. */
+  /** Resets all TCP connections and returns their number. */
   resetConnections(): number;
-  /** `effect` counts who is not found meanwhile. */
+  /** Turns DNS failure on or off. `effect` counts the failed lookups. */
   failNames(effect: { count: number }, isOn: boolean): void;
 }
 
 /**
- * Breaks off a program that does not come to the end of an event. Only the host's clock can tell.
+ * Interrupts a program that does not return from an event. Detecting this requires real time.
  * @internal
  */
 export interface Watchdog {
-  /** The part that is watched should end, between two events. */
+  /** Whether the watched part of the run should return at the next event boundary. */
   readonly isDue: boolean;
   /**
-   * Does a part of a run, and returns what that returns.
-   * @throws EndlessEventError
+   * Runs a part of the simulation under the watchdog and returns its result.
+   * @throws EndlessEventError if an event does not finish in time.
    */
   watch(simulation: Simulation, part: () => boolean): boolean;
 }
 
-/** Who watches a run. Every hook is optional and costs nothing when absent. */
+/** Hooks for observing a run. Each is optional and has no cost when omitted. */
 export interface SimulationObserver {
   onMark?(node: NodeId, name: string, detail: Readonly<Record<string, unknown>>): void;
   onSend?(from: NodeId, to: NodeId, message: Message): void;
   onDeliver?(from: NodeId, to: NodeId, message: Message): void;
   onSynced?(node: NodeId, error: DiskError | null): void;
-  /** After each event, when all its effects are in place. */
+  /** Called after each event, when all of its effects have been applied. */
   onEvent?(event: number): void;
   onNodeChange?(node: NodeId, change: NodeChange): void;
   onFailure?(failure: NodeFailure): void;

@@ -13,8 +13,8 @@ function hostProcess(): HostProcess | undefined {
 }
 
 /**
- * Runs every promise job that waits, and returns when none is left. False when that is impossible: within such a job itself
- * (after an `await`), where Node lets nobody go ahead of the others, and in browsers.
+ * Synchronously runs all pending promise jobs. Returns false if that is impossible: inside a
+ * promise job (after an `await`), where the queue cannot be re-entered, and in browsers.
  */
 export function runPromiseJobs(): boolean {
   const run = findQueueRunner();
@@ -27,17 +27,17 @@ export function runPromiseJobs(): boolean {
   return ran;
 }
 
-/** As it was before a test replaced the timers. */
+/** The real `setImmediate`, captured before a test can install fake timers. */
 const hostImmediate = globalThis.setImmediate;
 
-/** Calls `work` in a turn of its own of the host's event loop: there {@link runPromiseJobs} works. */
+/** Calls `work` in a new macrotask of the real event loop, where {@link runPromiseJobs} works. */
 export function inHostTurn<T>(work: () => T | Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     hostImmediate(() => {
       try {
         resolve(work());
       } catch (error) {
-        // As it was thrown, whatever it is.
+        // Reject with the thrown value, even if it is not an Error.
         // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors
         reject(error);
       }
@@ -46,8 +46,8 @@ export function inHostTurn<T>(work: () => T | Promise<T>): Promise<T> {
 }
 
 /**
- * Until the returned function is called, promises that are rejected and that nobody waits for are told to `listener` alone: a
- * test runner would take a node's for its own.
+ * Sends unhandled rejections only to `listener` until the returned function is called. Otherwise a
+ * test runner would report a simulated node's rejection as a test error.
  */
 export function listenToRejections(
   listener: (reason: unknown, promise: unknown, others: readonly OnRejection[]) => void,
@@ -66,16 +66,17 @@ export function listenToRejections(
   };
 }
 
-// One listener a turn, whatever runs are refused in it: each would put back the one before.
+// Install at most one listener per macrotask. Nested listeners would restore each other in the
+// wrong order.
 // eslint-disable-next-line determinism/no-module-state
 let forgetting = false;
 
 /**
- * For the rest of this turn, promises that are rejected with what a run has already thrown are told to nobody: the process would end
- * with them, and not with the run's own words.
+ * Until the next macrotask, ignores unhandled rejections with an error that the run has already
+ * thrown. They would otherwise crash the process before the run's error is reported.
  */
 export function forgetRejections(wasThrown: (reason: unknown) => boolean): void {
-  // In a browser nobody listens.
+  // Browsers have no `unhandledRejection` listeners to replace.
   if (typeof hostImmediate !== 'function' || forgetting) return;
   forgetting = true;
   const stop = listenToRejections((reason, promise, others) => {

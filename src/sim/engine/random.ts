@@ -7,11 +7,14 @@ import type { DrawTally } from './trace.ts';
  */
 export class RandomStream {
   readonly name: string;
-  /** How many numbers were drawn so far. */
+  /** The number of values drawn from this stream so far. */
   draws = 0;
   #seed: string;
   readonly #tally: DrawTally;
-  /** Seeded by the first draw: seeding costs as much as a hundred draws, and most streams of a run are never used. */
+  /**
+   * Created on the first draw, because seeding costs as much as 100 draws and most streams are
+   * never used.
+   */
   #generator: Alea | null = null;
 
   constructor(seed: string, name: string, tally: DrawTally = { draws: 0 }) {
@@ -20,13 +23,16 @@ export class RandomStream {
     this.#tally = tally;
   }
 
-  /** From now on draws as if it had been made from this seed. */
+  /** Restarts the stream as if it had been created with this seed. */
   reseed(seed: string): void {
     this.#seed = seed;
     this.#generator = null;
   }
 
-  /** A uniform integer in [0, bound); `bound` in 1..2^32. Costs one draw whatever the bound. */
+  /**
+   * Returns a uniform integer in [0, bound), for `1 <= bound <= 2^32`. It always uses exactly one
+   * draw.
+   */
   below(bound: number): number {
     this.draws += 1;
     this.#tally.draws += 1;
@@ -34,23 +40,26 @@ export class RandomStream {
     return Math.floor(this.#generator.next() * bound);
   }
 
-  /** A uniform integer in [low, high], both ends included; high - low < 2^32. */
+  /** Returns a uniform integer from `low` to `high`, inclusive. Requires `high - low < 2^32`. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1);
   }
 
-  /** True with probability `perMillion` / 1,000,000. */
+  /** Returns true with probability `perMillion / 1,000,000`. */
   chance(perMillion: number): boolean {
     return this.below(1_000_000) < perMillion;
   }
 
-  /** One element, uniformly. Throws on an empty list: there is nothing to pick. */
+  /**
+   * Returns a uniformly chosen element.
+   * @throws RangeError if the list is empty.
+   */
   pick<T>(items: readonly T[]): T {
-    if (items.length === 0) throw new RangeError(`stream ${this.name}: pick from an empty list`);
+    if (items.length === 0) throw new RangeError(`random stream ${this.name}: cannot pick from an empty list`);
     return items[this.below(items.length)]!;
   }
 
-  /** A new array with the elements in uniform order (Fisher-Yates). */
+  /** Returns a shuffled copy of the list (Fisher-Yates). */
   shuffle<T>(items: readonly T[]): T[] {
     const result = [...items];
     for (let last = result.length - 1; last > 0; last -= 1) {
@@ -64,12 +73,12 @@ export class RandomStream {
 }
 
 /**
- * All streams of one run, made on first use from `(seed, domain, entity, purpose)` written `domain/entity/purpose`.
- * A stream's draws depend on its name and the seed alone: using another stream more or less never moves them.
+ * The random streams of one run. Each is created on first use and named `domain/entity/purpose`. A
+ * stream depends only on the seed and its name, so drawing from one stream never changes another.
  */
 export class RandomStreams {
   readonly seed: string;
-  /** Draws of all streams together; part of every row of the trace hash. */
+  /** Counts the draws of all streams. The count is hashed with every trace row. */
   readonly tally: DrawTally = { draws: 0 };
   readonly #streams = new Map<string, RandomStream>();
   #seedOfNew: string;
@@ -79,7 +88,10 @@ export class RandomStreams {
     this.#seedOfNew = seed;
   }
 
-  /** Fresh chance from now on, for "what else could have happened from here?"; the run is then no longer that of its seed. */
+  /**
+   * Reseeds all streams, to explore other outcomes from the current state. The original seed then
+   * no longer reproduces the run.
+   */
   reseed(seed: string): void {
     this.#seedOfNew = seed;
     for (const stream of this.#streams.values()) stream.reseed(seed);
@@ -94,7 +106,7 @@ export class RandomStreams {
     return stream;
   }
 
-  /** The streams used so far, by name, in code-unit order. */
+  /** Returns the streams created so far, sorted by name in code unit order. */
   used(): RandomStream[] {
     return [...this.#streams.values()].sort((a, b) =>
       a.name < b.name ? -1 : a.name > b.name ? 1 : 0,

@@ -4,8 +4,9 @@ import type { NodeHost } from './node-host.ts';
 import { runPromiseJobs } from './promise-jobs.ts';
 
 /**
- * Lets ticks and promise jobs of a node run before the next event, as Node does; what they throw is the node's crash, and those that
- * are left still run. False where that is impossible: within a promise job.
+ * Runs a node's pending ticks and promise jobs before the next event, as Node.js does. If one
+ * throws, the node handles it as an uncaught exception and the rest still run. Returns false when
+ * called inside a promise job, where this is impossible.
  */
 export function settle(host: NodeHost): boolean {
   const outside = executionAsyncId();

@@ -1,3 +1,9 @@
+// Overview: The discrete-event simulation engine. `Simulation` pops events from `event-queue.ts` in
+// a total order, advances virtual time, and dispatches them to the machines in `node-host.ts`. Node
+// code reaches time, the network and its disk only through the interface in `env.ts`. All
+// randomness comes from the seeded streams in `random.ts`, and `trace.ts` hashes every event, so a
+// seed reproduces a run exactly.
+
 import { Digester, NO_DIGESTS } from './digest.ts';
 import type { Message, NodeFactory, NodeId } from './env.ts';
 import type { Step } from './computing.ts';
@@ -26,33 +32,47 @@ import { Trace, type TraceLevel } from './trace.ts';
 import { isOver, type WakeLane } from './wake-lane.ts';
 
 export interface SimulationOptions {
-  /** Any string; equal seeds give equal runs. */
+  /** The seed, which can be any string. The same seed produces the same run. */
   readonly seed: string;
-  /** The order among events of one microsecond: as scheduled, or drawn from its own stream. Default `fifo`. */
+  /**
+   * The order of events that are due in the same microsecond: scheduling order or random. Defaults
+   * to `fifo`.
+   */
   readonly ties?: 'fifo' | 'shuffled';
   readonly trace?: TraceLevel;
-  /** Refuse ambient time, chance and timers while running. Default true. `globals`: for code that imports none of Node's modules. */
+  /**
+   * Whether using the real clock, randomness or I/O during the run throws. `globals` guards only
+   * globals, which is enough for code that imports no Node.js modules. Defaults to true.
+   */
   readonly guard?: boolean | 'globals';
-  /** Default true. False: the hash leaves out what messages, marks and operations hold; the run is the same. */
+  /**
+   * Whether the trace hash covers the contents of messages, marks and operations. It does not
+   * affect the run. Defaults to true.
+   */
   readonly hashContents?: boolean;
 }
 
 export interface RunLimits {
-  /** Stop when the next event is later than this. */
+  /** Stops before the first event that is later than this virtual time. */
   readonly untilUs?: number;
-  /** Stop after this many events in all. */
+  /** Stops when the simulation has dispatched this many events in total. */
   readonly maxEvents?: number;
 }
 
-/** So often async code may come to wait before the host has a turn in {@link Simulation.runAsync}. */
+/**
+ * Number of async wake-ups after which {@link Simulation.runAsync} yields to the real event loop.
+ */
 const WAITS_A_TURN = 1000;
 
-/** Handles the event in a queue slot: decides whether it is still valid, and records it before acting. */
+/**
+ * Handles the event in a queue slot. It must check that the event is still valid, and record it
+ * before acting on it.
+ */
 export type EventHandler = (slot: number) => void;
 
 /**
- * The world's loop: one thread, one queue, one total order of events. Everything else (nodes, network, disks, faults)
- * schedules events here and is called back from here.
+ * The single-threaded event loop of a simulation, which runs all events in one total order. Nodes,
+ * the network, disks and faults schedule their events here and are called back from here.
  */
 export class Simulation {
   readonly streams: RandomStreams;
@@ -60,34 +80,41 @@ export class Simulation {
   readonly queue: EventQueue = new EventQueue();
   readonly digester: Digester;
   readonly hosts: NodeHost[] = [];
-  /** True virtual time; no node sees it but through its own clock. */
+  /**
+   * The true virtual time in microseconds. Nodes can only read their own clocks, which may differ.
+   */
   nowUs = 0;
   transport: Transport = noTransport;
   disks: DiskProvider = noDisks;
   observer: SimulationObserver | null = null;
-  /** Exceptions that left node code, in order. */
+  /** The uncaught exceptions of node code, in order. */
   readonly failures: NodeFailure[] = [];
   readonly limits: SimulatorLimits = new SimulatorLimits(() => ({
     event: this.trace.events,
     timeUs: this.nowUs,
   }));
-  /** An event settled a promise of an async task: its continuation must run before the next event. */
+  /** Whether an event settled a promise whose continuation must run before the next event. */
   asyncWoken = false;
-  /** Who was the first to need {@link runAsync}. */
+  /** Describes the first async code that ran, for the error that recommends {@link runAsync}. */
   firstAsync?: string | undefined = undefined;
-  /** What programs share beyond the world, and must not leave to others: put in place while the simulation goes on. */
+  /**
+   * Process-wide state that simulated programs need. It is installed only while the simulation
+   * runs.
+   */
   realm: Realm | null = null;
-  /** Null: a program that does not come to the end of an event holds up everything. */
+  /** Interrupts events that never finish. If null, an infinite loop in a program hangs the run. */
   watchdog: Watchdog | null = null;
-  /** Whose code is ahead of the world, in the event under way. */
+  /** The node that has used CPU time in the current event, if any. */
   computing: NodeHost | null = null;
-  /** Whose event is under way: what async code of it does until the next event is its own, too. */
+  /**
+   * The node of the current event. Async code that runs before the next event is attributed to it.
+   */
   #acting = -1;
   #lastSlot = 0;
   #stopRequested = false;
   #sequence = 0;
   readonly #ties: RandomStream | null;
-  /** Whether the trace does, and so wants to know what led to each. */
+  /** Whether the trace stores rows, and therefore needs the cause of each event. */
   readonly #keepsRows: boolean;
   readonly guard: RunGuard;
   readonly #handlers: (EventHandler | undefined)[] = [];
@@ -132,10 +159,12 @@ export class Simulation {
     });
   }
 
-  /** Adds a machine; it is down until {@link start}. All nodes are added before the first event. */
+  /**
+   * Adds a node, which is down until {@link start} is called. Add all nodes before the first event.
+   */
   addNode(name: string, factory: NodeFactory): NodeHost {
     if (this.hosts.some((host) => host.name === name))
-      throw new RangeError(`two nodes are called '${name}': names must differ`);
+      throw new RangeError(`duplicate node name '${name}': node names must be unique`);
     const host = new NodeHost(this, this.hosts.length, name, factory);
     this.hosts.push(host);
     return host;
@@ -145,17 +174,20 @@ export class Simulation {
     return this.hosts[id]?.name ?? `node#${id}`;
   }
 
-  /** Boots the node (a new incarnation, if it ran before) at `atUs`; now, if that is past. */
+  /** Schedules a boot or restart of the node at `atUs`, or now if that time has passed. */
   start(node: NodeId, atUs: number = this.nowUs): void {
     this.schedule(Math.max(atUs, this.nowUs), START, node, -1, 0, 0, undefined);
   }
 
-  /** Replaces the handler of an event kind; the network and the disks hook in here. */
+  /** Replaces the handler for an event kind. The network and the disks register theirs here. */
   on(kind: number, handler: EventHandler): void {
     this.#handlers[kind] = handler;
   }
 
-  /** From now on `listener` is told of every event before its handler is; all handlers are in place by then. */
+  /**
+   * Calls `listener` before the handler of every event. Call this after all handlers are
+   * registered.
+   */
   beforeEvents(listener: EventHandler): void {
     for (const [kind, handler] of this.#handlers.entries())
       if (handler !== undefined)
@@ -179,7 +211,7 @@ export class Simulation {
     if (this.#keepsRows) queue.cause[slot] = trace.lastCause;
   }
 
-  /** The place among events of the same time. */
+  /** Returns the tie-breaker that orders events with the same time. */
   #tie(): number {
     const sequence = this.#sequence++;
     return this.#ties === null
@@ -187,7 +219,10 @@ export class Simulation {
       : this.#ties.below(0x1_0000_0000) * 0x10_0000 + (sequence & 0xf_ffff);
   }
 
-  /** Schedules the end of a call's patience: as {@link schedule} would, in less time. */
+  /**
+   * Schedules a call's timeout. This is equivalent to {@link schedule}, but usually bypasses the
+   * event queue.
+   */
   scheduleTimeout(atUs: number, task: RunningTask, lane: WakeLane): void {
     const tie = this.#tie();
     task.tie = tie;
@@ -215,7 +250,7 @@ export class Simulation {
     return slot;
   }
 
-  /** The first of a lane has had its turn. */
+  /** Moves the next timeout of a FIFO into the event queue after its predecessor was popped. */
   #advance(lane: WakeLane): void {
     const next = lane.next();
     if (next === undefined) {
@@ -227,8 +262,8 @@ export class Simulation {
   }
 
   /**
-   * Runs `action` at `atUs` (now, if that is past: a fault may be told to end at a time before the trigger that began
-   * it), as an event of its own; `label` names it in the trace and the hash.
+   * Schedules `action` as an event at `atUs`. `label` identifies it in the trace and the hash. A
+   * time in the past means now, because a fault's end time may precede the trigger that started it.
    */
   control(atUs: number, label: string, action: () => void): void {
     const digest = this.digester.ofString(label);
@@ -258,12 +293,15 @@ export class Simulation {
     this.observer?.onFailure?.(failure);
   }
 
-  /** Whether the last {@link run} was ended by {@link stop}, and not by a limit or for want of events. */
+  /**
+   * Whether the last {@link run} ended because of {@link stop}, rather than a limit or an empty
+   * queue.
+   */
   get stopped(): boolean {
     return this.#stopRequested;
   }
 
-  /** The event under way, or the last one. */
+  /** The current event, or the most recent one. */
   get lastEvent(): { readonly node: NodeId; readonly kind: number; readonly name: string | null } {
     const { kind, payload } = this.queue;
     const name = (payload[this.#lastSlot] as { readonly name?: unknown } | undefined)?.name;
@@ -280,9 +318,11 @@ export class Simulation {
   }
 
   /**
-   * Takes events in order until a limit, an empty queue or {@link stop}. Throws AmbientAccessError when simulated code
-   * touched ambient time, chance or timers, even if that code swallowed the exception. Async handlers and tasks go on between
-   * events; where that is impossible (after an `await` of the caller) they end the run: {@link runAsync} is for there.
+   * Dispatches events until a limit is reached, the queue is empty or {@link stop} is called. Async
+   * handlers and tasks continue between events. That is impossible after the caller has used
+   * `await`, and then this method throws, so use {@link runAsync} there.
+   * @throws AmbientAccessError if simulated code used the real clock, randomness or I/O, even if it
+   * caught the error.
    */
   run(limits: RunLimits = {}): void {
     this.#stopRequested = false;
@@ -291,7 +331,10 @@ export class Simulation {
     });
   }
 
-  /** As {@link run}, wherever it is called. Lets the host's own timers and signals have a turn now and then. */
+  /**
+   * Like {@link run}, but can be called from async code. It periodically yields to real timers and
+   * signals.
+   */
   async runAsync(limits: RunLimits = {}): Promise<void> {
     this.#stopRequested = false;
     const slice = (): boolean => {
@@ -305,12 +348,15 @@ export class Simulation {
     while (await inHostTurn(slice));
   }
 
-  /** Runs a part of the loop while nothing of the host's time, chance or I/O can be reached. */
+  /** Runs a part of the loop with the real clock, randomness and I/O blocked. */
   #guarded(part: () => void): void {
     this.guard.within(this.realm, part);
   }
 
-  /** Goes on until async code has come to wait so often, or the watchdog wants a pause. False: the run is over. */
+  /**
+   * Runs until `maxWaits` async wake-ups have happened or the watchdog is due. Returns false if the
+   * run is over.
+   */
   #part(limits: RunLimits, maxWaits: number): boolean {
     const { watchdog } = this;
     const part = (): boolean => {
@@ -323,27 +369,33 @@ export class Simulation {
     return watchdog === null ? part() : watchdog.watch(this, part);
   }
 
-  /** Takes events until one wakes async code, and lets that go on until it waits again. False: the run is over. */
+  /**
+   * Dispatches events until one wakes async code, then runs that code until it waits again. Returns
+   * false if the run is over.
+   */
   #untilQuiet(limits: RunLimits): boolean {
     const isDue = this.#loop(limits);
     if (!this.asyncWoken) return isDue;
     if (!runPromiseJobs())
       throw new Error(
-        `${this.firstAsync ?? 'a task'} is async: it would go on after the run is over. Use \`await simulateAsync(...)\` in place of ` +
-          'simulate, `await simulation.runAsync()` in place of run, or generators: env.spawn, yield* env.call.',
+        `${this.firstAsync ?? 'a task'} is async, so it would only continue after the run has ended. Use \`await simulateAsync(...)\` instead of ` +
+          'simulate(), `await simulation.runAsync()` instead of run(), or generator tasks (env.spawn, yield* env.call).',
       );
     this.asyncWoken = false;
     this.guard.check();
     return true;
   }
 
-  /** Takes events until a limit, a stop, an empty queue, or an event that woke an async task. True: the watchdog wants a pause. */
+  /**
+   * Dispatches events until a limit, a stop, an empty queue or an async wake-up. Returns true if it
+   * stopped for the watchdog.
+   */
   #loop(limits: RunLimits): boolean {
     const { queue, trace, watchdog } = this;
     const handlers = this.#handlers;
     const untilUs = limits.untilUs ?? Infinity;
     const maxEvents = limits.maxEvents ?? Infinity;
-    // The two kinds that most events are of have a call of their own: one place that calls many is slower.
+    // The two most common kinds get their own call sites, because a megamorphic call is slower.
     const onDeliver = handlers[DELIVER]!;
     const onTimer = handlers[TIMER]!;
     while (!this.#stopRequested && !this.asyncWoken) {
@@ -364,7 +416,8 @@ export class Simulation {
       else if (kind === TIMER) onTimer(slot);
       else handlers[kind]!(slot);
       queue.release(slot);
-      // A cancelled timer or a call answered in time leaves a slot that is no event.
+      // A cancelled timer or an unneeded timeout is popped from the queue but does not count as an
+      // event.
       if (this.observer !== null && trace.events !== before) this.observer.onEvent?.(trace.events);
     }
     return false;
@@ -389,7 +442,10 @@ export class Simulation {
     );
   }
 
-  /** Hands a message that survived its journey to the node, or to the buffers of a paused one. */
+  /**
+   * Passes a message from the network to a node, or buffers it if the node is paused. Returns false
+   * if the node is down.
+   */
   deliver(node: NodeId, from: NodeId, call: number, digest: number, message: Message): boolean {
     const host = this.hosts[node]!;
     if (host.buffering) {
@@ -402,7 +458,7 @@ export class Simulation {
     return true;
   }
 
-  /** The program gets the message. */
+  /** Records the delivery of a message and passes it to the node's program. */
   reach(host: NodeHost, from: NodeId, call: number, digest: number, message: Message): void {
     this.record(DELIVER, host.id, from, call, digest, message);
     this.observer?.onDeliver?.(from, host.id, message);
@@ -445,7 +501,10 @@ export class Simulation {
     host.wake(task);
   }
 
-  /** What waited in a paused node's buffers had arrived: no partition takes it back, so it skips the network. */
+  /**
+   * Delivers one buffered event. It has already arrived, so it bypasses the network and any new
+   * partition.
+   */
   #onHandover(slot: number): void {
     const { queue } = this;
     this.hosts[queue.node[slot]!]!.handOver(({ kind, peer, a, digest, payload, cause }) => {

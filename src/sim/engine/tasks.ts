@@ -5,38 +5,40 @@ import { Numbered } from './numbered.ts';
 import { WakeLane } from './wake-lane.ts';
 
 /**
- * Something that waits for time or for a reply: a generator task, or one promise of an async task.
+ * A generator task, or one promise of an async task, that is waiting for a time or a response.
  * @internal
  */
 export interface RunningTask {
   readonly id: number;
   generator: Task<unknown> | null;
   resolve: ((value: unknown) => void) | null;
-  /** As of a named timer: the queue holds one live event for a task, and one of an older generation is ignored. */
+  /** Identifies the task's current wake event. Events of older generations are ignored. */
   generation: number;
-  /** When that event comes, in true time; Infinity when there is none. */
+  /** The true time of the current wake event, or Infinity if there is none. */
   eventAtUs: number;
-  /** The place of that event among those of its time. */
+  /** The tie-breaker of the current wake event. */
   tie: number;
-  /** The call it waits for, or 0. */
+  /** The number of the call that the task waits for, or 0. */
   call: number;
   deadlineMonotonicUs: number;
-  /** The trace row in which the wait began. */
+  /** The trace row at which the wait began. */
   cause: number;
   before: RunningTask | null;
   after: RunningTask | null;
 }
 
 /**
- * What `yield* env.sleep(...)` and `yield* env.call(...)` run: one step, then its result. Cheaper than a generator of its own, and
- * one object is the iterator, its step and what each turn gives, which the caller reads at once.
+ * The iterator behind `yield* env.sleep()` and `yield* env.call()`. It yields one step and returns
+ * its result. To avoid allocations, one object serves as the iterator, the step and the iterator
+ * result.
  */
 abstract class StepIterator<T> implements Generator<TaskStep, T, unknown> {
   done = true;
   value: unknown = this;
 
   next(value?: unknown): IteratorResult<TaskStep, T> {
-    // The first turn hands out the step, the second one ends with what came back.
+    // The first call yields the step, and the second returns the value that the scheduler passes
+    // in.
     this.done = !this.done;
     if (this.done) this.value = value;
     return this as IteratorResult<TaskStep, T>;
@@ -59,7 +61,7 @@ abstract class StepIterator<T> implements Generator<TaskStep, T, unknown> {
   }
 }
 
-/** The step of `env.sleep`. */
+/** The step that `env.sleep()` yields. */
 export class SleepStep extends StepIterator<void> {
   readonly kind = 'sleep';
   readonly delayUs: number;
@@ -70,7 +72,7 @@ export class SleepStep extends StepIterator<void> {
   }
 }
 
-/** The step of `env.call`. */
+/** The step that `env.call()` yields. */
 export class CallStep<M extends Message> extends StepIterator<CallResult<M>> {
   readonly kind = 'call';
   readonly to: NodeId;
@@ -87,22 +89,22 @@ export class CallStep<M extends Message> extends StepIterator<CallResult<M>> {
 
 const TIMED_OUT: CallResult = Object.freeze({ ok: false, reason: 'timeout' });
 
-/** Timeouts are mostly constants. */
+/** Maximum number of timeout FIFOs per node. Programs usually use only a few distinct timeouts. */
 const MOST_LANES = 16;
 
 /**
- * The tasks of one incarnation; dropped whole with it: a promise of a dead incarnation never
- * settles.
+ * Runs the tasks of one incarnation. They are discarded when it ends, and their promises never
+ * settle.
  * @internal
  */
 export class TaskRunner {
   readonly #host: NodeHost;
-  /** Those that go on, in the order in which they began. */
+  /** A doubly linked list of unfinished tasks, in start order. */
   #first: RunningTask | null = null;
   #last: RunningTask | null = null;
-  /** Who waits for the answer to a call. */
+  /** The tasks that wait for a response, by call number. */
   readonly #calls = new Numbered<RunningTask>();
-  /** By how long a call waits. */
+  /** One FIFO of pending timeouts per timeout duration. */
   readonly #lanes = new Map<number, WakeLane>();
   #nextId = 1;
 
@@ -114,7 +116,7 @@ export class TaskRunner {
     this.#advance(this.#add(generator, null), undefined);
   }
 
-  /** For async tasks: `resolve` is called once, when `step` has its result. */
+  /** Waits for a step on behalf of an async task, and calls `resolve` once with its result. */
   wait(step: TaskStep, resolve: (value: unknown) => void): void {
     this.#begin(this.#add(null, resolve), step);
   }
@@ -140,12 +142,12 @@ export class TaskRunner {
     return task;
   }
 
-  /** Whether some task waits for time or a reply. */
+  /** Whether any task is waiting for a time or a response. */
   get waiting(): boolean {
     return this.#first !== null;
   }
 
-  /** Lets the task that would wake first do so now; false when none waits. */
+  /** Wakes the task with the earliest deadline now. Returns false if no task is waiting. */
   wakeFirst(): boolean {
     let first = this.#first;
     if (first === null) return false;
@@ -157,7 +159,10 @@ export class TaskRunner {
     return true;
   }
 
-  /** The latest wake event of a task arrived: true when its wait ends now. */
+  /**
+   * Handles a task's current wake event. Returns true if its deadline has been reached, and
+   * reschedules it otherwise.
+   */
   wakes(task: RunningTask): boolean {
     task.eventAtUs = Infinity;
     const { simulation, clock } = this.#host;
@@ -176,7 +181,10 @@ export class TaskRunner {
     }
   }
 
-  /** A reply to `call` arrived; false when nobody waits for it any more. */
+  /**
+   * Passes a response to the task that made the call. Returns false if that call has timed out or
+   * already been answered.
+   */
   answer(call: number, message: Message): boolean {
     const task = this.#calls.take(call);
     if (task === undefined) return false;
@@ -184,7 +192,7 @@ export class TaskRunner {
     return true;
   }
 
-  /** The node's clock changed its rate: every waiting task gets a new wake event. */
+  /** Reschedules all waiting tasks after the node's clock rate has changed. */
   reschedule(): void {
     const { simulation, clock } = this.#host;
     for (let task = this.#first; task !== null; task = task.after)
@@ -205,7 +213,10 @@ export class TaskRunner {
     else this.#begin(task, result.value);
   }
 
-  /** Its wake event may stay in the queue for long (the timeout of a call that was answered): it must not hold the answer. */
+  /**
+   * Finishes a task and clears its references. An unneeded timeout event may keep the task in the
+   * queue for a long time, and must not keep its result alive.
+   */
   #end(task: RunningTask): void {
     const { before, after } = task;
     if (before === null) this.#first = after;
@@ -214,7 +225,7 @@ export class TaskRunner {
     else after.before = before;
     task.generator = null;
     task.resolve = null;
-    // An event that comes late may hold it, and must not hold the others.
+    // Unlink the task, so that a stale event does not keep other tasks alive.
     task.before = null;
     task.after = null;
   }
@@ -231,7 +242,9 @@ export class TaskRunner {
     }
   }
 
-  /** Null: there are too many different ones. */
+  /**
+   * Returns the FIFO for a timeout duration, or null if the limit of distinct durations is reached.
+   */
   #laneOf(timeoutUs: number): WakeLane | null {
     let lane = this.#lanes.get(timeoutUs);
     if (lane === undefined) {
@@ -245,13 +258,14 @@ export class TaskRunner {
   #wait(task: RunningTask, delayUs: number, lane: WakeLane | null = null): void {
     if (!(delayUs >= 0))
       throw new RangeError(
-        `a task waits for ${delayUs} µs: expected 0 or more virtual microseconds`,
+        `invalid sleep or call timeout of ${delayUs} µs: expected 0 or more microseconds`,
       );
     const { simulation, clock, nowUs } = this.#host;
     task.deadlineMonotonicUs = clock.monotonicUs(nowUs) + Math.floor(delayUs);
     task.cause = simulation.trace.lastCause;
     const atUs = clock.trueTimeOf(task.deadlineMonotonicUs, nowUs);
-    // An earlier event finds on arrival that the task waits longer now, and goes back into the queue.
+    // An existing earlier event is reused: when it fires, it sees the later deadline and
+    // reschedules itself.
     if (task.eventAtUs > atUs) this.#pushWake(task, atUs, lane);
   }
 

@@ -1,26 +1,29 @@
 import { TIMER } from './event-kind.ts';
 import type { NodeHost } from './node-host.ts';
 
-/** One named timer of one incarnation. */
+/** The state of one named timer. */
 export interface NamedTimer {
   readonly name: string;
   readonly id: number;
-  /** Of the name: ids count in the order of first use, so two programs may give one id to different timers. */
+  /**
+   * The digest of the name. The id cannot identify the timer, because ids depend on the order of
+   * first use.
+   */
   readonly digest: number;
   armed: boolean;
   deadlineMonotonicUs: number;
-  /** The queue holds at most one live event for a timer; an event of an older generation is ignored. */
+  /** Identifies the timer's current event. Events of older generations are ignored. */
   generation: number;
-  /** When that event comes, in true time; Infinity when there is none. */
+  /** The true time of the current event, or Infinity if there is none. */
   eventAtUs: number;
-  /** The trace row in which it was set last. */
+  /** The trace row at which the timer was last set. */
   cause: number;
 }
 
 /**
- * The named timers of one incarnation. A timer set later than before keeps its old event, which on arrival finds the
- * deadline moved and goes back into the queue: protocols that push an election timeout ahead at every heartbeat then
- * cost one queue operation a timeout, not one a heartbeat.
+ * The named timers of one incarnation. Postponing a timer keeps its queued event, which reschedules
+ * itself when it fires early. A protocol that resets its election timeout on every heartbeat
+ * therefore costs one queue operation per timeout instead of one per heartbeat.
  * @internal
  */
 export class NamedTimers {
@@ -34,7 +37,7 @@ export class NamedTimers {
   set(name: string, delayUs: number): void {
     if (!(delayUs >= 0) || delayUs > Number.MAX_SAFE_INTEGER)
       throw new RangeError(
-        `setTimer('${name}', ${delayUs}): expected a delay of 0 or more virtual microseconds`,
+        `setTimer('${name}', ${delayUs}): expected a delay of 0 or more microseconds`,
       );
     const { simulation, clock, nowUs } = this.#host;
     let timer = this.#timers.get(name);
@@ -65,12 +68,12 @@ export class NamedTimers {
     if (timer !== undefined) timer.armed = false;
   }
 
-  /** The names of the timers that are set, in the order of their first use. */
+  /** Returns the names of the armed timers, in order of first use. */
   armed(): string[] {
     return [...this.#timers.values()].filter((timer) => timer.armed).map(({ name }) => name);
   }
 
-  /** Lets an armed timer fire at once; false when it is not armed. */
+  /** Makes an armed timer fire now. Returns false if it is not armed. */
   fireNow(name: string): boolean {
     const timer = this.#timers.get(name);
     if (timer?.armed !== true) return false;
@@ -81,7 +84,10 @@ export class NamedTimers {
     return true;
   }
 
-  /** An event of `timer` arrived: true when the timer really fires now. */
+  /**
+   * Handles a timer event. Returns false if the event is stale or the timer was cancelled or
+   * postponed.
+   */
   fires(timer: NamedTimer, generation: number): boolean {
     if (generation !== timer.generation) return false;
     timer.eventAtUs = Infinity;
@@ -96,7 +102,7 @@ export class NamedTimers {
     return true;
   }
 
-  /** The node's clock changed its rate: every armed timer gets a new event. */
+  /** Reschedules all armed timers after the node's clock rate has changed. */
   reschedule(): void {
     const { simulation, clock } = this.#host;
     for (const timer of this.#timers.values()) {
@@ -110,7 +116,7 @@ export class NamedTimers {
   #push(timer: NamedTimer, atUs: number): void {
     timer.generation += 1;
     timer.eventAtUs = atUs;
-    // A frozen clock never gets there; the thaw reschedules.
+    // A frozen clock never reaches the deadline. Unfreezing it reschedules the timer.
     if (atUs === Infinity) return;
     const host = this.#host;
     host.simulation.schedule(

@@ -6,13 +6,16 @@ import { FIRST_INNER_KIND } from './event-kind.ts';
  */
 export type TraceLevel = 'off' | 'events' | 'full';
 
-/** Events between two checkpoints of the trace hash. */
+/** Number of events between two checkpoints of the trace hash. */
 export const CHECKPOINT_EVENTS = 1024;
 const CHUNK_ROWS = 4096;
-/** Room in the first chunk of a run, which grows: most runs of a test with many seeds are short. */
+/**
+ * Initial capacity of the first chunk. It is small because most runs in a multi-seed test are
+ * short.
+ */
 const FIRST_ROWS = 128;
 
-/** One row of a trace. `event` is the number of the event that produced it, from 1. */
+/** One row of a trace: an event, or something that happened within an event. */
 export interface TraceRow {
   readonly event: number;
   readonly timeUs: number;
@@ -23,14 +26,15 @@ export interface TraceRow {
   readonly digest: number;
   readonly draws: number;
   /**
-   * The row that led to this one, -1 for none: of the first row of an event, what scheduled it (the send of a message, what
-   * set a timer); of every other row, that first row. Not hashed.
+   * The index of the row that caused this one, or -1. For the first row of an event, this is the
+   * row that scheduled it, such as a send. For other rows, it is the first row of their event. It
+   * is not hashed.
    */
   readonly cause: number;
   readonly payload: unknown;
 }
 
-/** The hash as it stood when `event` events had been dispatched. */
+/** The trace hash after `event` events. */
 export interface Checkpoint {
   readonly event: number;
   readonly hash: string;
@@ -47,7 +51,7 @@ class Chunk {
   readonly draws: Int32Array;
   readonly cause: Int32Array;
 
-  /** `rows`: how many there is room for; those of `before` are taken over. */
+  /** Allocates space for `rows` rows and copies the contents of `before`. */
   constructor(rows: number, before?: Chunk) {
     this.event = new Int32Array(rows);
     this.timeUs = new Float64Array(rows);
@@ -67,26 +71,27 @@ const COLUMNS = [
   ...(['a', 'digest', 'draws', 'cause'] as const),
 ];
 
-/** Counts the draws of all streams of a run. */
+/** Counts the random draws of all streams of a run. */
 export interface DrawTally {
   draws: number;
 }
 
 /**
- * What happened, row by row: always folded into a rolling 64-bit hash of (kind, node, peer, a, time, digest, draws), and,
- * when the level asks for it, kept in columns of typed arrays (about 35 bytes a row).
+ * The record of a run. Every row is folded into a rolling 64-bit hash of its kind, node, peer,
+ * argument, time, digest and draw count. Depending on the level, rows are also stored in typed
+ * arrays, at about 35 bytes each.
  */
 export class Trace {
   readonly level: TraceLevel;
-  /** Events dispatched so far. */
+  /** The number of events dispatched so far. */
   events = 0;
-  /** Rows recorded so far, kept or not. */
+  /** The number of rows recorded so far, whether or not they are stored. */
   rows = 0;
   readonly #tally: DrawTally;
   readonly #keeps: boolean;
   readonly #chunks: Chunk[] = [];
   readonly #payloads: unknown[] | null;
-  /** Payloads of rows before this one are gone. */
+  /** The payloads of rows before this index have been released. */
   #forgotten = 0;
   #chunk: Chunk | null = null;
   #chunkRow = 0;
@@ -122,7 +127,7 @@ export class Trace {
     let h2 = this.#h2;
     h1 = Math.imul(h1 ^ (kind | ((node + 1) << 8) | ((peer + 1) << 20)), 0x9e3779b1);
     h1 = (((h1 << 13) | (h1 >>> 19)) + h2) | 0;
-    // All 53 bits of the time: the upper ones are zero, and cost nothing, in a run below 71 virtual minutes.
+    // Hash all 53 bits of the time. The upper bits are zero for the first 71 virtual minutes.
     h2 = Math.imul(h2 ^ (timeUs | 0) ^ Math.imul(timeUs / 0x1_0000_0000, 0x9e3779b1), 0x85ebca6b);
     h2 = (((h2 << 15) | (h2 >>> 17)) + h1) | 0;
     h1 = Math.imul(h1 ^ a, 0xc2b2ae35);
@@ -174,28 +179,31 @@ export class Trace {
     return chunk;
   }
 
-  /** The loop takes the next event from the queue; `cause` is the row that scheduled it, -1 for none. */
+  /** Marks the start of an event. `cause` is the row that scheduled it, or -1. */
   beginDispatch(cause: number): void {
     this.#dispatchRow = this.rows;
     this.#dispatchCause = cause;
   }
 
-  /** What is dispatched was led to by another row than by the one that scheduled it: a timer that was moved. */
+  /**
+   * Overrides the cause of the current event, for example for a timer that was reset after it was
+   * scheduled.
+   */
   blame(cause: number): void {
     this.#dispatchCause = cause;
   }
 
-  /** The row to blame for what is scheduled now. */
+  /** The row to record as the cause of an event that is scheduled now. */
   get lastCause(): number {
     return this.rows > this.#dispatchRow ? this.rows - 1 : this.#dispatchCause;
   }
 
-  /** The 64-bit hash of everything so far, 16 hexadecimal digits. */
+  /** Returns the 64-bit hash of the trace so far, as 16 hexadecimal digits. */
   hash(): string {
     return hex64(this.#h1, this.#h2);
   }
 
-  /** The hash at every {@link CHECKPOINT_EVENTS} events, oldest first. */
+  /** Returns the hash after every {@link CHECKPOINT_EVENTS} events, oldest first. */
   checkpoints(): Checkpoint[] {
     const result: Checkpoint[] = [];
     for (let index = 0; index * 2 < this.#checkpoints.length; index += 1)
@@ -206,12 +214,15 @@ export class Trace {
     return result;
   }
 
-  /** The row with this index (0-based); only rows kept by the level can be read. */
+  /**
+   * Returns the row at a zero-based index.
+   * @throws RangeError if the index is out of range or the trace level does not store rows.
+   */
   row(index: number): TraceRow {
     const chunk = this.#chunks[Math.floor(index / CHUNK_ROWS)];
     if (chunk === undefined || index >= this.rows)
       throw new RangeError(
-        `trace row ${index} was not kept (level ${this.level}, ${this.rows} rows)`,
+        `trace row ${index} was not recorded (trace level ${this.level}, ${this.rows} rows)`,
       );
     const at = index % CHUNK_ROWS;
     return {
@@ -228,7 +239,10 @@ export class Trace {
     };
   }
 
-  /** The first kept row of this event or, if it has none, of the next that has; {@link keptRows} when there is none. */
+  /**
+   * Returns the index of the first stored row of this or a later event, or {@link keptRows} if
+   * there is none.
+   */
   firstRowOf(event: number): number {
     let low = 0;
     let high = this.keptRows();
@@ -242,8 +256,8 @@ export class Trace {
   }
 
   /**
-   * Nobody will ask for the payloads of rows before this one: they take most of a long run's memory. No method, so that whoever
-   * has a trace of an earlier release may hand it over.
+   * Releases the payloads of the rows before `before`, which use most of a long run's memory. It is
+   * static so that the instance type stays compatible with traces from earlier releases.
    */
   static forgetPayloads(trace: Trace, before: number): void {
     trace.#payloads?.fill(undefined, trace.#forgotten, before);
@@ -272,7 +286,7 @@ export class Trace {
       );
   }
 
-  /** Rows kept: 0 when the level is `off`. */
+  /** Returns the number of stored rows, which is 0 at level `off`. */
   keptRows(): number {
     return this.#keeps ? this.rows : 0;
   }

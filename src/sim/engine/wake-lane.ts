@@ -1,7 +1,7 @@
 import type { NodeId } from './env.ts';
 import type { RunningTask } from './tasks.ts';
 
-/** An event that wakes a task, when its turn comes. */
+/** A wake event that is about to be pushed onto the event queue. */
 export interface WakeEntry {
   readonly atUs: number;
   readonly tie: number;
@@ -9,26 +9,29 @@ export interface WakeEntry {
   readonly generation: number;
 }
 
-/** So many may wait before those that nobody needs any more are looked for. */
+/** Minimum number of entries before stale ones are removed. */
 const FEW = 64;
 
 /**
- * The timeouts of a node's calls that wait equally long: they end in the order in which they began. Only the first stands in the queue
- * of events, for hardly any is still needed when its time comes.
+ * A FIFO of a node's call timeouts that have the same duration, and therefore expire in order. Only
+ * its head is in the event queue, because most calls get a response before they time out.
  * @internal
  */
 export class WakeLane {
   readonly node: NodeId;
   readonly incarnation: number;
-  /** Those who wait, each with its generation; when and in which place is told by themselves, while they do. */
+  /**
+   * The waiting tasks and their generations. A task holds its own deadline and tie-breaker while it
+   * waits.
+   */
   readonly #tasks: RunningTask[] = [];
   readonly #generations: number[] = [];
   #first = 0;
-  /** How many there may be before those that are over go. */
+  /** The length at which stale entries are removed next. */
   #room = FEW;
   #lastUs = -1;
   #lastTie = -1;
-  /** Whether the queue of events has its first one. */
+  /** Whether the head of this FIFO is in the event queue. */
   isOut = false;
 
   constructor(node: NodeId, incarnation: number) {
@@ -36,7 +39,10 @@ export class WakeLane {
     this.incarnation = incarnation;
   }
 
-  /** Whether such an event is the last one, and so has its place here. */
+  /**
+   * Returns whether a timeout sorts after all earlier ones and can be appended. If so, records it
+   * as the last.
+   */
   takes(atUs: number, tie: number): boolean {
     if (atUs < this.#lastUs || (atUs === this.#lastUs && tie <= this.#lastTie)) return false;
     this.#lastUs = atUs;
@@ -50,7 +56,9 @@ export class WakeLane {
     this.#generations.push(task.generation);
   }
 
-  /** Answers come long before timeouts: to keep all tasks until then would keep what they hold, too. */
+  /**
+   * Removes stale entries, so that finished tasks can be garbage collected before their timeouts.
+   */
   #tidy(): void {
     const tasks = this.#tasks;
     const generations = this.#generations;
@@ -71,7 +79,10 @@ export class WakeLane {
     return isOver(this.#tasks[index]!, this.#generations[index]!);
   }
 
-  /** The next one that somebody may wait for; of those that nobody does, only the last, which still says how far time goes. */
+  /**
+   * Dequeues the next entry, skipping stale ones. The last entry is never skipped, because it
+   * determines how far virtual time advances.
+   */
   next(): WakeEntry | undefined {
     const last = this.#tasks.length - 1;
     while (this.#first < last && this.#isOver(this.#first)) this.#first += 1;
@@ -86,7 +97,10 @@ export class WakeLane {
   }
 }
 
-/** Whether an event of this generation would wake nobody. */
+/**
+ * Whether a wake event of this generation is stale, because the task was rescheduled or has
+ * finished.
+ */
 export function isOver(task: RunningTask, generation: number): boolean {
   return task.generation !== generation || (task.generator === null && task.resolve === null);
 }

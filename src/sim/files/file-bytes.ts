@@ -2,47 +2,53 @@ import type { RandomStream } from '../engine/random.ts';
 import type { JournalEntry } from './journal.ts';
 
 export const PAGE_BYTES = 4096;
-/** What a disk writes as a whole. */
+/** The unit that a disk writes atomically. */
 const SECTOR_BYTES = 512;
-/** Linux writes out pages that have been dirty for 30 s, and looks for them every 5 s. */
+/** Linux writes back pages that have been dirty for 30 s, and checks for them every 5 s. */
 const WRITE_BACK_AFTER_US = 35_000_000;
 const LAYER_US = 5_000_000;
 
 const NOTHING = new Uint8Array(0);
 
-/** Writes that a sync covers together, and what the disk holds in place of them. */
+/** An undo record for a group of unsynced writes that become durable together. */
 interface Layer {
   readonly atUs: number;
-  /** The size before them. */
+  /** The file size before these writes. */
   readonly size: number;
-  /** By page, as it was before its first write here; null: the file had no such page. */
+  /**
+   * The content of each page before its first write in this layer, or null if the page did not
+   * exist.
+   */
   readonly images: Map<number, Uint8Array | null>;
-  /** By how much each write made the file longer. */
+  /** The byte ranges by which writes extended the file. */
   readonly growth: { readonly from: number; to: number }[];
-  /** These are no writes: the file was cut to this size by a change of the journal. */
+  /**
+   * Set if this layer is a truncation instead of writes. A truncation is durable when its journal
+   * entry is.
+   */
   readonly cut: { readonly size: number; readonly entry: JournalEntry } | null;
 }
 
-/** How a power loss treats what was not synced. */
+/** Determines which unsynced data survives a power loss. */
 export interface Survival {
-  /** Null: nothing that was not synced survives. */
+  /** The random stream that picks the survivors. If null, nothing unsynced survives. */
   readonly stream: RandomStream | null;
-  /** Chance in a million that a page is part new, part old. */
+  /** The probability, in parts per million, that a lost page is torn: partly new and partly old. */
   readonly tornPpm: number;
 }
 
 /**
- * The bytes of one file: what processes read, and what a power loss may put in place of it. A file that lies in the project's own
- * folder is read when somebody asks for it.
+ * The contents of one file as processes see them, plus the undo records that a power loss applies.
+ * Project files are loaded lazily.
  */
 export class FileBytes {
-  /** Beyond the size there are zeros. */
+  /** All bytes beyond `#size` are zero. */
   #bytes: Uint8Array = NOTHING;
   #size: number;
   #layers: Layer[] = [];
-  /** The newest layer takes no more writes: a sync covers it. */
+  /** Whether the newest layer is closed to further writes, for example because a sync covers it. */
   #isSealed = true;
-  /** Pages whose write failed: processes read them, the disk has these. */
+  /** The on-disk content of pages whose write-back failed. Processes still read the new content. */
   readonly #failed = new Map<number, Uint8Array | null>();
   #load: (() => Uint8Array) | null;
 
@@ -59,7 +65,7 @@ export class FileBytes {
     return this.#layers.length === 0 && this.#failed.size === 0;
   }
 
-  /** A view, until the next write. */
+  /** Returns a view of the bytes, which is valid until the next write. */
   read(from = 0, to: number = this.#size): Uint8Array {
     this.#loaded();
     return this.#bytes.subarray(from, Math.min(to, this.#size));
@@ -70,13 +76,13 @@ export class FileBytes {
     const end = position + bytes.length;
     this.#reserve(end);
     const layer = this.#openLayer(nowUs);
-    // A gap is made of zeros, and written as such.
+    // Writing past the end also writes zeros into the gap.
     this.#keepImages(layer, Math.min(position, this.#size), end);
     this.#bytes.set(bytes, position);
     this.#grow(layer, end);
   }
 
-  /** Cuts the file, or adds zeros. `record` notes a cut in the journal. */
+  /** Truncates the file or extends it with zeros. `record` adds a truncation to the journal. */
   resize(size: number, nowUs: number, record: () => JournalEntry): void {
     if (size > this.#size) {
       this.#reserve(size);
@@ -89,27 +95,30 @@ export class FileBytes {
     this.#loaded();
     const layer = this.#addLayer(nowUs, { size, entry: record() });
     this.#keepImages(layer, size, this.#size);
-    // Images may be views of the old bytes.
+    // Copy the bytes, because page images may be views of the old buffer.
     const kept = this.#bytes.slice(0, size);
     this.#bytes = kept;
     this.#size = size;
     this.#isSealed = true;
   }
 
-  /** A sync begins: returns what it covers. */
+  /** Starts a sync, and returns a token for the writes that it covers. */
   seal(): object | null {
     this.#isSealed = true;
     return this.#layers.at(-1) ?? null;
   }
 
-  /** What was sealed then is on the disk. */
+  /** Marks the writes that {@link seal} covered as durable. */
   settle(sealed: object | null): void {
     const count = this.#layers.indexOf(sealed as Layer) + 1;
     for (const layer of this.#layers.splice(0, count))
       for (const page of layer.images.keys()) this.#failed.delete(page);
   }
 
-  /** What was sealed then did not reach the disk, and the page cache forgets that it should. */
+  /**
+   * Fails the writes that {@link seal} covered. As on Linux, their pages are marked clean without
+   * being written.
+   */
   fail(sealed: object | null): void {
     const count = this.#layers.indexOf(sealed as Layer) + 1;
     for (const layer of this.#layers.splice(0, count))
@@ -118,7 +127,7 @@ export class FileBytes {
         else if (!this.#failed.has(page)) this.#failed.set(page, image);
   }
 
-  /** Writes that are old enough are on the disk, asked for or not. */
+  /** Makes old writes durable without a sync, like the kernel's background write-back. */
   writeBack(nowUs: number): void {
     const isOld = (layer: Layer): boolean =>
       layer.atUs <= nowUs - WRITE_BACK_AFTER_US && layer.cut?.entry.isCommitted !== false;
@@ -132,11 +141,12 @@ export class FileBytes {
     this.settle(last);
   }
 
-  /** Returns how many pages and pieces are not as processes saw them. */
+  /** Applies a power loss, and returns the number of pages and appended pieces that were lost. */
   losePower({ stream, tornPpm }: Survival): number {
     const cutAway = this.#layers.findIndex(({ cut }) => cut?.entry.isCommitted === false);
     let lost = 0;
-    // What was written after a cut went to blocks that the file has only with that cut.
+    // Writes after an uncommitted truncation went to blocks that the file only owns if that
+    // truncation commits.
     if (cutAway >= 0) lost += this.#undo(cutAway);
     const lastCut = this.#layers.findLastIndex(({ cut }) => cut !== null);
     const layers = this.#layers.slice(lastCut + 1);
@@ -215,7 +225,7 @@ export class FileBytes {
     }
   }
 
-  /** Puts back what was before the layers from `first` on. */
+  /** Rolls back the layers from index `first` on, and returns their number. */
   #undo(first: number): number {
     const undone = this.#layers.splice(first);
     for (const layer of undone.reverse()) {
@@ -227,7 +237,10 @@ export class FileBytes {
     return undone.length;
   }
 
-  /** Bytes are added to a file in order: a drawn part of them, page by page and write by write, had been. */
+  /**
+   * Appends reach the disk in order, so keep a random prefix of them, in units of one page of one
+   * write.
+   */
   #loseGrowth(layers: readonly Layer[], before: number, stream: RandomStream | null): number {
     const growth = layers.flatMap((layer) => layer.growth);
     const pagesOf = ({ from, to }: { from: number; to: number }): number =>
@@ -247,7 +260,10 @@ export class FileBytes {
     return pieces - kept;
   }
 
-  /** Pages that were there before are written over in any order: each is there as one of the writes left it. */
+  /**
+   * Overwritten pages reach the disk in any order, so each page independently keeps one of its
+   * versions.
+   */
   #losePages(
     layers: readonly Layer[],
     before: number,

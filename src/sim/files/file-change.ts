@@ -1,8 +1,11 @@
-/** What a process has done to its files, for the trace: `write orders.json`, and how often in a row. */
+/**
+ * The trace payload for a file modification, such as `write orders.json`, with a count of
+ * consecutive repeats.
+ */
 export class FileChange {
   readonly change: string;
   times = 1;
-  /** Private, so that an exported row says only what people read. */
+  /** This is private so that it does not appear in exported traces. */
   #lastUs: number;
 
   constructor(change: string, atUs: number) {

@@ -1,4 +1,4 @@
-/** What a call of a file system fails with, by the names of POSIX. */
+/** The POSIX error codes that the simulated file system can fail with. */
 export type FileErrorCode =
   | 'EACCES'
   | 'EBADF'
@@ -14,7 +14,10 @@ export type FileErrorCode =
   | 'ENOTEMPTY'
   | 'EPERM';
 
-/** Who calls makes an error with a stack of its own of it: to find no file is an ordinary answer, and a stack is dear. */
+/**
+ * An internal error without a stack trace. Errors such as ENOENT are common and stacks are
+ * expensive, so the caller creates the user-facing error.
+ */
 export class FileError extends Error {
   readonly code: FileErrorCode;
 

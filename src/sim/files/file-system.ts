@@ -1,3 +1,9 @@
+// Overview: An in-memory POSIX file system with the crash behavior of ext4. This file implements
+// the operations, `journal.ts` keeps an undo log of metadata changes, and `file-bytes.ts` keeps one
+// of unsynced pages. A power loss rolls back a random part of both. `machine-files.ts` connects the
+// file system to a node's disk and events, and `project-tree.ts` lazily overlays the user's real
+// project files.
+
 import type { FileBytes, Survival } from './file-bytes.ts';
 import { FileError } from './file-error.ts';
 import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
@@ -10,24 +16,25 @@ import { areEqual, bytesIn, copyOf } from './tree.ts';
 import { Watches } from './watches.ts';
 
 export interface FileSystemOptions {
-  /** What the disk can hold; more fails with ENOSPC. */
+  /** The size of the disk. Writes beyond it fail with ENOSPC. */
   readonly capacityBytes: number;
   /**
-   * As ext4's mount option of this name: a file that was renamed over another has its bytes on the disk before the new name is. Many
-   * programs count on it, and most other file systems do not have it.
+   * Models the ext4 mount option `auto_da_alloc`: when a file is renamed over another, its data
+   * reaches the disk before the rename does. Many programs rely on this, but most other file
+   * systems do not guarantee it.
    */
   readonly autoDaAlloc: boolean;
   readonly project: ProjectFiles;
 }
 
-/** The time of the machine's wall clock. */
+/** Returns a time in microseconds. */
 type Clock = () => number;
 
-/** How often old writes are looked for. */
+/** The interval between background write-back checks. */
 const SWEEP_US = 5_000_000;
 const DAY_US = 86_400_000_000;
 
-/** What a sync covers, from when it began. */
+/** The writes and journal entries that a sync covers, as of its start. */
 export interface FileSync {
   readonly file: FileBytes | null;
   readonly sealed: object | null;
@@ -35,31 +42,36 @@ export interface FileSync {
 }
 
 /**
- * The file system of one machine, as POSIX describes it and as ext4 keeps it (`data=ordered`, the default). Paths are absolute.
+ * The file system of one machine, with POSIX semantics and the durability of ext4 in its default
+ * `data=ordered` mode. All paths are absolute.
  *
- * What processes have written is there for all who read it, also after they were killed. After a power loss:
+ * Writes are immediately visible to all readers, and survive a process kill. After a power loss:
  *
- * - What a completed `fsync` covered is there: the file's bytes, and all earlier changes of folders and attributes, since they are in
- *   one journal. So is what is older than 5 s (folders) or 35 s (bytes), asked for or not.
- * - Of younger changes of folders and attributes a drawn number of the oldest is there: they reach the disk in order, each as a whole.
- * - Bytes added to a file are there up to a drawn place, whatever became of names: room for them is allotted late. So a new file that
- *   was renamed over an old one may be empty ({@link FileSystemOptions.autoDaAlloc}).
- * - Pages written over are there or not, each by itself.
+ * - Everything that a completed `fsync` covered survives: the file's data, and all earlier metadata
+ *   changes, because they share one journal. Metadata older than 5 s and data older than 35 s
+ *   survive without an `fsync`.
+ * - A random prefix of the newer metadata changes survives, because they are written atomically and
+ *   in order.
+ * - A random prefix of appended data survives, independently of metadata, because of delayed
+ *   allocation. A new file that was renamed over an old one may therefore be empty (see
+ *   {@link FileSystemOptions.autoDaAlloc}).
+ * - Each overwritten page survives or not, independently of the others.
  *
- * Source: Linux, Documentation/admin-guide/ext4.rst (`data=ordered`, `commit`, `delalloc`, `auto_da_alloc`).
+ * Source: Linux, Documentation/admin-guide/ext4.rst (`data=ordered`, `commit`, `delalloc`,
+ * `auto_da_alloc`).
  */
 export class FileSystem {
   readonly watches = new Watches();
   readonly options: FileSystemOptions;
   root: FolderInode;
   usedBytes = 0;
-  /** Whether any name was ever made here: until then only the project's files are there to be found. */
+  /** Whether any directory entry has been created. Until then, only the project's files exist. */
   hasOwnNames = false;
   readonly #nowUs: Clock;
-  /** True time: clocks may jump, pages grow old all the same. */
+  /** The true time, which determines the age of dirty pages even if the wall clock jumps. */
   readonly #ageUs: Clock;
   readonly #journal = new Journal();
-  /** Files whose bytes may not all be on the disk, in the order of their first write. */
+  /** Files that may have unsynced data, in the order of their first write. */
   readonly #dirty = new Set<FileInode>();
   #sweptUs = 0;
   #inodes = 1;
@@ -74,7 +86,7 @@ export class FileSystem {
     this.root = this.#newRoot();
   }
 
-  // Finding.
+  // Path lookup.
 
   find(path: string, last: LastLink = 'target'): Place {
     return walk(this.root, path, last);
@@ -86,7 +98,7 @@ export class FileSystem {
     return inode;
   }
 
-  // Files.
+  // File I/O.
 
   open(path: string, flags: OpenFlags, mode: number): OpenFile {
     const follows = flags.followsLink && !(flags.creates && flags.isExclusive);
@@ -108,7 +120,10 @@ export class FileSystem {
     return new OpenFile(inode, flags, place);
   }
 
-  /** From `position`, or from where the last one ended. A view, until the next write. */
+  /**
+   * Reads at `position`, or at the file offset if it is null. The returned view is valid until the
+   * next write.
+   */
   read(open: OpenFile, length: number, position: number | null): Uint8Array {
     if (!open.flags.reads) throw new FileError('EBADF');
     const { inode } = open;
@@ -162,7 +177,7 @@ export class FileSystem {
     this.usedBytes += bytes;
   }
 
-  // Names.
+  // Directory operations.
 
   makeFolder(path: string, mode: number): void {
     const place = this.find(path, 'name');
@@ -179,7 +194,7 @@ export class FileSystem {
     this.#link(place, new LinkInode(this.#nextInode(), target, this.#nowUs()));
   }
 
-  /** One more name for a file. */
+  /** Creates a hard link. */
   addName(from: string, to: string): void {
     const inode = this.inodeOf(from, 'link');
     const place = this.find(to, 'name');
@@ -251,7 +266,7 @@ export class FileSystem {
   }
 
   #link(place: Place, inode: Inode): void {
-    // The folder that the path goes through was removed while a process stood in it.
+    // The parent directory may have been removed while it was a process's working directory.
     if (place.folder.links === 0) throw new FileError('ENOENT');
     this.#record(() => {
       this.#set(place, inode, undefined);
@@ -274,7 +289,7 @@ export class FileSystem {
     this.watches.changed('rename', place, null);
   }
 
-  /** What a name leads to, and the counts that follow from it. */
+  /** Changes a directory entry from `before` to `after`, and updates the link counts. */
   #set({ folder, name }: Place, before: Inode | undefined, after: Inode | undefined): void {
     if (before?.kind === 'folder') {
       before.links -= 2;
@@ -301,7 +316,7 @@ export class FileSystem {
     folder.times.modifiedUs = folder.times.changedUs = this.#nowUs();
   }
 
-  // Attributes.
+  // File attributes.
 
   change(
     inode: Inode,
@@ -331,14 +346,17 @@ export class FileSystem {
     this.watches.changed('change', place, inode);
   }
 
-  // The disk.
+  // Durability and disk faults.
 
   beginSync(inode: Inode): FileSync {
     const file = inode.kind === 'file' ? inode.bytes : null;
     return { file, sealed: file?.seal() ?? null, journal: this.#journal.written() };
   }
 
-  /** A sync of bytes that fails loses them for good; folders are in the journal, which is written later. */
+  /**
+   * Completes a sync. If it fails, the file's data is never written, but the journal still commits
+   * later.
+   */
   endSync({ file, sealed, journal }: FileSync, fails: boolean): void {
     if (fails) {
       file?.fail(sealed);
@@ -348,7 +366,10 @@ export class FileSystem {
     file?.settle(sealed);
   }
 
-  /** Returns how many changes, pages and pieces are lost. */
+  /**
+   * Applies a power loss, and returns the number of metadata changes, pages and appended pieces
+   * that were lost.
+   */
   losePower(survival: Survival): number {
     const ageUs = this.#ageUs();
     let lost = this.#journal.losePower(ageUs, survival.stream);
@@ -360,12 +381,12 @@ export class FileSystem {
     return lost;
   }
 
-  /** Another disk, on which there are the project's own files alone. */
+  /** Replaces the disk with one that holds only the project's files. */
   wipe(): void {
     this.replaceBy(this.#newRoot());
   }
 
-  /** All that processes can read now, written out or not. */
+  /** Returns a deep copy of the tree as processes see it, including unsynced changes. */
   copy(): FolderInode {
     return copyOf(this.root, null);
   }
@@ -391,7 +412,7 @@ export class FileSystem {
     return this.#journal.add(this.#ageUs(), undo, onCommit);
   }
 
-  /** Linux writes out old pages by itself. */
+  /** Writes back old journal entries and pages, as Linux does in the background. */
   #sweep(): void {
     const ageUs = this.#ageUs();
     if (ageUs < this.#sweptUs + SWEEP_US) return;

@@ -7,12 +7,12 @@ interface Times {
   readonly bornUs: number;
 }
 
-/** What files, folders and symbolic links have in common. */
+/** The fields that files, directories and symbolic links share. */
 abstract class InodeBase {
-  /** How many names lead here; for a folder also its own `.` and the `..` of those within. */
+  /** The link count. For a directory, it includes its own `.` and the `..` of each subdirectory. */
   links = 0;
   readonly number: number;
-  /** The permission bits alone. */
+  /** The permission bits, without the file type. */
   mode: number;
   uid = 0;
   gid = 0;
@@ -47,12 +47,14 @@ export class LinkInode extends InodeBase {
 
 export class FolderInode extends InodeBase {
   readonly kind = 'folder';
-  /** Where `..` leads; the root's is itself, and a removed folder keeps its last. */
+  /**
+   * The target of `..`. The root is its own parent, and a removed directory keeps its last parent.
+   */
   parent: FolderInode;
   #entries: Map<string, Inode> | null = null;
   readonly #load: ((folder: FolderInode) => Map<string, Inode>) | null;
 
-  /** `load`: of a folder of the project, which is read when somebody looks into it. */
+  /** `load` reads the entries of a project directory on first access. */
   constructor(
     number: number,
     mode: number,
@@ -70,12 +72,15 @@ export class FolderInode extends InodeBase {
     return this.#entries;
   }
 
-  /** Null: nobody has looked into it. */
+  /** The entries, or null if they have not been accessed yet. */
   get known(): ReadonlyMap<string, Inode> | null {
     return this.#entries;
   }
 
-  /** Without what was found or made in it: a folder that nobody looked into will be read anew. */
+  /**
+   * Returns a copy without entries. If the directory has not been loaded yet, the copy also loads
+   * lazily.
+   */
   emptyCopy(parent: FolderInode | null): FolderInode {
     const load = this.#entries === null ? this.#load : null;
     return new FolderInode(this.number, this.mode, this.times.bornUs, parent, load);

@@ -1,10 +1,10 @@
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { RandomStream } from '../engine/random.ts';
 
-/** Linux commits what is older than this (`commit=5`). */
+/** ext4 commits journal entries of this age (`commit=5`). */
 const COMMIT_AFTER_US = 5_000_000;
 
-/** One change of folders or attributes: it is on the disk as a whole or not at all. */
+/** One atomic change of directory entries or file attributes. */
 export class JournalEntry {
   readonly atUs: number;
   isCommitted = false;
@@ -27,14 +27,17 @@ export class JournalEntry {
   }
 }
 
-/** The changes that are not yet on the disk, oldest first. They reach it in this order. */
+/** The uncommitted metadata changes, oldest first. They reach the disk in this order. */
 export class Journal {
   #entries: JournalEntry[] = [];
-  /** Entries ever made; entry number k is `#entries[k - #committed]`. */
+  /** The total number of entries added. Entry number `k` is `#entries[k - #committed]`. */
   #written = 0;
   #committed = 0;
 
-  /** `undo` puts back what was before; it is called with all later changes undone. */
+  /**
+   * Adds a change. `undo` reverts it, and is only called after all later changes have been
+   * reverted.
+   */
   add(atUs: number, undo: () => void, onCommit: (() => void) | null = null): JournalEntry {
     this.commitOld(atUs);
     const entry = new JournalEntry(atUs, undo, onCommit);
@@ -43,7 +46,7 @@ export class Journal {
     return entry;
   }
 
-  /** How many changes there were so far: what a sync that begins now covers. */
+  /** Returns the total number of changes so far, all of which a sync that starts now covers. */
   written(): number {
     return this.#written;
   }
@@ -68,7 +71,10 @@ export class Journal {
     this.commit(this.#committed + count);
   }
 
-  /** The power goes: a drawn number of the oldest changes had been committed. Returns how many are lost. */
+  /**
+   * Applies a power loss: commits a random prefix of the entries and reverts the rest. Returns the
+   * number reverted.
+   */
   losePower(nowUs: number, stream: RandomStream | null): number {
     this.commitOld(nowUs);
     const waiting = this.#entries.length;
@@ -79,7 +85,7 @@ export class Journal {
     return waiting - kept;
   }
 
-  /** All is on the disk, or the disk is another one. */
+  /** Discards the pending entries without committing or reverting them. */
   forget(): void {
     this.#entries = [];
     this.#committed = this.#written;

@@ -2,7 +2,7 @@ import type { NodeEnv } from '../engine/env.ts';
 import { EPOCH_MS } from '../engine/clock.ts';
 import { FILE_CHANGE } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
-import type { Notices } from '../engine/notice.ts';
+import type { Notice, Notices } from '../engine/notice.ts';
 import { ProcessExit } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -11,19 +11,25 @@ import { FileChange } from './file-change.ts';
 import { FileSystem, type FileSystemOptions } from './file-system.ts';
 import type { Inode } from './inode.ts';
 
-/** How long a call takes that finds everything in memory, with its way through the process's pool of threads. */
+/**
+ * The latency range of a call that hits the page cache, including the round trip through the thread
+ * pool.
+ */
 const SHORTEST_CALL_US = 10;
 const LONGEST_CALL_US = 60;
 const FOLDED_WITHIN_US = 10_000;
 
-/** What a machine's files need of the world. */
+/** The parts of the simulation that a machine's file system uses. */
 export interface FilesWorld {
   readonly simulation: Simulation;
   readonly disks: DiskArray;
   readonly notices: Notices;
 }
 
-/** The files of one machine, with the time that its disk takes and the process that asks. They outlive processes. */
+/**
+ * Connects a machine's file system to its disk latency, its faults and its current process. Files
+ * outlive processes.
+ */
 export class MachineFiles {
   readonly system: FileSystem;
   readonly host: NodeHost;
@@ -36,7 +42,8 @@ export class MachineFiles {
     this.host = host;
     this.#latency = world.simulation.streams.get(`files/${host.name}/latency`);
     const trueUs = (): number => host.nowUs;
-    // Whole milliseconds: Linux stamps files with a coarse clock, so a new file is never newer than `Date.now()`.
+    // Use whole milliseconds. Linux stamps files with a coarse clock, so a new file is never newer
+    // than `Date.now()`.
     const wallUs = (): number =>
       (EPOCH_MS + Math.floor(host.clock.wallUs(trueUs()) / 1_000)) * 1_000;
     this.system = new FileSystem(options, { wallUs, trueUs });
@@ -53,19 +60,22 @@ export class MachineFiles {
     });
   }
 
-  /** To be called before each call of the file system. What is kept of a process that has ended calls in vain. */
+  /** Throws if the calling process has exited. Call this before each file system call. */
   called(by: NodeEnv): void {
     if (!this.isRunning(by)) throw new ProcessExit('the process has ended');
   }
 
-  /** To be called before each step that changes something: `rename a -> b`. The process may not live to do it. */
+  /**
+   * Records a change such as `rename a -> b`. Call this before making it, because a fault may kill
+   * the process here.
+   */
   changes(by: NodeEnv, change: string): void {
     this.#world.disks.changes(this.host.id, change);
     this.called(by);
     this.#tell(change);
   }
 
-  /** Many writes of one file in a row are one thing to tell. */
+  /** Records a change in the trace. Consecutive identical changes share one row. */
   #tell(change: string): void {
     const { simulation } = this.#world;
     const { nowUs } = this.host;
@@ -84,24 +94,30 @@ export class MachineFiles {
     return this.host.env === process;
   }
 
-  /** Code of the process has asked for something that comes later: its ticks run before the next event. */
+  /**
+   * Records that the process has started async I/O, so that its ticks run before the next event.
+   */
   used(): void {
     this.#world.notices.awaits(this.host);
   }
 
-  /** What its process has called last and not waited for. */
+  /** The most recent asynchronous call of the process. */
   lastCall: { readonly name: string; readonly atUs: number } | null = null;
 
-  /** A call that does not hold up its process: an event of its own, in which it is made and answered. */
+  /**
+   * Schedules an asynchronous call as a separate event, in which it both executes and completes.
+   */
   later(name: string, call: () => void, delayUs?: number): void {
     const { notices } = this.#world;
     this.lastCall = { name, atUs: this.host.nowUs };
     const afterUs = delayUs ?? this.#latency.between(SHORTEST_CALL_US, LONGEST_CALL_US);
-    const notice = { name, number: 0, comesUp: () => true, tell: call };
+    const notice: Notice = { name, number: 0, comesUp: () => true, tell: call };
     notices.notify(this.host, notice, this.host.nowUs + afterUs);
   }
 
-  /** Makes durable what `inode` holds now; `tell` hears of the end if its process still runs. */
+  /**
+   * Starts an fsync of `inode`. `onDone` is called on completion if the process is still running.
+   */
   sync(inode: Inode, name: string, tell: (fails: boolean) => void): void {
     const { host, system } = this;
     const process = host.env;
@@ -119,7 +135,7 @@ export class MachineFiles {
     });
   }
 
-  /** As {@link sync}, while the process does nothing else. Returns whether it fails. */
+  /** Performs a blocking fsync, and returns true if it failed. */
   syncNow(inode: Inode): boolean {
     const { fails, latencyUs } = this.#world.disks.syncVolumeNow(this.host.id);
     this.host.compute(latencyUs);

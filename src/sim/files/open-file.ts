@@ -1,26 +1,29 @@
 import type { Inode } from './inode.ts';
 import type { Place } from './path-walk.ts';
 
-/** What `open` was asked for, as POSIX has it (`O_APPEND` and so on). */
+/** The decoded POSIX flags of an `open` call, such as `O_APPEND`. */
 export interface OpenFlags {
   readonly reads: boolean;
   readonly writes: boolean;
   readonly appends: boolean;
   readonly creates: boolean;
-  /** With `creates`: fails where something is. */
+  /** `O_EXCL`: together with `creates`, fails if the path exists. */
   readonly isExclusive: boolean;
   readonly truncates: boolean;
   readonly isFolder: boolean;
   readonly followsLink: boolean;
-  /** Each write is on the disk before it returns (`O_SYNC`). */
+  /** `O_SYNC`: each write is durable before it returns. */
   readonly syncs: boolean;
 }
 
-/** An open file: a process's descriptors lead to it. It keeps its inode also when no name leads there any more. */
+/**
+ * An open file description, which file descriptors refer to. It keeps its inode alive after an
+ * unlink.
+ */
 export class OpenFile {
   readonly inode: Inode;
   readonly flags: OpenFlags;
-  /** The name it was opened by, for those who watch the folder. */
+  /** The directory entry that was opened, for notifying watchers of that directory. */
   readonly place: Place;
   position = 0;
 

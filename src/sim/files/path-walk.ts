@@ -1,13 +1,13 @@
 import { FileError } from './file-error.ts';
 import type { FolderInode, Inode } from './inode.ts';
 
-/** Where a path leads: a name in a folder, and what is there. */
+/** The result of resolving a path: a directory, a name in it, and the inode if one exists. */
 export interface Place {
   readonly folder: FolderInode;
-  /** Empty where the path ends in a folder itself: `/`, `.`, `..`. */
+  /** Empty if the path ends in `/`, `.` or `..` and so refers to a directory itself. */
   readonly name: string;
   readonly inode: Inode | undefined;
-  /** The path ends with a slash. */
+  /** Whether the path has a trailing slash and must therefore be a directory. */
   readonly namesFolder: boolean;
 }
 
@@ -15,7 +15,7 @@ const MOST_LINKS = 40;
 const LONGEST_NAME_BYTES = 255;
 const LONGEST_PATH_BYTES = 4096;
 
-/** How long a name is in UTF-8. */
+/** Returns the length of a name in UTF-8 bytes. */
 function bytesOf(name: string): number {
   let bytes = 0;
   for (const character of name) {
@@ -26,12 +26,12 @@ function bytesOf(name: string): number {
 }
 
 /**
- * What a path means whose last name is a symbolic link: `target` where it leads, `link` itself unless a slash comes after it, `name` always
- * itself, since the call makes or takes away the name.
+ * Determines how to resolve a final symbolic link. `target` follows it, and `link` follows it only
+ * before a trailing slash. `name` never follows it, for calls that create or remove the entry.
  */
 export type LastLink = 'target' | 'link' | 'name';
 
-/** Follows an absolute path from the root, through symbolic links. */
+/** Resolves an absolute path, following symbolic links. */
 export function walk(root: FolderInode, path: string, last: LastLink): Place {
   if (path.length * 3 >= LONGEST_PATH_BYTES && bytesOf(path) >= LONGEST_PATH_BYTES)
     throw new FileError('ENAMETOOLONG');
@@ -73,7 +73,7 @@ function partsOf(path: string): string[] {
   return path.split('/').filter((part) => part !== '' && part !== '.');
 }
 
-/** The absolute path of a folder; null when it has been removed. */
+/** Returns the absolute path of a directory, or null if it has been removed. */
 export function pathOf(folder: FolderInode): string | null {
   const names: string[] = [];
   for (let at = folder; at.parent !== at; at = at.parent) {

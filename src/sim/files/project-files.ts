@@ -1,20 +1,23 @@
-/** What the project's folder on the host says of one of its entries. */
+/** An entry of a real directory in the user's project. */
 export interface ProjectEntry {
   readonly name: string;
   readonly kind: 'file' | 'folder' | 'link';
 }
 
-/** The project's own files: they lie beneath a machine's file system, and are read as they were, never written. */
+/**
+ * Read-only access to the user's real project files, which form the initial content of each
+ * machine's file system.
+ */
 export interface ProjectFiles {
-  /** Absolute paths of the folders that are there with all that is in them. */
+  /** Absolute paths of the directories that are visible, including their subdirectories. */
   readonly folders: readonly string[];
   entriesOf(folder: string): readonly ProjectEntry[];
   statOf(file: string): { readonly sizeBytes: number; readonly isExecutable: boolean };
   read(file: string): Uint8Array;
   targetOf(link: string): string;
-  /** A process looked for this path, whether or not it exists. */
+  /** Called when a process looks up a path, whether or not it exists. */
   onLookup?(path: string): void;
-  /** A process listed this directory. */
+  /** Called when a process lists a directory. */
   onListing?(folder: string): void;
 }
 

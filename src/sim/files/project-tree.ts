@@ -5,8 +5,8 @@ import type { ProjectEntry, ProjectFiles } from './project-files.ts';
 type NextInode = () => number;
 
 /**
- * Puts the project's folders into the tree, and those above them. Times and permissions differ from one checkout to the next, so they are
- * those of the machine's first moment and the usual ones.
+ * Adds the project's directories and their ancestors to the tree. Timestamps and permissions are
+ * normalized, because the real ones differ between checkouts.
  */
 export function projectFolders(
   root: FolderInode,
@@ -50,7 +50,10 @@ class ObservedEntries extends Map<string, Inode> {
     return super.get(name);
   }
 
-  /** `readdir` asks for the keys. The simulator's own traversals iterate over the map instead. */
+  /**
+   * `readdir` calls `keys()`. The simulator's own traversals iterate over the map instead, and are
+   * not reported.
+   */
   override keys(): MapIterator<string> {
     this.#project.onListing?.(this.#path);
     return super.keys();

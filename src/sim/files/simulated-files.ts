@@ -13,12 +13,15 @@ const DEFAULTS: FileSystemOptions = {
   project: NO_PROJECT,
 };
 
-/** A file system on the disk of every node. To be made when all nodes are there, before the first event. */
+/**
+ * Gives every node a file system on its disk. Create this after all nodes are added and before the
+ * first event.
+ */
 export class SimulatedFiles {
   readonly #machines: readonly MachineFiles[];
 
   constructor(simulation: Simulation, disks: DiskArray, options: Partial<FileSystemOptions> = {}) {
-    const notices = new Notices(simulation, FILE, 'a file');
+    const notices = new Notices(simulation, FILE, 'file I/O');
     const world = { simulation, disks, notices };
     this.#machines = simulation.hosts.map(
       (host) => new MachineFiles(world, host, { ...DEFAULTS, ...options }),

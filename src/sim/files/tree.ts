@@ -1,6 +1,9 @@
 import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
 
-/** A folder with all that is in it. Files with several names stay one; folders of the project that nobody looked into stay unread. */
+/**
+ * Returns a deep copy of a directory. Hard links are preserved, and unloaded project directories
+ * stay unloaded.
+ */
 export function copyOf(
   folder: FolderInode,
   parent: FolderInode | null,
@@ -35,7 +38,10 @@ function keepAttributes(from: Inode, to: Inode): void {
   Object.assign(to.times, times);
 }
 
-/** Whether processes read the same in both; what nobody has looked into in either is the project's. */
+/**
+ * Whether two trees have the same contents and permissions. Two unloaded project directories count
+ * as equal.
+ */
 export function areEqual(one: Inode, other: Inode): boolean {
   if (one.mode !== other.mode) return false;
   if (one.kind === 'file') return other.kind === 'file' && one.bytes.equals(other.bytes);
@@ -51,7 +57,7 @@ export function areEqual(one: Inode, other: Inode): boolean {
   );
 }
 
-/** What the files hold that somebody may have written. */
+/** Returns the total size of the files in all loaded directories. */
 export function bytesIn(folder: FolderInode, counted = new Set<Inode>()): number {
   let bytes = 0;
   for (const inode of folder.known?.values() ?? []) {

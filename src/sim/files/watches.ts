@@ -1,18 +1,24 @@
 import type { FolderInode, Inode } from './inode.ts';
 import type { Place } from './path-walk.ts';
 
-/** As inotify tells it: `rename` that a name came or went, `change` that what it names is another. */
+/**
+ * The event type of `fs.watch`: `rename` if an entry was added or removed, and `change` if its
+ * content or attributes changed.
+ */
 export type FileChange = 'rename' | 'change';
 
 export interface Watch {
   readonly inode: Inode;
-  /** Also what lies deeper. */
+  /** Whether subdirectories are watched too. */
   readonly isRecursive: boolean;
-  /** `name` is relative to the watched folder; empty for the watched file or folder itself. */
+  /**
+   * Reports a change. `name` is relative to the watched directory, and empty for the watched inode
+   * itself.
+   */
   tell(change: FileChange, name: string): void;
 }
 
-/** Who wants to hear of changes on one machine. */
+/** The file watchers of one machine, modeled on inotify. */
 export class Watches {
   readonly #watches = new Set<Watch>();
 
@@ -27,19 +33,22 @@ export class Watches {
     this.#watches.clear();
   }
 
-  /** The file has a new name or has lost one. Only watchers of the file itself see that. */
+  /** Reports a change of an inode's link count. Only watchers of the inode itself see this. */
   linksChanged(inode: Inode): void {
     for (const watch of [...this.#watches]) {
       if (watch.inode !== inode) continue;
       if (inode.kind !== 'folder') watch.tell('change', '');
       if (inode.links > 0) continue;
-      // IN_DELETE_SELF, then IN_IGNORED.
+      // inotify reports IN_DELETE_SELF and then IN_IGNORED.
       watch.tell('rename', '');
       watch.tell('rename', '');
     }
   }
 
-  /** A name came or went, or the contents or attributes changed. Watchers of `what` itself are skipped if it is null. */
+  /**
+   * Reports a change of a directory entry. Watchers of the inode itself are notified only if
+   * `inode` is not null.
+   */
   changed(
     kind: FileChange,
     { folder, name }: Pick<Place, 'folder' | 'name'>,

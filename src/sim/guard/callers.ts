@@ -1,19 +1,24 @@
 export type Callee = (...parts: never[]) => unknown;
 
-/** What Node does on its own account in the middle of a run: it loads modules, reads source maps, quotes a failed assertion, and prints. */
+/**
+ * Matches Node.js internals that may do real I/O during a run: loading modules, reading source
+ * maps, quoting a failed assertion, and printing.
+ */
 const HOST_WORK =
   /^node:internal\/(?:assert|modules|source_map|console|bootstrap|process\/esm_loader|fs\/sync_write_stream)/;
 
-/** While the text of one stack is made, V8 tells the frames of no other. */
+/**
+ * Stands for frames that are unavailable, because V8 does not call `prepareStackTrace` recursively.
+ */
 const KEPT_BACK: readonly NodeJS.CallSite[] = [];
 
-/** The frames outside of `callee`, the innermost first. */
+/** Returns the stack frames of the callers of `callee`, innermost first. */
 export function framesAbove(callee: Callee, limit?: number): readonly NodeJS.CallSite[] {
   const { stackTraceLimit } = Error;
   const host: { prepareStackTrace?: unknown } = Error;
   const before = host.prepareStackTrace;
   let frames = KEPT_BACK;
-  // The frames themselves: their text would be made by the very code that may be asking.
+  // Capture the raw frames. Formatting them could re-enter the code that triggered this check.
   const keep: typeof Error.prepareStackTrace = (_error, sites) => {
     frames = sites;
     return '';
@@ -31,7 +36,7 @@ export function framesAbove(callee: Callee, limit?: number): readonly NodeJS.Cal
   return frames;
 }
 
-/** Somebody makes the text of a stack: test runners read source maps for that. */
+/** Whether a stack trace is being formatted. Test runners read source maps from disk to do that. */
 const makesStack = (frames: readonly NodeJS.CallSite[]): boolean =>
   frames === KEPT_BACK ||
   frames.some((frame) => /prepareStackTrace/.test(frame.getFunctionName() ?? ''));
@@ -39,13 +44,16 @@ const makesStack = (frames: readonly NodeJS.CallSite[]): boolean =>
 const isOfNode = (frame: NodeJS.CallSite): boolean =>
   frame.getFileName()?.startsWith('node:') ?? true;
 
-/** Whether Node itself calls, for whomever. */
+/** Whether the direct caller is Node.js itself, or a stack trace is being formatted. */
 export function isCalledByHost(callee: Callee): boolean {
   const frames = framesAbove(callee);
   return frames[0]?.getFileName()?.startsWith('node:') === true || makesStack(frames);
 }
 
-/** Whether Node calls for a purpose of its own, and not because a program handed it the function or a class that uses it. */
+/**
+ * Whether Node.js makes the call for its own purposes, rather than on behalf of the simulated
+ * program.
+ */
 export function isHostWork(callee: Callee): boolean {
   const frames = framesAbove(callee);
   const program = frames.findIndex((frame) => !isOfNode(frame));
@@ -53,13 +61,19 @@ export function isHostWork(callee: Callee): boolean {
   return between.some((frame) => HOST_WORK.test(frame.getFileName() ?? '')) || makesStack(frames);
 }
 
-/** Whether an installed package is the nearest that is not Node: a test runner's timers are its own affair. */
+/**
+ * Whether the nearest caller outside Node.js is an installed package, such as a test runner that
+ * sets its own timers.
+ */
 export function isOfPackage(callee: Callee): boolean {
   const program = framesAbove(callee).find((frame) => !isOfNode(frame));
   return program === undefined || /[\\/]node_modules[\\/]/.test(program.getFileName() ?? '');
 }
 
-/** The name of the installed package that is the nearest that is not Node; null: the program itself is. */
+/**
+ * Returns the package name of the nearest caller outside Node.js, or null if that caller is user
+ * code.
+ */
 export function packageAbove(callee: Callee): string | null {
   const file =
     framesAbove(callee)
@@ -69,11 +83,14 @@ export function packageAbove(callee: Callee): string | null {
   return name?.replace('\\', '/') ?? null;
 }
 
-/** Node's loader, and the one that vitest puts before it. */
+/** Matches the ES module loader of Node.js and the module runner of Vitest. */
 const LOADER = /^node:internal\/modules\/esm\/|[\\/]module-runner\.js$/;
 const BETWEEN_LOADERS = /[\\/]node_modules[\\/](?:vite|vitest)[\\/]/;
 
-/** Whether a module is on its way that `import()` asked for; who asked is no longer known then. */
+/**
+ * Whether the call is part of loading a module for `import()`. The importer is no longer on the
+ * stack by then.
+ */
 export function isImport(callee: Callee): boolean {
   for (const frame of framesAbove(callee)) {
     const file = frame.getFileName() ?? '';

@@ -4,11 +4,11 @@ import { GuardedProperty } from './property.ts';
 type AnyFunction = (this: unknown, ...parts: unknown[]) => unknown;
 
 const DATE = ['Date'];
-// Only to be replaced.
+// These descriptors are only read in order to replace them.
 // eslint-disable-next-line determinism/no-locale
 const FORMATTING = Object.getOwnPropertyDescriptors(Intl.DateTimeFormat.prototype);
 
-/** What depends on the time zone, besides the constructor. */
+/** The methods that depend on the time zone, in addition to the constructor. */
 const LOCAL: readonly (readonly [owner: string, names: readonly string[]])[] = [
   ['Date', ['parse']],
   [
@@ -43,8 +43,9 @@ const LOCAL: readonly (readonly [owner: string, names: readonly string[]])[] = [
 ];
 
 /**
- * Dates in simulated code: they do not read the clock, and local times are those of UTC on every machine. To change the
- * process's time zone costs as much as a short run, so that waits for the first local time that somebody asks for.
+ * Guards `Date` in simulated code: it cannot read the real clock, and local time is UTC on every
+ * machine. Changing the process's time zone costs as much as a short run, so it is deferred until
+ * local time is first used.
  */
 export class DateGuard {
   readonly #host: DateConstructor = Date;
@@ -109,14 +110,17 @@ export class DateGuard {
     ];
   }
 
-  /** Whether the host still has the Date that this was made for: a test's fake timers bring one of their own. */
+  /**
+   * Whether the global `Date` is still the one that this guard wraps. Fake timers in a test replace
+   * it.
+   */
   get isOfHost(): boolean {
     return Date === this.#host || Date === this.#standIn;
   }
 
   guard(): void {
     this.#isGuarded = true;
-    // Before Date itself: they are found through it.
+    // Guard the methods before `Date` itself, because they are looked up through it.
     this.#zone = environment()?.['TZ'];
     if (this.#zone !== 'UTC') for (const property of this.#local) property.guard();
     for (const property of this.#clock) property.guard();
@@ -128,7 +132,9 @@ export class DateGuard {
     for (const property of this.#local) property.putBack();
   }
 
-  /** As {@link GuardedProperty.rest}. */
+  /**
+   * Ends the run but leaves the replacements installed, like {@link GuardedProperty.deactivate}.
+   */
   rest(): void {
     this.#isGuarded = false;
     for (const property of this.#clock) property.rest();
@@ -140,7 +146,10 @@ export class DateGuard {
     else env['TZ'] = this.#zone;
   }
 
-  /** A thread cannot choose: it has its process's zone. */
+  /**
+   * Switches the process to UTC. This has no effect in a worker thread, which inherits the
+   * process's zone.
+   */
   #useUtc(): void {
     const env = environment();
     if (!this.#isGuarded || this.#usesUtc || this.#zone === 'UTC' || env === undefined) return;
@@ -169,14 +178,14 @@ export class DateGuard {
       this.#useUtc();
       return Reflect.apply(format, self, parts);
     };
-    // Only to be put in its place.
+    // The constructor is only read in order to replace it.
     // eslint-disable-next-line determinism/no-locale
     const original = Intl.DateTimeFormat as unknown as AnyFunction;
     return { value: new Proxy(original, { construct, apply }), writable: true };
   }
 }
 
-/** None in a browser. */
+/** Returns `process.env`, or undefined in a browser. */
 function environment(): Record<string, string> | undefined {
   return (globalThis as { process?: { env?: Record<string, string> } }).process?.env;
 }

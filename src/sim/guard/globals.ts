@@ -1,9 +1,12 @@
 import { isCalledByHost, type Callee } from './callers.ts';
 import { GuardedProperty } from './property.ts';
 
-/** Throws, with the line that called `callee`. */
+/** Throws an `AmbientAccessError` whose stack starts at the caller of `callee`. */
 export type Violate = (label: string, callee: Callee) => never;
-/** What the program that acts now has there in place of the host's; undefined: it has none, and must not have the host's. */
+/**
+ * Returns the current program's simulated version of a global, or undefined if it has none and must
+ * not use the real one.
+ */
 export type OwnOf = (path: readonly string[]) => unknown;
 
 const FUNCTIONS: readonly (readonly [owner: string, names: readonly string[]])[] = [
@@ -18,12 +21,12 @@ const FUNCTIONS: readonly (readonly [owner: string, names: readonly string[]])[]
   ['crypto', ['getRandomValues', 'randomUUID']],
   ['AbortSignal', ['timeout']],
   ['Atomics', ['wait', 'waitAsync']],
-  // They tell when the host collected garbage.
+  // These reveal when the garbage collector has run.
   ['WeakRef.prototype', ['deref']],
   ['FinalizationRegistry.prototype', ['register']],
 ];
 
-/** Classes of the host whose objects live in real time. */
+/** Classes whose instances operate in real time. */
 const CLASSES: readonly string[] = [
   'WebSocket',
   'EventSource',
@@ -31,13 +34,13 @@ const CLASSES: readonly string[] = [
   'BroadcastChannel',
 ];
 
-/** Values that differ from one process to the next. */
+/** Values that differ between processes. */
 const VALUES: readonly (readonly [owner: string, names: readonly string[]])[] = [
   ['process', ['pid', 'ppid']],
   ['performance', ['timeOrigin']],
 ];
 
-/** All globals but Date that lead to the host's time, chance and I/O. */
+/** Creates guards for all globals, except `Date`, that expose the real clock, randomness or I/O. */
 export function hostGlobals(violate: Violate, ownOf: OwnOf): readonly GuardedProperty[] {
   const each = (
     lists: typeof FUNCTIONS,
@@ -60,11 +63,11 @@ function refusedFunction(property: GuardedProperty, violate: Violate, ownOf: Own
   const refuse = function (this: unknown, ...parts: unknown[]): unknown {
     const own = property.isGuarded ? ownOf(path) : property.original;
     if (own !== undefined) return Reflect.apply(own as () => unknown, this, parts);
-    // Node's own streams take a tick to end what `console.log` began; that changes nothing in a run.
+    // Node.js streams use a tick to finish a `console.log`, which does not affect the run.
     if (label !== 'process.nextTick' || !isCalledByHost(refuse)) violate(label, refuse);
     return Reflect.apply(property.original as () => unknown, this, parts);
   };
-  // `process.hrtime.bigint` and `process.memoryUsage.rss` hang on the function itself.
+  // `process.hrtime.bigint` and `process.memoryUsage.rss` are properties of the function.
   Object.assign(refuse, { bigint: refuse, rss: refuse });
   return { value: refuse, writable: true };
 }
@@ -76,10 +79,10 @@ function refusedClass(property: GuardedProperty, violate: Violate, ownOf: OwnOf)
       ? violate(property.label, construct)
       : (Reflect.construct(type as () => void, parts) as object);
   };
-  // The host loads some of its classes when they are first asked for.
+  // Read the original lazily, because Node.js loads some of these classes on first access.
   const get = (_: unknown, key: string): unknown => Reflect.get(property.original as object, key);
   const anyClass = function (): void {
-    // Only there to be constructed.
+    // The proxy needs a constructible target.
   };
   return { value: new Proxy(anyClass, { construct, get }), writable: true };
 }

@@ -1,3 +1,9 @@
+// Overview: The determinism guard. During a run, it replaces every source of real time, randomness
+// and I/O with a version that throws, so that non-determinism is reported at the line that causes
+// it. `globals.ts` and `date.ts` patch globals, and `modules.ts` wraps built-in modules.
+// `resources.ts` uses async hooks to catch any remaining native work, and `callers.ts` inspects the
+// stack to exempt Node.js itself.
+
 import { isHostWork, isImport, packageAbove, type Callee } from './callers.ts';
 import { DateGuard } from './date.ts';
 import { hostGlobals, type OwnOf, type Violate } from './globals.ts';
@@ -5,7 +11,7 @@ import { guardedModules, type Ask, type Guarding } from './modules.ts';
 import type { GuardedProperty } from './property.ts';
 import { hostWorkHook } from './resources.ts';
 
-/** Packages with the same functions as a native one. */
+/** Pure JavaScript alternatives to native packages. */
 const IN_JAVASCRIPT: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' };
 
 /**
@@ -15,9 +21,9 @@ const IN_JAVASCRIPT: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' };
 export class AmbientAccessError extends Error {
   readonly api: string;
 
-  /** `module`: the installed package that began it. */
+  /** @param module The installed package that made the call, if any. */
   constructor(api: string, module: string | null = null) {
-    super(`${api} used in simulated code: the run would not repeat. ${adviceFor(api, module)}`);
+    super(`${api} used in simulated code, so the run would not be reproducible. ${adviceFor(api, module)}`);
     this.name = 'AmbientAccessError';
     this.api = api;
   }
@@ -25,68 +31,74 @@ export class AmbientAccessError extends Error {
 
 function adviceFor(api: string, module: string | null): string {
   const service = AmbientGuard.programName;
-  if (/^work of the host/.test(api) && service !== null) {
-    const [of, inPlace] = module === null ? ['', ''] : [` of ${module}`, ` in place of ${module}`];
+  if (/^real async operation/.test(api) && service !== null) {
+    const [of, inPlace] = module === null ? ['', ''] : [` of ${module}`, ` instead of ${module}`];
     const example = IN_JAVASCRIPT[module ?? ''];
     const such = example === undefined ? '' : `, such as ${example}`;
-    return `${service} waits here for a thread of the host, as native add-ons have them: call the synchronous functions${of}, or use a package in plain JavaScript${inPlace}${such}.`;
+    return `${service} is waiting for a real thread, which native add-ons use for async calls. Call the synchronous functions${of}, or use a pure JavaScript package${inPlace}${such}.`;
   }
   if (api === 'import()') return 'Import the module at the top of the file instead.';
   if (/^(?:WeakRef|FinalizationRegistry)/.test(api))
-    return 'It depends on when memory is cleared: keep the object itself instead.';
+    return 'It depends on the timing of garbage collection. Use a strong reference instead.';
   return `Use the node's env instead (${replacementFor(api)}).`;
 }
 
 function replacementFor(api: string): string {
-  if (/^work of the host/.test(api)) return 'env.sleepAsync, env.callAsync, env.disk';
+  if (/^real async operation/.test(api)) return 'env.sleepAsync, env.callAsync, env.disk';
   if (/random|crypto/i.test(api)) return 'env.random(purpose)';
   if (/Timeout|Interval|Immediate|microtask|nextTick|scheduler|Atomics/i.test(api))
     return 'env.setTimer, env.sleep';
   if (/^(?:process\.send|fetch|WebSocket|EventSource|net|tls|https?|http2|dgram|dns)\b/.test(api))
     return 'env.send, env.call';
   if (/hostname|pid$/.test(api)) return 'env.name, env.id';
-  if (/^os\b|Usage$/.test(api)) return 'a number that the node is made with';
-  if (/^fs\b/.test(api)) return 'env.disk; read what the node needs before the run';
-  if (/^(?:child_process|worker_threads)\b|Channel$/.test(api)) return 'another node, and env.call';
+  if (/^os\b|Usage$/.test(api)) return 'a constant that you pass to the node';
+  if (/^fs\b/.test(api)) return 'env.disk, or read the file before the run';
+  if (/^(?:child_process|worker_threads)\b|Channel$/.test(api)) return 'another node and env.call';
   return 'env.wallUs(), env.monotonicUs()';
 }
 
 /**
- * While installed, ambient time, chance and timers throw {@link AmbientAccessError} instead of answering. The first
- * access is also kept, so that code which swallows the exception cannot hide it. One installation a run; a run inside
- * another only takes over the blame. The price is paid once a run, not once an event.
+ * While installed, makes the real clock, randomness and I/O throw {@link AmbientAccessError}. It
+ * also records the first access, so that code cannot hide it by catching the error. It is installed
+ * once per run, not per event. In a nested run, the inner guard records the access.
  */
 export class AmbientGuard {
-  /** The first access since the installation. */
+  /** The first forbidden access since the guard was installed. */
   violation: AmbientAccessError | null = null;
   readonly #needsModules: boolean;
   #outer: AmbientGuard | null = null;
   #isInstalled = false;
-  /** The guard of the innermost run under way. */
+  /** The guard of the innermost active run. */
   static #standing: AmbientGuard | null = null;
-  /** What guards put in place of the host's own, made for the first and used by all. */
+  /** The replacements for globals. The first guard creates them, and all guards share them. */
   static #globals: readonly GuardedProperty[] | null = null;
   static #dates: DateGuard | null = null;
   static #staysInPlace = false;
   static #modules: Guarding | null = null;
-  /** Of a run of another copy of this library, within which ours goes on. */
+  /**
+   * The access check of another copy of this library, if our run is nested inside one of its runs.
+   */
   static #otherAsk: Ask | null = null;
-  /** Of the program that acts now, if it brings a world of its own in place of the host's. */
+  /** The simulated globals of the program that is running now, if it has any. */
   static #ownGlobals: object | null = null;
-  /** By their globals. */
+  /** Program names for error messages, keyed by the program's globals. */
   static readonly #programNames = new WeakMap<object, string>();
-  /** Undefined: not asked for yet. */
+  /** Undefined until a run first needs the hook. */
   static #hook: ReturnType<typeof hostWorkHook> | undefined;
 
   /**
-   * `needsModules` false: the code of the run imports none of Node's modules, and so can hand no work to the host. To load them all, so
-   * as to guard them, takes a tenth of a short command; those that are guarded already stay so.
+   * Pass `needsModules` false if the simulated code imports no Node.js modules and so cannot start
+   * native work. Loading all modules to guard them takes 10% of a short command. Modules that are
+   * already guarded stay guarded.
    */
   constructor(needsModules = true) {
     this.#needsModules = needsModules;
   }
 
-  /** To be called before people's code is loaded: what it takes out of a module with `require` is guarded only from now on. */
+  /**
+   * Guards the built-in modules. Call this before loading user code, because functions that
+   * `require` has already returned cannot be guarded.
+   */
   static prepare(): void {
     if (AmbientGuard.#modules !== null) return;
     AmbientGuard.#modules = guardedModules();
@@ -94,14 +106,18 @@ export class AmbientGuard {
   }
 
   /**
-   * For threads in which one run follows the other: what stands in for the host's stays there, and answers as the host does until the
-   * next run. To put it there and back takes a tenth of the time of a short one.
+   * Leaves the replacements installed between runs, where they forward to the originals. This is
+   * for threads that execute many runs, because installing and removing them takes 10% of a short
+   * run.
    */
   static stayInPlace(): void {
     AmbientGuard.#staysInPlace = true;
   }
 
-  /** What the tool itself does on the host during a run, as reading the project's files: no access of simulated code. */
+  /**
+   * Runs the simulator's own I/O during a run, such as reading project files, without triggering
+   * the guard.
+   */
   static asTool<T>(work: () => T): T {
     const modules = AmbientGuard.#modules;
     if (modules === null) return work();
@@ -114,25 +130,25 @@ export class AmbientGuard {
     }
   }
 
-  /** What the program with these globals is called in advice. */
+  /** Sets the name that error messages use for the program with these globals. */
   static nameProgram(globals: object, name: string): void {
     AmbientGuard.#programNames.set(globals, name);
   }
 
-  /** Null: who acts now has the host's globals. */
+  /** The name of the running program, or null if it has no simulated globals. */
   static get programName(): string | null {
     const globals = AmbientGuard.#ownGlobals;
     return globals === null ? null : (AmbientGuard.#programNames.get(globals) ?? 'A service');
   }
 
-  /** The global object of the program that acts now, if it has one of its own. */
+  /** The simulated global object of the running program, or null if it has none. */
   static get ownGlobals(): object | null {
     return AmbientGuard.#ownGlobals;
   }
 
   /**
-   * While `work` goes on, who reaches past its own globals to the host's (by `new Function`, by a date's constructor) is answered by
-   * its own.
+   * Runs `work` while the real globals forward to `globals`. This covers code that reaches the real
+   * ones through `new Function` or a date's constructor.
    */
   static withOwnGlobals<T>(globals: object, work: () => T): T {
     const before = AmbientGuard.#ownGlobals;
@@ -144,7 +160,9 @@ export class AmbientGuard {
     }
   }
 
-  /** What the returned function puts back, when what came after was broken off. */
+  /**
+   * Saves the guard's state, and returns a function that restores it after code was interrupted.
+   */
   static remember(): () => void {
     const globals = AmbientGuard.#ownGlobals;
     const modules = AmbientGuard.#modules;
@@ -178,7 +196,7 @@ export class AmbientGuard {
     if (this.#outer === null) AmbientGuard.#putHostBack();
   }
 
-  /** Throws the first access, if there was one. */
+  /** Throws the first forbidden access, if there was one. */
   check(): void {
     if (this.violation !== null) throw this.violation;
   }
@@ -201,7 +219,8 @@ export class AmbientGuard {
   }
 
   static #watchHostWork(): void {
-    // Where nothing could be refused before it began, the run still ends with the line that began it.
+    // An async hook cannot prevent the work, so record the violation with the stack that started
+    // it.
     AmbientGuard.#hook ??= hostWorkHook(
       (what, at) => {
         const standing = AmbientGuard.#standing;
@@ -216,16 +235,13 @@ export class AmbientGuard {
   static #putHostBack(): void {
     if (AmbientGuard.#modules !== null) AmbientGuard.#modules.ask = AmbientGuard.#otherAsk;
     AmbientGuard.#hook?.disable();
-    AmbientGuard.#leave(AmbientGuard.#staysInPlace ? 'rest' : 'putBack');
-  }
-
-  static #leave(end: 'rest' | 'putBack'): void {
-    AmbientGuard.#dates?.[end]();
-    for (const property of AmbientGuard.#globals ?? []) property[end]();
+    for (const guarded of [AmbientGuard.#dates, ...(AmbientGuard.#globals ?? [])])
+      if (AmbientGuard.#staysInPlace) guarded?.rest();
+      else guarded?.putBack();
   }
 
   static readonly #ask: Ask = (label, callee, passes) => {
-    // Node's loader reads in the background only what `import()` asks for.
+    // During a run, the Node.js loader only reads files asynchronously for `import()`.
     const loads = label.startsWith('fs/promises.') && isImport(callee);
     if (!loads && passes === 'host' && isHostWork(callee)) return;
     AmbientGuard.#standing!.#violate(loads ? 'import()' : label, callee);
@@ -238,7 +254,9 @@ export class AmbientGuard {
   }
 }
 
-/** More frames than usual: between the access and the program's line there may be many of Node's own. */
+/**
+ * A larger stack limit, because many Node.js frames may lie between the access and the user's line.
+ */
 const FRAMES = 40;
 
 function violationAt(label: string, callee: Callee): AmbientAccessError {

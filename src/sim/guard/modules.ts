@@ -3,7 +3,9 @@ import { isStdio } from '../../node-internals/host/stdio.ts';
 type AnyFunction = (this: unknown, ...parts: unknown[]) => unknown;
 type Exports = Record<string, unknown>;
 
-/** What a guard refuses when it is imported by name; the same functions as methods of globals are the guard's own list. */
+/**
+ * Timer and randomness functions of built-in modules. `globals.ts` lists the equivalent globals.
+ */
 const IMPORTED: readonly (readonly [module: string, names: readonly string[]])[] = [
   ['node:timers', ['setTimeout', 'setInterval', 'setImmediate']],
   ['node:timers/promises', ['setTimeout', 'setInterval', 'setImmediate']],
@@ -25,11 +27,17 @@ const IMPORTED: readonly (readonly [module: string, names: readonly string[]])[]
     ],
   ],
 ];
-/** Who may call a function during a run; `host`: Node itself, and whoever makes the text of a stack. */
+/**
+ * The callers that may use a function during a run. `host` exempts Node.js itself and stack trace
+ * formatting.
+ */
 type Passes = 'nobody' | 'host';
 export type Ask = (label: string, callee: AnyFunction, passes: Passes) => void;
 
-/** What leads out of the simulated world, to real files, servers, names and processes. Null: every function of the module. */
+/**
+ * Functions that reach real files, servers, DNS or processes. Null means every function of the
+ * module.
+ */
 const OUTSIDE: readonly (readonly [module: string, names: readonly string[] | null])[] = [
   ['node:fs', null],
   ['node:fs/promises', null],
@@ -61,13 +69,15 @@ const OUTSIDE: readonly (readonly [module: string, names: readonly string[] | nu
     ],
   ],
 ];
-/** Classes that reach out as soon as there is an object of them. */
+/** Classes whose constructors start real I/O. */
 const OUTSIDE_CLASSES: readonly (readonly [module: string, names: readonly string[]])[] = [
   ['node:fs', ['ReadStream', 'WriteStream', 'FileReadStream', 'FileWriteStream']],
   ['node:worker_threads', ['Worker', 'MessageChannel', 'BroadcastChannel']],
   ['node:dgram', ['Socket']],
 ];
-/** Where other classes begin to reach out, also objects made before the run: what is built on them passes here. */
+/**
+ * Methods that start real I/O. Guarding them also covers objects that were created before the run.
+ */
 const OUTSIDE_METHODS: readonly (readonly [module: string, owner: string, names: RegExp])[] = [
   ['node:net', 'Socket', /^(?:connect|write|end)$/],
   ['node:net', 'Server', /^listen$/],
@@ -78,7 +88,10 @@ const OUTSIDE_METHODS: readonly (readonly [module: string, owner: string, names:
   ['node:worker_threads', 'Worker', /^postMessage$/],
 ];
 
-/** Of `process` only the names that modules import change; the object stays as it is between runs. */
+/**
+ * For `process`, only the named ES module exports are wrapped. The object itself is unchanged
+ * between runs.
+ */
 const OF_PROCESS: readonly string[] = [
   'hrtime',
   'uptime',
@@ -88,25 +101,26 @@ const OF_PROCESS: readonly string[] = [
   'resourceUsage',
 ];
 
-/** Who is asked during a run. */
+/** Holds the access check of the active run, or null between runs. */
 export interface Guarding {
   ask: Ask | null;
 }
 /**
- * Module objects are the process's own, and it may hold several copies of this library: as an ES module and for `require`, or one a
- * test file. The first puts the functions behind a question, and all of them answer it.
+ * Built-in modules are shared by the whole process, which may load several copies of this library
+ * (ESM and CommonJS, or one per test file). The first copy wraps the functions, and all copies
+ * share its check through this key.
  */
 const GUARDING = Symbol.for('splitbrain.guarding');
 
 /**
- * `import { randomUUID } from 'node:crypto'` binds the function itself: no change of a global reaches it. So, once a
- * process, these modules' functions are put behind a question: `ask(label, callee, passes)` of what this returns, which is null while
- * no guard stands, throws when the caller may not pass: Node reads files to load modules. What was taken out of a module before by
- * `require` cannot be reached.
+ * Wraps the functions of built-in modules, once per process. Patching globals is not enough,
+ * because `import { randomUUID } from 'node:crypto'` binds the function directly. Each wrapper
+ * first calls `ask` on the returned object, which throws unless the caller is exempt. Functions
+ * that `require` returned earlier cannot be wrapped.
  */
 export function guardedModules(): Guarding {
   const guarding: Guarding = { ask: null };
-  // A browser has no such modules, and no way to import them.
+  // Browsers have no built-in modules.
   const host = globalThis as {
     process?: { getBuiltinModule?: (id: string) => Exports | undefined };
   };
@@ -129,9 +143,10 @@ export function guardedModules(): Guarding {
       if (!isStdio(this)) ask(label, wrapper, passes);
       return Reflect.apply(original, this, parts);
     };
-    // `promisify.custom`, `hrtime.bigint`, `name` and `length` hang on the function.
+    // Preserve properties such as `promisify.custom`, `hrtime.bigint`, `name` and `length`.
     Object.defineProperties(wrapper, Object.getOwnPropertyDescriptors(original));
-    // `hrtime.bigint()` and `memoryUsage.rss()` hang there, too, and answer by themselves.
+    // `hrtime.bigint()` and `memoryUsage.rss()` do not call the outer function, so they need their
+    // own wrappers.
     for (const part of ['bigint', 'rss']) {
       const inner = (original as unknown as Exports)[part];
       if (typeof inner !== 'function') continue;
@@ -155,7 +170,8 @@ export function guardedModules(): Guarding {
     const owner = load(module);
     if (owner === undefined) continue;
     const label = module.slice('node:'.length);
-    // Classes keep their names: they are of use only with the functions.
+    // Skip classes, whose names start with a capital letter. Those that start I/O are guarded
+    // below.
     for (const name of names ?? Object.keys(owner).filter((key) => /^[a-z]/.test(key))) {
       const wrapper = behind(owner, `${label}.${name}`, name, 'host');
       if (wrapper !== null) put(owner, name, wrapper);
@@ -165,7 +181,8 @@ export function guardedModules(): Guarding {
     const owner = load(module) as Readonly<Record<string, { prototype: Exports }>> | undefined;
     const prototype = owner?.[type]?.prototype;
     if (prototype === undefined) continue;
-    // A socket's `write` is that of all streams: it gets one of its own.
+    // A socket inherits `write` from all streams, so the wrapper goes on the socket's own
+    // prototype.
     const all = new Set([...Object.getOwnPropertyNames(prototype), 'write']);
     for (const name of [...all].filter((key) => names.test(key))) {
       const wrapper = behind(prototype, `${module.slice('node:'.length)}.${type}.${name}`, name);
@@ -203,7 +220,7 @@ export function guardedModules(): Guarding {
   return guarding;
 }
 
-/** Some exports are getters. */
+/** Replaces an export with `defineProperty`, because some exports are getters. */
 function put(owner: Exports, name: string, value: unknown): void {
   const own = Object.getOwnPropertyDescriptor(owner, name);
   if (own?.configurable === false) return;

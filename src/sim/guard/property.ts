@@ -1,20 +1,23 @@
 type Owner = Record<string | symbol, unknown>;
 
-/** A property of the host that something of the guard's stands in for while a run goes on. */
+/** A property of a real global object that the guard replaces during a run. */
 export class GuardedProperty {
   readonly #owners: readonly string[];
   readonly #name: string;
-  /** The names that lead there from the global object, for people without `prototype`. */
+  /** The property's path from the global object, without `prototype` segments. */
   readonly path: readonly string[];
-  /** Made once, for all runs: they only put it in place. */
+  /** The replacement, which is created once and reused by all runs. */
   readonly #standIn: PropertyDescriptor;
   #owner: Owner | null = null;
   #own: PropertyDescriptor | undefined;
   #isInPlace = false;
-  /** Whether a run goes on. After it the stand-in answers as the host does: code may have kept it, or it stays in place. */
+  /**
+   * Whether a run is active. Otherwise the replacement forwards to the original, because code may
+   * still hold a reference to it.
+   */
   isGuarded = false;
 
-  /** `owner`: the names that lead there from the global object, with dots. */
+  /** `owner` is the dotted path from the global object to the object that has the property. */
   constructor(owner: string, name: string, standIn: (property: GuardedProperty) => object) {
     this.#owners = owner === '' ? [] : owner.split('.');
     this.#name = name;
@@ -26,7 +29,7 @@ export class GuardedProperty {
     return this.path.join('.');
   }
 
-  /** What the host has there, whether or not the guard's stands in its place. */
+  /** The real value of the property, even while it is replaced. */
   get original(): unknown {
     let own = this.#own;
     for (let at: object | null = this.#owner; own === undefined && at !== null;) {
@@ -36,7 +39,7 @@ export class GuardedProperty {
     return (own?.get === undefined ? own?.value : own.get.call(this.#owner)) as unknown;
   }
 
-  /** Does nothing where the host has no such property, or keeps it. */
+  /** Installs the replacement. Does nothing if the property is missing or not configurable. */
   guard(): void {
     if (!this.#isInPlace) this.#putInPlace();
     this.isGuarded = this.#isInPlace;
@@ -51,7 +54,7 @@ export class GuardedProperty {
     this.#owner = owner;
     this.#own = own;
     this.#isInPlace = true;
-    // Most properties can simply be set, which takes a tenth of the time.
+    // Plain assignment works for most properties and is ten times faster than `defineProperty`.
     if (own?.writable === true && 'value' in this.#standIn) {
       owner[this.#name] = this.#standIn.value;
       return;
@@ -60,7 +63,10 @@ export class GuardedProperty {
     Object.defineProperty(owner, this.#name, this.#standIn);
   }
 
-  /** The run is over, and the stand-in stays for the next one; what a program has put there instead goes with the run. */
+  /**
+   * Ends the run but leaves the replacement installed. If the program overwrote the property,
+   * restores the original.
+   */
   rest(): void {
     this.isGuarded = false;
     if (!this.#isInPlace || !('value' in this.#standIn)) return;

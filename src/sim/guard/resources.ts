@@ -9,36 +9,46 @@ interface AsyncHooks {
   createHook(callbacks: {
     readonly init: (id: number, type: string, trigger: number, resource: object) => void;
   }): Hook;
-  /** What programs and Node's JavaScript make to name work of their own, which is seen where it begins. */
+  /**
+   * JavaScript code creates these to label its own work. Any real I/O behind them is detected
+   * separately.
+   */
   readonly AsyncResource: new (type: string) => object;
 }
 
-/** Timers are made by functions that somebody may have kept from before the run, and by test runners that print. */
+/**
+ * Timers can come from functions that were captured before the run, or from test runners that print
+ * output.
+ */
 const TIMERS: ReadonlySet<string> = new Set(['Timeout', 'Immediate']);
-/** What loaders begin with, Node's own and vitest's. Who acts with a loader of its own has no `import()` of the host's. */
+/**
+ * The resource types with which the Node.js and Vitest loaders start an `import()`. Programs with
+ * their own loader never use those.
+ */
 const LOADING: ReadonlySet<string> = new Set(['FSREQPROMISE', 'TickObject']);
-/** What async hooks tell of that ends with the run's own code: all else waits for the host. */
+/** Resource types that complete without waiting for real time. */
 const HARMLESS: ReadonlySet<string> = new Set([
   'TickObject',
   'Microtask',
-  // The first structuredClone makes one, and reads it at once.
+  // The first `structuredClone` call creates a port and reads it synchronously.
   'MESSAGEPORT',
-  // The bytes of a blob are in memory, and are read at once.
+  // The bytes of a blob are in memory and are read immediately.
   'BLOBREADER',
-  // What printing to a terminal, a pipe or a file makes.
+  // Printing to a terminal, pipe or file creates these.
   'TTYWRAP',
   'PIPEWRAP',
   'WRITEWRAP',
   'SHUTDOWNWRAP',
   'SIGNALWRAP',
-  // Parsers of HTTP read what they are given.
+  // HTTP parsers only process the bytes that they are given.
   'HTTPINCOMINGMESSAGE',
   'HTTPCLIENTREQUEST',
 ]);
 
 /**
- * Hears of every piece of work that is handed to the host and ends in real time, whichever function began it: reading with an open
- * file, hashing a password, a timer of a function kept from before. Null where the host does not tell.
+ * Creates an async hook that reports all work that completes in real time, whichever function
+ * started it. Examples are reads from an open file, password hashing, and timers from a captured
+ * function. Returns null if async hooks are unavailable.
  */
 export function hostWorkHook(
   began: (what: string, at: Callee) => void,
@@ -58,8 +68,8 @@ export function hostWorkHook(
     }
     if (HARMLESS.has(type) || resource instanceof AsyncResource) return;
     if (TIMERS.has(type) ? isOfPackage(init) : isHostWork(init)) return;
-    // An exception would end the process: it can only be told.
-    began(`work of the host (${type})`, init);
+    // Only report it, because an exception in an async hook would terminate the process.
+    began(`real async operation (${type})`, init);
   };
   return hooks.createHook({ init });
 }

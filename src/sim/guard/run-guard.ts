@@ -3,32 +3,41 @@ import { AmbientAccessError, AmbientGuard } from './guard.ts';
 import { forgetRejections, listenToRejections } from '../engine/promise-jobs.ts';
 
 /**
- * What programs share beyond the world: put in place while their simulation goes on.
+ * Process-wide state that simulated programs need. It is installed only while their simulation
+ * runs.
  * @internal
  */
 export interface Realm {
   enter(): void;
   leave(): void;
-  /** The program with this global object runs next. Null: one that has none. */
+  /**
+   * Called before the program with this global object runs. Null means a program without simulated
+   * globals.
+   */
   switchTo?(globals: object | null): void;
 }
 
 /**
- * Keeps the host's time, randomness and I/O out of a simulation while it runs, and the simulation's
- * realm in place.
+ * Installs the determinism guard, the rejection handler and the realm while a simulation runs.
  * @internal
  */
 export class RunGuard {
-  /** It stays up between runs: for many short ones in a row, each of which takes less time than to put it up. */
+  /**
+   * Keeps the guard installed between calls, for many short runs that are each cheaper than
+   * installing it.
+   */
   staysUp = false;
   readonly #guard: AmbientGuard | null;
   readonly #onRejection: (reason: unknown, promise: unknown) => void;
-  /** Null: it is down. */
+  /** Null while the guard is not installed. */
   #stopListening: (() => void) | null = null;
   #resumeStrictRejections: (() => void) | null = null;
   #realm: Realm | null = null;
 
-  /** `guard`: null: nothing is refused. `onRejection` hears of promises of simulated code that nobody waits for. */
+  /**
+   * With a null `guard`, nothing is blocked. `onRejection` receives the unhandled rejections of
+   * simulated code.
+   */
   constructor(
     guard: AmbientGuard | null,
     onRejection: (reason: unknown, promise: unknown) => void,
@@ -37,7 +46,10 @@ export class RunGuard {
     this.#onRejection = onRejection;
   }
 
-  /** @throws AmbientAccessError when `part` touched what is refused, even if it swallowed the exception. */
+  /**
+   * Runs `part` with the guard installed.
+   * @throws AmbientAccessError if `part` made a forbidden access, even if it caught the error.
+   */
   within(realm: Realm | null, part: () => void): void {
     let isDone = false;
     try {
@@ -50,7 +62,7 @@ export class RunGuard {
     this.check();
   }
 
-  /** Enters a realm that comes into being in the middle of a run. */
+  /** Enters a realm that was created in the middle of a run. */
   adopt(realm: Realm): void {
     if (this.#stopListening === null) return;
     this.#realm = realm;
@@ -61,7 +73,7 @@ export class RunGuard {
     if (this.staysUp && this.#stopListening !== null) return;
     this.#guard?.install();
     this.#stopListening = listenToRejections((reason, promise) => {
-      // The guard has kept it and ends the run with it.
+      // The guard has already recorded an `AmbientAccessError` and will fail the run with it.
       if (!(reason instanceof AmbientAccessError)) this.#onRejection(reason, promise);
     });
     this.#resumeStrictRejections = suspendStrictRejections((work) => AmbientGuard.asTool(work));
@@ -69,7 +81,7 @@ export class RunGuard {
     realm?.enter();
   }
 
-  /** Gives the host's own back. */
+  /** Uninstalls the guard and restores the real globals. */
   takeDown(): void {
     if (this.#stopListening === null) return;
     this.#realm?.leave();
@@ -81,7 +93,7 @@ export class RunGuard {
       forgetRejections((reason) => reason instanceof AmbientAccessError);
   }
 
-  /** Throws the first access to what is refused, if there was one. */
+  /** Throws the first forbidden access, if there was one. */
   check(): void {
     this.#guard?.check();
   }

@@ -6,9 +6,12 @@ export type LatencyModel =
   | { readonly kind: 'constant'; readonly us: number }
   | { readonly kind: 'uniform'; readonly minUs: number; readonly maxUs: number }
   | { readonly kind: 'exponential'; readonly minUs: number; readonly meanUs: number }
-  /** `sigmaPpm`: the standard deviation of the logarithm, in millionths (500000 is 0.5). */
+  /** `sigmaPpm` is the standard deviation of the logarithm in millionths, so 500000 means 0.5. */
   | { readonly kind: 'lognormal'; readonly medianUs: number; readonly sigmaPpm: number }
-  /** Mostly `fast`, and with `slowPpm` in a million `slow`: a long tail. */
+  /**
+   * A long-tailed mix that uses `slow` with probability `slowPpm` per million, and `fast`
+   * otherwise.
+   */
   | {
       readonly kind: 'bimodal';
       readonly fast: LatencyModel;
@@ -16,10 +19,13 @@ export type LatencyModel =
       readonly slowPpm: number;
     };
 
-/** Draws one latency in µs. */
+/** Samples one latency in microseconds. */
 export type LatencySampler = (stream: RandomStream) => number;
 
-/** The sampler of a model; building one may compute a quantile table, sampling costs one or two draws. */
+/**
+ * Creates the sampler for a model. This may compute a quantile table, after which a sample costs
+ * one or two draws.
+ */
 export function latencySampler(model: LatencyModel): LatencySampler {
   switch (model.kind) {
     case 'constant':

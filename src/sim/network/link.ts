@@ -9,24 +9,32 @@ import { latencySampler, type LatencyModel, type LatencySampler } from './latenc
 export interface LinkProfile {
   readonly latency: LatencyModel;
   readonly lossPpm?: number;
-  /** Gilbert-Elliott: each message may enter or leave the bad state, in which `lossPpm` of them are lost. */
+  /**
+   * Burst loss (Gilbert-Elliott model). Each message may move the link into or out of a bad state,
+   * in which messages are dropped with probability `lossPpm`.
+   */
   readonly burst?: {
     readonly enterPpm: number;
     readonly exitPpm: number;
     readonly lossPpm: number;
   };
   readonly duplicatePpm?: number;
-  /** This share of messages is held back by up to `reorderByUs` more, so that later ones overtake. */
+  /**
+   * The probability that a message is delayed by up to `reorderByUs`, so that later messages
+   * overtake it.
+   */
   readonly reorderPpm?: number;
   readonly reorderByUs?: number;
-  /** Messages arrive in the order they were sent, as on one TCP connection. */
+  /** Whether messages arrive in the order in which they were sent, as on a TCP connection. */
   readonly fifo?: boolean;
   readonly bytesPerSecond?: number;
-  /** With `bytesPerSecond`: what may wait to be sent; the rest is lost. */
+  /**
+   * The size of the send queue when `bytesPerSecond` is set. Messages that do not fit are dropped.
+   */
   readonly queueLimitBytes?: number;
 }
 
-/** A message on its way. */
+/** A message in flight. */
 export interface HeldMessage {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -35,43 +43,43 @@ export interface HeldMessage {
   readonly message: Message;
 }
 
-/** A message at the end of a clogged link. */
+/** A message that a clogged link holds back at the receiving end. */
 export interface PiledMessage extends HeldMessage {
-  /** The trace row that sent it. */
+  /** The trace row of the send. */
   readonly cause: number;
 }
 
-/** Counts what a fault really did. */
+/** Counts the effects of a fault, such as dropped messages. */
 export interface EffectCounter {
   count: number;
-  /** What exactly it did, where its kind does not say. */
+  /** Details of the effect that the fault's kind does not convey. */
   words?: string;
 }
 
-/** An extra behaviour laid over links while a fault lasts. */
+/** Extra behavior that a fault applies to links while it is active. */
 export interface LinkRule {
-  /** Message types it is about; null for all. */
+  /** The message types that the rule applies to, or null for all types. */
   readonly types: ReadonlySet<string> | null;
   readonly dropPpm: number;
   readonly duplicatePpm: number;
   readonly corruptPpm: number;
   readonly reorderPpm: number;
-  /** Added to each matching message's latency. */
+  /** Extra latency for each matching message. */
   readonly delay: LatencySampler | null;
   readonly effect: EffectCounter;
 }
 
-/** What is decided about one message to come: the `left`-th of its type from now. */
+/** A scripted outcome for one future message: the `left`-th message of `type` from now. */
 export interface Journey {
   readonly type: string;
   left: number;
-  /** Virtual times, one a copy; empty: it is lost. */
+  /** The virtual arrival time of each copy. An empty list drops the message. */
   readonly arrivesUs: readonly number[];
   readonly effect: EffectCounter;
 }
 
 /**
- * One direction between two nodes.
+ * A directed link from one node to another.
  * @internal
  */
 export class Link {
@@ -80,25 +88,27 @@ export class Link {
   readonly lossPpm: number;
   readonly duplicatePpm: number;
   readonly reorderPpm: number;
-  /** Effects of the partitions that cut this link now; the first one is credited. */
+  /**
+   * The counters of the partitions that currently cut this link. Drops are attributed to the first.
+   */
   readonly cuts: EffectCounter[] = [];
-  /** Effects of the clogs that hold this link's messages back now. */
+  /** The counters of the clogs that currently hold back this link's messages. */
   readonly clogs: EffectCounter[] = [];
   readonly rules: LinkRule[] = [];
   readonly journeys: Journey[] = [];
-  /** What a clog holds back, oldest first; after the clog, until all of it has arrived. */
+  /** The messages that a clog holds back, oldest first. It drains after the clog ends. */
   readonly pile: PiledMessage[] = [];
-  /** True while nothing but latency and independent loss can happen: the fast path. */
+  /** Whether only latency and independent loss apply, which enables the fast path. */
   simple = true;
   #isTroubled = false;
-  /** How often {@link refresh} was called. */
+  /** The number of calls to {@link refresh}. */
   changes = 0;
   inBurst = false;
   lastArrivalUs = -1;
   busyUntilUs = 0;
   readonly #plainProfile: boolean;
   readonly #stream: (purpose: string) => RandomStream;
-  /** Made when they are needed: there are many links, most lose nothing, and some are only ever cut. */
+  /** The streams are created lazily, because there are many links and most never need all three. */
   #latencyStream: RandomStream | null = null;
   #lossStream: RandomStream | null = null;
   #chaosStream: RandomStream | null = null;
@@ -135,7 +145,10 @@ export class Link {
     return (this.#chaosStream ??= this.#stream('chaos'));
   }
 
-  /** To be called after any change of `cuts`, `clogs`, `rules`, `journeys` or `pile`. */
+  /**
+   * Updates the cached flags. Call this after any change of `cuts`, `clogs`, `rules`, `journeys` or
+   * `pile`.
+   */
   refresh(): void {
     this.changes += 1;
     this.#isTroubled =
@@ -147,12 +160,12 @@ export class Link {
     this.simple = this.#plainProfile && !this.#isTroubled;
   }
 
-  /** True while a fault touches it, or what a clog held back has not arrived. */
+  /** Whether a fault affects the link, or clogged messages have not arrived yet. */
   isTroubled(): boolean {
     return this.#isTroubled;
   }
 
-  /** Counts a message of this type that is being sent; its journey, when one was decided for it. */
+  /** Counts a sent message of this type, and returns its scripted outcome if it has one. */
   takeJourney(type: string): Journey | null {
     let taken: Journey | null = null;
     for (const journey of [...this.journeys]) {
@@ -166,7 +179,7 @@ export class Link {
     return taken;
   }
 
-  /** Moves the burst state by one message and says whether that message is lost to it. */
+  /** Advances the burst state by one message, and returns whether that message is dropped. */
   losesToBurst(): boolean {
     const { burst } = this.profile;
     if (burst === undefined) return false;

@@ -1,7 +1,7 @@
 import type { LatencyModel } from './latency.ts';
 import { exponentialQuantiles, normalQuantiles, exponential } from './quantiles.ts';
 
-/** The longest latency that a model draws, in virtual µs. */
+/** Returns the largest latency that a model can sample, in microseconds. */
 export function longestLatencyUs(model: LatencyModel): number {
   switch (model.kind) {
     case 'constant':

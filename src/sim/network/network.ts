@@ -1,3 +1,9 @@
+// Overview: The simulated network: a directed link between each pair of nodes, each with its own
+// random streams. This file applies latency, loss, duplication, reordering and bandwidth limits,
+// and the partitions and rules that faults add. `link.ts` holds the state of a link, `latency.ts`
+// samples delays from the quantile tables in `quantiles.ts`, and `partition.ts` builds partition
+// shapes.
+
 import type { Message, NodeId } from '../engine/env.ts';
 import {
   DELIVER,
@@ -23,30 +29,34 @@ import { latencySampler, type LatencySampler } from './latency.ts';
 import type { CutChange } from './partition.ts';
 
 export interface NetworkOptions {
-  /** Every link not named in `links`. */
+  /** The profile of every link that `links` does not override. */
   readonly profile: LinkProfile;
-  /** Exceptions, by direction. */
+  /** Profiles for individual directed links. */
   readonly links?: readonly {
     readonly from: NodeId;
     readonly to: NodeId;
     readonly profile: LinkProfile;
   }[];
-  /** Freeze every message when it is sent: changing one afterwards throws at the line that does it. */
+  /**
+   * Freezes each message when it is sent, so that modifying it later throws at the offending line.
+   */
   readonly freezeMessages?: boolean;
 }
 
 const LOOPBACK: LinkProfile = { latency: { kind: 'constant', us: 1 } };
 const REORDER_BY_US = 10_000;
 
-/** Directed links between all nodes, and what faults do to them. */
+/**
+ * The network of a simulation: directed links between all nodes, and the faults that affect them.
+ */
 export class Network implements Transport {
-  /** Messages sent, delivered and lost so far. */
+  /** The number of messages sent so far. */
   sent = 0;
   delivered = 0;
   lost = 0;
-  /** How often a fault has begun or ended on some link. */
+  /** The number of times that a fault has started or ended on a link. */
   changes = 0;
-  /** Every cut and its end, in order. */
+  /** The log of all cuts and heals, in order. */
   readonly cuts?: CutChange[] = [];
   readonly #simulation: Simulation;
   readonly #options: NetworkOptions;
@@ -67,7 +77,7 @@ export class Network implements Transport {
     });
   }
 
-  /** The link of one direction; made on first use. */
+  /** Returns the directed link from `from` to `to`, and creates it on first use. */
   link(from: NodeId, to: NodeId): Link {
     const index = from * this.#simulation.hosts.length + to;
     return this.#links[index] ?? this.#createLink(from, to, index);
@@ -103,7 +113,7 @@ export class Network implements Transport {
     const count = simulation.hosts.length;
     if (!(to >= 0 && to < count))
       throw new RangeError(
-        `${simulation.nameOf(from)} sent ${message.type} to node ${to}: expected an id in 0..${count - 1}`,
+        `${simulation.nameOf(from)} sent ${message.type} to unknown node ${to}: expected a node id from 0 to ${count - 1}`,
       );
     if (this.#options.freezeMessages === true) freezeDeep(message);
     const digest = this.#digestOf(message);
@@ -125,7 +135,10 @@ export class Network implements Transport {
     simulation.schedule(atUs, DELIVER, to, from, call, digest, message);
   }
 
-  /** One message sent to several nodes is digested once: messages are never changed after they were sent. */
+  /**
+   * Caches the last digest, so that a broadcast is digested once. This is safe because sent
+   * messages are immutable.
+   */
   #digestOf(message: Message): number {
     if (message !== this.#lastMessage) {
       this.#lastMessage = message;
@@ -173,7 +186,10 @@ export class Network implements Transport {
     this.#sendByProfile(link, held, copies, delayUs);
   }
 
-  /** What the link does by itself, to a message of which faults have made so many copies, so much later. */
+  /**
+   * Applies the link's profile to a message, in addition to the copies and delay that faults have
+   * added.
+   */
   #sendByProfile(link: Link, held: HeldMessage, faultCopies: number, faultDelayUs: number): void {
     const { from, to, digest, message } = held;
     const { profile, duplicatePpm, reorderPpm } = link;
@@ -204,7 +220,7 @@ export class Network implements Transport {
     }
   }
 
-  /** What was decided for this message, instead of the link's latency and chance. */
+  /** Applies a scripted outcome instead of the link's random latency and loss. */
   #travel({ arrivesUs, effect }: Journey, held: HeldMessage): void {
     const simulation = this.#simulation;
     const { from, to, call, digest, message } = held;
@@ -221,14 +237,16 @@ export class Network implements Transport {
     const simulation = this.#simulation;
     let atUs = simulation.nowUs + delayUs + link.latency(link.latencyStream);
     if (link.profile.fifo === true) {
-      // Strictly later: in one microsecond the order of ties may be shuffled.
+      // Arrive strictly later, because events in the same microsecond may be shuffled.
       atUs = Math.max(atUs, link.lastArrivalUs + 1);
       link.lastArrivalUs = atUs;
     }
     simulation.schedule(atUs, DELIVER, held.to, held.from, held.call, held.digest, held.message);
   }
 
-  /** How long the message waits for and occupies the wire; null when the queue before it is too long. */
+  /**
+   * Returns the queueing plus transmission delay of a message, or null if the send queue is full.
+   */
   #transmitUs(link: Link, bytesPerSecond: number, message: Message): number | null {
     const { nowUs } = this.#simulation;
     const sizeBytes = wireSizeBytes(message);
@@ -239,7 +257,10 @@ export class Network implements Transport {
     return link.busyUntilUs - nowUs;
   }
 
-  /** A message is about to arrive: a fault that began while it travelled still gets it. */
+  /**
+   * Handles the arrival of a message. A fault that started while it was in flight still applies to
+   * it.
+   */
   #arrive(slot: number): void {
     const simulation = this.#simulation;
     const { queue } = simulation;
@@ -262,7 +283,7 @@ export class Network implements Transport {
     if (this.#isStopped(link, held)) return;
     const { from, to, call, digest, message } = held;
     const clog = link.clogs.at(0);
-    // What piled up before it has yet to arrive, even when nothing holds it any more.
+    // A message must not overtake clogged messages that are still draining.
     if (clog === undefined && link.pile.length === 0) {
       this.#deliver(from, to, call, digest, message);
       return;
@@ -272,13 +293,16 @@ export class Network implements Transport {
     else clog.count += 1;
   }
 
-  /** Every release takes the oldest, whatever the order of ties. */
+  /**
+   * Schedules the release of one clogged message. Each release takes the oldest, so shuffled ties
+   * cannot reorder them.
+   */
   #scheduleRelease(from: NodeId, to: NodeId): void {
     const simulation = this.#simulation;
     simulation.schedule(simulation.nowUs, RELEASE, to, from, 0, 0, undefined);
   }
 
-  /** Lets the oldest message of the pile arrive; nothing, when the link was clogged again. */
+  /** Delivers the oldest clogged message, unless the link has been clogged again. */
   #release(link: Link): void {
     if (link.clogs.length > 0) return;
     const held = link.pile.shift();
@@ -342,12 +366,12 @@ export class Network implements Transport {
     });
   }
 
-  /** From now on the link's messages pile up at its end. */
+  /** Holds back all messages on the link until {@link unclog} is called. */
   clog(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.#change(from, to, (link) => link.clogs.push(effect));
   }
 
-  /** The pile arrives at once, in the order it came. */
+  /** Ends a clog. The held messages arrive immediately, in their original order. */
   unclog(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.#change(from, to, (link) => {
       removeItem(link.clogs, effect);
@@ -365,21 +389,22 @@ export class Network implements Transport {
   }
 }
 
-/** Freezes plain data all the way down; what is frozen already is taken as frozen throughout. */
+/** Deeply freezes plain data. An object that is already frozen is assumed to be deeply frozen. */
 function freezeDeep(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;
   Object.freeze(value);
   for (const part of Object.values(value)) freezeDeep(part);
 }
 
-/** How many bytes a message takes on the wire: its JSON text in UTF-8. */
+/** Returns the size of a message on the wire, which is the length of its JSON in UTF-8. */
 export function wireSizeBytes(message: Message): number {
   const text = JSON.stringify(message);
   let sizeBytes = text.length;
   for (let index = 0; index < text.length; index += 1) {
     const unit = text.charCodeAt(index);
     if (unit < 0x80) continue;
-    // Two bytes up to 0x7ff, three beyond; a surrogate pair is two units and four bytes.
+    // UTF-8 uses two bytes up to U+07FF and three above. A surrogate pair is two units and four
+    // bytes.
     sizeBytes += unit < 0x800 || (unit & 0xf800) === 0xd800 ? 1 : 2;
   }
   return sizeBytes;

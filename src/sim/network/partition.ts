@@ -2,10 +2,10 @@ import type { NodeId } from '../engine/env.ts';
 
 type Cut = readonly [from: NodeId, to: NodeId];
 
-/** The directed links a partition cuts. */
+/** The directed links that a partition cuts. */
 export type Cuts = readonly Cut[];
 
-/** A fault begins or ceases to cut one direction between two nodes; several may cut the same. */
+/** The start or end of a cut on one directed link. Several faults may cut the same link. */
 export interface CutChange {
   readonly timeUs: number;
   readonly from: NodeId;
@@ -13,7 +13,7 @@ export interface CutChange {
   readonly isCut: boolean;
 }
 
-/** Nobody in one group hears anybody in another; nodes in no group hear everyone. */
+/** Cuts all links between different groups. Nodes that are in no group stay connected to all. */
 export function splitGroups(groups: readonly (readonly NodeId[])[]): Cuts {
   const cuts: Cut[] = [];
   for (let index = 0; index < groups.length; index += 1)
@@ -22,21 +22,25 @@ export function splitGroups(groups: readonly (readonly NodeId[])[]): Cuts {
   return cuts;
 }
 
-/** Messages from `from` to `to` are lost, those the other way arrive. */
+/** Cuts the links from `from` to `to`, but not the reverse direction. */
 export function oneWay(from: readonly NodeId[], to: readonly NodeId[]): Cuts {
   return addProduct([], from, to);
 }
 
-/** Two halves that hear each other only through the bridge, the middle node of `nodes`. */
+/** Splits the nodes into two halves that are connected only through the middle node. */
 export function bridge(nodes: readonly NodeId[]): Cuts {
   const middle = Math.floor(nodes.length / 2);
   return splitGroups([nodes.slice(0, middle), nodes.slice(middle + 1)]);
 }
 
-/** Every node hears a majority, no two nodes the same one: neighbours on a ring (Jepsen's majorities-ring). */
+/**
+ * Connects each node only to its neighbors on a ring, so that each sees a different majority
+ * (Jepsen's majorities-ring).
+ */
 export function majorityRing(nodes: readonly NodeId[]): Cuts {
   const count = nodes.length;
-  // A majority is floor(count / 2) others and oneself; half of them on each side, rounded up.
+  // A majority is the node plus floor(count / 2) others. Take half of those on each side, rounded
+  // up.
   const limit = Math.ceil(Math.floor(count / 2) / 2);
   const cuts: Cut[] = [];
   for (let index = 0; index < count; index += 1)
@@ -47,7 +51,7 @@ export function majorityRing(nodes: readonly NodeId[]): Cuts {
   return cuts;
 }
 
-/** Only the given undirected links work; all others between `nodes` are cut. */
+/** Cuts all links between `nodes` except the listed undirected ones. */
 export function onlyLinks(
   nodes: readonly NodeId[],
   kept: readonly (readonly [NodeId, NodeId])[],
@@ -57,7 +61,7 @@ export function onlyLinks(
   return oneWay(nodes, nodes).filter(([from, to]) => from !== to && !works(from, to));
 }
 
-/** Loops: `flatMap` is slow, and every run has several partitions. */
+/** Uses plain loops, because `flatMap` is slow and every run computes several partitions. */
 function addProduct(cuts: Cut[], from: readonly NodeId[], to: readonly NodeId[]): Cut[] {
   for (let sender = 0; sender < from.length; sender += 1)
     for (let receiver = 0; receiver < to.length; receiver += 1)

@@ -1,14 +1,18 @@
 /**
- * Quantile tables of the exponential and the normal distribution. `Math.log` and `Math.exp` may differ between engines
- * in the last digit, so the tables are computed from the four basic operations, which IEEE 754 fixes exactly.
+ * Quantile tables of the exponential and normal distributions. `Math.log` and `Math.exp` may differ
+ * in the last digit between engines, so the tables use only the four basic operations, which IEEE
+ * 754 defines exactly.
  */
 
-/** Points per table; a draw picks one cell, so a sample costs one draw and no interpolation. */
+/**
+ * Number of cells per table. A sample picks one cell, so it costs one draw and needs no
+ * interpolation.
+ */
 export const QUANTILE_CELLS = 4096;
 
 const LN_2 = 0.6931471805599453;
 
-/** e^x by halving the argument and a Taylor series. */
+/** Computes e^x by argument reduction and a Taylor series. */
 export function exponential(x: number): number {
   let halvings = 0;
   let reduced = x;
@@ -26,7 +30,7 @@ export function exponential(x: number): number {
   return sum;
 }
 
-/** ln(x) for x > 0, by ln(x) = k ln 2 + 2 artanh((m-1)/(m+1)). */
+/** Computes ln(x) for x > 0 as k ln 2 + 2 artanh((m - 1) / (m + 1)), where x = m * 2^k. */
 export function naturalLog(x: number): number {
   let mantissa = x;
   let exponent = 0;
@@ -42,7 +46,7 @@ export function naturalLog(x: number): number {
   return exponent * LN_2 + 2 * sum;
 }
 
-/** The standard normal distribution function, by the power series of its integral (|z| <= 4.5). */
+/** Computes the standard normal CDF by a power series, for |z| <= 4.5. */
 function normalBelow(z: number): number {
   let term = z;
   let sum = z;
@@ -57,7 +61,10 @@ function midpoint(cell: number): number {
   return (cell + 0.5) / QUANTILE_CELLS;
 }
 
-/** Computed when first asked for: most runs draw from neither distribution. The same in every run. */
+/**
+ * Tables are computed lazily, because most runs use neither. They are constant, so runs can share
+ * them.
+ */
 // eslint-disable-next-line determinism/no-module-state
 const tables = new Map<() => Float64Array, Float64Array>();
 
@@ -70,10 +77,12 @@ function tableOf(compute: () => Float64Array): Float64Array {
   return table;
 }
 
-/** Quantiles of the exponential distribution with mean 1, at the middle of each cell. */
+/**
+ * Returns the quantiles of the exponential distribution with mean 1, at the midpoint of each cell.
+ */
 export const exponentialQuantiles = (): Float64Array => tableOf(computeExponential);
 
-/** Quantiles of the standard normal distribution, at the middle of each cell. */
+/** Returns the quantiles of the standard normal distribution, at the midpoint of each cell. */
 export const normalQuantiles = (): Float64Array => tableOf(computeNormal);
 
 function computeExponential(): Float64Array {
@@ -83,7 +92,7 @@ function computeExponential(): Float64Array {
   return table;
 }
 
-/** By bisection, symmetric about 0. */
+/** Inverts the CDF by bisection for the upper half, and mirrors it for the lower half. */
 function computeNormal(): Float64Array {
   const table = new Float64Array(QUANTILE_CELLS);
   let low = 0;

@@ -1,21 +1,22 @@
 import type { NodeId } from '../engine/env.ts';
 import type { CutChange } from './partition.ts';
 
-/** A time in which the servers fall into groups that do not hear each other. */
+/** A period in which the servers are partitioned into groups that cannot reach each other. */
 export interface DividedSpan {
   readonly startUs: number;
   readonly endUs: number;
-  /** By node. */
+  /** The side of each node, by node id. */
   readonly sides: readonly Side[];
 }
 
-/** `smaller`: on any side but the larger one. `both`: no server, and it reaches servers here and there. */
+/** `smaller` is any side except the largest. `both` is a client that can reach servers on both. */
 type Side = 'larger' | 'smaller' | 'both';
 
 /**
- * When the servers were divided, and who was on the larger side: the group of most servers, of equals the one with the first
- * server. Two servers are in one group when some way leads from one to the other over links that work in both directions. A
- * node that is no server is on the side of the servers that it can reach; if it reaches none, it is on a smaller one.
+ * Finds the periods in which the servers were partitioned, and the side of each node. The sides are
+ * the connected components over links that work in both directions. The larger side has the most
+ * servers, and on a tie the first server. A client is on the side of the servers that it can reach,
+ * or on a smaller side if it reaches none.
  */
 export function dividedSpans(
   changes: readonly CutChange[],
@@ -56,7 +57,7 @@ function largerSide(
   for (const first of servers) {
     if (!left.delete(first)) continue;
     const group = new Set([first]);
-    // A set is walked over what is added meanwhile, too.
+    // Iterating over a Set also visits the elements that are added during the iteration.
     for (const member of group)
       for (const other of left)
         if (works(member, other)) {

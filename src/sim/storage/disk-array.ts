@@ -1,3 +1,8 @@
+// Overview: Simulated disks with a page cache, fsync latency and power loss. `node-disk.ts` holds
+// the cached and durable records of one disk, and decides which unsynced writes survive. This file
+// schedules syncs and implements disk faults: slow, failing and stalled syncs, disk loss, restoring
+// a backup, and crashes at a chosen write.
+
 import type { Disk, NodeId } from '../engine/env.ts';
 import { DISK_LOST, DISK_RESTORED, POWER_LOSS, SYNCED } from '../engine/event-kind.ts';
 import type { DiskProvider } from '../engine/ports.ts';
@@ -8,28 +13,34 @@ import { IncarnationDisk, NodeDisk, type DiskCopy, type UnsyncedSurvival } from 
 
 /** The sync latency of a disk, and what happens to unsynced writes in a power loss. */
 export interface DiskOptions {
-  /** How long a sync takes. */
+  /** The latency distribution of a sync. */
   readonly syncLatency: LatencyModel;
-  /** What unsynced writes survive a power loss. Default `prefix`. */
+  /** The unsynced writes that survive a power loss. Defaults to `prefix`. */
   readonly unsynced?: UnsyncedSurvival;
-  /** Chance in a million that the first lost append leaves a torn record. Default 0. */
+  /**
+   * The probability, in parts per million, that the first lost append leaves a torn record.
+   * Defaults to 0.
+   */
   readonly tornPpm?: number;
 }
 
-/** What disk faults do to a node's disk while they last. */
+/** The effect of a disk fault on a node's disk while the fault is active. */
 export interface DiskTrouble {
-  /** Syncs take this many times as long; of several troubles the worst counts. */
+  /** The factor by which syncs are slower. If several faults are active, the largest applies. */
   slowdown: number;
-  /** Chance in a million that a sync fails and its writes are lost. */
+  /** The probability, in parts per million, that a sync fails and its writes are lost. */
   failSyncPpm: number;
-  /** Syncs do not end before the trouble does. */
+  /** Whether syncs are blocked until the fault ends. */
   stalled: boolean;
   readonly effect: { count: number };
 }
 
-/** What else lies on a node's disk, beside its records: a file system. Faults of the disk reach it, too. */
+/** A file system that shares a node's disk with its record files. Disk faults apply to both. */
 export interface Volume {
-  /** Null `stream`: nothing unsynced survives. Returns how much is lost. */
+  /**
+   * Applies a power loss and returns the number of lost writes. If `stream` is null, nothing
+   * unsynced survives.
+   */
   losePower(survival: { readonly stream: RandomStream | null; readonly tornPpm: number }): number;
   wipe(): void;
   copy(): unknown;
@@ -38,26 +49,29 @@ export interface Volume {
 }
 
 interface SyncUnderWay {
-  /** Of a volume: it tells its process by itself. */
+  /** The completion callback of a volume sync, which replaces the program's `onSynced`. */
   readonly onEnd: ((fails: boolean) => void) | null;
   readonly token: number;
   readonly incarnation: number;
-  /** The disk's power epoch: a sync from before a power loss never ends. */
+  /** The disk's epoch when the sync started. A sync from before a power loss never completes. */
   readonly epoch: number;
   readonly through: number;
   readonly fails: boolean;
 }
 
-/** Something that befalls a node as it changes its disk, in place of that change. */
+/** A fault that is injected just before a node's nth disk change. */
 interface Ambush {
-  /** How many changes until then. */
+  /** The number of changes that remain until the fault is injected. */
   left: number;
   readonly strike: (change: string, made: readonly string[]) => void;
-  /** The changes until then; many of one kind in a row count as one. */
+  /** The changes made so far. Consecutive identical changes are listed once. */
   readonly made: string[];
 }
 
-/** What a queued SYNCED event means, in its `a`: the disk is done, or a process that was paused is to hear of it. */
+/**
+ * The `a` of a queued `SYNCED` event: either the disk has finished, or a resumed process must be
+ * notified.
+ */
 const DISK_DONE = 0;
 const TELL = 1;
 
@@ -67,14 +81,14 @@ class DiskUnit {
   readonly faultStream: RandomStream;
   readonly troubles: DiskTrouble[] = [];
   readonly ambushes: Ambush[] = [];
-  /** Backups, by when they were made. */
+  /** Backups, by the time at which they were taken. */
   readonly copies = new Map<number, { readonly records: DiskCopy; readonly volume: unknown }>();
   volume: Volume | null = null;
   epoch = 0;
   lastEndUs = 0;
-  /** Oldest first: whichever event comes, it ends the oldest. */
+  /** Pending syncs, oldest first. Each completion event completes the oldest. */
   underWay: SyncUnderWay[] = [];
-  /** Syncs that would have ended but for a stall. */
+  /** The number of syncs that are due but blocked by a stall. */
   stalledEnds = 0;
 
   constructor(stream: (purpose: string) => RandomStream) {
@@ -82,7 +96,7 @@ class DiskUnit {
     this.faultStream = stream('fault');
   }
 
-  /** No sync under way will ever end. */
+  /** Cancels all pending syncs, so that they never complete. */
   abandonSyncs(): void {
     this.epoch += 1;
     this.underWay = [];
@@ -91,9 +105,9 @@ class DiskUnit {
   }
 }
 
-/** One disk for every node of a simulation. */
+/** The disks of all nodes in a simulation. */
 export class DiskArray implements DiskProvider {
-  /** Syncs that ended, well or not. */
+  /** The number of completed syncs, including failed ones. */
   syncs = 0;
   readonly #simulation: Simulation;
   readonly #options: DiskOptions;
@@ -129,17 +143,20 @@ export class DiskArray implements DiskProvider {
     );
   }
 
-  /** The disk itself, for invariants and tests. */
+  /** Returns a node's disk state, for invariants and tests. */
   diskOf(node: NodeId): NodeDisk {
     return this.#unit(node).disk;
   }
 
-  /** All there is of a node's disk: for whoever keeps a state of the world to go back to. */
+  /** Returns the object that holds all state of a node's disk, for taking snapshots. */
   partsOf(node: NodeId): object {
     return this.#unit(node);
   }
 
-  /** The node's machine loses power: its process dies and unsynced writes are gone as configured. Returns how many are. */
+  /**
+   * Cuts a node's power: kills its process and discards unsynced writes as configured. Returns the
+   * number of lost writes.
+   */
   powerLoss(node: NodeId, reason?: string): number {
     const unit = this.#unit(node);
     const { unsynced = 'prefix', tornPpm = 0 } = this.#options;
@@ -152,7 +169,7 @@ export class DiskArray implements DiskProvider {
     return lost + lostOfVolume;
   }
 
-  /** The node crashes and comes back with an empty disk. */
+  /** Crashes a node and erases its disk. */
   loseDisk(node: NodeId): void {
     const unit = this.#unit(node);
     this.#simulation.hosts[node]!.crash('power-loss');
@@ -162,15 +179,15 @@ export class DiskArray implements DiskProvider {
     this.#simulation.record(POWER_LOSS, node, -1, DISK_LOST, 0, undefined);
   }
 
-  /** Makes a backup of every disk, to be found again by its time. */
+  /** Takes a backup of every disk, which {@link restoreDisk} identifies by `atUs`. */
   copyDisks(atUs: number): void {
     for (const unit of this.#units)
       unit?.copies.set(atUs, { records: unit.disk.copy(), volume: unit.volume?.copy() });
   }
 
   /**
-   * The node crashes and comes back with the backup of that time on its disk. False, and nothing happens, when there is none or
-   * when it would change nothing.
+   * Crashes a node and restores its disk from the backup taken at `copiedAtUs`. Does nothing and
+   * returns false if there is no such backup or the disk already equals it.
    */
   restoreDisk(node: NodeId, copiedAtUs: number): boolean {
     const unit = this.#unit(node);
@@ -186,8 +203,8 @@ export class DiskArray implements DiskProvider {
   }
 
   /**
-   * In place of the `nth` change that the node's process makes from now on, `strike` happens; it hears what would have been changed, and
-   * what was until then. Returns how to call it off.
+   * Calls `strike` just before the node's `nth` disk change from now, with that change and the ones
+   * before it. Returns a function that cancels this.
    */
   ambush(node: NodeId, nth: number, strike: Ambush['strike']): () => void {
     const { ambushes } = this.#unit(node);
@@ -199,7 +216,10 @@ export class DiskArray implements DiskProvider {
     };
   }
 
-  /** To be called before a process changes its disk: it may not live to do it. */
+  /**
+   * Reports a disk change. Call this before making the change, because a fault may kill the process
+   * here.
+   */
   changes(node: NodeId, change: string): void {
     const { ambushes } = this.#unit(node);
     for (const ambush of [...ambushes]) {
@@ -213,28 +233,30 @@ export class DiskArray implements DiskProvider {
     }
   }
 
-  /** Puts a volume on the node's disk, once and before the first event. */
+  /** Mounts a volume on a node's disk. Call this once, before the first event. */
   mount(node: NodeId, volume: Volume): void {
     this.#unit(node).volume = volume;
   }
 
-  /** Syncs a part of the volume: `onEnd` hears of its end, and hears nothing when the power goes before. */
+  /**
+   * Starts a sync of the volume. `onEnd` is called on completion, unless the power is lost first.
+   */
   syncVolume(node: NodeId, onEnd: (fails: boolean) => void): void {
     this.#beginSync(node, this.#unit(node), 0, 0, onEnd);
   }
 
-  /** A sync that its process waits for without letting anything else happen. */
+  /** Samples the outcome and latency of a blocking sync. */
   syncVolumeNow(node: NodeId): { readonly fails: boolean; readonly latencyUs: number } {
     const unit = this.#unit(node);
     return { fails: this.#drawFailure(unit), latencyUs: this.#drawLatencyUs(unit) };
   }
 
-  /** Whether the disk has a sync under way. */
+  /** Whether the disk has a pending sync. */
   isSyncing(node: NodeId): boolean {
     return this.#unit(node).underWay.length > 0;
   }
 
-  /** Whether a fault touches the disk now, or syncs that one stalled have not ended. */
+  /** Whether a fault affects the disk, or syncs that it stalled are still pending. */
   isTroubled(node: NodeId): boolean {
     const { troubles, stalledEnds } = this.#unit(node);
     return troubles.length > 0 || stalledEnds > 0;
@@ -244,7 +266,7 @@ export class DiskArray implements DiskProvider {
     this.#unit(node).troubles.push(trouble);
   }
 
-  /** Ends a trouble; syncs that it stalled end now. */
+  /** Ends a disk fault. The syncs that it stalled complete now. */
   removeTrouble(node: NodeId, trouble: DiskTrouble): void {
     const unit = this.#unit(node);
     const index = unit.troubles.indexOf(trouble);
@@ -277,7 +299,7 @@ export class DiskArray implements DiskProvider {
     const fails = this.#drawFailure(unit);
     const latencyUs = this.#drawLatencyUs(unit);
     const { epoch, disk } = unit;
-    // A sync of the volume covers no records.
+    // A volume sync does not cover the record files.
     const through = onEnd === null ? disk.written() : 0;
     const sync = { token, incarnation, epoch, through, fails, onEnd };
     unit.underWay.push(sync);
@@ -301,7 +323,8 @@ export class DiskArray implements DiskProvider {
     let slowest = 1;
     for (const { slowdown, effect } of troubles)
       if (slowdown > 1) {
-        // The worst counts: multiplied, a few would keep a sync under way for minutes, long after they have ended.
+        // Use the maximum, because the product of a few slowdowns would delay a sync for minutes
+        // after they end.
         slowest = Math.max(slowest, slowdown);
         effect.count += 1;
       }
@@ -322,7 +345,7 @@ export class DiskArray implements DiskProvider {
       return;
     }
     const sync = unit.underWay.shift()!;
-    // The kernel finishes what a killed or paused process asked for.
+    // The kernel completes a sync even if the process was killed or paused.
     if (sync.onEnd !== null) {
       this.syncs += 1;
       sync.onEnd(sync.fails);

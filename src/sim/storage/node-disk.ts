@@ -3,13 +3,16 @@ import { INNER_STATE, type WithInnerState } from '../engine/inner-state.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { RandomStream } from '../engine/random.ts';
 
-/** What the page cache had not written out when the power went. */
+/** Determines which unsynced writes survive a power loss. */
 export type UnsyncedSurvival =
-  /** Nothing of it is on the disk. */
+  /** No unsynced write survives. */
   | 'none'
-  /** A prefix, cut at a drawn place: the disk wrote in order. */
+  /** A random prefix survives, as on a disk that writes in order. */
   | 'prefix'
-  /** Each write by itself may or may not be there: the disk reordered. A lost append under a kept one is a hole. */
+  /**
+   * Each write survives independently, as on a disk that reorders. A lost append before a surviving
+   * one leaves a hole.
+   */
   | 'subset';
 
 interface WriteOperation {
@@ -21,18 +24,18 @@ interface WriteOperation {
 
 type Files = Map<string, unknown[]>;
 
-/** What stood on a disk at some time. */
+/** A backup of the files on a disk. */
 export type DiskCopy = ReadonlyMap<string, readonly unknown[]>;
 
 /**
- * The state of one node's disk: what processes read (`cached`), what a power loss leaves (`durable`), and the writes
- * between the two, oldest first.
+ * The state of one node's disk: the cached files that processes read, the durable files that
+ * survive a power loss, and the pending writes between the two.
  */
 export class NodeDisk implements WithInnerState {
   #cached: Files = new Map();
   #durable: Files = new Map();
   #pending: WriteOperation[] = [];
-  /** Writes ever made; write number k is `#pending[k - #settled]`. */
+  /** The total number of writes. Write number `k` is `#pending[k - #settled]`. */
   #written = 0;
   #settled = 0;
   isNew = true;
@@ -41,7 +44,7 @@ export class NodeDisk implements WithInnerState {
     return [this.#cached, this.#durable, this.#pending];
   }
 
-  /** How many writes there were so far: what a sync issued now covers. */
+  /** Returns the total number of writes so far, all of which a sync that starts now covers. */
   written(): number {
     return this.#written;
   }
@@ -50,7 +53,7 @@ export class NodeDisk implements WithInnerState {
     return this.#cached.get(file) ?? [];
   }
 
-  /** The records a power loss would leave now; for tests and the story. */
+  /** Returns the records of a file that are already durable. */
   readDurable(file: string): readonly unknown[] {
     return this.#durable.get(file) ?? [];
   }
@@ -71,7 +74,7 @@ export class NodeDisk implements WithInnerState {
     );
   }
 
-  /** The first `through` writes reach the platter. */
+  /** Makes the first `through` writes durable. */
   settle(through: number): void {
     if (CHECK_INVARIANTS) this.#checkInvariants(through);
     const count = through - this.#settled;
@@ -80,14 +83,15 @@ export class NodeDisk implements WithInnerState {
     const pending = this.#pending;
     for (let index = 0; index < count; index += 1) apply(this.#durable, pending[index]!);
     if (count < pending.length) pending.splice(0, count);
-    // One by one: to cut them all off gives memory back that the next write asks for again.
+    // Pop one by one, because truncating the array would free memory that the next write
+    // reallocates.
     else while (pending.length > 0) pending.pop();
     this.#settled = through;
   }
 
   /**
-   * The first `through` writes fail to reach the platter, and the page cache forgets that they should: a lost append
-   * leaves a hole, a lost put or truncate the old content.
+   * Fails the first `through` writes, which are then never written. A failed append leaves a hole,
+   * and a failed put or truncate leaves the old content.
    */
   fail(through: number): void {
     if (CHECK_INVARIANTS) this.#checkInvariants(through);
@@ -98,7 +102,7 @@ export class NodeDisk implements WithInnerState {
     this.#settled = through;
   }
 
-  /** The power goes: what was not synced survives as `survival` says. Returns how many writes were lost. */
+  /** Applies a power loss according to `survival`, and returns the number of lost writes. */
   losePower(survival: UnsyncedSurvival, tornPpm: number, stream: RandomStream): number {
     if (CHECK_INVARIANTS) this.#checkInvariants(this.#settled);
     const pending = this.#pending;
@@ -108,7 +112,7 @@ export class NodeDisk implements WithInnerState {
       for (const operation of pending) {
         const { file, kind } = operation;
         if (stream.chance(500_000)) {
-          // An append has its place in the file, whether or not what comes before it was written.
+          // An append keeps its position in the file, so earlier lost appends become torn records.
           for (let hole = kind === 'append' ? (holes.get(file) ?? 0) : 0; hole > 0; hole -= 1)
             apply(this.#durable, { ...operation, record: TORN_RECORD });
           holes.delete(file);
@@ -132,12 +136,12 @@ export class NodeDisk implements WithInnerState {
     return lost;
   }
 
-  /** A backup as `cp` makes it: what processes read, written out or not. */
+  /** Returns a backup of the files as processes see them, including unsynced writes. */
   copy(): DiskCopy {
     return copyOf(this.#cached);
   }
 
-  /** Whether processes read just what the backup says. */
+  /** Whether the files that processes see equal the backup. */
   equals(copy: DiskCopy): boolean {
     return (
       copy.size === this.#cached.size &&
@@ -148,12 +152,12 @@ export class NodeDisk implements WithInnerState {
     );
   }
 
-  /** The disk is replaced by an empty one. */
+  /** Erases all files. */
   wipe(): void {
     this.replaceBy(new Map());
   }
 
-  /** The disk is replaced by one with this on it. */
+  /** Replaces all files with a backup. */
   replaceBy(copy: DiskCopy): void {
     this.#cached = copyOf(copy);
     this.#durable = copyOf(copy);
@@ -186,14 +190,16 @@ function apply(files: Files, operation: WriteOperation): void {
   }
 }
 
-/** The {@link Disk} that one incarnation sees. `isCurrent` is false once the incarnation has ended. */
+/**
+ * The {@link Disk} of one incarnation. `isCurrent` returns false after that incarnation has ended.
+ */
 export class IncarnationDisk implements Disk {
   readonly #disk: NodeDisk;
   readonly #isCurrent: () => boolean;
   readonly #sync: (token: number) => void;
   readonly #changes: (change: string, file: string) => void;
 
-  /** `changes` is told before each change, after which the process may be gone. */
+  /** `beforeChange` is called before each change, and may kill the process. */
   constructor(
     disk: NodeDisk,
     isCurrent: () => boolean,
@@ -227,7 +233,7 @@ export class IncarnationDisk implements Disk {
   truncate(file: string, length: number): void {
     if (!Number.isInteger(length) || length < 0)
       throw new RangeError(
-        `truncate('${file}', ${length}): expected how many records to keep, a whole number of 0 or more`,
+        `truncate('${file}', ${length}): expected the number of records to keep, an integer of 0 or more`,
       );
     if (this.#mayChange('truncate', file)) this.#disk.write('truncate', file, undefined, length);
   }

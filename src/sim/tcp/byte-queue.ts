@@ -1,16 +1,16 @@
-/** Bytes in the order they came, held as the pieces they came in. */
+/** A FIFO of bytes, stored as the chunks in which they were pushed. */
 export class ByteQueue {
   length = 0;
   readonly #pieces: Uint8Array[] = [];
 
-  /** `bytes` must not be changed afterwards. */
+  /** Appends bytes without copying, so the caller must not modify them afterward. */
   push(bytes: Uint8Array): void {
     if (bytes.length === 0) return;
     this.#pieces.push(bytes);
     this.length += bytes.length;
   }
 
-  /** A copy of `length` bytes from `offset` on, or of as many as there are. */
+  /** Returns a copy of up to `length` bytes, starting at `offset`. */
   copy(offset: number, length: number): Uint8Array {
     const result = new Uint8Array(Math.max(0, Math.min(length, this.length - offset)));
     let at = -offset;

@@ -1,6 +1,6 @@
 import type { TcpOptions } from './tcp-options.ts';
 
-/** How long to wait for an acknowledgement, from the round trips seen so far (RFC 6298). */
+/** Computes the retransmission timeout (RTO) from measured round-trip times, as in RFC 6298. */
 export class RetryTimeout {
   readonly #options: TcpOptions;
   #smoothedUs = -1;
@@ -31,7 +31,7 @@ export class RetryTimeout {
     this.#smoothedUs = Math.floor((7 * this.#smoothedUs + roundTripUs) / 8);
   }
 
-  /** Nobody answered: wait twice as long for the next one. */
+  /** Doubles the timeout after a retransmission, up to the maximum. */
   backOff(): void {
     if (this.us < this.#options.longestRetryUs) this.#backoff *= 2;
   }

@@ -3,29 +3,32 @@ import type { Message } from '../engine/env.ts';
 export type SegmentType =
   'tcp-syn' | 'tcp-syn-ack' | 'tcp-ack' | 'tcp-data' | 'tcp-fin' | 'tcp-rst';
 
-/** Which way a segment goes, and on which connection. */
+/** Identifies a connection and a direction on it. */
 export interface Route {
-  /** In place of the drawn sequence numbers of a real connection: no segment is ever taken for one of another connection. */
+  /**
+   * A unique connection number. It replaces TCP's random initial sequence numbers in keeping
+   * connections apart.
+   */
   readonly connection: number;
   readonly fromClient: boolean;
   readonly fromPort: number;
   readonly toPort: number;
-  /** The one that was connected to: a server may listen on one address alone. */
+  /** The address that the client connected to. A server may listen on only one of its addresses. */
   readonly serverAddress: string;
 }
 
 export interface SegmentNumbers {
-  /** Place of the first byte in the stream of its direction, from 0; a FIN counts as one byte. */
+  /** The stream offset of the first byte, starting at 0. A FIN counts as one byte. */
   readonly sequence: number;
-  /** Everything before this place has arrived. */
+  /** The cumulative acknowledgement: all bytes before this offset have been received. */
   readonly acknowledged: number;
-  /** So much more may be sent beyond that. */
+  /** The receive window: the number of bytes that may be sent beyond `acknowledged`. */
   readonly windowBytes: number;
 }
 
 const NO_BYTES = new Uint8Array(0);
 
-/** What travels on a link, as any other message; a fault can aim at its type. */
+/** A TCP segment. It travels over links like any other message, so faults can target its type. */
 export class Segment implements Message, Route, SegmentNumbers {
   readonly type: SegmentType;
   readonly connection: number;
@@ -37,12 +40,12 @@ export class Segment implements Message, Route, SegmentNumbers {
   readonly acknowledged: number;
   readonly windowBytes: number;
   readonly length: number;
-  /** Of the bytes, which are not plain data: the trace hash sees this. */
+  /** A checksum that represents the bytes in the trace hash, because they are not plain data. */
   readonly checksum: number;
   readonly #bytes: Uint8Array;
   readonly #line: string | null;
 
-  /** `bytes` must never be changed. */
+  /** The caller must not modify `bytes` afterward. */
   constructor(
     type: SegmentType,
     route: Route,
@@ -69,12 +72,18 @@ export class Segment implements Message, Route, SegmentNumbers {
     return this.#bytes;
   }
 
-  /** `server.js:12`, where its bytes were written; null: nobody asked. No part of what was sent, nor of the hash. */
+  /**
+   * The source line that wrote the bytes, such as `server.js:12`, or null if it was not recorded.
+   * It is not hashed.
+   */
   get line(): string | null {
     return this.#line;
   }
 
-  /** With the bytes as a dump shows them, one character each: links with a bandwidth measure this text. */
+  /**
+   * Includes the payload with one character per byte, because bandwidth limits measure the JSON
+   * length.
+   */
   toJSON(): object {
     let text = '';
     for (const byte of this.#bytes)
@@ -83,7 +92,7 @@ export class Segment implements Message, Route, SegmentNumbers {
   }
 }
 
-/** FNV-1a. */
+/** Computes the FNV-1a hash of the bytes. */
 function checksumOf(bytes: Uint8Array): number {
   let hash = 0x811c9dc5 | 0;
   for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);

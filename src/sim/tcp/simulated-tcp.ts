@@ -1,3 +1,9 @@
+// Overview: A TCP implementation on top of the simulated network, so that every network fault
+// affects real client libraries. `tcp-end.ts` is the state machine of one socket, with the
+// handshake, flow control, retransmission and keep-alive. `tcp-machine.ts` is the kernel of one
+// machine, and `tcp-listener.ts` is its accept queue. This file assigns addresses and routes
+// segments.
+
 import type { NodeId } from '../engine/env.ts';
 import { DELIVER, SOCKET, TCP_TIMER } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
@@ -8,7 +14,7 @@ import type { TcpEnd } from './tcp-end.ts';
 import { TcpMachine } from './tcp-machine.ts';
 import { TCP_DEFAULTS, type TcpOptions } from './tcp-options.ts';
 
-/** What one machine's kernel needs of the world. */
+/** The parts of {@link SimulatedTcp} that one machine's TCP stack uses. */
 export type TcpDoors = Pick<
   SimulatedTcp,
   | 'simulation'
@@ -22,8 +28,8 @@ export type TcpDoors = Pick<
 >;
 
 /**
- * TCP between the nodes of a simulation. Its segments are messages on the links, so every fault of these applies. To be made when
- * all nodes are there, before the first event.
+ * TCP between the nodes of a simulation. Segments are ordinary network messages, so all link faults
+ * apply. Create this after all nodes are added and before the first event.
  */
 export class SimulatedTcp {
   readonly simulation: Simulation;
@@ -36,7 +42,7 @@ export class SimulatedTcp {
     this.simulation = simulation;
     this.options = { ...TCP_DEFAULTS, ...options };
     this.#machines = simulation.hosts.map((host) => new TcpMachine(this, host));
-    this.#notices = new Notices(simulation, SOCKET, 'a socket');
+    this.#notices = new Notices(simulation, SOCKET, 'socket I/O');
     simulation.on(TCP_TIMER, (slot) => {
       this.#onTimer(slot);
     });
@@ -47,17 +53,20 @@ export class SimulatedTcp {
     return this.#machines[node]!;
   }
 
-  /** Every node has one address. */
+  /** Returns the IPv4 address of a node. */
   addressOf(node: NodeId): string {
     return `10.0.${(node + 1) >> 8}.${(node + 1) & 0xff}`;
   }
 
-  /** The node with this address; -1 when there is none. */
+  /** Returns the node with this address, or -1 if there is none. */
   nodeAt(address: string): NodeId {
     return this.#machines.findIndex(({ host }) => this.addressOf(host.id) === address);
   }
 
-  /** Who asked for a connection, as long as its kernel has it. */
+  /**
+   * Returns the client's end of a server-side socket, or null if the client's kernel has dropped
+   * it.
+   */
   askerOf({ peer, route }: TcpEnd): TcpEnd | null {
     return this.machineOf(peer).askerOf(route);
   }
@@ -75,7 +84,10 @@ export class SimulatedTcp {
     this.simulation.schedule(atUs, TCP_TIMER, node, -1, end.number, 0, { end, atUs });
   }
 
-  /** Kernels take their segments also while a process is paused or gone, and hear how it ends. */
+  /**
+   * Intercepts deliveries and crashes, because a kernel handles segments even when its process is
+   * paused or has exited.
+   */
   #standBeforeProcesses(): void {
     const { simulation } = this;
     const deliver = simulation.deliver.bind(simulation);

@@ -1,28 +1,31 @@
 import { Segment } from './segment.ts';
 
-/** The first line of a request or an answer. */
+/** Matches an HTTP request line or status line. */
 const HTTP = /^(?:([A-Z]+) (\S+) HTTP\/1\.[01]|HTTP\/1\.[01] (\d{3}[^\r]*))\r\n/;
-/** Redis: a command as a list of strings, or the first line of an answer. */
+/** Matches a Redis command, which is an array of bulk strings. */
 const RESP_COMMAND = /^\*\d+\r\n(?:\$\d+\r\n[^\r]*\r\n)+/;
 const RESP_ANSWER = /^(?:[+\-:#,]([^\r]*)\r\n|\$-?\d+\r\n([^\r]*)|[*%~>_]\d*\r\n)/;
-/** PostgreSQL: a client's query, simple or prepared, with its length before it. */
+/** Matches a PostgreSQL Query or Parse message, and captures the SQL after the length prefix. */
 const SQL = /^(?:Q[^]{4}|P[^]{4}[^\0]*\0)([^\0]+)\0/;
 /**
- * MongoDB: an OP_MSG that answers nothing, with the command's name and, where there is one, its collection. Numbers before them may look
- * like anything as text.
+ * Matches a MongoDB OP_MSG request, and captures the command name and collection. The text is
+ * decoded as UTF-8, so binary fields can have varying lengths.
  */
 const MONGODB =
   /^[^]{2,8}\0{4}\uFFFD\x07\0\0[^]{4}\0[^]{2,4}(?:\x02([a-zA-Z]+)\0[^]{2,4}([^\0]+)|[^]([a-zA-Z]+))\0/;
 
-/** What bytes say in the protocol that they are of. */
+/** A readable summary of an application protocol message. */
 export interface Spoken {
-  /** `POST /seats/1`, `SET lock NX`, `201 Created` */
+  /** The summary, such as `POST /seats/1`, `SET lock NX` or `201 Created`. */
   readonly words: string;
-  /** What follows the head of an HTTP message in the same bytes. */
+  /** The part of an HTTP body that is in the same bytes as the headers. */
   readonly body: string;
 }
 
-/** Null: it is some other protocol, or the middle of a message. */
+/**
+ * Recognizes the start of an HTTP, PostgreSQL, MongoDB or Redis message. Returns null for anything
+ * else.
+ */
 export function spokenIn(text: string): Spoken | null {
   const [head, method, path, status] = HTTP.exec(text) ?? [];
   if (head !== undefined)
@@ -40,10 +43,13 @@ export function spokenIn(text: string): Spoken | null {
     return { words: words.join(' '), body: '' };
   }
   const answer = RESP_ANSWER.exec(text);
-  return answer === null ? null : { words: answer[1] ?? answer[2] ?? 'a list', body: '' };
+  return answer === null ? null : { words: answer[1] ?? answer[2] ?? 'array reply', body: '' };
 }
 
-/** The request that a message on the network begins with: `POST /seats/1`; null: none. */
+/**
+ * Summarizes the request that a segment starts, such as `POST /seats/1`. Returns null if it starts
+ * none.
+ */
 export function requestIn(message: unknown): string | null {
   if (!(message instanceof Segment) || !message.fromClient || message.length === 0) return null;
   return spokenIn(Buffer.from(message.bytes).toString())?.words ?? null;

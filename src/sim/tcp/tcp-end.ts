@@ -6,43 +6,49 @@ import { Segment, type Route, type SegmentType } from './segment.ts';
 import type { TcpMachine } from './tcp-machine.ts';
 import { LONGEST_SEGMENT_PACKETS, PACKET_BYTES, type KeepAlive } from './tcp-options.ts';
 
-/** Sees what a process does on one connection that it opened. */
+/** Observes the traffic on a connection that a process opened. */
 export interface ConnectionObserver {
-  /** The process has learned whether the connection was established. */
+  /** Called when the process learns whether the connection was established. */
   connected(isOpen: boolean): void;
   sent(bytes: Uint8Array): void;
-  /** The process is about to read these bytes. */
+  /** Called just before the process reads these bytes. */
   received(bytes: Uint8Array): void;
-  /** The peer's kernel has dropped the connection. This end may not know that. */
+  /** Called when the peer's kernel drops the connection. This end may not know about it yet. */
   peerLost(): void;
 }
 
-/** What a system call on a connection fails with. */
+/** The error codes that a socket call can fail with. */
 export type TcpFailure = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EPIPE';
 
-/** The process that holds one end: each call is an event of its own. */
+/** The callbacks of the process that owns a socket. Each is called in a separate event. */
 export interface EndOwner {
-  /** Null: the connection stands. */
+  /** Called when connecting finishes. `failure` is null on success. */
   connected(failure: TcpFailure | null): void;
   received(bytes: Uint8Array): void;
-  /** The other end will send no more. */
+  /** Called when the peer has sent FIN and all data has been read. */
   ended(): void;
-  /** Reading failed. */
+  /** Called when a read fails. */
   failed(failure: TcpFailure): void;
-  /** After a {@link TcpEnd.write} that took less than it was given: there is room, or the next write says why not. */
+  /**
+   * Called after a partial {@link TcpEnd.write}, when there is buffer space or the next write would
+   * fail.
+   */
   writable(): void;
 }
 
-/** The first bytes that an answer is waited for, and since when. */
+/** The first bytes that were written since the peer last sent data, and the time of that write. */
 export interface Unanswered {
   readonly bytes: Uint8Array;
   readonly sinceUs: number;
 }
 
-/** As much as one read of Node's takes. */
+/** The maximum size of one read in Node.js. */
 const READ_BYTES = 65_536;
 
-/** One end of a connection, in the kernel of its machine: it goes on while its process is paused, and after that has closed it. */
+/**
+ * The kernel's state for one end of a TCP connection. It keeps running while the process is paused,
+ * and after the process has closed the socket.
+ */
 export class TcpEnd implements Notice {
   readonly name = 'socket';
   readonly route: Route;
@@ -51,32 +57,39 @@ export class TcpEnd implements Notice {
   observer: ConnectionObserver | null = null;
   bytesRead = 0;
   bytesWritten = 0;
-  /** What was written since the other end said something last; null: nothing. */
+  /**
+   * The request that is waiting for a response, or null if nothing was written since the peer last
+   * sent data.
+   */
   unanswered: Unanswered | null = null;
   readonly #machine: TcpMachine;
   readonly #timeout: RetryTimeout;
   #state: 'asking' | 'asked' | 'open' | 'over' = 'asking';
   #failure: TcpFailure | null = null;
-  /** The process waits to hear how its connecting went. */
+  /** Whether the process still has to be notified of the result of `connect`. */
   #tellsConnected = false;
   #isTelling = false;
 
-  // What is sent: `#unacknowledged` holds the bytes from place `#oldest` on, `#next` is the first place that was never sent.
+  // Send state. `#unacknowledged` holds the bytes from offset `#oldest`, and `#next` is the first
+  // unsent offset.
   readonly #unacknowledged = new ByteQueue();
   #oldest = 0;
   #next = 0;
   #windowEnd = 0;
-  /** From which place on which line has written. */
+  /** The source line that wrote the bytes from each stream offset on. */
   readonly #lines: { readonly from: number; readonly line: string }[] = [];
   #isShut = false;
   #finSent = false;
   #wantsRoom = false;
-  /** Bytes before this place were on their way when a timeout came: each answer leads to the next of them. */
+  /**
+   * Bytes before this offset were in flight at the last timeout. Each new ACK retransmits the next
+   * packet of them.
+   */
   #lostUntil = 0;
   #measuredPlace = -1;
   #measuredSinceUs = 0;
 
-  // What is received.
+  // Receive state.
   readonly #unread = new ByteQueue();
   #early: Segment[] = [];
   #expected = 0;
@@ -85,7 +98,7 @@ export class TcpEnd implements Notice {
   #toldEnd = false;
   #isReading = false;
 
-  // Timers of the kernel; one event at most is in the queue that counts.
+  // Timer state. At most one queued timer event is valid at a time.
   #retryAtUs = Infinity;
   #retries = 0;
   #keepAlive: KeepAlive | null = null;
@@ -109,14 +122,17 @@ export class TcpEnd implements Notice {
     return this.route.connection;
   }
 
-  // What the process asks for.
+  // System calls.
 
   connect(): void {
     this.#tellsConnected = true;
     this.#ask('tcp-syn');
   }
 
-  /** Takes what there is room for, and says how much; or the reason why none will ever be taken. `line`: where people's own code says it. */
+  /**
+   * Copies as many bytes as fit into the send buffer, and returns their number or an error code.
+   * `line` is the source line in the user's code.
+   */
   write(bytes: Uint8Array, line: string | null = null): number | TcpFailure {
     if (this.#state === 'over') {
       const failure = this.#failure ?? 'EPIPE';
@@ -125,7 +141,7 @@ export class TcpEnd implements Notice {
     }
     const room = this.#machine.options.sendBufferBytes - this.#unacknowledged.length;
     const taken = Math.max(0, Math.min(room, bytes.length));
-    // A copy: the process may write something else into its buffer.
+    // Copy the bytes, because the process may reuse its buffer.
     const written = bytes.slice(0, taken);
     if (line !== null) this.#note(line);
     this.#unacknowledged.push(written);
@@ -146,7 +162,7 @@ export class TcpEnd implements Notice {
     this.#lines.push({ from: this.#written, line });
   }
 
-  /** No more will be written. */
+  /** Closes the write side. A FIN follows the buffered data. */
   shutdown(): void {
     this.#isShut = true;
     this.#transmit();
@@ -165,7 +181,10 @@ export class TcpEnd implements Notice {
     this.#setTimer();
   }
 
-  /** The process is done with it. What it has written still arrives; but whoever did not read everything resets. */
+  /**
+   * Closes the socket. Buffered data is still sent, but if there is unread data, the connection is
+   * reset instead.
+   */
   close(): void {
     this.owner = null;
     if (this.#state === 'over') return;
@@ -184,13 +203,15 @@ export class TcpEnd implements Notice {
     this.#end();
   }
 
-  /** Ends without a trace, as in a power loss: no segment, timer or notice follows. */
+  /**
+   * Drops the connection silently, as in a power loss. No segment, timer or notification follows.
+   */
   vanish(): void {
     this.owner = null;
     this.#end();
   }
 
-  // What the network brings.
+  // Incoming segments.
 
   accept(): void {
     this.#ask('tcp-syn-ack');
@@ -202,7 +223,7 @@ export class TcpEnd implements Notice {
     if (segment.type === 'tcp-rst') {
       this.#fail(this.#resetMeans());
     } else if (segment.type === 'tcp-syn') {
-      // A copy, or the answer to the first was lost.
+      // The SYN was duplicated, or our SYN-ACK was lost.
       this.#send('tcp-syn-ack');
     } else if (segment.type === 'tcp-syn-ack') {
       if (this.#state === 'asking') this.#open(segment);
@@ -274,7 +295,7 @@ export class TcpEnd implements Notice {
   #take(segment: Segment): void {
     const isNew = segment.sequence + segment.length > this.#expected;
     if (this.owner === null && this.#isShut && isNew && segment.length > 0) {
-      // Nobody will read it.
+      // Data for a closed socket can never be read, so reset the connection.
       this.reset();
       return;
     }
@@ -309,7 +330,7 @@ export class TcpEnd implements Notice {
     return this.#peerShut && !this.#isShut ? 'EPIPE' : 'ECONNRESET';
   }
 
-  // What is sent.
+  // Outgoing segments.
 
   #ask(type: 'tcp-syn' | 'tcp-syn-ack'): void {
     this.#state = type === 'tcp-syn' ? 'asking' : 'asked';
@@ -318,7 +339,7 @@ export class TcpEnd implements Notice {
     this.#setTimer();
   }
 
-  /** The place after the last byte written so far. */
+  /** The stream offset after the last byte written so far. */
   get #written(): number {
     return this.#oldest + this.#unacknowledged.length;
   }
@@ -346,7 +367,10 @@ export class TcpEnd implements Notice {
     if (CHECK_INVARIANTS) this.#checkInvariants();
   }
 
-  /** What fits one packet stays whole; more is cut after a drawn one. */
+  /**
+   * Returns the size of the next segment. Data larger than one packet is split at a random packet
+   * boundary.
+   */
   #cut(length: number): number {
     if (length <= PACKET_BYTES) return length;
     const packets = Math.min(LONGEST_SEGMENT_PACKETS, Math.ceil(length / PACKET_BYTES));
@@ -357,14 +381,14 @@ export class TcpEnd implements Notice {
     this.#send('tcp-data', place, this.#unacknowledged.copy(place - this.#oldest, length));
   }
 
-  /** The oldest packet again. */
+  /** Retransmits the oldest unacknowledged packet. */
   #sendAgain(): void {
-    // What is sent twice tells nothing of the way's length.
+    // Karn's algorithm: a retransmitted segment gives no valid round-trip sample.
     this.#measuredPlace = -1;
     const length = Math.min(PACKET_BYTES, this.#unacknowledged.length, this.#next - this.#oldest);
     if (length > 0) this.#sendBytes(this.#oldest, length);
     else if (this.#finSent) this.#send('tcp-fin', this.#oldest);
-    // The window is closed: the answer says whether it still is.
+    // The peer's window is zero, so send a window probe.
     else this.#probe();
   }
 
@@ -385,19 +409,21 @@ export class TcpEnd implements Notice {
   #setTimer(): void {
     const aliveAtUs = this.#state === 'open' ? this.#probeAtUs() : Infinity;
     const atUs = Math.min(this.#retryAtUs, aliveAtUs);
-    // An earlier event finds that it came too soon, and sets the next one.
+    // An earlier pending event reschedules itself when it finds that it is too early.
     if (atUs >= this.#timerAtUs) return;
     this.#timerAtUs = atUs;
     this.#machine.setTimer(this, atUs);
   }
 
-  /** Not while bytes are on their way: until these are given up, nobody asks. */
+  /**
+   * Returns the time of the next keep-alive probe. No probes are sent while data is unacknowledged.
+   */
   #probeAtUs(): number {
     if (this.#keepAlive === null || this.#next > this.#oldest) return Infinity;
     return this.#heardUs + this.#keepAlive.idleUs + this.#probes * this.#keepAlive.intervalUs;
   }
 
-  /** A timer event came: whether there is something to do now. */
+  /** Handles a timer event, and returns whether a retransmission or probe is due. */
   isTimeUp(atUs: number): boolean {
     if (atUs !== this.#timerAtUs || this.#state === 'over') return false;
     this.#timerAtUs = Infinity;
@@ -435,7 +461,7 @@ export class TcpEnd implements Notice {
     this.#retryAtUs = this.#machine.nowUs + this.#timeout.us;
   }
 
-  // How it ends.
+  // Connection teardown.
 
   #fail(failure: TcpFailure): void {
     this.#failure = failure;
@@ -450,7 +476,7 @@ export class TcpEnd implements Notice {
     this.#machine.forget(this);
   }
 
-  /** Both directions are closed, and the other end knows. */
+  /** Moves to TIME_WAIT once both directions are closed and our FIN is acknowledged. */
   #endIfDone(): void {
     if (this.#state !== 'open' || this.owner !== null) return;
     if (!this.#peerShut || !this.#finSent || this.#oldest < this.#next) return;
@@ -458,7 +484,7 @@ export class TcpEnd implements Notice {
     this.#machine.waitOut(this);
   }
 
-  // What the process is told.
+  // Notifications to the process.
 
   #tell(): void {
     if (this.#isTelling || !this.#isDue()) return;
@@ -522,7 +548,7 @@ export class TcpEnd implements Notice {
     }
   }
 
-  /** Says so when much more may be sent than the other end knows of. */
+  /** Sends a window update when the window has grown by at least half of the receive buffer. */
   #reopenWindow(): void {
     const { receiveBufferBytes } = this.#machine.options;
     const windowEnd = this.#expected + receiveBufferBytes - this.#unread.length;

@@ -12,7 +12,7 @@ export interface ListenOptions {
   readonly reusePort?: boolean;
 }
 
-/** A port on which a process waits for connections. */
+/** A listening socket and its accept queue. */
 export class TcpListener implements Notice {
   readonly name = 'listener';
   readonly address: string;
@@ -24,7 +24,7 @@ export class TcpListener implements Notice {
   readonly #asked = new Set<TcpEnd>();
   readonly #ready: TcpEnd[] = [];
 
-  /** `backlog`: how many connections may wait to be accepted. */
+  /** `backlog` is the maximum number of connections that wait to be accepted. */
   constructor(
     machine: TcpMachine,
     place: ListenOptions,
@@ -55,7 +55,7 @@ export class TcpListener implements Notice {
     return this.serves(other.address) || other.serves(this.address);
   }
 
-  /** One more may wait than was asked for, as on Linux. */
+  /** As on Linux, the queue holds one connection more than `backlog`. */
   get isFull(): boolean {
     return this.#asked.size + this.#ready.length > this.#backlog;
   }
@@ -64,7 +64,10 @@ export class TcpListener implements Notice {
     this.#asked.add(end);
   }
 
-  /** The handshake is over; false: it is none of this port. */
+  /**
+   * Queues a connection whose handshake has completed. Returns false if it belongs to another
+   * listener.
+   */
   accepted(end: TcpEnd): boolean {
     if (!this.#asked.delete(end)) return false;
     this.#ready.push(end);
@@ -72,7 +75,7 @@ export class TcpListener implements Notice {
     return true;
   }
 
-  /** The other end gave up before it was accepted. */
+  /** Removes a connection that ended during its handshake. */
   forget(end: TcpEnd): void {
     this.#asked.delete(end);
   }
@@ -85,7 +88,7 @@ export class TcpListener implements Notice {
     this.#onConnection(this.#ready.shift()!);
   }
 
-  /** Whoever waited is reset. */
+  /** Stops listening, and resets all connections that have not been accepted. */
   close(): void {
     this.#machine.unlisten(this);
     for (const end of [...this.#asked, ...this.#ready.splice(0)]) end.reset();

@@ -12,35 +12,38 @@ import { TcpListener, type ListenOptions } from './tcp-listener.ts';
 import type { TcpOptions } from './tcp-options.ts';
 
 export { ANY_ADDRESS };
-/** The ports that Linux gives to whoever asks for none. */
+/** The range of ephemeral ports on Linux. */
 const FIRST_FREE_PORT = 32_768;
 const LAST_FREE_PORT = 60_999;
 
-/** The TCP of one machine's kernel: its ports and its ends of connections. */
+/** The TCP stack of one machine, with its listeners and connections. */
 export class TcpMachine implements SocketFaults {
   readonly host: NodeHost;
   readonly options: TcpOptions;
-  /** Where long writes are cut. */
+  /** The random stream that splits long writes into segments. */
   readonly cuts: RandomStream;
   readonly #doors: TcpDoors;
   readonly #ends = new Map<string, TcpEnd>();
   readonly #listeners: TcpListener[] = [];
-  /** Connections that ended in order, and until when a late segment of them is still answered. */
+  /** Connections in TIME_WAIT, and the time until which late segments are still acknowledged. */
   readonly #waitingOut = new Map<string, number>();
   #nextPort = FIRST_FREE_PORT;
-  /** What its process has asked for last, and whom. */
+  /** The most recent request that the process sent, and its destination. */
   lastAsked: { readonly peer: NodeId; readonly bytes: Uint8Array; readonly atUs: number } | null =
     null;
-  /** Requests of its process that got an answer, in any protocol. */
+  /** The number of requests of the process that received a response, in any protocol. */
   answers = 0;
-  /** Connections that its ports have accepted. */
+  /** The number of connections that the listeners have accepted. */
   acceptedConnections = 0;
-  /** Creates the observer of each connection that its process opens. */
+  /** Creates an observer for each connection that the process opens. */
   createObserver: ((end: TcpEnd) => ConnectionObserver) | null = null;
   /** Called when a connection is refused because nothing listens on its port. */
   onRefused: ((from: NodeId, port: number) => void) | null = null;
   readonly #nameFailures = new Set<EffectCounter>();
-  /** It is off from a power loss until the next incarnation, and before the first. */
+  /**
+   * The incarnation at the last power loss. The machine is off from then until its next boot, and
+   * before its first.
+   */
   #offSince = 0;
 
   constructor(doors: TcpDoors, host: NodeHost) {
@@ -59,12 +62,12 @@ export class TcpMachine implements SocketFaults {
     return this.#doors.addressOf(this.host.id);
   }
 
-  /** Those on which its process waits for connections. */
+  /** The ports on which the process listens. */
   get ports(): readonly number[] {
     return [...new Set(this.#listeners.map(({ port }) => port))];
   }
 
-  /** The connections that its process asked for and still holds. */
+  /** The outgoing connections that the process has not closed. */
   get asked(): readonly TcpEnd[] {
     return [...this.#ends.values()].filter(
       ({ route, owner }) => route.fromClient && owner !== null,
@@ -75,13 +78,15 @@ export class TcpMachine implements SocketFaults {
     return this.#ends.get(keyOf({ ...route, fromClient: true })) ?? null;
   }
 
-  /** Whether its process holds the other end of a connection that was asked for. */
+  /** Whether this machine's process holds the server end of a client's connection. */
   serves({ route }: TcpEnd): boolean {
     const own = this.#ends.get(keyOf({ ...route, fromClient: false }));
     return own !== undefined && own.owner !== null;
   }
 
-  /** Whether its process has read from this connection, and has neither written to it nor closed it. */
+  /**
+   * Whether the process has read from this connection, but has neither written to it nor closed it.
+   */
   isSilentOn({ route }: TcpEnd): boolean {
     const own = this.#ends.get(keyOf({ ...route, fromClient: false }));
     return own !== undefined && own.owner !== null && own.bytesRead > 0 && own.bytesWritten === 0;
@@ -91,9 +96,9 @@ export class TcpMachine implements SocketFaults {
     return this.host.status !== 'down' || this.host.incarnation > this.#offSince;
   }
 
-  // What its process asks for.
+  // System calls.
 
-  /** Null: another one listens there. */
+  /** Starts listening. Returns null if the address is in use. */
   listen(
     place: ListenOptions,
     backlog: number,
@@ -107,7 +112,10 @@ export class TcpMachine implements SocketFaults {
     return listener;
   }
 
-  /** Why `localPort` cannot be the source of a connection to `address` and `port`; null if it can. */
+  /**
+   * Returns the error for using `localPort` to connect to `address` and `port`, or null if it is
+   * available.
+   */
   checkLocalPort(
     localPort: number,
     address: string,
@@ -153,7 +161,7 @@ export class TcpMachine implements SocketFaults {
     return this.#nextPort;
   }
 
-  // What the network brings.
+  // Incoming segments.
 
   receive(from: NodeId, segment: Segment): void {
     const route = backOf(segment);
@@ -171,7 +179,7 @@ export class TcpMachine implements SocketFaults {
       this.send(from, new Segment('tcp-rst', route, NO_NUMBERS));
       return;
     }
-    // No answer: the other end asks again.
+    // Drop the SYN if the backlog is full. The client will retransmit it.
     if (listener.isFull) return;
     const end = new TcpEnd(this, from, route);
     this.#ends.set(keyOf(route), end);
@@ -182,14 +190,17 @@ export class TcpMachine implements SocketFaults {
   #findListener({ serverAddress, fromPort, toPort }: Route): TcpListener | undefined {
     const onPort = this.#listeners.filter(({ port }) => port === fromPort);
     const matching = onPort.filter((listener) => listener.serves(serverAddress));
-    // Listeners that share a port get connections by the client's port.
+    // With SO_REUSEPORT, the client's port selects the listener.
     if (matching.length > 0) return matching[toPort % matching.length];
     // `localhost` resolves to 127.0.0.1 alone here; on most machines a client would try ::1 as well.
     if (serverAddress === LOOPBACK) return onPort.find(({ address }) => address === LOOPBACK_6);
     return undefined;
   }
 
-  /** Of a connection that this kernel no longer has. */
+  /**
+   * Responds to a segment for a connection that no longer exists: ACK in TIME_WAIT, and RST
+   * otherwise.
+   */
   #answerLate(from: NodeId, segment: Segment, route: Route, key: string): void {
     if ((this.#waitingOut.get(key) ?? 0) < this.nowUs) {
       this.send(from, new Segment('tcp-rst', route, NO_NUMBERS));
@@ -199,7 +210,7 @@ export class TcpMachine implements SocketFaults {
     }
   }
 
-  // What its ends and ports need.
+  // Services for sockets and listeners.
 
   send(to: NodeId, segment: Segment): void {
     this.host.whenThere(() => {
@@ -243,9 +254,12 @@ export class TcpMachine implements SocketFaults {
     this.#waitingOut.set(keyOf(end.route), this.nowUs + this.options.timeWaitUs);
   }
 
-  // What befalls it.
+  // Process exits and faults.
 
-  /** The kernel closes what the process had open. One that was killed while it computed had not written all that the ends hold. */
+  /**
+   * Closes the sockets of a process that has exited. If it was killed while busy, its buffers hold
+   * data that it had not yet written in simulated time, so they are reset.
+   */
   processEnded(wasComputing = false): void {
     for (const listener of [...this.#listeners]) listener.close();
     for (const end of [...this.#ends.values()])
@@ -267,13 +281,13 @@ export class TcpMachine implements SocketFaults {
     else this.#nameFailures.delete(effect);
   }
 
-  /** Whether a question for a name gets no answer now. */
+  /** Whether a DNS lookup fails now. Each call counts as an effect of the active DNS faults. */
   misses(): boolean {
     for (const effect of this.#nameFailures) effect.count += 1;
     return this.#nameFailures.size > 0;
   }
 
-  /** Nobody is told: the other ends find out when they send something. */
+  /** Drops all connections silently. Peers only find out when they next send something. */
   losePower(): void {
     this.#offSince = this.host.incarnation;
     this.#listeners.length = 0;
@@ -287,7 +301,7 @@ export class TcpMachine implements SocketFaults {
 
 const NO_NUMBERS: SegmentNumbers = { sequence: 0, acknowledged: 0, windowBytes: 0 };
 
-/** A machine may hold both ends of a connection. */
+/** The key includes the side, because one machine may hold both ends of a connection. */
 function keyOf({ connection, fromClient }: Route): string {
   return `${fromClient ? 'client' : 'server'} ${connection}`;
 }

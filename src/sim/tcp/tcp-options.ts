@@ -1,17 +1,26 @@
-/** What Linux calls sysctls; the defaults are its own. */
+/** TCP settings, equivalent to Linux sysctls. The defaults are those of Linux. */
 export interface TcpOptions {
-  /** Bytes that wait to be read; the window that a sender sees is what is left. */
+  /** The size of the receive buffer. Its free space is the advertised window. */
   readonly receiveBufferBytes: number;
-  /** Bytes that were written and not yet acknowledged. */
+  /** The maximum number of bytes that are written but not yet acknowledged. */
   readonly sendBufferBytes: number;
-  /** How often a connection is asked for again before it fails with ETIMEDOUT: after 127 s. */
+  /**
+   * The number of SYN retransmissions before `connect` fails with ETIMEDOUT. The default takes 127
+   * s.
+   */
   readonly synRetries: number;
-  /** How often the same bytes are sent again before the connection fails with ETIMEDOUT: after some 15 minutes. */
+  /**
+   * The number of data retransmissions before the connection fails with ETIMEDOUT. The default
+   * takes about 15 minutes.
+   */
   readonly dataRetries: number;
   readonly firstRetryUs: number;
   readonly shortestRetryUs: number;
   readonly longestRetryUs: number;
-  /** How long a machine still answers for a connection that has ended. */
+  /**
+   * The duration of TIME_WAIT, in which late segments of a closed connection are still
+   * acknowledged.
+   */
   readonly timeWaitUs: number;
 }
 
@@ -26,9 +35,9 @@ export const TCP_DEFAULTS: TcpOptions = {
   timeWaitUs: 60_000_000,
 };
 
-/** How an idle connection checks that its peer is still there. */
+/** The settings for TCP keep-alive probes on an idle connection. */
 export interface KeepAlive {
-  /** The silence before the first probe. */
+  /** The idle time before the first probe. */
   readonly idleUs: number;
   readonly intervalUs: number;
   /** The connection fails with ETIMEDOUT after this many unanswered probes. */
@@ -45,7 +54,7 @@ export const KEEP_ALIVE_DEFAULTS: KeepAlive = {
 /** The probe settings that libuv applies together with a delay. */
 export const LIBUV_PROBES: Omit<KeepAlive, 'idleUs'> = { intervalUs: 1_000_000, probes: 10 };
 
-/** What one packet carries on an Ethernet; more is sent at once and cut between packets. */
+/** The TCP payload of one Ethernet packet. Longer writes are split at multiples of this size. */
 export const PACKET_BYTES = 1_448;
-/** The longest segment that a network card is given, or hands over, in packets. */
+/** The maximum segment size, in packets, that the kernel exchanges with a network card. */
 export const LONGEST_SEGMENT_PACKETS = 44;

@@ -1,6 +1,9 @@
 import { byId } from '../view/dom.ts';
 
-/** Puts a text on the clipboard, and says whether that worked; a page opened from a file may not be allowed to. */
+/**
+ * Copies text to the clipboard. A page opened from a file may lack permission, and then shows the
+ * text instead.
+ */
 export async function copyText(text: string): Promise<void> {
   const status = byId('live');
   try {
@@ -14,7 +17,7 @@ export async function copyText(text: string): Promise<void> {
 
 const FLASH_MS = 4_000;
 
-/** Shows a text for a moment, chosen so that it can be copied by hand. */
+/** Shows the text briefly and selects it, so that the user can copy it by hand. */
 function flash(text: string): void {
   const element = byId('flash');
   element.textContent = text;

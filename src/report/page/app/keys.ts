@@ -12,7 +12,7 @@ import {
 } from './moves.ts';
 import { panned, zoomed } from './view-window.ts';
 
-/** What keys do that is not a step of the cursor. */
+/** Keyboard actions that do not move the cursor. */
 export interface KeyActions {
   readonly help: () => void;
   readonly closeHelp: () => boolean;
@@ -52,7 +52,7 @@ const pan =
     store.set(panned(from, to, (to - from) * part, store.current.axis(axis).end));
   };
 
-/** Every key of the page, as the help lists them. */
+/** All keyboard shortcuts, in the order that the help dialog lists them. */
 export const KEYS: readonly Key[] = [
   {
     keys: ['ArrowRight'],
@@ -63,44 +63,44 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['ArrowLeft'],
     shown: '←',
-    what: 'event before',
+    what: 'previous event',
     act: step((run, row) => nextEvent(run, row, -1)),
   },
   {
     keys: ['Shift+ArrowRight'],
     shown: '⇧→',
-    what: 'next event of this node',
+    what: 'next event on this node',
     act: step((run, row) => nextOnSameNode(run, row, 1)),
   },
   {
     keys: ['Shift+ArrowLeft'],
     shown: '⇧←',
-    what: 'event of this node before',
+    what: 'previous event on this node',
     act: step((run, row) => nextOnSameNode(run, row, -1)),
   },
   {
     keys: ['c'],
     shown: 'c',
-    what: 'cause: the row that made this one happen',
+    what: 'go to the cause of this row',
     act: step(causeRow),
   },
-  { keys: ['e'], shown: 'e', what: 'effect: what this row made happen', act: step(effectRow) },
+  { keys: ['e'], shown: 'e', what: 'go to the first effect of this row', act: step(effectRow) },
   {
     keys: ['f'],
     shown: 'f',
-    what: 'the proven cause, or else the nearest fault',
+    what: 'go to the proven cause, or else the nearest fault',
     act: step(faultRow),
   },
   {
     keys: ['['],
     shown: '[',
-    what: 'fault edge before',
+    what: 'previous fault start or end',
     act: step((run, row) => nextFault(run, row, -1)),
   },
   {
     keys: [']'],
     shown: ']',
-    what: 'next fault edge',
+    what: 'next fault start or end',
     act: step((run, row) => nextFault(run, row, 1)),
   },
   {
@@ -112,37 +112,37 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['p'],
     shown: 'p',
-    what: 'violation before',
+    what: 'previous violation',
     act: step((run, row) => nextViolation(run, row, -1)),
   },
   {
     keys: ['s'],
     shown: 's',
-    what: 'next change of a state',
+    what: 'next state change',
     act: step((run, row) => run.states.nextChange(row, 1)),
   },
   {
     keys: ['Shift+S', 'S'],
     shown: '⇧s',
-    what: 'change of a state before',
+    what: 'previous state change',
     act: step((run, row) => run.states.nextChange(row, -1)),
   },
   {
     keys: ['o'],
     shown: 'o',
-    what: 'next message of the chosen operation',
+    what: 'next message of the selected operation',
     act: (store) => {
       step((run, row) => nextOfOperation(run, row, store.state.operation))(store);
     },
   },
-  { keys: ['+', '='], shown: '+', what: 'nearer', act: zoom(1 / 1.5) },
-  { keys: ['-'], shown: '-', what: 'farther', act: zoom(1.5) },
-  { keys: ['a'], shown: 'a', what: 'picture to the left', act: pan(-0.3) },
-  { keys: ['d'], shown: 'd', what: 'picture to the right', act: pan(0.3) },
+  { keys: ['+', '='], shown: '+', what: 'zoom in', act: zoom(1 / 1.5) },
+  { keys: ['-'], shown: '-', what: 'zoom out', act: zoom(1.5) },
+  { keys: ['a'], shown: 'a', what: 'pan left', act: pan(-0.3) },
+  { keys: ['d'], shown: 'd', what: 'pan right', act: pan(0.3) },
   {
     keys: ['0'],
     shown: '0',
-    what: 'the whole run',
+    what: 'show the whole run',
     act: (store) => {
       store.set({ from: 0, to: store.current.axis(store.state.axis).end });
     },
@@ -150,13 +150,13 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['x'],
     shown: 'x',
-    what: 'axis: time, time without idle stretches, one step an event',
+    what: 'switch axis: time, time with idle periods collapsed, event order',
     act: nextAxis,
   },
   {
     keys: ['m'],
     shown: 'm',
-    what: 'messages: all of them, or repeats only counted',
+    what: 'show or hide repeated messages',
     act: (store) => {
       store.set({ repeats: !store.state.repeats });
     },
@@ -164,7 +164,7 @@ export const KEYS: readonly Key[] = [
   ...TABS.map((tab, index): Key => ({
     keys: [String(index + 1)],
     shown: String(index + 1),
-    what: `view: ${tab}`,
+    what: `open the ${tab} tab`,
     act: (store) => {
       store.set({ tab });
     },
@@ -180,7 +180,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['y'],
     shown: 'y',
-    what: 'copy the line that reproduces this run',
+    what: 'copy the command that reproduces this run',
     act: (_, actions) => {
       actions.copyReproduce();
     },
@@ -188,7 +188,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['t'],
     shown: 't',
-    what: 'light or dark',
+    what: 'switch between light and dark theme',
     act: (_, actions) => {
       actions.toggleTheme();
     },
@@ -196,7 +196,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['?'],
     shown: '?',
-    what: 'these keys',
+    what: 'show keyboard shortcuts',
     act: (_, actions) => {
       actions.help();
     },
@@ -204,14 +204,14 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['Escape'],
     shown: 'Esc',
-    what: 'close; choose nothing',
+    what: 'close this dialog, or clear the selection',
     act: (store, actions) => {
       if (!actions.closeHelp()) store.set({ operation: -1, cursor: -1 });
     },
   },
 ];
 
-/** Changes the axis and keeps in view what was in view. */
+/** Switches to the next axis mode and keeps the same time range in view. */
 export function nextAxis(store: Store): void {
   const modes = ['time', 'folded', 'rank'] as const;
   const { axis, from, to } = store.state;
@@ -225,7 +225,7 @@ export function nextAxis(store: Store): void {
   store.set({ axis: mode, from: start, to: Math.max(end, start + 5) });
 }
 
-/** Listens to keys, except where somebody writes. */
+/** Handles keyboard shortcuts, except while the user types in a form field. */
 export function listenToKeys(store: Store, actions: KeyActions): void {
   document.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -233,7 +233,7 @@ export function listenToKeys(store: Store, actions: KeyActions): void {
     const writes = target.matches('input, select, textarea, [contenteditable]');
     if (writes && event.key !== 'Escape') return;
     if (writes) target.blur();
-    // Arrows belong to tabs and lists that have the focus.
+    // Focused tabs and lists handle arrow keys themselves.
     if (target.closest('[data-own-keys]') !== null && event.key.startsWith('Arrow')) return;
     const name = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;
     const key = KEYS.find(({ keys }) => keys.includes(name));

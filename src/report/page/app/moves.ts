@@ -4,7 +4,7 @@ import { guessRelatedFault } from '../model/related-faults.ts';
 import { listProvenFaults } from '../model/stated-cause.ts';
 import type { OpenRun } from './open-run.ts';
 
-/** Steps of the cursor: given a row, the row to go to, or -1. Shared by keys, buttons and the transport's slider. */
+/** Like all cursor moves in this file, returns the row to move to, or -1 if there is none. */
 export function nextEvent({ model }: OpenRun, row: number, direction: 1 | -1): number {
   if (row < 0) return direction === 1 ? firstThatMatters(model) : -1;
   const at = direction === 1 ? (model.lastRowOfEvent[row] ?? row) + 1 : model.headOf(row) - 1;
@@ -13,8 +13,8 @@ export function nextEvent({ model }: OpenRun, row: number, direction: 1 | -1): n
 }
 
 /**
- * Where a reader who has chosen nothing begins: at the first moment that the scenario is about, else at the first fault that did
- * something, else at the first request.
+ * Returns the row to start at when nothing is selected: the scenario's first key event, or else the
+ * first fault that had an effect, or else the first request.
  */
 function firstThatMatters({ count, data }: OpenRun['model']): number {
   const { faults, operations, moments = [] } = data.head;
@@ -45,7 +45,9 @@ export function nextFault({ model }: OpenRun, row: number, direction: 1 | -1): n
     : (edges.findLast((edge) => edge < row) ?? -1);
 }
 
-/** Where properties were seen violated: the answer of the culprit, and the events of broken invariants. */
+/**
+ * Returns the rows of all violations: the culprit's response and the events that broke invariants.
+ */
 export function violationRows({ model }: OpenRun): number[] {
   const { properties, operations, violationRow } = model.data.head;
   const rows = properties

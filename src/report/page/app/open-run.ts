@@ -6,7 +6,7 @@ import { RunModel } from '../model/run-model.ts';
 import { StateHistory } from '../model/states.ts';
 import type { ViewState } from './state.ts';
 
-/** A run opened: what is worked out once and shared by all views. */
+/** A loaded run and the derived data that all views share. Each part is computed once. */
 export class OpenRun {
   readonly model: RunModel;
   readonly states: StateHistory;
@@ -26,7 +26,7 @@ export class OpenRun {
     return this.#axis;
   }
 
-  /** By row: sends that say what the one before them said. */
+  /** For each row, 1 if it sends the same content as the previous message on its link. */
   get repeated(): Uint8Array {
     return (this.#repeated ??= repeatedMessages(this.model));
   }
@@ -35,7 +35,7 @@ export class OpenRun {
     return this.repeated.includes(1);
   }
 
-  /** How every row stands to this one. */
+  /** Returns the happens-before relation of every row to `row`. */
   cone(row: number): Uint8Array {
     if (this.#cone?.row !== row) this.#cone = { row, grades: cone(this.model, row) };
     return this.#cone.grades;

@@ -1,3 +1,8 @@
+// Overview: The browser application of the HTML report. A single `Store` holds the view state and
+// mirrors it in the URL hash, and each view subscribes to it and redraws at most once per frame.
+// This file mounts the views, `keys.ts` defines the keyboard shortcuts, and `moves.ts` computes
+// cursor moves.
+
 import type { ReportData, RunData } from '../../html/report-data.ts';
 import { mountCampaign } from '../view/campaign-panel.ts';
 import { mountCompare } from '../view/compare-panel.ts';
@@ -25,7 +30,7 @@ import { Store } from './store.ts';
 import { TestDoor } from './test-door.ts';
 import { Theme } from './theme.ts';
 
-/** Puts the page together for a report; returns how to show another run in the place of the current one. */
+/** Mounts all views for a report. The returned `replaceRun` swaps in another run. */
 export function startPage(report: ReportData): { readonly replaceRun: (data: RunData) => void } {
   document.title = report.title;
   const store = new Store(report.runs, location.hash);
@@ -80,7 +85,7 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
   };
 }
 
-/** Views that this report has nothing for are not offered. */
+/** Returns the tabs to hide because the report has no data for them. */
 function leftTabs({ divergence, campaign, runs }: ReportData): Tab[] {
   const transactional = runs.some(({ head }) => head.transactions !== null);
   return [
@@ -92,7 +97,10 @@ function leftTabs({ divergence, campaign, runs }: ReportData): Tab[] {
 
 const HASH_MS = 150;
 
-/** Keeps the address up to date, without filling the history; a hash typed by hand or a link is followed. */
+/**
+ * Mirrors the view state in the URL hash without adding history entries, and follows hash changes
+ * that the user makes.
+ */
 function rememberInHash(store: Store): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let own = location.hash;

@@ -12,31 +12,31 @@ export const TABS = [
 ] as const;
 export type Tab = (typeof TABS)[number];
 
-/** Everything a link to this picture has to say; the rest follows from the data. */
+/** The view state that a link stores. Everything else is derived from the report data. */
 export interface ViewState {
-  /** Which run of the file. */
+  /** Index of the displayed run. */
   readonly run: number;
-  /** The row that everything is about; -1: none. */
+  /** The selected row, or -1. */
   readonly cursor: number;
-  /** The chosen operation; -1: none. */
+  /** The selected operation, or -1. */
   readonly operation: number;
-  /** The stretch of the axis in view. */
+  /** The visible range, in axis coordinates. */
   readonly from: number;
   readonly to: number;
   readonly axis: AxisMode;
   readonly tab: Tab;
-  /** Repeated messages have arrows, too, instead of being counted below the lanes. */
+  /** Whether repeated messages are drawn as arrows instead of being counted below the lanes. */
   readonly repeats: boolean;
   readonly hidden: ReadonlySet<number>;
   readonly filter: string;
 }
 
-/** In a hash: nothing is chosen. */
+/** The value in a URL hash that stands for no selection. */
 const NOTHING = '-';
 
 /**
- * The state as a URL's hash: `#e=1203.2&t=3900000-4700000&v=events`. `e` is the event and the row within it, so that it
- * means the same in every report of the run.
+ * Formats the state as a URL hash, such as `#e=1203.2&t=3900000-4700000&v=events`. `e` is an event
+ * number and a row offset, so a link is valid in every report of the same run.
  */
 export function hashOf(state: ViewState, eventOfRow: (row: number) => string): string {
   const parts: string[] = [];
@@ -52,7 +52,7 @@ export function hashOf(state: ViewState, eventOfRow: (row: number) => string): s
   return `#${parts.join('&')}`;
 }
 
-/** Reads {@link hashOf}'s text; what is missing or means nothing is left out. */
+/** Parses the output of {@link formatHash}, and ignores missing or invalid parts. */
 export function parseHash(
   hash: string,
   rowOfEvent: (event: number, offset: number) => number,

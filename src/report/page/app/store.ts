@@ -5,7 +5,7 @@ import { hashOf, parseHash, type ViewState } from './state.ts';
 
 type Listener = (state: ViewState, before: ViewState) => void;
 
-/** The one cursor and everything else that a link remembers; views listen and draw once a frame. */
+/** Holds the view state. Listeners are notified at most once per animation frame. */
 export class Store {
   #state: ViewState;
   readonly #runs: (OpenRun | undefined)[] = [];
@@ -20,7 +20,7 @@ export class Store {
     this.#drawn = this.#state;
   }
 
-  /** Shows what a link says. */
+  /** Restores the view state from a URL hash. */
   follow(hash: string): void {
     this.#state = this.#fromHash(hash);
     this.#schedule();
@@ -53,7 +53,7 @@ export class Store {
     return (this.#runs[run] ??= new OpenRun(this.#data[run]!));
   }
 
-  /** Puts another run in the place of one (a live report ran again). */
+  /** Replaces a run after a live report has rerun the scenario. */
   replace(run: number, data: RunData): void {
     this.#data = this.#data.map((old, index) => (index === run ? data : old));
     this.#runs[run] = undefined;
@@ -74,7 +74,7 @@ export class Store {
     this.#schedule();
   }
 
-  /** Moves the cursor to a row and the view so that it is seen. */
+  /** Moves the cursor to a row and pans the view if the row is not visible. */
   moveTo(row: number, operation = -1): void {
     const { model } = this.current;
     if (row < 0 || row >= model.count) return;
@@ -101,7 +101,7 @@ export class Store {
     });
   }
 
-  /** Tells the listeners now instead of with the next frame. */
+  /** Notifies the listeners now instead of in the next frame. */
   flush(): void {
     this.#scheduled = false;
     const before = this.#drawn;
@@ -117,7 +117,7 @@ export class Store {
     });
   }
 
-  /** At the violation, with what led to it; the whole run when nothing is wrong. */
+  /** Returns the initial view: the violation and its lead-up, or the whole run if there is none. */
   #initial(run: number): ViewState {
     const { model } = this.open(run);
     const { head } = model.data;

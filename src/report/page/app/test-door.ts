@@ -10,8 +10,8 @@ import type { ViewState } from './state.ts';
 import type { Store } from './store.ts';
 
 /**
- * What tests may ask of the page, as `window.__r`: they look at meaning first and at pixels second. Also
- * what a person needs to script the page from the console.
+ * Exposes the page's state as `window.__r`, so that browser tests can assert on data instead of
+ * pixels. It also allows scripting the page from the console.
  */
 export class TestDoor {
   readonly #store: Store;
@@ -65,13 +65,13 @@ export class TestDoor {
     return this.#store.current.model.timeUs(row);
   }
 
-  /** The rows of a kind, by its name. */
+  /** Returns the rows of the kind with this name. */
   rowsOf(name: string): number[] {
     const { kind } = this.#store.current.model.data.rows;
     return [...kind.keys()].filter((row) => Kind.KIND_NAMES[kind[row]!] === name);
   }
 
-  /** The fields of a node at a row, as the slider shows them. */
+  /** Returns a node's state fields at a row. */
   fieldsAt(node: number, row: number): unknown {
     return this.#store.current.states.at(node, row).fields;
   }
@@ -81,7 +81,7 @@ export class TestDoor {
     return [...grades.entries()].filter(([, grade]) => grade === PAST).map(([at]) => at);
   }
 
-  /** Where things stand on the canvas, CSS pixels from its left top corner. */
+  /** Returns the layout of the canvas, in CSS pixels from its top left corner. */
   geometry(): Record<string, unknown> {
     const scene = this.#diagram.scene!;
     return {
@@ -114,9 +114,10 @@ export class TestDoor {
   }
 
   /**
-   * Milliseconds while the picture moves `frames` times: of work on the page's thread for each, and from one shown to the
-   * next, painting included; and of computing a cone. Each frame is shown before the next is drawn: a browser that is given
-   * no time to paint gathers the work of many, and then does it within the drawing of one.
+   * Pans the diagram `frames` times and measures, in milliseconds, the script time per frame, the
+   * time per frame including painting, and the time to compute one causal cone. It waits for each
+   * frame to be painted, because a browser that has no time to paint batches the work into one
+   * later frame.
    */
   async timings(
     frames: number,
@@ -146,7 +147,7 @@ export class TestDoor {
   }
 }
 
-/** When the browser has painted what was drawn. */
+/** Resolves after the browser has painted the current frame. */
 function shownFrame(): Promise<void> {
   return new Promise((resolve) => {
     requestAnimationFrame(() => {

@@ -1,6 +1,6 @@
 type Listener = () => void;
 
-/** Light or dark: what the system prefers, until the reader chooses. */
+/** The light or dark theme. It follows the system preference until the user toggles it. */
 export class Theme {
   readonly #listeners: Listener[] = [];
 

@@ -3,11 +3,11 @@ export interface Stretch {
   readonly to: number;
 }
 
-/** Room beside the run, as a part of it. */
+/** The margin on each side of the run, as a fraction of its length. */
 const MARGIN = 0.02;
 const SMALLEST = 20;
 
-/** The stretch moved, kept in the run. */
+/** Shifts a range by `by`, but keeps it within the run. */
 export function panned(from: number, to: number, by: number, end: number): Stretch {
   const low = -end * MARGIN;
   const high = end * (1 + MARGIN);
@@ -15,7 +15,7 @@ export function panned(from: number, to: number, by: number, end: number): Stret
   return to - from >= high - low ? { from, to } : { from: from + shift, to: to + shift };
 }
 
-/** The stretch made `factor` times as long, with `around` staying where it is. */
+/** Scales a range by `factor` while the position `around` stays fixed. */
 export function zoomed(
   from: number,
   to: number,

@@ -1,7 +1,10 @@
 import type { RunModel } from '../model/run-model.ts';
 import { listProvenFaults } from '../model/stated-cause.ts';
 
-/** What is judged when the run is over, such as a test's expectation, may have its reason anywhere; the likeliest are the faults. */
+/**
+ * Returns a time range around the faults that had an effect. A check at the end of the run does not
+ * point to any event, so the faults are the most likely place to look.
+ */
 function faultWindow({ data }: RunModel, endUs: number): [number, number] {
   const bitten = data.head.faults.filter(({ startUs, effect }) => startUs !== null && effect > 0);
   if (bitten.length === 0) return [0, endUs];
@@ -11,7 +14,10 @@ function faultWindow({ data }: RunModel, endUs: number): [number, number] {
   return [Math.max(0, from - span), Math.min(endUs, to + span)];
 }
 
-/** Where to look first; -1: nothing is wrong. For a verdict at the end of the run, that is its proven cause, or else the last fault with an effect. */
+/**
+ * Returns the initial cursor row, or -1 if nothing was violated. For a check at the end of the run,
+ * this is the proven cause, or else the last fault that had an effect.
+ */
 export function firstLook({ data }: RunModel): number {
   const { faults, violationRow } = data.head;
   if (violationRow < 0 || data.rows.node[violationRow]! >= 0) return violationRow;
@@ -21,7 +27,10 @@ export function firstLook({ data }: RunModel): number {
   return fault?.startRow ?? violationRow;
 }
 
-/** Around the witness and the faults that were on, with a little room; never less than a fiftieth of the run. */
+/**
+ * Returns a padded time range around the witness operations and the faults that preceded them. It
+ * is based on a span of at least 1/50 of the run.
+ */
 export function violationWindow(model: RunModel, row: number, endUs: number): [number, number] {
   const { head } = model.data;
   const told = head.properties[head.told];
@@ -32,12 +41,13 @@ export function violationWindow(model: RunModel, row: number, endUs: number): [n
   const at = model.timeUs(row);
   if (witness.length === 0 && at >= endUs) return faultWindow(model, endUs);
   const first = Math.min(at, ...witness);
-  // What is answered long after the violation was under way when it came.
+  // Clip operations that complete long after the violation.
   const last = Math.min(Math.max(at, ...witness), at + (at - first));
   const faults = head.faults
     .filter(({ startUs, effect }) => startUs !== null && effect > 0 && startUs <= at)
     .map(({ startUs }) => startUs!);
-  // A fault that began long before would make the picture too coarse to see the violation in.
+  // Ignore faults that began much earlier, because the view would be too coarse to show the
+  // violation.
   const start = Math.min(
     first,
     ...faults.filter((us) => first - us <= Math.max(last - first, 500_000) * 3),

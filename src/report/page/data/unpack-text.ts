@@ -1,6 +1,12 @@
+// Overview: Loads the report data that is embedded in the page as base64. It inflates the bytes
+// with the browser's `DecompressionStream` and parses them with `../../html/container.ts`.
+
 import { unpackReport } from '../../html/container.ts';
 import type { ReportData } from '../../html/report-data.ts';
-/** Deflated bytes that stand in the page as base64. @throws Error with a sentence for people. */
+/**
+ * Decodes base64 and inflates the result.
+ * @throws Error with a user-facing message if the data is corrupt.
+ */
 export async function unpackText(base64: string): Promise<Uint8Array> {
   return inflate(bytesOf(base64.trim()));
 }
@@ -10,7 +16,7 @@ function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
   try {
     text = atob(base64);
   } catch {
-    throw new Error('The data of this report is damaged: it is no base64 text.');
+    throw new Error('The report data is corrupt: it is not valid base64.');
   }
   const bytes = new Uint8Array(text.length);
   for (let index = 0; index < text.length; index += 1) bytes[index] = text.charCodeAt(index);
@@ -33,13 +39,17 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
     const stream = new Blob([bytes]).stream().pipeThrough(decompressor);
     return new Uint8Array(await new Response(stream).arrayBuffer());
   } catch {
-    throw new Error('The data of this report is damaged or cut off: it cannot be unpacked.');
+    throw new Error('The report data is corrupt or truncated: it cannot be decompressed.');
   }
 }
 
-/** Reads the report that stands in the page. @throws Error with a sentence for people. */
+/**
+ * Loads the report that is embedded in the page.
+ * @throws Error with a user-facing message if the data is corrupt.
+ */
 export async function loadReport(base64: string): Promise<ReportData> {
-  // The page has said that this browser is too old for it: nothing may draw over that.
+  // The inline script already shows a "browser too old" message. Never resolve, so that it stays
+  // visible.
   if (!('toReversed' in Array.prototype)) return new Promise(() => undefined);
   return unpackReport(await unpackText(base64));
 }

@@ -1,6 +1,9 @@
 import type { Scene } from './scene.ts';
 
-/** Times below the lanes, the heal, the folds, and where the violation is. */
+/**
+ * Draws the time axis, collapsed idle periods, the end of the fault phase, key events and the
+ * violation.
+ */
 export function drawAxis(context: CanvasRenderingContext2D, scene: Scene): void {
   const { layout, palette, left, width } = scene;
   const y = layout.axisTop;
@@ -19,7 +22,7 @@ export function drawAxis(context: CanvasRenderingContext2D, scene: Scene): void 
   drawViolation(context, scene, y);
 }
 
-/** Fine lines at round times, behind everything. */
+/** Draws a vertical grid line at each tick. */
 export function drawGrid(context: CanvasRenderingContext2D, scene: Scene): void {
   context.strokeStyle = scene.palette.line;
   context.lineWidth = 1;
@@ -100,7 +103,7 @@ function drawHeal(context: CanvasRenderingContext2D, scene: Scene, y: number): v
 
 const FLAG = 14;
 
-/** A numbered flag for each moment that the scenario is about, with its words where there is room before the next. */
+/** Draws a numbered flag for each key event, with its label if it fits before the next flag. */
 function drawMoments(context: CanvasRenderingContext2D, scene: Scene, y: number): void {
   const { model, axis, palette, layout, left, width } = scene;
   const { moments = [] } = model.data.head;
@@ -111,7 +114,7 @@ function drawMoments(context: CanvasRenderingContext2D, scene: Scene, y: number)
   let free = left;
   for (const [index, { text }] of moments.entries()) {
     const at = places[index]!;
-    // Of flags that would lie on each other the first is drawn: the list has them all.
+    // Skip a flag that would overlap the previous one. The list above the diagram shows them all.
     if (at < free || at > right - FLAG) continue;
     context.strokeStyle = palette.text;
     context.globalAlpha = 0.35;
@@ -155,7 +158,7 @@ function drawViolation(context: CanvasRenderingContext2D, scene: Scene, y: numbe
   context.fill();
 }
 
-/** Places of about `count` round numbers between two others. */
+/** Returns about `count` round numbers between `from` and `to`. */
 export function ticksBetween(from: number, to: number, count: number): number[] {
   const span = to - from;
   if (!(span > 0) || count < 1) return [];
@@ -167,7 +170,7 @@ export function ticksBetween(from: number, to: number, count: number): number[] 
   return ticks;
 }
 
-/** A time as an axis writes it: as many decimals as the distance between ticks needs. */
+/** Formats a tick label in seconds, with as many decimals as the tick spacing requires. */
 export function tickText(us: number, stepUs: number): string {
   if (stepUs >= 1_000_000) return `${(us / 1_000_000).toFixed(0)} s`;
   const decimals = Math.min(6, Math.max(1, Math.ceil(-Math.log10(stepUs / 1_000_000))));

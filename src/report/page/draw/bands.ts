@@ -5,10 +5,10 @@ import { FAULT_ROW_HEIGHT } from '../layout/lanes.ts';
 import { drawPattern } from './tones.ts';
 import { clampX, laneOf, type Scene } from './scene.ts';
 
-/** Of fewer pixels nobody reads a name. */
+/** Minimum width in pixels for drawing a fault's label. */
 const LEAST_NAME = 24;
 
-/** Where a fault stands on the picture; null when it is not in view. */
+/** Returns the horizontal extent of a fault in pixels, or null if it is not visible. */
 export function faultExtent(scene: Scene, fault: FaultData): [number, number] | null {
   if (fault.startUs === null) return null;
   const { axis, x, model } = scene;
@@ -21,7 +21,7 @@ export function faultExtent(scene: Scene, fault: FaultData): [number, number] | 
   return clampX(scene, from, to);
 }
 
-/** Faults as bands: a tint over the lanes they are about, by side for partitions, and a row with their names. */
+/** Tints the lanes that each fault affects. Each side of a partition gets its own color. */
 export function drawFaultTints(context: CanvasRenderingContext2D, scene: Scene): void {
   for (const fault of scene.model.data.head.faults) {
     const extent = faultExtent(scene, fault);
@@ -34,7 +34,10 @@ export function drawFaultTints(context: CanvasRenderingContext2D, scene: Scene):
   }
 }
 
-/** Kills and the like are seen as gaps of the lane itself; a clock step lasts no time. */
+/**
+ * Whether a fault needs no tint: a kill appears as a gap in the lane, and a clock step has no
+ * duration.
+ */
 function isPoint({ kind }: FaultData): boolean {
   const { seenInLane, atOnce } = definitionOf(kind);
   return seenInLane === true || atOnce === true;
@@ -73,7 +76,10 @@ interface NamedBand {
   readonly y: number;
 }
 
-/** The rows of faults above the lanes: a bar for each, and its name as far as there is room until the next bar. */
+/**
+ * Draws a bar for each fault above the lanes, with as much of its label as fits before the next
+ * bar.
+ */
 export function drawFaultNames(context: CanvasRenderingContext2D, scene: Scene): void {
   const rows = new Map<number, NamedBand[]>();
   for (const [index, fault] of scene.model.data.head.faults.entries()) {
@@ -116,7 +122,10 @@ function drawBand(
   context.restore();
 }
 
-/** In the bar, or else after it, or before it, where there is room between its neighbours; returns where the text ends. */
+/**
+ * Draws a fault's label inside, after or before its bar, wherever it fits. Returns the label's
+ * right edge.
+ */
 function drawName(
   context: CanvasRenderingContext2D,
   { palette, left }: Scene,
@@ -145,7 +154,10 @@ function drawName(
   return at + textWidth + 4;
 }
 
-/** As much of a text as fits, with an ellipsis; its first words tell the fault from others. */
+/**
+ * Truncates text to `maxWidth` pixels with an ellipsis. It keeps the start, which identifies the
+ * fault.
+ */
 function shortened(context: CanvasRenderingContext2D, text: string, room: number): string {
   let end = text.length - 1;
   while (end > 1 && context.measureText(`${text.slice(0, end)}…`).width > room) end -= 1;

@@ -5,8 +5,9 @@ import { laneOf, rowX, type Scene } from './scene.ts';
 const BUNDLE = 28;
 
 /**
- * So many messages that arrows would be a black sheet: how busy every lane is, pixel by pixel, and messages between the
- * same two nodes bundled, the bundle as wide as it is full. Losses are counted apart and always seen.
+ * Draws a summary when there are too many messages for individual arrows: the event density of each
+ * lane per pixel, and one line per node pair and time bucket whose width grows with the message
+ * count. Dropped messages are bundled separately, so that they stay visible.
  */
 export function drawDensity(context: CanvasRenderingContext2D, scene: Scene): void {
   const { model, firstRow, endRow, layout, palette, left, width } = scene;
@@ -24,7 +25,7 @@ export function drawDensity(context: CanvasRenderingContext2D, scene: Scene): vo
     if (from < 0) continue;
     if (kind[row]! < Kind.FIRST_INNER_KIND) busy[from * columns + (at | 0)]! += 1;
     if (kind[row] !== Kind.SEND && kind[row] !== Kind.DROP) continue;
-    // Those are counted below the lanes.
+    // Repeated messages are counted below the lanes instead.
     if (scene.repeated?.[kind[row] === Kind.SEND ? row : cause[row]!] === 1) continue;
     const bundle = (from * nodes + peer[row]!) * buckets + ((at / BUNDLE) | 0);
     if (kind[row] === Kind.SEND) bundles[bundle]! += 1;

@@ -1,3 +1,8 @@
+// Overview: Draws the space-time diagram on a 2D canvas. `scene.ts` computes the layout for one
+// frame, and this file paints the layers from back to front: `bands.ts` (faults), `swimlanes.ts`,
+// `messages.ts`, `operations.ts` and `axis-line.ts`. When too much is in view, `density.ts` and
+// `merged-operations.ts` draw aggregates instead of single items.
+
 import { drawAxis, drawGrid } from './axis-line.ts';
 import { drawFaultNames, drawFaultTints } from './bands.ts';
 import { drawDensity } from './density.ts';
@@ -8,17 +13,17 @@ import { drawOperations } from './operations.ts';
 import type { Scene } from './scene.ts';
 import { drawLanes } from './swimlanes.ts';
 
-/** What one drawing showed, for the line that says what is shown of what. */
+/** Statistics of one frame, for the status line below the diagram. */
 export interface Shown {
   readonly events: number;
   readonly messages: number;
-  /** Messages were drawn in bundles, not one by one. */
+  /** Whether messages were drawn as bundles instead of single arrows. */
   readonly bundled: boolean;
-  /** So were the bars of operations. */
+  /** Whether operation bars were merged. */
   readonly merged: boolean;
 }
 
-/** Draws everything, from the back to the front. */
+/** Draws all layers of the diagram, from back to front. */
 export function drawScene(context: CanvasRenderingContext2D, scene: Scene): Shown {
   const { palette, model, state, layout, left, width } = scene;
   context.fillStyle = palette.background;

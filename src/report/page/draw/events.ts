@@ -2,7 +2,7 @@ import * as Kind from '../../../sim/engine/event-kind.ts';
 import { FUTURE, PAST } from '../model/causality.ts';
 import { laneOf, rowX, type Scene } from './scene.ts';
 
-/** What happens on the life lines: a dot for every event, a diamond for marks. */
+/** Draws a dot for each event and a diamond for each mark on the lifelines. */
 export function drawEvents(
   context: CanvasRenderingContext2D,
   scene: Scene,
@@ -10,7 +10,7 @@ export function drawEvents(
 ): void {
   const { model, firstRow, endRow, palette } = scene;
   const { kind, node } = model.data.rows;
-  // One path a colour: thousands of small ones would take as many fillings.
+  // Use one path per color, because filling thousands of small paths is slow.
   const paths = new Map<string, Path2D>();
   for (let row = firstRow; row < endRow; row += 1) {
     const what = kind[row]!;
@@ -37,7 +37,10 @@ export function drawEvents(
   }
 }
 
-/** The arrival of a message without an arrow, or a timer, while repeats are folded. */
+/**
+ * Whether a row is hidden while repeats are collapsed: a timer, or the delivery of a repeated
+ * message.
+ */
 export function isQuiet({ repeated, model }: Scene, row: number): boolean {
   if (repeated === null) return false;
   const { kind, cause } = model.data.rows;
@@ -52,7 +55,7 @@ function diamond(context: Path2D, x: number, y: number, size: number): void {
   context.closePath();
 }
 
-/** The cursor: a line through all lanes, and a ring where it stands. */
+/** Draws the cursor as a vertical line with a ring around the selected event. */
 export function drawCursor(context: CanvasRenderingContext2D, scene: Scene): void {
   const { state, model, palette, layout, left, width } = scene;
   if (state.cursor < 0 || state.cursor >= model.count) return;

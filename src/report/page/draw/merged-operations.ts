@@ -3,12 +3,14 @@ import { laneOf, type Scene } from './scene.ts';
 
 type Extent = (operation: OperationData) => readonly [number, number] | null;
 
-/** The worst is drawn last: it must be seen where several share a pixel. */
+/**
+ * The drawing order. The worst status is last, so that it is visible when operations share a pixel.
+ */
 const ORDER: readonly OperationData['status'][] = ['ok', 'fail', 'info'];
 
 /**
- * So many operations that their words and frames would not be seen: which stretches of each lane had some, by how they
- * ended. Every operation leaves at least a pixel.
+ * Draws operations as merged bars per lane and status, for views with too many to label. Each
+ * operation covers at least one pixel.
  */
 export function drawMerged(
   context: CanvasRenderingContext2D,

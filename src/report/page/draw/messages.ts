@@ -2,7 +2,7 @@ import * as Kind from '../../../sim/engine/event-kind.ts';
 import { FUTURE, PAST } from '../model/causality.ts';
 import { laneOf, rowX, type Scene } from './scene.ts';
 
-/** More messages in view than this are drawn as density and bundles, never left out. */
+/** With more messages than this in view, they are drawn as bundles instead of arrows. */
 export const MOST_ARROWS = 2_500;
 const CROSS = 3.5;
 const REASONS_UP_TO = 40;
@@ -16,7 +16,9 @@ interface Arrow {
   readonly lost: boolean;
 }
 
-/** The sends whose messages are in view: sent in it, arriving in it, or under way during it. */
+/**
+ * Returns the send rows of all messages that are sent, delivered or in flight in the visible range.
+ */
 export function sendsInView(scene: Scene): number[] {
   const { model, firstRow, endRow } = scene;
   const { kind, cause } = model.data.rows;
@@ -36,7 +38,10 @@ export function sendsInView(scene: Scene): number[] {
   return sends.filter((send) => model.isSignal[send] === 0 && scene.repeated?.[send] !== 1);
 }
 
-/** Draws every message: delivered with a head, lost with a cross, doubled twice, slow thick. */
+/**
+ * Draws each message as an arrow. A dropped message ends in a cross, a duplicated one has two
+ * lines, and a slow one is thick.
+ */
 export function drawMessages(
   context: CanvasRenderingContext2D,
   scene: Scene,
@@ -56,7 +61,7 @@ export function drawMessages(
     if (group === undefined) groups.set(name, [arrow]);
     else group.push(arrow);
   }
-  // What the cursor is about is drawn last, over the rest.
+  // Draw messages that are unrelated to the cursor first, so that the others appear on top.
   for (const [name, arrows] of [...groups].sort(([a], [b]) => weight(a) - weight(b)))
     drawGroup(context, scene, name, arrows);
   drawReasons(context, scene, [...groups.values()].flat());
@@ -69,7 +74,8 @@ function weight(name: string): number {
 function gradeOf(grades: Uint8Array, send: number, end: number): string {
   if (grades[send] === FUTURE) return 'future';
   if (grades[send] !== PAST) return 'apart';
-  // Sent before, but arrived where it made no difference.
+  // A message that was sent in the causal past but delivered outside it had no influence on the
+  // cursor.
   return end >= 0 && grades[end] === PAST ? 'past' : 'apart';
 }
 
@@ -78,7 +84,10 @@ function isSlow({ model }: Scene, send: number): boolean {
   return end >= 0 && model.timeUs(end) - model.timeUs(send) > model.slowUs;
 }
 
-/** Null when a lane is hidden. A message still under way at the end goes on to the edge. */
+/**
+ * Returns the arrow of a message, or null if either lane is hidden. A message that is still in
+ * flight at the end of the run extends to the right edge.
+ */
 export function arrowOf(scene: Scene, send: number): Arrow | null {
   const { model } = scene;
   const { node, peer, kind } = model.data.rows;
@@ -90,7 +99,8 @@ export function arrowOf(scene: Scene, send: number): Arrow | null {
   let x2 = end < 0 ? rowX(scene, model.count) : rowX(scene, end);
   let y2 = to.lineY;
   if (lost) {
-    // Cut on sending: a short stub; lost on arrival: almost there.
+    // A message dropped when sent is a short stub. One dropped on arrival almost reaches its
+    // target.
     const part = model.timeUs(end) === model.timeUs(send) ? 0.35 : 0.85;
     if (part === 0.35) x2 = x1 + 12;
     y2 = from.lineY + (to.lineY - from.lineY) * part;
@@ -158,7 +168,7 @@ function drawCrosses(context: CanvasRenderingContext2D, arrows: readonly Arrow[]
   context.stroke();
 }
 
-/** Why messages were lost, beside the crosses, as long as there is room. */
+/** Labels each dropped message with the reason, if there is space. */
 function drawReasons(
   context: CanvasRenderingContext2D,
   scene: Scene,
@@ -173,12 +183,12 @@ function drawReasons(
   for (const { x2, y2, send } of lost) {
     const text = Kind.DROP_REASONS[model.data.rows.a[model.fate[send]!]!] ?? '';
     const width = context.measureText(text).width;
-    // Before the cross where the picture ends behind it.
+    // Put the label left of the cross if it would overflow the right edge.
     const x = x2 + 6 + width > scene.left + scene.width ? x2 - 8 - width : x2 + 6;
     const at = { x, y: besideBars(scene, y2), width, text };
     const covers = taken.some(
       (one) =>
-        // What was said just beside goes for this cross too.
+        // A nearby label with the same text also serves for this cross.
         Math.abs(one.y - at.y) < (one.text === text ? 24 : 11) &&
         at.x < one.x + one.width + 4 &&
         one.x < at.x + width + 4,
@@ -194,7 +204,7 @@ function drawReasons(
   }
 }
 
-/** A height at which a text covers no lane's bar, and so not what stands in it. */
+/** Moves a y coordinate down if a label there would cover a lane's state bar. */
 function besideBars({ layout }: Scene, y: number): number {
   const half = 6;
   const lane = layout.lanes.find(

@@ -4,14 +4,16 @@ import { drawMerged } from './merged-operations.ts';
 import { clampX, laneOf, rowX, type Scene } from './scene.ts';
 import { OKABE_ITO } from './palette.ts';
 
-/** More bars than this are merged, but for the witness. */
+/** With more bars than this in view, all except the witness and the selected one are merged. */
 const MOST_BARS = 1_500;
-/** An operation that nobody saw the end of fades away over so many pixels: its client goes on meanwhile. */
+/**
+ * An operation that never completed fades out over this many pixels, because its client moves on.
+ */
 const OPEN_WIDTH = 160;
 
 /**
- * What clients asked, as bars from request to answer; the witness outlined, the culprit most of all. Returns whether bars
- * were merged.
+ * Draws each client operation as a bar from invocation to completion, and highlights the witness
+ * and the culprit. Returns whether bars were merged.
  */
 export function drawOperations(context: CanvasRenderingContext2D, scene: Scene): boolean {
   const { head } = scene.model.data;
@@ -33,14 +35,14 @@ export function drawOperations(context: CanvasRenderingContext2D, scene: Scene):
   return merged;
 }
 
-/** Those that may be seen, and a few more. */
+/** Returns the operations that may be visible. The result can include a few that are not. */
 export function operationsInView(scene: Scene): readonly OperationData[] {
   const { axis, state, width } = scene;
   const fade = (OPEN_WIDTH / width) * (state.to - state.from);
   return scene.fixtures.operations.between(axis.rowAt(state.from - fade), scene.endRow + 1);
 }
 
-/** From request to answer; of an operation that nobody saw the end of, its beginning. */
+/** Returns the horizontal extent of an operation, which is clipped if it never completed. */
 export function operationExtent(
   scene: Scene,
   { invokeRow, completeRow, invokeUs, completeUs, complete, invoke }: OperationData,
@@ -137,14 +139,17 @@ function drawText(
   const text = [full, words].find(fits);
   if (text !== undefined) context.fillText(text, Math.max(from, left) + 4, y);
   else if (isCulprit) {
-    // The culprit is named even where its bar is too short.
+    // Always label the culprit, next to its bar if the text does not fit inside.
     const outside = context.measureText(full).width;
     const after = to + 4 + outside < left + drawn;
     context.fillText(full, after ? to + 4 : from - outside - 4, y);
   }
 }
 
-/** Of the chosen operation's object; else of the culprit's; else the only one. */
+/**
+ * Returns the linearization to draw: the only one, or the one for the object of the selected
+ * operation or the culprit.
+ */
 function shownOrder({ model, state }: Scene): OrderData | null {
   const { orders, culprit } = model.data.head;
   const operation = model.operation(state.operation) ?? model.operation(culprit ?? -1);
@@ -160,7 +165,7 @@ function shownOrder({ model, state }: Scene): OrderData | null {
 const MOST_DOTS = 400;
 const MOST_ROWS_WITH_DOTS = 100_000;
 
-/** The points at which operations took effect, in order: numbered dots. */
+/** Draws the linearization points as numbered dots. */
 function drawOrder(context: CanvasRenderingContext2D, scene: Scene, { order }: OrderData): void {
   const { model, palette, left, width } = scene;
   if (scene.endRow - scene.firstRow > MOST_ROWS_WITH_DOTS) return;

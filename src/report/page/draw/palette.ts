@@ -1,4 +1,4 @@
-/** Okabe and Ito's colours (2008), which people with any kind of colour vision can tell apart. */
+/** The Okabe-Ito palette (2008), which stays distinguishable with any type of color blindness. */
 export const OKABE_ITO = {
   blue: '#0072B2',
   orange: '#E69F00',
@@ -10,7 +10,7 @@ export const OKABE_ITO = {
   black: '#000000',
 } as const;
 
-/** What the canvas takes from the style sheet, so that one set of variables serves both and dark mode works. */
+/** Canvas colors. They are read from CSS variables, so that the canvas follows the page's theme. */
 export interface Palette {
   readonly dark: boolean;
   readonly background: string;

@@ -2,10 +2,10 @@ import * as Kind from '../../../sim/engine/event-kind.ts';
 import { QUIET_HEIGHT } from '../layout/lanes.ts';
 import { rowX, type Scene } from './scene.ts';
 
-/** Room for a count of four digits. */
+/** Cell width in pixels, which fits a four-digit count. */
 const CELL = 44;
 
-/** Repeated messages that have no arrows: how many, stretch by stretch, in a row below the lanes. */
+/** Draws a row below the lanes that counts the collapsed repeated messages per time bucket. */
 export function drawQuietBand(context: CanvasRenderingContext2D, scene: Scene): void {
   const { layout, left, width, palette, repeated, model, firstRow, endRow } = scene;
   if (layout.quietTop === null || repeated === null) return;

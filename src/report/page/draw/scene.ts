@@ -10,48 +10,55 @@ import type { Segment } from '../model/states.ts';
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { Palette } from './palette.ts';
 
-/** Everything one drawing of the diagram needs to know; coordinates are CSS pixels. */
+/** The inputs for drawing one frame of the diagram. Coordinates are CSS pixels. */
 export interface Scene {
   readonly run: OpenRun;
   readonly model: RunModel;
   readonly state: ViewState;
   readonly fixtures: Fixtures;
-  /** By fault, the row of its bar and name; -1 for faults that never began. */
+  /** The label row of each fault, or -1 for a fault that never started. */
   readonly faultRows: readonly number[];
   readonly axis: Axis;
   readonly layout: LaneLayout;
   readonly palette: Palette;
-  /** Left edge of the drawing area; names stand before it. */
+  /** Left edge of the plot area. Node names are drawn to the left of it. */
   readonly left: number;
   readonly width: number;
-  /** Rows in view: from the first to before the second. */
+  /** The visible rows are `firstRow <= row < endRow`. */
   readonly firstRow: number;
   readonly endRow: number;
-  /** By row, sends that have no arrow because they repeat the one before; null when all have one. */
+  /**
+   * For each row, 1 if it is a repeated message without an arrow. Null if all messages are drawn.
+   */
   readonly repeated: Uint8Array | null;
   readonly x: (position: number) => number;
 }
 
-/** What a run draws wherever the view stands; worked out once. */
+/** Drawing data that does not depend on the visible range. It is computed once per run. */
 export interface Fixtures {
   readonly segments: readonly (readonly Segment[])[];
   readonly episodes: readonly Episode[];
-  /** For a drawing area of so many pixels. */
+  /** Assigns faults to label rows for a plot area of the given width. */
   readonly faultRows: (widthPx: number) => FaultRows;
-  /** Sends whose message took so long that both ends may lie outside the view. */
+  /** Send rows of messages so slow that both ends of the arrow may be outside the view. */
   readonly slowSends: readonly number[];
   readonly operations: OperationIndex;
-  /** By point of the clocks, when the same clock's next begins. */
+  /** For each clock point, the time of the next point of the same node. */
   readonly clockEnds: readonly number[];
 }
 
-/** Room for the longest name of a node, before the lanes and before the charts under them. */
+/**
+ * Returns the width of the column of node names, which the diagram and the metrics charts share.
+ */
 export function nameWidth(names: readonly string[]): number {
   const longest = Math.max(0, ...names.map((name) => name.length));
   return Math.min(112, Math.max(64, 14 + longest * 7.5));
 }
 
-/** Less than any distance between two places, so that what stands exactly at the edge is in view. */
+/**
+ * An epsilon below any distance between axis positions, so that rows exactly at the edge are
+ * visible.
+ */
 const ABOVE = 1e-3;
 const RIGHT = 14;
 
@@ -67,7 +74,7 @@ export function fixturesOf(run: OpenRun): Fixtures {
   };
 }
 
-/** The width stays while somebody pans and zooms. */
+/** Caches the layout for the last width, which does not change during panning and zooming. */
 function lastFaultRows({ endUs, data: { head } }: RunModel): Fixtures['faultRows'] {
   let last: { readonly widthPx: number; readonly rows: FaultRows } | null = null;
   return (widthPx) => {

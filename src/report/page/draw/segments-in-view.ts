@@ -1,14 +1,14 @@
 import type { Look } from '../../html/report-data.ts';
 import { clampX, rowX, type Scene } from './scene.ts';
 
-/** A stretch of a node's states on the picture. */
+/** A visible period in which a node's state looked the same, in pixels. */
 export interface SeenSegment {
   readonly from: number;
   readonly to: number;
   readonly look: Look;
 }
 
-/** Of states that share a pixel, those of a lesser tone give way. */
+/** When several states share a pixel, the one with the highest weight is drawn. */
 const WEIGHT: Readonly<Record<Look['tone'], number>> = {
   down: 0,
   rest: 1,
@@ -18,7 +18,7 @@ const WEIGHT: Readonly<Record<Look['tone'], number>> = {
   lead: 4,
 };
 
-/** The states of a node in view, one a pixel where there are more. */
+/** Returns the visible state segments of a node, at most one per pixel. */
 export function segmentsInView(scene: Scene, node: number): SeenSegment[] {
   const segments = scene.fixtures.segments[node] ?? [];
   let low = 0;

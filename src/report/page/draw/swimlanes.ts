@@ -3,12 +3,12 @@ import { segmentsInView } from './segments-in-view.ts';
 import { OKABE_ITO } from './palette.ts';
 import { drawPattern, fillPattern, fillTone, TONES } from './tones.ts';
 
-/** Stretches of fewer pixels have no room for a pattern. */
+/** Segments narrower than this many pixels are drawn without a pattern. */
 const NARROW = 2;
-/** Height of what a client believes to be. */
+/** Height in pixels of the state stripe in a client's lane. */
 const STRIPE = 6;
 
-/** Names, life lines, the stripe of states, and what interrupts them: crashes, pauses, wrong clocks. */
+/** Draws each node's name, lifeline and state bar, and then crashes, pauses and clock skew. */
 export function drawLanes(context: CanvasRenderingContext2D, scene: Scene): void {
   const { layout, palette, left, width, model } = scene;
   context.font = '12px system-ui, sans-serif';
@@ -80,7 +80,10 @@ function drawSegments(context: CanvasRenderingContext2D, scene: Scene, node: num
   }
 }
 
-/** Under a client's operations, a narrow stripe of what it believes to be: waiting for a lock, holding one. */
+/**
+ * Draws a stripe below a client's operations that shows its state, such as waiting for or holding a
+ * lock.
+ */
 function drawClientStripe(context: CanvasRenderingContext2D, scene: Scene, node: number): void {
   const lane = laneOf(scene, node)!;
   for (const { from, to, look } of segmentsInView(scene, node))
@@ -89,7 +92,7 @@ function drawClientStripe(context: CanvasRenderingContext2D, scene: Scene, node:
   drawOverruns(context, scene, node);
 }
 
-/** Where a client goes on as the holder of a lock that is no longer its own. */
+/** Highlights the periods in which a client acts as the holder of a lock that it has lost. */
 function drawOverruns(context: CanvasRenderingContext2D, scene: Scene, node: number): void {
   const { axis, model, x } = scene;
   const lane = laneOf(scene, node)!;
@@ -103,10 +106,12 @@ function drawOverruns(context: CanvasRenderingContext2D, scene: Scene, node: num
   }
 }
 
-/** How such a stretch looks, here and in the legend. */
+/** The style of a lock overrun, shared with the legend. */
 export const OVERRUN = { color: OKABE_ITO.vermillion, pattern: 'cross', opacity: 1 } as const;
 
-/** Under text on a pattern, the plain colour: the text stays readable. */
+/**
+ * Fills the area behind a label with a solid color, so that the pattern does not obscure the text.
+ */
 function whiten(
   context: CanvasRenderingContext2D,
   tone: keyof typeof TONES,
@@ -144,7 +149,7 @@ function drawEpisodes(context: CanvasRenderingContext2D, scene: Scene): void {
     const text = kind === 'down' ? `☠ ${reason}` : 'paused';
     const textWidth = context.measureText(text).width;
     if (textWidth + 8 < to - from) {
-      // A client's bar shows its operations.
+      // A client's bar shows its operations, so the label goes on the lifeline.
       const isClient = scene.model.data.head.nodes[node]?.kind === 'client';
       const middle = isClient ? lane.lineY : lane.barTop + lane.barHeight / 2;
       context.fillStyle = palette.background;
@@ -157,7 +162,7 @@ function drawEpisodes(context: CanvasRenderingContext2D, scene: Scene): void {
   }
 }
 
-/** A cross where it went down, a tick where it came back. */
+/** Marks the start of a crash with a cross, and the start of a pause and either end with a tick. */
 function drawEdges(
   context: CanvasRenderingContext2D,
   { palette }: Scene,
@@ -185,7 +190,7 @@ function drawEdges(
   context.stroke();
 }
 
-/** A clock that is off: a slanted ruler under the life line, with how far off it is at the left. */
+/** Draws clock skew as a slanted ruler below the lifeline, labeled with the offset and drift. */
 function drawClocks(context: CanvasRenderingContext2D, scene: Scene): void {
   const { clocks } = scene.model.data.head;
   const { axis, palette, fixtures } = scene;
@@ -222,7 +227,7 @@ function drawClocks(context: CanvasRenderingContext2D, scene: Scene): void {
   }
 }
 
-/** `clock +40 ms, 500 ppm fast`. */
+/** Formats clock skew, for example `clock +40 ms, 500 ppm fast`. */
 function clockText(offsetUs: number, driftPpm: number): string {
   const offset = offsetUs === 0 ? '' : ` ${offsetUs > 0 ? '+' : ''}${offsetUs / 1_000} ms`;
   const drift =

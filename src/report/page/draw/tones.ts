@@ -5,9 +5,9 @@ export type Tone = Look['tone'];
 
 interface ToneStyle {
   readonly color: string;
-  /** How it is told apart without colour. */
+  /** The pattern that identifies the style without relying on color. */
   readonly pattern: 'solid' | 'stripes' | 'dots' | 'plain' | 'cross' | 'bars';
-  /** Text on top of it. */
+  /** The color of text that is drawn on top. */
   readonly ink: 'dark' | 'light' | 'page';
   readonly opacity: number;
 }
@@ -21,7 +21,9 @@ export const TONES: Readonly<Record<Tone, ToneStyle>> = {
   down: { color: '#6b6b6b', pattern: 'cross', ink: 'page', opacity: 0.55 },
 };
 
-/** Fills a rectangle with a tone: its colour and its pattern. The legend uses this too, so it shows the very same. */
+/**
+ * Fills a rectangle with the color and pattern of a state style. The legend uses the same function.
+ */
 export function fillTone(
   context: CanvasRenderingContext2D,
   tone: Tone,
@@ -35,7 +37,7 @@ export function fillTone(
   fillPattern(context, { color, pattern, opacity: isDown ? 0.12 : opacity }, x, y, width, height);
 }
 
-/** Fills a rectangle with a colour, and a pattern over it. */
+/** Fills a rectangle with a color and draws a pattern over it. */
 export function fillPattern(
   context: CanvasRenderingContext2D,
   { color, pattern, opacity }: Pick<ToneStyle, 'color' | 'pattern' | 'opacity'>,
@@ -56,7 +58,10 @@ export function fillPattern(
   context.restore();
 }
 
-/** Lines or dots over a rectangle that the caller has clipped to; anchored to the page, so that neighbours match. */
+/**
+ * Draws a pattern over a rectangle that the caller has clipped to. The pattern is anchored to the
+ * canvas, so that adjacent rectangles line up.
+ */
 export function drawPattern(
   context: CanvasRenderingContext2D,
   pattern: ToneStyle['pattern'],
@@ -66,7 +71,8 @@ export function drawPattern(
   height: number,
 ): void {
   if (pattern === 'solid' || pattern === 'plain') return;
-  // What is down has no colour under it, and must be seen on a dark page, too.
+  // The cross pattern has almost no fill behind it, so it uses a gray that also shows in the dark
+  // theme.
   context.strokeStyle = pattern === 'cross' ? 'rgba(128, 128, 128, 0.6)' : 'rgba(0, 0, 0, 0.32)';
   context.fillStyle = 'rgba(0, 0, 0, 0.4)';
   context.lineWidth = 1;

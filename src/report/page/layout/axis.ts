@@ -1,21 +1,24 @@
 import { firstAtLeast } from '../../../util/lists.ts';
-/** How rows are laid along the picture: by virtual time, by time without long idle stretches, or one step an event. */
+/**
+ * The horizontal axis: virtual time, virtual time with long idle periods collapsed, or event
+ * number.
+ */
 export type AxisMode = 'time' | 'folded' | 'rank';
 
-/** A stretch of time in which nothing happens, drawn short. */
+/** An idle period that is drawn shorter than its duration. */
 export interface Fold {
   readonly fromUs: number;
   readonly toUs: number;
-  /** Where it stands on the axis, and how much it was shortened. */
+  /** Its start on the axis, and the amount by which it was shortened. */
   readonly at: number;
   readonly removed: number;
 }
 
-/** Idle stretches longer than this part of the run are folded, to a tenth of it. */
+/** Idle periods longer than `FOLD_PART` of the run are shortened to `FOLDED_PART` of the run. */
 const FOLD_PART = 0.04;
 const FOLDED_PART = 0.008;
 
-/** Places rows and times on a line of numbers, and back. */
+/** Maps rows and virtual times to axis positions, and back. */
 export class Axis {
   readonly mode: AxisMode;
   readonly end: number;
@@ -24,7 +27,7 @@ export class Axis {
   readonly #positions: Float64Array;
   readonly #endUs: number;
 
-  /** `timeUs` and `event` of the rows, in order; `endUs`: where the run ends. */
+  /** `timeUs` and `event` are the row columns, and `endUs` is the end of the run. */
   constructor(mode: AxisMode, timeUs: Float64Array, event: Int32Array, endUs: number) {
     this.mode = mode;
     this.#times = timeUs;
@@ -49,7 +52,7 @@ export class Axis {
     return at >= this.#times.length ? this.end : this.#positions[at]!;
   }
 
-  /** The virtual time at a place. */
+  /** Returns the virtual time at an axis position. */
   timeAt(position: number): number {
     if (this.mode === 'time') return position;
     if (this.mode === 'folded') return unfoldTime(position, this.folds);
@@ -57,7 +60,7 @@ export class Axis {
     return row >= this.#times.length ? this.#endUs : this.#times[row]!;
   }
 
-  /** The first row at or after a place. */
+  /** Returns the first row at or after an axis position. */
   rowAt(position: number): number {
     return firstAtLeast(this.#positions, position);
   }

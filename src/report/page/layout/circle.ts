@@ -3,7 +3,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** Places on a circle, the first at the top, clockwise. */
+/** Returns evenly spaced points on a circle, clockwise from the top. */
 export function onCircle(count: number, center: Point, radius: number): Point[] {
   return Array.from({ length: count }, (_, index) => {
     const angle = (index / count) * 2 * Math.PI - Math.PI / 2;
@@ -11,7 +11,10 @@ export function onCircle(count: number, center: Point, radius: number): Point[] 
   });
 }
 
-/** An arc between two nodes that keeps clear of their circles; bent, so that there and back do not lie on each other. */
+/**
+ * Returns a curve between two nodes that ends outside their circles. It is bent, so that the edges
+ * in both directions do not overlap.
+ */
 export function arcBetween(
   from: Point,
   to: Point,

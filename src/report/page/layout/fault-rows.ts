@@ -2,20 +2,20 @@ import type { FaultData } from '../../html/report-data.ts';
 import { definitionOf } from '../../../sim/faults/fault-kinds.ts';
 import { packRows } from './lanes.ts';
 
-/** By fault, the row that its bar and name stand in; -1 for faults that never began. */
+/** The row in which each fault's bar and label are drawn, or -1 for a fault that never started. */
 export interface FaultRows {
   readonly rows: readonly number[];
   readonly count: number;
 }
 
-/** So many rows, and no more, are worth the height for names that can be read whole. */
+/** Maximum number of rows to spend on showing every label in full. */
 const MOST_NAMED_ROWS = 14;
 const MOST_ROWS = 5;
-/** Of a letter of a name, on average and with room to spare. */
+/** A generous estimate of the average character width, in pixels. */
 const LETTER_PX = 6;
 const BESIDE_PX = 8;
 
-/** A fault that is over as soon as it has happened, whatever its schedule says of an end. */
+/** Whether a fault is instantaneous, regardless of the end time in its schedule. */
 export function isMoment({ kind }: FaultData): boolean {
   const { atOnce, takesDown } = definitionOf(kind);
   return atOnce === true && takesDown !== true;
@@ -25,7 +25,10 @@ export function faultName({ id, kind, effect }: FaultData): string {
   return `${id} ${kind}${effect > 0 ? '' : ' (no effect)'}`;
 }
 
-/** Names have room while few faults stand beside each other; many share a few rows, and zooming in gives room. */
+/**
+ * Assigns faults to rows so that all labels fit. If that takes too many rows, faults share a few
+ * rows, and the user can zoom in to read the labels.
+ */
 export function faultRowsOf(
   faults: readonly FaultData[],
   endUs: number,

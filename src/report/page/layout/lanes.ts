@@ -1,27 +1,31 @@
+// Overview: Geometry for the report's diagrams, independent of the DOM. This file stacks one lane
+// per node, `axis.ts` maps time to horizontal positions, `fault-rows.ts` packs fault labels into
+// rows by greedy interval partitioning, and `circle.ts` lays out dependency cycles.
+
 import type { NodeData } from '../../html/report-data.ts';
 
-/** A node's horizontal stripe of the picture, in CSS pixels from its top. */
+/** The horizontal band of one node, in CSS pixels from the top of the diagram. */
 export interface Lane {
   readonly node: number;
   readonly top: number;
   readonly height: number;
-  /** Where messages leave and arrive. */
+  /** The y coordinate of the lifeline, where message arrows start and end. */
   readonly lineY: number;
-  /** The stripe that shows the node's state, or its operations. */
+  /** The bar that shows the node's state, or a client's operations. */
   readonly barTop: number;
   readonly barHeight: number;
 }
 
 export interface LaneLayout {
   readonly lanes: readonly Lane[];
-  /** By node; undefined for hidden nodes. */
+  /** Lanes by node id. Hidden nodes have none. */
   readonly byNode: readonly (Lane | undefined)[];
-  /** The row of flags for what the scenario is about, above everything; null: there are none. */
+  /** Top of the row of key event flags, or null if there are none. */
   readonly momentTop: number | null;
-  /** The row of fault names above the lanes. */
+  /** Top of the fault labels above the lanes. */
   readonly faultTop: number;
   readonly faultRows: number;
-  /** The row that counts messages without arrows, below the lanes; null when every message has its arrow. */
+  /** Top of the row that counts repeated messages, or null if all messages are drawn. */
   readonly quietTop: number | null;
   readonly axisTop: number;
   readonly height: number;
@@ -36,7 +40,10 @@ const MAX_LANE = 76;
 const BAR_HEIGHT = 15;
 const TOP = 4;
 
-/** Clients first, then servers, as tall as the room allows; more lanes than fit make the picture taller. */
+/**
+ * Stacks the lanes, clients first, to fill the available height. If they do not fit, the diagram
+ * grows.
+ */
 export function layOutLanes(
   nodes: readonly NodeData[],
   hidden: ReadonlySet<number>,
@@ -88,7 +95,7 @@ function rank({ kind }: NodeData): number {
   return kind === 'client' ? 0 : 1;
 }
 
-/** Puts intervals into as few rows as possible, none over another; returns each one's row. */
+/** Packs intervals into the fewest rows without overlap, and returns the row of each. */
 export function packRows(
   intervals: readonly { readonly from: number; readonly to: number }[],
 ): number[] {
@@ -106,7 +113,7 @@ export function packRows(
   return rows;
 }
 
-/** The lane at a height; undefined between and outside of lanes. */
+/** Returns the lane at a y coordinate, if any. */
 export function laneAt({ lanes }: LaneLayout, y: number): Lane | undefined {
   return lanes.find(({ top, height }) => y >= top && y < top + height);
 }

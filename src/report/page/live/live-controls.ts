@@ -7,7 +7,7 @@ interface Page {
   readonly replaceRun: (data: RunData) => void;
 }
 
-/** The controls of a live report: another seed, faults on and off, and run. */
+/** Mounts the controls of a live report: a seed field, a checkbox per fault, and a run button. */
 export function mountLive({ live }: ReportData, page: Page): void {
   if (live === null) return;
   const runner = new LiveRunner(live);
@@ -23,7 +23,7 @@ export function mountLive({ live }: ReportData, page: Page): void {
   const status = h(
     'span',
     { role: 'status', 'data-testid': 'live-status' },
-    'This report runs again: change something and press run.',
+    'Change the seed or the faults, then press run.',
   );
   const faults = h('span', { class: 'bar', role: 'group', 'aria-label': 'Faults' });
   const listFaults = (): void => {
@@ -43,7 +43,7 @@ export function mountLive({ live }: ReportData, page: Page): void {
   };
   const run = (): void => {
     status.textContent = 'running…';
-    // The word is seen before the work begins, which takes the page.
+    // The run blocks the page, so let the browser paint the status first.
     requestAnimationFrame(() =>
       setTimeout(() => {
         const boxes = [...faults.querySelectorAll<HTMLInputElement>('input[data-fault]')];

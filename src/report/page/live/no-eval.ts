@@ -1,4 +1,5 @@
 import { config } from 'zod';
 
-// The page's policy refuses code made from text, and zod would try that first. Imported before any schema is made.
+// Zod compiles schemas with `eval` by default, which the page's Content Security Policy forbids.
+// Import this file before any schema is created.
 config({ jitless: true });

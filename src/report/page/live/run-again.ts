@@ -1,3 +1,7 @@
+// Overview: Reruns a scenario inside a live report, using the same simulator code as in Node.js.
+// This file compiles and runs the scenario, and `live-controls.ts` lets the user change the seed
+// and disable faults.
+
 import './no-eval.ts';
 import { addCause } from '../../html/cause-data.ts';
 import { collectRun } from '../../html/collect-run.ts';
@@ -11,10 +15,10 @@ import type { Scenario } from '../../../scenario/scenario.ts';
 import { parseSchedule } from '../../../scenario/spec/schedule-file.ts';
 import type { Fault } from '../../../sim/faults/fault.ts';
 
-/** The page does not respond during reruns. */
+/** Time limit for the reruns that find the cause, because they block the page. */
 const MAX_RERUN_MS = 2_000;
 
-/** Runs the scenario of a live report in this page: the very code that ran it in Node. */
+/** Runs the scenario of a live report in the browser. */
 export class LiveRunner {
   readonly scenario: Scenario;
   readonly #word: string;
@@ -27,18 +31,21 @@ export class LiveRunner {
       scheduleText === null ? null : parseSchedule(scheduleText, 'schedule.json', this.scenario);
   }
 
-  /** The faults that this seed has: those of the scenario, those its nemesis draws, or the ones given. */
+  /**
+   * Returns the faults for a seed: the embedded schedule if any, or else the scripted and random
+   * faults.
+   */
   schedule(seed: string): readonly Fault[] {
     if (this.#schedule !== null) return this.#schedule;
     return runScenario(this.scenario, { seed, untilEvent: 0 }).schedule;
   }
 
-  /** Only the hash, as fast as it goes. */
+  /** Runs a seed without recording a trace and returns its hash. */
   hash(seed: string): string {
     return runScenario(this.scenario, { seed, schedule: this.#schedule }).hash;
   }
 
-  /** The whole story of a seed without some of its faults. */
+  /** Runs a seed without the listed faults and returns the full report data. */
   run(seed: string, without: readonly string[]): RunData {
     const probe = new RunProbe();
     const schedule =

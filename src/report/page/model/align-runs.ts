@@ -1,16 +1,16 @@
 import type { RunModel } from './run-model.ts';
 
-/** Two rows side by side; -1: the other run has no row like it here. */
+/** One line of a side-by-side comparison. A side is -1 if that run has no matching row. */
 export interface Pairing {
   readonly left: number;
   readonly right: number;
-  /** Equal in every respect but time. */
+  /** Whether both rows are equal except for their time. */
   readonly same: boolean;
 }
 
 /**
- * The rows around a divergence side by side. Up to it rows are paired by number; after it, the longest common
- * subsequence by node, kind and contents: what both runs do stands on one line again.
+ * Aligns the rows of two runs around their divergence. Earlier rows are paired by index. Later rows
+ * are paired by the longest common subsequence of node, kind and payload.
  */
 export function alignRuns(
   left: RunModel,
@@ -41,7 +41,10 @@ function keyOf(model: RunModel, row: number): string {
   return `${kind[row]!} ${node[row]!} ${peer[row]!} ${model.payloadText(row) ?? ''}`;
 }
 
-/** Longest common subsequence by dynamic programming; the lists are short. */
+/**
+ * Computes the longest common subsequence by dynamic programming. Quadratic time is fine for these
+ * short lists.
+ */
 export function commonRows(
   a: readonly number[],
   b: readonly number[],

@@ -2,11 +2,14 @@ import * as Kind from '../../../sim/engine/event-kind.ts';
 import { isPlumbing } from '../../text/plumbing.ts';
 import type { RunModel } from './run-model.ts';
 
-/** How rows stand to a chosen one; 0: apart from it. */
+/** The causal relation of a row to the selected row. 0 means concurrent. */
 export const PAST = 1;
 export const FUTURE = 2;
 
-/** Lamport's happened-before, both ways: which rows may have influenced the chosen one, and which it may have. */
+/**
+ * Computes Lamport's happens-before relation: marks each row that may have influenced `row` as
+ * `PAST`, and each row that it may have influenced as `FUTURE`.
+ */
 export function cone(model: RunModel, row: number): Uint8Array {
   const grade = new Uint8Array(model.count);
   if (row < 0 || row >= model.count) return grade;
@@ -26,16 +29,19 @@ export function cone(model: RunModel, row: number): Uint8Array {
   return grade;
 }
 
-/** The row that made this one happen, most directly; -1 at the beginning of things. */
+/** Returns the direct cause of a row, or -1 if it has none. */
 export function causeOf(model: RunModel, row: number): number {
   const { cause, kind } = model.data.rows;
   if (row < 0) return -1;
   if (cause[row]! >= 0) return cause[row]!;
-  // A timer, a wake-up or a sync: something the node did before led to it.
+  // For a timer, wake-up or sync without a recorded cause, use the previous row on the same node.
   return kind[row] === Kind.CONTROL ? -1 : model.previous[row]!;
 }
 
-/** Rows that this one made happen, most directly: what is inside its event, or the arrival of what it sent. */
+/**
+ * Returns the direct effects of a row, such as the rows in its event or the delivery of its
+ * message.
+ */
 export function effectsOf(model: RunModel, row: number, most: number): number[] {
   const { cause } = model.data.rows;
   const found: number[] = [];
@@ -53,10 +59,10 @@ function nextOnNode(model: RunModel, row: number): number {
   return -1;
 }
 
-/** Steps back that are shown, and in which a fault counts as the reason. */
+/** Maximum length of a causal chain in the inspector. */
 const CHAIN = 8;
 
-/** Row by row back to a fault, a client's request or the beginning; at most `most` steps. */
+/** Follows causes back to a fault, a client request or the start, for at most `limit` steps. */
 export function whyChain(model: RunModel, row: number, most = CHAIN): number[] {
   const chain: number[] = [];
   let at = causeOf(model, row);

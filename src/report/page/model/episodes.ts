@@ -1,7 +1,7 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { RunModel } from './run-model.ts';
 
-/** A stretch in which a node was down or paused. `toRow` is the number of rows when it never ended. */
+/** A period in which a node was down or paused. If it never ended, `toRow` is the row count. */
 export interface Episode {
   readonly node: number;
   readonly kind: 'down' | 'paused';

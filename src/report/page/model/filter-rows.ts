@@ -2,8 +2,8 @@ import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { RunModel } from './run-model.ts';
 
 /**
- * The rows in which every word of the filter occurs: a node's name (of either end of a message), `kind:drop`, or part of
- * what the row says.
+ * Returns the rows that match every term of the filter. A term is a node name (sender or receiver),
+ * a kind such as `kind:drop`, or a substring of the row's description.
  */
 export function filterRows(model: RunModel, filter: string): Int32Array {
   const words = filter

@@ -1,19 +1,19 @@
 import { asSentence } from '../../../util/text/plain-text.ts';
 import type { PropertyData, RunHead } from '../../html/report-data.ts';
 
-/** How a run looks at first sight; `shown`: something broke, and the scenario says that it must. */
+/** The overall status, used as a CSS class. `shown` is a violation that the scenario expects. */
 type Mood = 'holds' | 'shown' | 'broken' | 'unknown';
 
 export interface Headline {
   readonly mood: Mood;
   readonly sign: string;
-  /** In two or three words. */
+  /** A status of two or three words. */
   readonly badge: string;
-  /** What went wrong, or what a run without a violation shows. */
+  /** The violation, or a summary of a run that passed. */
   readonly sentence: string;
 }
 
-/** The first thing that a reader meets: what happened, in one sentence. */
+/** Builds the status badge and the one-sentence summary at the top of the report. */
 export function headlineOf(head: RunHead): Headline {
   const told = head.properties[head.told];
   const sentence = told === undefined ? '' : sentenceOf(told, head);
@@ -23,7 +23,7 @@ export function headlineOf(head: RunHead): Headline {
       sign: '!',
       badge: 'non-deterministic',
       sentence:
-        'This is not the run that was recorded: something has changed since, or it does not repeat.',
+        'This run differs from the recorded one: the code or scenario has changed, or it is non-deterministic.',
     };
   if (head.outcome === 'failed') return { mood: 'broken', sign: '✗', badge: 'violated', sentence };
   if (head.outcome === 'inconclusive') {
@@ -31,15 +31,15 @@ export function headlineOf(head: RunHead): Headline {
     return { mood: 'unknown', sign: '?', badge: isVacuous ? 'vacuous' : 'inconclusive', sentence };
   }
   if (told !== undefined)
-    return { mood: 'shown', sign: '✗', badge: 'violated, as declared', sentence };
-  return { mood: 'holds', sign: '✓', badge: 'nothing violated', sentence: withoutViolation(head) };
+    return { mood: 'shown', sign: '✗', badge: 'expected failure', sentence };
+  return { mood: 'holds', sign: '✓', badge: 'passed', sentence: withoutViolation(head) };
 }
 
 function sentenceOf(told: PropertyData, head: RunHead): string {
   if (told.declared === 'violated' && told.verdict === 'holds')
-    return `${told.name} was declared violated, but holds: the weakness did not show in this run.`;
+    return `${told.name} was expected to fail, but passed in this run.`;
   const text = told.sentence.trim();
-  if (text === '') return `${told.name} is ${told.verdict}.`;
+  if (text === '') return `${told.name}: ${formatVerdict(told.verdict)}.`;
   return asSentence(text, [
     ...head.nodes.map(({ name }) => name),
     ...head.faults.map(({ id }) => id),
@@ -52,6 +52,6 @@ function withoutViolation({ title, properties }: RunHead): string {
     ({ verdict, notJudged }) => verdict === 'holds' && notJudged === undefined,
   );
   return judged.length === 1
-    ? `${judged[0]!.name} holds.`
-    : `All ${judged.length} properties that were judged hold.`;
+    ? `${judged[0]!.name} passed.`
+    : `All ${judged.length} checks passed.`;
 }

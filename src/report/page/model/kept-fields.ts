@@ -2,8 +2,8 @@ import type { LaneValue } from '../../../protocols/kit/lane.ts';
 import type { Fields, FieldsDelta } from '../../html/state-delta.ts';
 
 /**
- * A list as its last item and the list before it: however long, the next one is made in no time, and every one that was
- * stays. Null is the empty list.
+ * A persistent linked list, stored from its last item backward. Appending takes constant time and
+ * leaves earlier versions intact. Null is the empty list.
  */
 interface Chain {
   readonly last: LaneValue;
@@ -11,7 +11,7 @@ interface Chain {
   readonly before: Chain | null;
 }
 
-/** The fields of a node at one moment; applying a difference leaves it as it is. */
+/** An immutable snapshot of a node's fields. Applying a delta returns a new snapshot. */
 export class KeptFields {
   static readonly NONE = new KeptFields({}, new Map());
   readonly #plain: Fields;
@@ -39,7 +39,7 @@ export class KeptFields {
     return new KeptFields(plain, lists);
   }
 
-  /** All of them, lists too. */
+  /** Returns all fields, with lists converted to arrays. */
   fields(): Fields {
     const all: Record<string, LaneValue> = { ...this.#plain };
     for (const [name, chain] of this.#lists) all[name] = itemsOf(chain);

@@ -1,16 +1,16 @@
 import { COMMIT_FIELD, LOG_FIELD, LOG_FIRST_FIELD } from '../../../protocols/kit/lane.ts';
 import type { Fields } from '../../html/state-delta.ts';
 
-/** A replicated log as one node holds it. */
+/** One node's replica of a replicated log. */
 export interface HeldLog {
   readonly node: number;
   readonly first: number;
   readonly commit: number;
-  /** `3 write x 2`: the term and the entry. */
+  /** Each entry is its term followed by its command, such as `3 write x 2`. */
   readonly entries: readonly string[];
 }
 
-/** The log in a node's fields; null when the node keeps none. */
+/** Extracts the log from a node's fields. Returns null if the node has no log. */
 export function logOf(node: number, fields: Fields): HeldLog | null {
   const entries = fields[LOG_FIELD];
   if (!Array.isArray(entries)) return null;
@@ -30,7 +30,7 @@ export function entryAt({ first, entries }: HeldLog, index: number): string | un
   return entries[index - first];
 }
 
-/** Indexes at which nodes hold different entries: from the first on, the logs have parted. */
+/** Returns the indexes at which the logs have different entries, in ascending order. */
 export function conflictingIndexes(logs: readonly HeldLog[]): number[] {
   const from = Math.min(...logs.map(({ first }) => first));
   const to = Math.max(...logs.map(({ first, entries }) => first + entries.length - 1));

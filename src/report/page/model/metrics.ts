@@ -6,49 +6,49 @@ import type { OperationData } from '../../html/report-data.ts';
 import { findPeaks } from '../../text/series-peaks.ts';
 import type { RunModel } from './run-model.ts';
 
-/** Numbers of a run over time, one a bin. `null`: nothing to say about that bin. */
+/** Time series of a run, with one value per time bin. Null means that the bin has no data. */
 export interface Metrics {
-  /** The middle of each bin, seconds. */
+  /** The midpoint of each bin, in seconds. */
   readonly times: readonly number[];
   readonly binUs: number;
-  /** Operations that ended in the bin, a second. */
+  /** Operations completed per second, by outcome. */
   readonly ok: readonly number[];
   readonly fail: readonly number[];
   readonly unknown: readonly number[];
-  /** Of the operations that ended in the bin, milliseconds. */
+  /** Latency percentiles of the operations that completed in the bin, in milliseconds. */
   readonly p50: readonly (number | null)[];
   readonly p95: readonly (number | null)[];
   readonly p99: readonly (number | null)[];
   readonly max: readonly (number | null)[];
-  /** The age of the oldest value that a read which ended in the bin returned, milliseconds. */
+  /** The staleness of the stalest read that completed in the bin, in milliseconds. */
   readonly staleness: readonly (number | null)[];
-  /** Requests asked while the servers were divided, a second, by the side that they went to; null: there were none. */
+  /** Requests per second to each side of a partition. Null if that side received none. */
   readonly larger: SideRequests | null;
   readonly smaller: SideRequests | null;
-  /** What the protocol measured of its nodes. */
+  /** Per-node time series that the protocol recorded. */
   readonly series: readonly MeasuredSeries[];
-  /** Messages under way at the bin's end. */
+  /** Number of messages in flight at the end of the bin. */
   readonly inFlight: readonly number[];
-  /** How many nodes are leaders, how many hold a lock: each role that decides for others, by itself. */
+  /** Number of nodes in each leading role, such as leader or lock holder. */
   readonly deciding: readonly { readonly role: string; readonly values: readonly number[] }[];
-  /** Stretches in which somebody asked and nobody was answered well, µs. */
+  /** Periods in which requests were pending and none succeeded, in microseconds. */
   readonly unavailable: readonly (readonly [fromUs: number, toUs: number])[];
 }
 
 type SideRequests = Readonly<Record<Ending, number[]>>;
 
 interface MeasuredSeries {
-  /** With the unit. */
+  /** The name, including the unit. */
   readonly name: string;
   readonly nodes: readonly { readonly name: string; readonly values: readonly (number | null)[] }[];
 }
 
-/** The run in equal stretches of time. */
+/** Divides the run into time bins of equal length. */
 class Bins {
   readonly count: number;
   readonly us: number;
 
-  /** Few operations are easier to see in few bins. */
+  /** Uses fewer bins for fewer operations, so that the charts are not mostly empty. */
   constructor(endUs: number, operations: number) {
     this.count = Math.min(120, Math.max(30, Math.ceil(operations / 2)));
     this.us = Math.max(1, endUs / this.count);
@@ -66,7 +66,7 @@ class Bins {
     return this.each(() => 0);
   }
 
-  /** What one more is, a second. */
+  /** The rate per second that one event in a bin represents. */
   get rate(): number {
     return 1_000_000 / this.us;
   }
@@ -118,7 +118,10 @@ function stalenessBy(operations: readonly OperationData[], bins: Bins): (number 
   return oldest;
 }
 
-/** By what became of them while the partition lasted, at the time at which they were asked. Null: nobody asked this side. */
+/**
+ * Bins the requests to one side of a partition by their start time, grouped by their outcome at the
+ * end of the partition. Returns null if that side received none.
+ */
 function requestsOfSide(
   operations: readonly OperationData[],
   side: RequestSide,
@@ -135,7 +138,7 @@ function requestsOfSide(
   return asked.length === 0 ? null : counts;
 }
 
-/** The highest value in each bin, node by node; null before the first. */
+/** Returns the peak value per bin for each node. Bins before a node's first sample are null. */
 function valuesOf(
   { name, unit, nodes }: FigureSeries,
   bins: Bins,
@@ -186,7 +189,10 @@ function gauges(
   return { inFlight, deciding };
 }
 
-/** From the first request that waits while nothing succeeds, if that lasts, to the next success. */
+/**
+ * Finds unusually long periods without a successful operation. Each lasts from the first pending
+ * request to the next success.
+ */
 export function unavailableOf(
   operations: readonly OperationData[],
   endUs: number,

@@ -2,13 +2,13 @@ import { firstAtLeast } from '../../../util/lists.ts';
 import type { OperationData } from '../../html/report-data.ts';
 import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
 
-/** Finds the operations that were under way in a stretch of rows without looking at all of them. */
+/** An interval index that finds the operations in flight in a range of rows without a full scan. */
 export class OperationIndex {
-  /** By the row of their request. */
+  /** The operations, sorted by invocation row. */
   readonly #sorted: readonly OperationData[];
-  /** The last row at which one of the first operations was still under way. */
+  /** `#ends[i]` is the last row at which any of the operations `#sorted[0..i]` was in flight. */
   readonly #ends: Int32Array;
-  /** Those of a history without a run have no rows. */
+  /** The operations of a standalone history, which have no rows. */
   readonly #rowless: readonly OperationData[];
 
   constructor(operations: readonly OperationData[]) {
@@ -23,7 +23,10 @@ export class OperationIndex {
     );
   }
 
-  /** Requested before `endRow` and, as far as anybody saw, not over before `firstRow`. */
+  /**
+   * Returns the operations that were invoked before `endRow` and whose last row is at least
+   * `firstRow`.
+   */
   between(firstRow: number, endRow: number): readonly OperationData[] {
     if (this.#rowless.length > 0) return this.#rowless;
     const sorted = this.#sorted;
@@ -36,7 +39,7 @@ export class OperationIndex {
   }
 }
 
-/** `#3 c2: read x ok -> 1`. */
+/** Formats an operation, for example `#3 c2: read x ok -> 1`. */
 export function operationText(operation: OperationData, names: readonly string[]): string {
   const who = names[operation.node] ?? String(operation.process);
   return `#${operation.index} ${who}: ${requestText(operation)} ${outcomeText(operation)}`;

@@ -7,33 +7,36 @@ import { isRegisterModel } from '../../../checker/models/register.ts';
 import type { ModelData, OperationData } from '../../html/report-data.ts';
 import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
 
-/** The operations of one object that an order has to arrange, and what judges it. */
+/**
+ * The operations on one object that the user can put in order, and the model that checks the order.
+ */
 export interface Puzzle {
   readonly object: string | null;
   readonly operations: readonly OperationData[];
-  /** Those that need not be in the order: nobody knows whether they happened. */
+  /** Operations with an unknown outcome, which an order may omit. */
   readonly optional: ReadonlySet<number>;
   readonly model: Model;
   readonly initial: unknown;
   readonly calls: ReadonlyMap<number, Call>;
 }
 
-/** What became of an arrangement. */
+/** The result of checking a proposed order. */
 export interface OrderVerdict {
   readonly kind: 'explains' | 'breaks' | 'incomplete';
-  /** The operation at which it breaks; -1 when none does. */
+  /** The first invalid operation, or -1 if there is none. */
   readonly operation: number;
-  /** For people: which one breaks and why, or what is still missing. */
+  /** A message that names the invalid operation and the reason, or the operations still missing. */
   readonly sentence: string;
-  /** The state after each operation that went well. */
+  /** The model state after each valid operation. */
   readonly states: readonly unknown[];
 }
 
-/** The puzzles of a history, one an object, under its model. Failed operations had no effect and are left out. */
+/** Groups the operations by object. Failed operations that had no effect are omitted. */
 export function puzzlesOf(operations: readonly OperationData[], data: ModelData): Puzzle[] {
   const named = modelNamed(data.name);
   if (named === undefined) return [];
-  // Registers have a machine of their own in the checker; the store that also appends says the same in steps.
+  // The checker has a special algorithm for registers. The append store is an equivalent model that
+  // can be stepped.
   const model = isRegisterModel(named)
     ? appendStore
     : variantFor(named, [...new Set(operations.map(({ f }) => f))]);
@@ -69,7 +72,10 @@ export function puzzlesOf(operations: readonly OperationData[], data: ModelData)
   }));
 }
 
-/** As the checker compiles it (`search-tasks.ts`); null for an operation that had no effect and tells nothing. */
+/**
+ * Converts an operation as the checker does in `search-tasks.ts`. Returns null if the operation had
+ * no effect and reveals nothing about the state.
+ */
 function callOf(operation: OperationData, model: Model, dialect: Dialect): Call | null {
   const { f, process, key, input, output, status, error } = operation;
   const call: Call = {
@@ -87,8 +93,9 @@ function callOf(operation: OperationData, model: Model, dialect: Dialect): Call 
 }
 
 /**
- * Replays an arrangement on the model, operation by operation: each must come after all that had ended before it began,
- * and must be able to answer as it did. The first that cannot is named, with the reason.
+ * Replays an order on the model. Each operation must follow all operations that completed before it
+ * was invoked, and its response must be possible in the current state. Reports the first that
+ * fails.
  */
 export function judgeOrder(puzzle: Puzzle, order: readonly number[]): OrderVerdict {
   const { model, calls } = puzzle;
@@ -107,14 +114,14 @@ export function judgeOrder(puzzle: Puzzle, order: readonly number[]): OrderVerdi
     if (skipped !== undefined && skipped.complete! < operation.invoke)
       return broken(
         index,
-        `${nameOf(operation)} cannot come here: ${nameOf(skipped)} had ended before it began, so it has to come first.`,
+        `${nameOf(operation)} cannot go here: ${nameOf(skipped)} completed before it started, so that operation must come first.`,
         states,
       );
     const next = model.step(state, calls.get(index)!);
     if (next === undefined)
       return broken(
         index,
-        `${nameOf(operation)} cannot come here: ${whyNot(operation, state, model)}`,
+        `${nameOf(operation)} cannot go here: ${whyNot(operation, state, model)}`,
         states,
       );
     state = next;
@@ -128,10 +135,10 @@ export function judgeOrder(puzzle: Puzzle, order: readonly number[]): OrderVerdi
     return {
       kind: 'incomplete',
       operation: -1,
-      sentence: `So far so good. Still to place: ${left.slice(0, 5).map(nameOf).join(', ')}${left.length > 5 ? ` and ${left.length - 5} more` : ''}.`,
+      sentence: `Valid so far. Still to place: ${left.slice(0, 5).map(nameOf).join(', ')}${left.length > 5 ? ` and ${left.length - 5} more` : ''}.`,
       states,
     };
-  return { kind: 'explains', operation: -1, sentence: 'This order explains every answer.', states };
+  return { kind: 'explains', operation: -1, sentence: 'This order is a valid linearization.', states };
 }
 
 function broken(operation: number, sentence: string, states: readonly unknown[]): OrderVerdict {
@@ -149,10 +156,10 @@ function whyNot(operation: OperationData, state: unknown, model: Model): string 
       ? `${operation.key} is ${held}`
       : `the ${model.name} is ${held}`;
   const { status, output } = operation;
-  if (status === 'fail') return `${subject} then, and it was refused.`;
+  if (status === 'fail') return `${subject} at this point, but the operation was rejected.`;
   return output === null || output === undefined
-    ? `${subject} then, and it is not possible in that state.`
-    : `${subject} then, and it answered ${JSON.stringify(output)}.`;
+    ? `${subject} at this point, so the operation is not possible.`
+    : `${subject} at this point, but the operation returned ${JSON.stringify(output)}.`;
 }
 
 export function stateText(state: unknown): string {

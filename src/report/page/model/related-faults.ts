@@ -33,7 +33,9 @@ export function guessRelatedFault(model: RunModel, row: number): FaultData | nul
   return began.reduce((best, fault) => (score(fault) > score(best) ? fault : best));
 }
 
-/** Of a crash that met a server which was down already, the one that took it down. */
+/**
+ * If a crash fault hit a server that was already down, returns the earlier fault that took it down.
+ */
 function takenDownBy(faults: readonly FaultData[], crash: FaultData): FaultData {
   if (crash.effect > 0 || definitionOf(crash.kind).takesDown !== true) return crash;
   const before = faults.findLast(
@@ -48,10 +50,12 @@ function takenDownBy(faults: readonly FaultData[], crash: FaultData): FaultData 
 }
 
 interface Near {
-  /** The row's own node, and who spoke to it last. */
+  /** The row's node if it is a server, or else the server that last sent it a message. */
   readonly direct: ReadonlySet<number>;
   readonly past: ReadonlySet<number>;
-  /** Where the operation that ends at the row began; else the row. */
+  /**
+   * The invocation row of the operation at this row, or the row itself if there is no operation.
+   */
   readonly firstRow: number;
 }
 
@@ -64,7 +68,7 @@ function nodesNear(model: RunModel, row: number): Near {
   const actor = model.actorOf(row);
   const isServer = (id: number): boolean => model.data.head.nodes[id]?.kind === 'server';
   if (isServer(actor)) direct.add(actor);
-  // Whoever the client heard from last while it waited has served it.
+  // Assume that the last server that the waiting client heard from is the one that served it.
   for (let at = row; at >= firstRow && at >= 0 && direct.size === 0; at -= 1)
     if (kind[at] === Kind.DELIVER && node[at] === actor && isServer(peer[at]!))
       direct.add(peer[at]!);
@@ -74,7 +78,7 @@ function nodesNear(model: RunModel, row: number): Near {
   return { direct, past, firstRow };
 }
 
-/** The fault that stopped a message: the last that began of those whose cut or rule lies between these nodes. */
+/** Returns the fault that dropped a message: the most recent active fault that applies to it. */
 export function faultOfLoss(model: RunModel, row: number): FaultData | null {
   const { kind, node, peer, a } = model.data.rows;
   if (kind[row] !== Kind.DROP) return null;

@@ -2,15 +2,21 @@ import * as Kind from '../../../sim/engine/event-kind.ts';
 import { causeOf } from './causality.ts';
 import type { RunModel } from './run-model.ts';
 
-/** In longer runs messages are drawn in bundles anyway, and reading each would take seconds. */
+/**
+ * Longer runs are not analyzed. Their messages are bundled anyway, and decoding each would take
+ * seconds.
+ */
 const MOST_ROWS = 100_000;
-/** With more operations than these only those of the violation are followed. */
+/**
+ * With more operations than this, only the causes of the violation's operations are kept visible.
+ */
 const MOST_OPERATIONS = 200;
 const LONGEST_CHAIN = 40;
 
 /**
- * By row: 1 for the send of a message that says what the one before it said on the same link: heartbeats, retries, polls. What led
- * to an answer of a client or to the violation is none, however often it was said.
+ * Returns 1 for each send row whose content equals the previous message of its type on the same
+ * link, such as heartbeats, retries and polls. Messages that caused a client response or the
+ * violation never count as repeats.
  */
 export function repeatedMessages(model: RunModel): Uint8Array {
   const repeated = new Uint8Array(model.count);
@@ -33,12 +39,12 @@ export function repeatedMessages(model: RunModel): Uint8Array {
 
 interface Said {
   readonly send: number;
-  /** What became of it: the first loss after arrivals is news. */
+  /** The row kind of the message's outcome. A drop after a series of deliveries is not a repeat. */
   readonly fate: number;
   readonly leaves: ReadonlyMap<string, unknown>;
 }
 
-/** The messages of one type from one node to another, in order. */
+/** The messages of one type from one node to another, in send order. */
 interface Link {
   readonly type: string;
   readonly messages: Said[];
@@ -69,7 +75,10 @@ function collectLeaves(value: unknown, path: string, leaves: Map<string, unknown
   }
 }
 
-/** Fields that are another in most messages: sequence numbers, times, random tokens. They make no news. */
+/**
+ * Finds fields that change in most messages, such as sequence numbers, timestamps and random
+ * tokens. The comparison ignores them.
+ */
 function countersOf(links: readonly Link[]): Set<string> {
   const seen = new Map<string, { compared: number; changed: number }>();
   for (const { type, messages } of links)
@@ -89,7 +98,7 @@ function countersOf(links: readonly Link[]): Set<string> {
   );
 }
 
-/** An answer with news is not drawn without its question. */
+/** Keeps a request visible if its response is visible. */
 function keepQuestions(model: RunModel, repeated: Uint8Array): void {
   const { kind } = model.data.rows;
   for (let send = model.count - 1; send >= 0; send -= 1) {
@@ -114,7 +123,7 @@ function keepWhatLedToAnswers(model: RunModel, repeated: Uint8Array): void {
   };
   for (const { invokeRow, completeRow } of followed)
     if (invokeRow >= 0) keep(completeRow, invokeRow);
-  // What a monitor saw has no question that it answers: a few steps back are enough.
+  // An invariant violation has no request to trace back to, so keep a fixed number of its causes.
   let at = violationRow;
   for (let step = 0; step < 8 && at >= 0; step += 1, at = causeOf(model, at)) repeated[at] = 0;
 }

@@ -1,3 +1,8 @@
+// Overview: Derives what the report's views display from the raw data of a run, independent of the
+// DOM. `RunModel` indexes the trace rows, `causality.ts` computes happens-before relations,
+// `states.ts` rebuilds node states from deltas and keyframes, and `metrics.ts` bins operations over
+// time. `own-order.ts` checks an order that the user proposes.
+
 import { firstAtLeast } from '../../../util/lists.ts';
 import type { Message } from '../../../sim/engine/env.ts';
 import * as Kind from '../../../sim/engine/event-kind.ts';
@@ -6,24 +11,26 @@ import { describeRow } from '../../text/describe-row.ts';
 import { isPlumbing } from '../../text/plumbing.ts';
 import type { OperationData, RunData } from '../../html/report-data.ts';
 
-/** A run as the page works with it: its data, and what follows from it. Rows are named by their index. */
+/** The data of a run plus indexes derived from it. Rows are identified by their index. */
 export class RunModel {
   readonly data: RunData;
   readonly names: readonly string[];
   readonly count: number;
-  /** The row before on the same node; -1 for the first, and for rows of no node. */
+  /** For each row, the previous row on the same node, or -1 if there is none. */
   readonly previous: Int32Array;
   readonly lastRowOfEvent: Int32Array;
-  /** By row: the operation asked or answered there, -1 for other rows. */
+  /** For each row, the operation that was invoked or completed there, or -1. */
   readonly operationOfRow: Int32Array;
-  /** By send: what became of it (its last arrival or loss), -1 while under way; and whether it was doubled. */
+  /** For each send row, the row of its last delivery or drop, or -1 if it is still in flight. */
   readonly fate: Int32Array;
   readonly doubled: Uint8Array;
-  /** By send: a signal of TCP that arrived, for which no arrow is drawn. */
+  /**
+   * For each send row, 1 if it is a TCP control segment that was not dropped. These get no arrow.
+   */
   readonly isSignal: Uint8Array;
-  /** Deliveries that took longer than this are drawn as delayed: the 99th percentile. */
+  /** The 99th percentile of message latency. Slower messages are drawn thick. */
   readonly slowUs: number;
-  /** Where the picture ends: the end of the run, or the last that is known of it. */
+  /** The end of the time axis: the end of the run or the latest timestamp, whichever is later. */
   readonly endUs: number;
 
   constructor(data: RunData) {
@@ -84,13 +91,16 @@ export class RunModel {
     return delays[Math.floor(delays.length * 0.99)]!;
   }
 
-  /** Whose row it is; -1 for the world's own. A loss belongs to nobody: neither side sees it. */
+  /**
+   * Returns the node that a row happened on, or -1. A drop or duplication happens in the network,
+   * where neither node sees it.
+   */
   actorOf(row: number): number {
     const { kind, node } = this.data.rows;
     return kind[row] === Kind.DROP || kind[row] === Kind.DUPLICATE ? -1 : node[row]!;
   }
 
-  /** The first row of the event that this row is part of. */
+  /** Returns the first row of the event that contains `row`. */
   headOf(row: number): number {
     const { kind, cause } = this.data.rows;
     let at = row;
@@ -123,17 +133,17 @@ export class RunModel {
       digest: 0,
       draws: rows.draws[index]!,
       cause: rows.cause[index]!,
-      // A sync that went well has the error null.
+      // A successful sync has a null error as its payload, and null payloads are not stored.
       payload: this.payload(index) ?? (rows.kind[index] === Kind.SYNCED ? null : undefined),
     };
   }
 
-  /** What a row says, in the words of `splitbrain show`. */
+  /** Describes a row with the same text as `splitbrain show`. */
   describe(index: number): string {
     return describeRow(this.row(index), this.names).trim();
   }
 
-  /** `AppendEntries`: the type of the message that a row is about; empty for other rows. */
+  /** Returns the type of the row's message, such as `AppendEntries`, or '' if it has no message. */
   messageType(row: number): string {
     const payload = this.payload(row) as Partial<Message> | null | undefined;
     return typeof payload?.type === 'string' ? payload.type : '';
@@ -143,12 +153,12 @@ export class RunModel {
     return this.data.rows.timeUs[row] ?? 0;
   }
 
-  /** The first row at or after a time; `count` when there is none. */
+  /** Returns the first row at or after a time, or `count` if there is none. */
   firstAt(timeUs: number): number {
     return firstAtLeast(this.data.rows.timeUs, timeUs);
   }
 
-  /** The first row of an event by its number; -1 when the run has no such event. */
+  /** Returns the first row of an event, or -1 if the run has no such event. */
   rowOfEvent(event: number): number {
     const { event: events } = this.data.rows;
     const low = firstAtLeast(events, event);

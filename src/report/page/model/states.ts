@@ -3,10 +3,10 @@ import type { Look } from '../../html/report-data.ts';
 import { KeptFields } from './kept-fields.ts';
 import type { RunModel } from './run-model.ts';
 
-/** A stretch of one node's time in which it looked the same. */
+/** A period in which a node's role and label did not change. */
 export interface Segment {
   readonly fromRow: number;
-  /** The row of the next change; the number of rows for the last segment. */
+  /** The row of the next change, or the row count for the last segment. */
   readonly toRow: number;
   readonly look: Look;
 }
@@ -16,14 +16,14 @@ export interface NodeState {
   readonly fields: Fields;
 }
 
-/** Every so many changes of a node a whole state is kept (RaftScope's checkpoints). */
+/** Number of changes between two full snapshots of a node's state, like RaftScope's checkpoints. */
 const KEYFRAME_EVERY = 256;
 const DOWN: Look = { tone: 'down', role: 'down', label: '' };
 
-/** The states of all nodes at any row, from differences and whole states in between. */
+/** Reconstructs the state of any node at any row from deltas and periodic snapshots. */
 export class StateHistory {
   readonly #model: RunModel;
-  /** By node, the indices of its changes. */
+  /** For each node, the indexes of its state changes. */
   readonly #changes: number[][];
   readonly #keyframes: KeptFields[][];
 
@@ -35,7 +35,7 @@ export class StateHistory {
     for (let index = 0; index < node.length; index += 1) this.#changes[node[index]!]?.push(index);
   }
 
-  /** The state of a node after all of a row's event. */
+  /** Returns the state of a node after the event that contains `row`. */
   at(node: number, row: number): NodeState {
     const { states, head } = this.#model.data;
     const position = this.#lastChange(node, this.#model.lastRowOfEvent[row] ?? row);
@@ -45,13 +45,13 @@ export class StateHistory {
     return { look, fields: look.tone === 'down' ? {} : this.#fields(node, position) };
   }
 
-  /** The state of a node before a row's event. */
+  /** Returns the state of a node before the event that contains `row`. */
   before(node: number, row: number): NodeState {
     const first = this.#model.headOf(row);
     return first <= 0 ? { look: DOWN, fields: {} } : this.at(node, first - 1);
   }
 
-  /** What an event changed of a node's state; null when nothing. */
+  /** Returns the change that an event made to a node's state, or null if there was none. */
   change(node: number, row: number): FieldsDelta | null {
     return diffFields(this.before(node, row).fields, this.at(node, row).fields);
   }
@@ -70,7 +70,7 @@ export class StateHistory {
     return segments;
   }
 
-  /** The next (or last) row at which some state changed; -1 when there is none. */
+  /** Returns the next or previous row at which any node's state changed, or -1. */
   nextChange(row: number, direction: 1 | -1): number {
     const rows = this.#model.data.states.row;
     if (direction === 1)

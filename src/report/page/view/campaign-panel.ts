@@ -2,7 +2,10 @@ import type { CampaignData, ReportData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { byId, h, replace, visible } from './dom.ts';
 
-/** What a campaign found: failures by kind, each with the run that shows it; what faults did; what was never reached. */
+/**
+ * Mounts the Campaign tab: failures grouped by signature, fault statistics, and missed coverage
+ * goals.
+ */
 export function mountCampaign(
   report: ReportData,
   store: Store,
@@ -16,9 +19,9 @@ export function mountCampaign(
       h(
         'p',
         { class: 'empty' },
-        'This report is about a run. ',
+        'This report shows a single run. ',
         h('code', {}, 'splitbrain fuzz <scenario> --json > fuzz.json; splitbrain report fuzz.json'),
-        ' shows a campaign.',
+        ' writes a campaign report.',
       ),
     );
     return;
@@ -42,7 +45,7 @@ export function mountCampaign(
         h(
           'tr',
           {},
-          ...['failure', 'scenario', 'runs', 'shortest seed', 'what went wrong', 'run'].map(
+          ...['failure', 'scenario', 'runs', 'seed of shortest run', 'violation', 'run'].map(
             (name) => h('th', { scope: 'col' }, name),
           ),
         ),
@@ -53,8 +56,8 @@ export function mountCampaign(
       'div',
       { class: 'columns' },
       numbers(
-        'Faults and their effect',
-        ['fault', 'drawn', 'began', 'acted', 'effect'],
+        'Faults and their effects',
+        ['fault', 'scheduled', 'injected', 'had an effect', 'total effect'],
         campaign.faults.map((row) => row.map(String)),
         (row) => row[3] === '0',
       ),

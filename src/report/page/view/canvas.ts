@@ -1,4 +1,4 @@
-/** Gives a canvas a size in CSS pixels, sharp on dense screens, and returns its context in CSS pixels. */
+/** Sizes a canvas for the device pixel ratio and returns a context that draws in CSS pixels. */
 export function prepareCanvas(
   canvas: HTMLCanvasElement,
   width: number,

@@ -6,7 +6,7 @@ import { byId, foreign, h, replace, visible } from './dom.ts';
 const BEFORE = 6;
 const AFTER = 40;
 
-/** Two runs side by side, from where they part; what they do alike later is put side by side again. */
+/** Mounts the Compare tab, which shows two runs side by side around their first divergence. */
 export function mountCompare(report: ReportData, store: Store): void {
   const element = byId('panel-compare');
   let drawn = false;
@@ -23,7 +23,7 @@ export function mountCompare(report: ReportData, store: Store): void {
           { class: 'empty' },
           'This report shows one run. ',
           h('code', {}, 'splitbrain report <run> <other run>'),
-          ' puts two side by side.',
+          ' compares two runs.',
         ),
       );
       return;
@@ -44,7 +44,7 @@ export function mountCompare(report: ReportData, store: Store): void {
     );
     replace(
       element,
-      h('h3', {}, `The runs part at event ${divergence.event}`),
+      h('h3', {}, `The runs diverge at event ${divergence.event}`),
       ...head,
       scheduleDiff(report),
       figureDiff(report),
@@ -103,7 +103,7 @@ function cell(store: Store, run: number, row: number): HTMLElement {
   );
 }
 
-/** What was not measured alike; null: nothing. */
+/** Renders the metrics that differ between the runs. Returns null if none do. */
 function figureDiff({ runs }: ReportData): HTMLElement | null {
   const [a = [], b = []] = runs.map(({ head }) => head.figures ?? []);
   const valueIn = (figures: typeof a, name: string): string =>
@@ -115,14 +115,14 @@ function figureDiff({ runs }: ReportData): HTMLElement | null {
   return h(
     'details',
     { class: 'figures', 'data-testid': 'figures-compared' },
-    h('summary', {}, `${rows.length} figures differ`),
+    h('summary', {}, `${rows.length} ${rows.length === 1 ? 'metric differs' : 'metrics differ'}`),
     h(
       'table',
       {},
       h(
         'thead',
         {},
-        h('tr', {}, ...['figure', 'A', 'B'].map((name) => h('th', { scope: 'col' }, name))),
+        h('tr', {}, ...['metric', 'A', 'B'].map((name) => h('th', { scope: 'col' }, name))),
       ),
       h(
         'tbody',
@@ -135,7 +135,7 @@ function figureDiff({ runs }: ReportData): HTMLElement | null {
   );
 }
 
-/** What the schedules differ in; null when they are equal. */
+/** Renders the faults that occur in only one of the runs. */
 function scheduleDiff({ runs }: ReportData): HTMLElement | null {
   const [a, b] = runs.map(({ head }) => head.faults.map(({ text }) => text));
   const only = (list: readonly string[], other: readonly string[]): string[] =>
@@ -144,6 +144,6 @@ function scheduleDiff({ runs }: ReportData): HTMLElement | null {
     ...only(a!, b!).map((text) => `only in A: ${text}`),
     ...only(b!, a!).map((text) => `only in B: ${text}`),
   ];
-  if (lines.length === 0) return h('p', { class: 'count' }, 'Both have the same faults.');
+  if (lines.length === 0) return h('p', { class: 'count' }, 'Both runs have the same faults.');
   return h('ul', { class: 'chain' }, ...lines.map((line) => h('li', {}, visible(line))));
 }

@@ -1,3 +1,8 @@
+// Overview: The report's DOM views, written without a framework. Each file mounts one part of the
+// page, such as the header, the inspector or a tab, and subscribes to the store. All elements are
+// built with `h()` from this file, which never parses HTML, so message contents cannot inject
+// markup.
+
 import type { Store } from '../app/store.ts';
 type Child = Node | string | null | false;
 
@@ -6,8 +11,8 @@ interface Attributes {
 }
 
 /**
- * Makes an element. Attributes that are functions are listeners (`onclick`); `null` and `false` are left out. Texts are
- * text, never markup: whatever a message carries, it shows as what it is.
+ * Creates an element. Function attributes such as `onclick` become listeners, and `null` and
+ * `false` are skipped. String children are inserted as text and never parsed as HTML.
  */
 export function h<K extends keyof HTMLElementTagNameMap>(
   tag: K,
@@ -25,12 +30,15 @@ export function h<K extends keyof HTMLElementTagNameMap>(
   return element;
 }
 
-/** Foreign text, isolated so that right-to-left letters turn nothing around, with invisible characters made visible. */
+/**
+ * Wraps untrusted text in `<bdi>`, so that right-to-left characters cannot reorder the text around
+ * it.
+ */
 export function foreign(text: string): HTMLElement {
   return h('bdi', {}, visible(text));
 }
 
-/** Control characters and those that change the direction of text, written as what they are. */
+/** Replaces control characters and bidirectional overrides with `\uXXXX` escapes. */
 export function visible(text: string): string {
   return text.replaceAll(
     /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069]/g,
@@ -38,7 +46,7 @@ export function visible(text: string): string {
   );
 }
 
-/** The element that the template has under this id. */
+/** Returns the element with this id, and throws if the template has none. */
 export function byId(id: string): HTMLElement {
   const element = document.getElementById(id);
   if (element === null) throw new Error(`the page has no element "${id}"`);
@@ -49,7 +57,7 @@ export function replace(parent: Element, ...children: readonly Child[]): void {
   parent.replaceChildren(...children.filter((child) => child !== null && child !== false));
 }
 
-/** Says where the cursor went, for those who hear the page. */
+/** Announces cursor moves to screen readers. */
 export function mountLiveRegion(store: Store): void {
   const element = byId('live');
   store.listen((state, before) => {

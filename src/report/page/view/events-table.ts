@@ -7,14 +7,16 @@ import { byId, clipAndCount, foreign, h, replace } from './dom.ts';
 const MAX_TEXT_LENGTH = 300;
 
 const ROW_HEIGHT = 22;
-/** Elements of the taller kind are cut by browsers; beyond it the list scrolls in proportion. */
+/**
+ * Browsers limit the height of an element. Longer lists are scaled to scroll within this height.
+ */
 const MOST_PIXELS = 8_000_000;
 const OVERSCAN = 10;
-const HEADS = ['event', 'time', 'node', 'kind', 'what'] as const;
+const HEADS = ['event', 'time', 'node', 'kind', 'description'] as const;
 
 /**
- * Every row of the run as a table: the picture's twin in the DOM. Only what is in view exists; `aria-rowcount` and
- * `aria-rowindex` tell the whole.
+ * A table of all rows of the run, which is also the accessible alternative to the diagram. It is
+ * virtualized, so `aria-rowcount` and `aria-rowindex` give the position in the full list.
  */
 export class EventsTable {
   readonly #store: Store;
@@ -34,7 +36,7 @@ export class EventsTable {
       id: 'filter',
       type: 'search',
       placeholder: 'filter: n1 kind:drop AppendEntries …',
-      'aria-label': 'Filter the events: words that must all occur; node names, kind:drop',
+      'aria-label': 'Filter events. A row must match every term: a node name, a kind such as kind:drop, or any text',
       oninput: () => {
         store.set({ filter: this.#input.value });
       },
@@ -65,7 +67,7 @@ export class EventsTable {
       if (state.tab !== 'events') return;
       const changed = this.#refilter();
       const moved = state.cursor !== before.cursor || state.tab !== before.tab;
-      // Nothing was drawn yet, as long as the page was hidden.
+      // The table is empty if the page was hidden during the previous render.
       const due = changed || moved || this.#body.childElementCount === 0;
       if (!due) return;
       this.#reveal();
@@ -103,7 +105,7 @@ export class EventsTable {
     return Math.min(MOST_PIXELS, this.#length * ROW_HEIGHT);
   }
 
-  /** Where a row of the list stands, in pixels of the scrolled height. */
+  /** Returns the scroll offset of a list item, in pixels. */
   #topOf(index: number): number {
     return this.#length === 0 ? 0 : (index / this.#length) * this.#height;
   }

@@ -1,6 +1,6 @@
 import { h, replace } from './dom.ts';
 
-/** Instead of a blank page: what went wrong, and what to do about it. */
+/** Replaces the page with an error message and advice on how to fix it. */
 export function showFailure(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   replace(
@@ -13,9 +13,9 @@ export function showFailure(error: unknown): void {
       h(
         'p',
         {},
-        'Write it again with ',
+        'Regenerate it with ',
         h('code', {}, 'splitbrain report <run>'),
-        '. If it was copied, copy the whole file.',
+        '. If you copied the file, check that the copy is complete.',
       ),
     ),
   );

@@ -10,7 +10,7 @@ export interface HeaderActions {
   readonly help: () => void;
 }
 
-/** Which run this is, how it ended, and what can be done with it. */
+/** Mounts the header: the run's status, scenario, seed and trace hash, and the global buttons. */
 export function mountHeader(
   report: ReportData,
   store: Store,
@@ -48,13 +48,13 @@ export function mountHeader(
         : h(
             'button',
             { id: 'copy', title: `${head.reproduce} (y)`, onclick: actions.copyReproduce },
-            'Copy reproduction',
+            'Copy repro command',
           ),
       h(
         'button',
         {
           id: 'theme',
-          title: 'Light or dark',
+          title: 'Switch between light and dark theme (t)',
           onclick: () => {
             theme.toggle();
           },
@@ -63,8 +63,8 @@ export function mountHeader(
       ),
       h(
         'button',
-        { id: 'help-button', title: 'Keys (?)', 'aria-keyshortcuts': '?', onclick: actions.help },
-        '? Keys',
+        { id: 'help-button', title: 'Keyboard shortcuts (?)', 'aria-keyshortcuts': '?', onclick: actions.help },
+        '? Shortcuts',
       ),
     );
   });

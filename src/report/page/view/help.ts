@@ -1,12 +1,12 @@
 import { KEYS } from '../app/keys.ts';
 import { byId, h, replace } from './dom.ts';
 
-/** The list of keys, as a dialog. */
+/** Mounts the dialog that lists the keyboard shortcuts. */
 export function mountHelp(): { readonly open: () => void; readonly close: () => boolean } {
   const dialog = byId('help') as HTMLDialogElement;
   replace(
     dialog,
-    h('h2', {}, 'Keys'),
+    h('h2', {}, 'Keyboard shortcuts'),
     h(
       'dl',
       { class: 'keys' },
@@ -15,7 +15,7 @@ export function mountHelp(): { readonly open: () => void; readonly close: () => 
     h(
       'p',
       {},
-      'Drag the picture to move it, turn the wheel to zoom, click what you want to know more about.',
+      'Drag the diagram to pan, scroll to zoom, and click an item to inspect it.',
     ),
     h(
       'button',

@@ -7,7 +7,7 @@ import { laneAt, FAULT_ROW_HEIGHT } from '../layout/lanes.ts';
 import { rowX, type Scene } from '../draw/scene.ts';
 import { operationText } from '../model/operation-index.ts';
 
-/** Something drawn: the row it stands for (-1: none), the operation (-1: none), and what it says. */
+/** An item under the pointer: its row and operation (each -1 if none), and its tooltip text. */
 export interface Hit {
   readonly row: number;
   readonly operation: number;
@@ -16,7 +16,9 @@ export interface Hit {
 
 const NEAR = 5;
 
-/** What stands nearest to a point: operations and fault names first, then events, then messages. */
+/**
+ * Returns the item at a point. Faults take priority, then operations, events, messages and states.
+ */
 export function hitAt(scene: Scene, x: number, y: number): Hit | null {
   if (x < scene.left) return null;
   return (
@@ -93,7 +95,7 @@ function messageAt(scene: Scene, x: number, y: number): Hit | null {
   const hit = rowHit(scene, end >= 0 ? end : best);
   const way =
     end >= 0
-      ? ` (${((model.timeUs(end) - model.timeUs(best)) / 1_000).toFixed(1)} ms on its way)`
+      ? ` (${((model.timeUs(end) - model.timeUs(best)) / 1_000).toFixed(1)} ms in flight)`
       : '';
   return { ...hit, text: `${model.describe(best)}\n${hit.text}${way}` };
 }

@@ -1,6 +1,6 @@
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** Drawn in a square of 16: no font need have the sign. */
+/** Icon paths on a 16x16 grid. SVG is used because the user's fonts may lack these symbols. */
 const PATHS = {
   play: 'M4 2 L13 8 L4 14 Z',
   pause: 'M3 2 H7 V14 H3 Z M9 2 H13 V14 H9 Z',
@@ -14,7 +14,7 @@ const PATHS = {
 
 export type IconName = keyof typeof PATHS;
 
-/** A sign for a button, which says in words elsewhere what it does. */
+/** Creates a decorative icon. The button that contains it must provide an accessible label. */
 export function icon(name: IconName): SVGSVGElement {
   const svg = document.createElementNS(SVG, 'svg');
   svg.setAttribute('viewBox', '0 0 16 16');

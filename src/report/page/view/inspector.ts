@@ -14,7 +14,7 @@ const MAX_TEXT_LENGTH = 160;
 
 const SHOWN = 2_000;
 
-/** A foreign text; of a very long one the beginning, how much there is, and a button for the rest. */
+/** Renders untrusted text. Very long text is truncated, with a button that shows all of it. */
 function longText(text: string): HTMLElement {
   if (text.length <= SHOWN) return h('bdi', {}, visible(text));
   const rest = h('button', { class: 'small' }, `show all ${text.length} characters`);
@@ -27,7 +27,10 @@ function longText(text: string): HTMLElement {
 
 const EFFECTS = 6;
 
-/** Everything about the row at the cursor: what, why, what followed, what it changed, where in the source. */
+/**
+ * Mounts the inspector, which shows the selected row's causes, effects, state changes and source
+ * line.
+ */
 export function mountInspector(store: Store): void {
   const element = byId('inspector-body');
   let full = false;
@@ -40,7 +43,7 @@ export function mountInspector(store: Store): void {
         h(
           'p',
           { class: 'empty' },
-          'No event is chosen. Click one, or press → for the first that matters.',
+          'No event is selected. Click one, or press → to go to the first notable event.',
         ),
         ...propertyList(model),
       );
@@ -77,12 +80,12 @@ export function mountInspector(store: Store): void {
   });
 }
 
-/** How every property of the run was judged. */
+/** Lists the result of each check. */
 function propertyList(model: RunModel): HTMLElement[] {
   const { properties } = model.data.head;
   const signs = { holds: '✓', violated: '✗', inconclusive: '?', vacuous: '∅' };
   return [
-    h('h2', {}, `Properties (${properties.length})`),
+    h('h2', {}, `Checks (${properties.length})`),
     h(
       'ul',
       { class: 'properties', 'data-testid': 'properties' },
@@ -91,9 +94,9 @@ function propertyList(model: RunModel): HTMLElement[] {
           ? h(
               'li',
               { class: verdict === 'holds' ? '' : 'bad' },
-              `${signs[verdict]} ${name}${verdict === 'holds' ? '' : `: ${verdict}`}${declared === 'violated' ? ' (declared violated)' : ''}`,
+              `${signs[verdict]} ${name}${verdict === 'holds' ? '' : `: ${verdict}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
             )
-          : h('li', { class: 'not-judged' }, visible(`– ${name}: not judged, ${notJudged}`)),
+          : h('li', { class: 'not-judged' }, visible(`– ${name} not checked: ${notJudged}`)),
       ),
     ),
   ];
@@ -106,17 +109,17 @@ function facts(model: RunModel, row: number): HTMLElement {
     ['event', `${rows.event[row]!} of ${head.events}`],
     ['time', `${(model.timeUs(row) / 1_000_000).toFixed(6)} s`],
     ['kind', Kind.KIND_NAMES[rows.kind[row]!] ?? ''],
-    ['draws', String(rows.draws[row]!)],
+    ['random draws', String(rows.draws[row]!)],
   ];
   if (place !== undefined) entries.push(['source', place]);
   const send = rows.cause[row]!;
   if (rows.kind[row] === Kind.DELIVER && send >= 0)
     entries.push([
-      'under way',
+      'latency',
       `${((model.timeUs(row) - model.timeUs(send)) / 1_000).toFixed(3)} ms`,
     ]);
   const cut = faultOfLoss(model, row);
-  if (cut !== null) entries.push(['stopped by', cut.id]);
+  if (cut !== null) entries.push(['dropped by', cut.id]);
   return h(
     'dl',
     { class: 'facts' },
@@ -132,7 +135,7 @@ function operationPart(store: Store, row: number): HTMLElement | null {
   return h(
     'p',
     { class: isCulprit ? 'operation-line bad' : 'operation-line' },
-    isCulprit ? '✗ culprit ' : '',
+    isCulprit ? '✗ violating operation ' : '',
     foreign(operationText(operation, model.names)),
   );
 }
@@ -143,9 +146,9 @@ function whyPart(store: Store, row: number): HTMLElement {
   return h(
     'section',
     {},
-    h('h3', {}, 'Why'),
+    h('h3', {}, 'Causes'),
     chain.length === 0
-      ? h('p', { class: 'empty' }, 'Nothing before it: this is a beginning.')
+      ? h('p', { class: 'empty' }, 'This event has no earlier cause.')
       : null,
     h(
       'ol',
@@ -156,7 +159,10 @@ function whyPart(store: Store, row: number): HTMLElement {
   );
 }
 
-/** At the violation, only what reruns have proven. Elsewhere a guess that is marked as one. */
+/**
+ * Renders the related faults. At the violation, these are only causes that reruns have proven.
+ * Elsewhere it is the nearest fault, labeled as a guess.
+ */
 function createFaultLines(store: Store, row: number): HTMLElement[] {
   const { model } = store.current;
   const { head } = model.data;
@@ -191,7 +197,7 @@ function effectPart(store: Store, row: number): HTMLElement | null {
   return h(
     'section',
     {},
-    h('h3', {}, 'What it led to'),
+    h('h3', {}, 'Effects'),
     h('ul', { class: 'chain' }, ...found.map((one) => h('li', {}, rowLink(store, one)))),
   );
 }
@@ -248,14 +254,14 @@ function statePart(
       h(
         'button',
         { class: 'small', 'aria-pressed': full, onclick: toggle },
-        full ? 'only changes' : 'all of it',
+        full ? 'show changes only' : 'show all fields',
       ),
     ),
     shown.length === 0
       ? h(
           'p',
           { class: 'empty' },
-          names.length === 0 ? 'Nothing is known of it.' : 'This event changed nothing of it.',
+          names.length === 0 ? 'This node exposes no state.' : 'This event did not change the state.',
         )
       : h(
           'table',
@@ -290,7 +296,7 @@ function statePart(
 
 const MOST_ITEMS = 6;
 
-/** Of a long list the end, which is what changes. */
+/** Renders a state value. A long list shows only its last items, because logs change at the end. */
 export function valueNode(value: LaneValue | undefined): HTMLElement {
   if (value === undefined) return h('span', { class: 'empty' }, '–');
   if (Array.isArray(value)) {
@@ -299,7 +305,7 @@ export function valueNode(value: LaneValue | undefined): HTMLElement {
     const shown = items
       .slice(-MOST_ITEMS)
       .map((item) => (typeof item === 'string' ? item : JSON.stringify(item)));
-    return longText(`${left > 0 ? `(${left} before) ` : ''}${shown.join(' · ') || 'empty'}`);
+    return longText(`${left > 0 ? `(${left} earlier) ` : ''}${shown.join(' · ') || 'empty'}`);
   }
   return longText(typeof value === 'string' ? value : JSON.stringify(value));
 }
@@ -311,7 +317,7 @@ function payloadPart(model: RunModel, row: number): HTMLElement | null {
   return h(
     'section',
     {},
-    h('h3', {}, 'Contents'),
+    h('h3', {}, 'Payload'),
     h('pre', { class: 'payload', 'data-testid': 'payload' }, longText(pretty)),
   );
 }

@@ -6,7 +6,7 @@ import type { Theme } from '../app/theme.ts';
 import { byId, h, replace } from './dom.ts';
 import { swatch, toneSwatch } from './swatch.ts';
 
-/** What colours and patterns mean, in the words of this run's protocol; drawn by what draws the picture. */
+/** Mounts the legend, which uses the protocol's role names and the diagram's drawing functions. */
 export function mountLegend(store: Store, theme: Theme): void {
   const element = byId('legend');
   let shown: unknown = null;
@@ -19,15 +19,15 @@ export function mountLegend(store: Store, theme: Theme): void {
       ...[...roles].map(([tone, words]) => item(toneSwatch(tone), words.join(', '))),
       (head.overruns ?? []).length === 0
         ? null
-        : item(overrunSwatch(), 'believes to hold a lock that is no longer its own'),
+        : item(overrunSwatch(), 'acts on a lock that it has lost'),
       item(arrow(message, []), 'message'),
-      item(arrow(past, []), 'before the cursor, may have caused it'),
-      item(arrow(future, [5, 3]), 'after it'),
-      item(arrow(drop, [], true), 'lost, with the reason'),
+      item(arrow(past, []), 'happened before the selected event'),
+      item(arrow(future, [5, 3]), 'happened after it'),
+      item(arrow(drop, [], true), 'dropped'),
       item(box(OKABE_ITO.green), 'ok'),
       item(box('#8a8a8a', true), 'failed'),
       item(box(OKABE_ITO.yellow, false, true), 'unknown outcome'),
-      head.culprit === null ? null : item(box(OKABE_ITO.vermillion), 'culprit'),
+      head.culprit === null ? null : item(box(OKABE_ITO.vermillion), 'violating operation'),
       ...head.nodes.map(({ name }, node) => toggle(store, name, node)),
     );
   };

@@ -11,7 +11,7 @@ import { byId, h, replace } from './dom.ts';
 
 const CHART_HEIGHT = 132;
 const RIGHT = 14;
-/** Of fewer nobody sees how something went on. */
+/** If fewer data points than this are in view, opening the tab zooms out to the whole run. */
 const FEWEST_POINTS = 12;
 
 interface Line {
@@ -21,19 +21,19 @@ interface Line {
   readonly values: readonly (number | null)[];
 }
 
-/** One look for each node, told apart by dashes where colours repeat. */
+/** A line style for each node. Dash patterns distinguish lines when the colors repeat. */
 const NODE_LINES: readonly Pick<Line, 'color' | 'dash'>[] = [[], [6, 3], [2, 2]].flatMap((dash) =>
   [OKABE_ITO.blue, OKABE_ITO.vermillion, OKABE_ITO.green, OKABE_ITO.purple, OKABE_ITO.orange].map(
     (color) => ({ color, dash }),
   ),
 );
 
-/** All that was measured, with its meaning. */
+/** Renders all metrics of the run with their descriptions. */
 function figureTable(figures: readonly FigureData[]): HTMLElement {
   return h(
     'details',
     { 'data-testid': 'figures', class: 'figures' },
-    h('summary', {}, `All ${figures.length} figures of this run`),
+    h('summary', {}, `All ${figures.length} metrics of this run`),
     h(
       'table',
       {},
@@ -48,13 +48,15 @@ function figureTable(figures: readonly FigureData[]): HTMLElement {
   );
 }
 
-/** Charts over the same stretch of time as the diagram above, point under point, with the faults behind and the cursor through all. */
+/**
+ * The Metrics tab. Its charts share the time range of the diagram, and show faults and the cursor.
+ */
 export class MetricsPanel {
   readonly #store: Store;
   #charts: uPlot[] = [];
   #drawn: unknown = null;
   #metrics: Metrics | null = null;
-  /** Says that there is more than the charts show. */
+  /** A note that appears when the charts show only part of the run. */
   readonly #shown: HTMLElement = h('p', {});
 
   constructor(store: Store, theme: Theme) {
@@ -62,7 +64,8 @@ export class MetricsPanel {
     store.listen((state, before) => {
       if (state.tab !== 'metrics') return;
       if (this.#drawn !== store.current) this.#build();
-      // Who comes from the diagram of one moment wants to see its surroundings; a link shows what it says.
+      // Zoom out when the user switches here from a narrow view. A link that opens this tab keeps
+      // its range.
       if (before.tab !== 'metrics' && this.#pointsInView() < FEWEST_POINTS) this.#showAll();
       this.#follow();
     });
@@ -78,7 +81,7 @@ export class MetricsPanel {
     }).observe(byId('diagram'));
   }
 
-  /** The charts, for tests: where a time stands in each. */
+  /** Returns the x coordinate of a time in each chart. Tests use this to check the alignment. */
   positions(us: number): number[] {
     return this.#charts.map((chart) => chart.valToPos(us / 1_000_000, 'x') + chart.over.offsetLeft);
   }
@@ -102,8 +105,8 @@ export class MetricsPanel {
         'p',
         { 'data-testid': 'unavailable' },
         metrics.unavailable.length === 0
-          ? 'There was no stretch in which clients waited unusually long for a success.'
-          : `Unavailable ${metrics.unavailable.length === 1 ? 'once' : `${metrics.unavailable.length} times`}, ${seconds.toFixed(3)} s in all (grey bars under the charts): ${metrics.unavailable
+          ? 'No unavailability: clients never waited unusually long for a successful operation.'
+          : `Unavailable ${metrics.unavailable.length === 1 ? 'once' : `${metrics.unavailable.length} times`}, ${seconds.toFixed(3)} s in total (gray bars under the charts): ${metrics.unavailable
               .slice(0, 4)
               .map(
                 ([from, to]) => `${(from / 1_000_000).toFixed(3)}–${(to / 1_000_000).toFixed(3)} s`,
@@ -129,7 +132,7 @@ export class MetricsPanel {
       { label: 'max', color: black, dash: [1, 3], values: metrics.max },
     ]);
     if (metrics.staleness.some((value) => (value ?? 0) > 0))
-      this.#add(box, 'stale reads: how long their value had been replaced, ms', metrics, [
+      this.#add(box, 'read staleness (time since the value was overwritten), ms', metrics, [
         { label: 'stalest read', color: OKABE_ITO.vermillion, values: metrics.staleness },
       ]);
     for (const { name, nodes } of metrics.series)
@@ -143,7 +146,7 @@ export class MetricsPanel {
           ...NODE_LINES[at % NODE_LINES.length]!,
         })),
       );
-    this.#add(box, 'messages under way', metrics, [
+    this.#add(box, 'messages in flight', metrics, [
       { label: 'in flight', color: OKABE_ITO.blue, values: metrics.inFlight },
     ]);
     if (metrics.deciding.length > 0)
@@ -161,16 +164,16 @@ export class MetricsPanel {
     if (figures.length > 0) byId('panel-metrics').append(figureTable(figures));
   }
 
-  /** Of the requests that were asked during a partition. */
+  /** Adds a chart of the requests that were sent to one side of a partition. */
   #addSide(box: HTMLElement, side: 'larger' | 'smaller', metrics: Metrics): void {
     const requests = metrics[side];
     if (requests === null) return;
-    const who = side === 'larger' ? 'the side with most servers' : 'the smaller side';
-    this.#add(box, `partition: requests / s to ${who}, when asked`, metrics, [
-      { label: 'answered', color: OKABE_ITO.green, values: requests.answered },
-      { label: 'refused', color: OKABE_ITO.vermillion, dash: [6, 3], values: requests.refused },
+    const who = side === 'larger' ? 'the larger side' : 'the smaller side';
+    this.#add(box, `partition: requests / s to ${who}, by start time`, metrics, [
+      { label: 'succeeded', color: OKABE_ITO.green, values: requests.answered },
+      { label: 'rejected', color: OKABE_ITO.vermillion, dash: [6, 3], values: requests.refused },
       {
-        label: 'no answer while it lasted',
+        label: 'no response during the partition',
         color: OKABE_ITO.orange,
         dash: [2, 2],
         values: requests.unanswered,
@@ -256,7 +259,7 @@ export class MetricsPanel {
     this.#shown.hidden = max - min >= end * 0.99;
     replace(
       this.#shown,
-      `Shown as in the diagram: ${min.toFixed(3)}–${max.toFixed(3)} s of ${end.toFixed(3)} s. `,
+      `Zoomed to the diagram's range: ${min.toFixed(3)}–${max.toFixed(3)} s of ${end.toFixed(3)} s. `,
       h(
         'button',
         {

@@ -9,7 +9,9 @@ const MAX_TEXT_LENGTH = 120;
 
 const MOST_LISTED = 500;
 
-/** Operations, the order that explains them (or how far one goes), and the reader's own. */
+/**
+ * Mounts the Operations tab: the history, its linearization, and an editor for trying other orders.
+ */
 export function mountOperations(store: Store): void {
   const element = byId('panel-operations');
   let shownRun: unknown = null;
@@ -35,7 +37,7 @@ export function mountOperations(store: Store): void {
         h(
           'section',
           {},
-          h('h3', {}, 'What clients asked and learned'),
+          h('h3', {}, 'Client operations'),
           orderSentence(store, puzzle),
           operationList(store, puzzle),
         ),
@@ -48,8 +50,8 @@ export function mountOperations(store: Store): void {
                 'p',
                 { class: 'empty' },
                 head.operations.length === 0
-                  ? 'Nobody asked anything.'
-                  : 'No sequential model judges this history: there is no order to try.',
+                  ? 'This run has no client operations.'
+                  : 'This history has no sequential model, so there is no order to try.',
               ),
             )
           : new OwnOrder(store, puzzle, picker()).element,
@@ -97,8 +99,8 @@ function orderSentence(store: Store, puzzle: Puzzle | undefined): HTMLElement | 
     (orders.length === 1 ? orders[0] : undefined);
   if (order === undefined) return null;
   const text = order.complete
-    ? `This order explains every answer: ${order.order.length} operations, numbered in the picture.`
-    : `The longest valid order stops just before #${culprit ?? ''}: it explains ${order.order.length === 1 ? 'the one operation' : `the ${order.order.length} operations`} that the culprit could have seen.`;
+    ? `A valid linearization of ${order.order.length} operations, numbered in the diagram:`
+    : `The longest valid order stops before #${culprit ?? ''}. It covers ${order.order.length === 1 ? 'the one operation' : `the ${order.order.length} operations`} that the violating operation could have observed:`;
   return h(
     'p',
     { 'data-testid': 'order' },
@@ -130,7 +132,7 @@ function operationList(store: Store, puzzle: Puzzle | undefined): HTMLElement {
     'div',
     { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Operations' },
     near.length < all.length
-      ? h('p', { class: 'count' }, `${near.length} of ${all.length} operations, around the culprit`)
+      ? h('p', { class: 'count' }, `${near.length} of ${all.length} operations${head.culprit === null ? '' : ', around the violating one'}`)
       : null,
     h(
       'table',
@@ -141,7 +143,7 @@ function operationList(store: Store, puzzle: Puzzle | undefined): HTMLElement {
         h(
           'tr',
           {},
-          ...['#', 'client', 'asked', 'from', 'to', 'answer'].map((name) =>
+          ...['#', 'client', 'request', 'start', 'end', 'response'].map((name) =>
             h('th', { scope: 'col' }, name),
           ),
         ),

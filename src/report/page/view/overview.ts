@@ -9,7 +9,10 @@ import { byId } from './dom.ts';
 const HEIGHT = 34;
 const SIDE = 10;
 
-/** The whole run on a strip: how busy it was, the faults, the violation, and the stretch in view, which can be dragged. */
+/**
+ * A minimap of the whole run with its event density, faults and violation. Dragging it pans the
+ * diagram.
+ */
 export class Overview {
   readonly #canvas: HTMLCanvasElement;
   readonly #store: Store;
@@ -106,7 +109,7 @@ export class Overview {
     context.globalAlpha = 1;
   }
 
-  /** How many rows stand at each pixel; the same until the run, the axis or the width changes. */
+  /** Counts the rows per pixel. The result is cached until the run, axis or width changes. */
   #countsFor(inner: number, part: (row: number) => number): Uint32Array {
     const run = this.#store.current;
     const { axis } = this.#store.state;

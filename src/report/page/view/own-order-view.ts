@@ -5,12 +5,15 @@ import { clip, foreign, h, replace, visible } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 40;
 
-/** So many operations fit a person's hands; of more, those around the witness are offered and the rest is placed. */
+/**
+ * Maximum number of operations to arrange by hand. A longer history starts with the checker's
+ * order.
+ */
 const MOST_OPERATIONS = 60;
 
 /**
- * The reader argues with the checker: puts the operations of an object into an order, by clicking, dragging or with the
- * keyboard, and is told which one breaks and why.
+ * An editor in which the user orders the operations on one object, by mouse or keyboard. It reports
+ * the first operation that makes the order invalid, and why.
  */
 export class OwnOrder {
   readonly element: HTMLElement;
@@ -49,19 +52,19 @@ export class OwnOrder {
       h(
         'p',
         {},
-        'Click operations in the order in which they took effect, or drag them. The model replays your order and says which one breaks, and why.',
+        'Click or drag the operations into the order in which you think they took effect. The page replays your order on the model and reports the first invalid operation.',
       ),
       h(
         'div',
         { class: 'bar' },
         picker,
-        button('as far as the checker came', 'The longest order that works', () => {
+        button("checker's order", 'Use the longest valid order that the checker found', () => {
           this.#set(start);
         }),
-        button('by time of answer', 'In the order in which they ended', () => {
+        button('by completion time', 'Sort the operations by completion time', () => {
           this.#set(this.#byAnswer());
         }),
-        button('empty', 'Begin anew', () => {
+        button('clear', 'Remove all operations from the order', () => {
           this.#set([]);
         }),
       ),
@@ -145,7 +148,7 @@ export class OwnOrder {
         class: optional ? 'chip optional' : 'chip',
         draggable: 'true',
         'data-operation': index,
-        title: optional ? 'Nobody knows whether it happened: it may be left out' : 'Put it next',
+        title: optional ? 'Its outcome is unknown, so the order may omit it' : 'Append to the order',
         onclick: () => {
           this.#order.push(index);
           this.#render();
@@ -166,7 +169,7 @@ export class OwnOrder {
         tabindex: 0,
         draggable: 'true',
         'data-operation': index,
-        title: 'Alt+↑ ↓ moves it, Delete takes it out',
+        title: 'Press Alt+↑ or Alt+↓ to move, Delete to remove',
         ondragstart: (event: DragEvent) => {
           event.dataTransfer?.setData('text/plain', String(index));
         },
@@ -187,7 +190,7 @@ export class OwnOrder {
         ? h(
             'span',
             { class: 'after-state' },
-            ` then ${visible(clip(stateText(state), MAX_TEXT_LENGTH))}`,
+            ` state: ${visible(clip(stateText(state), MAX_TEXT_LENGTH))}`,
           )
         : null,
       h(
@@ -197,7 +200,7 @@ export class OwnOrder {
           'button',
           {
             class: 'small',
-            'aria-label': `#${index} earlier`,
+            'aria-label': `Move #${index} earlier`,
             onclick: () => {
               this.#move(index, at - 1);
             },
@@ -208,7 +211,7 @@ export class OwnOrder {
           'button',
           {
             class: 'small',
-            'aria-label': `#${index} later`,
+            'aria-label': `Move #${index} later`,
             onclick: () => {
               this.#move(index, at + 1);
             },
@@ -219,7 +222,7 @@ export class OwnOrder {
           'button',
           {
             class: 'small',
-            'aria-label': `take #${index} out`,
+            'aria-label': `Remove #${index}`,
             onclick: () => {
               this.#order.splice(at, 1);
               this.#render();

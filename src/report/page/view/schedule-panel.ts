@@ -1,7 +1,7 @@
 import type { Store } from '../app/store.ts';
 import { byId, h, replace, visible } from './dom.ts';
 
-/** The faults of the run and the smallest schedule that still fails, each with why it is needed, and both ready to paste. */
+/** Mounts the Schedule tab: the run's faults and the shrunk schedule, each with YAML to copy. */
 export function mountSchedule(store: Store, copy: (text: string) => void): void {
   const element = byId('panel-schedule');
   let drawn: unknown = null;
@@ -19,27 +19,27 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
         h(
           'section',
           {},
-          h('h3', {}, `Faults of this run (${faults.length})`),
+          h('h3', {}, `Faults in this run (${faults.length})`),
           faults.length === 0
-            ? h('p', { class: 'empty' }, 'No fault was planned.')
+            ? h('p', { class: 'empty' }, 'No faults were scheduled.')
             : faultTable(store),
-          schedule.yaml === '' ? null : paste('As a scenario writes them', schedule.yaml, copy),
+          schedule.yaml === '' ? null : paste('Scenario YAML', schedule.yaml, copy),
         ),
         h(
           'section',
           {},
-          h('h3', {}, 'The smallest schedule that still fails'),
+          h('h3', {}, 'Shrunk schedule'),
           shrunk === null
             ? h(
                 'p',
                 {},
                 schedule.command === ''
-                  ? 'Nothing failed here: there is nothing to make smaller.'
-                  : 'It was not asked for. ',
+                  ? 'Nothing failed, so there is nothing to shrink.'
+                  : 'The schedule was not shrunk. ',
                 schedule.command === '' ? '' : h('code', {}, schedule.command),
                 schedule.command === ''
                   ? ''
-                  : ' finds it, with the necessity and slack of every fault.',
+                  : ' finds the smallest schedule that still fails, and shows which faults are required.',
               )
             : h(
                 'div',
@@ -48,7 +48,7 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
                   'p',
                   {},
                   shrunk.sizes,
-                  shrunk.minimal ? '' : ' The budget ended first: more might go.',
+                  shrunk.minimal ? '' : ' Shrinking ran out of budget, so a smaller schedule may exist.',
                 ),
                 h(
                   'table',
@@ -59,7 +59,7 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
                     h(
                       'tr',
                       {},
-                      ...['fault', 'needed', 'why, and how far it may move'].map((name) =>
+                      ...['fault', 'required', 'evidence and timing tolerance'].map((name) =>
                         h('th', { scope: 'col' }, name),
                       ),
                     ),
@@ -72,14 +72,14 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
                         'tr',
                         {},
                         h('td', {}, visible(text)),
-                        h('td', {}, needed ? '● needed' : '○ not proven'),
+                        h('td', {}, needed ? '● required' : '○ not proven'),
                         h('td', {}, necessity),
                       ),
                     ),
                   ),
                 ),
                 ...shrunk.twin.map((line) => h('p', { class: 'twin' }, visible(line))),
-                paste('The whole scenario, ready to paste', shrunk.yaml, copy),
+                paste('Shrunk scenario YAML', shrunk.yaml, copy),
               ),
         ),
       ),
@@ -100,7 +100,7 @@ function faultTable(store: Store): HTMLElement {
       h(
         'tr',
         {},
-        ...['fault', 'began', 'ended', 'on', 'effect'].map((name) =>
+        ...['fault', 'start', 'end', 'nodes', 'effect'].map((name) =>
           h('th', { scope: 'col' }, name),
         ),
       ),
@@ -122,7 +122,7 @@ function faultTable(store: Store): HTMLElement {
           h(
             'td',
             { class: 'number' },
-            startUs === null ? '' : seconds(endUs, 'not before the end'),
+            startUs === null ? '' : seconds(endUs, 'end of run'),
           ),
           h('td', {}, targets.map((node) => nodes[node]?.name ?? '').join(' ')),
           h('td', { class: 'number' }, effect === 0 ? 'no effect' : String(effect)),

@@ -11,7 +11,7 @@ interface PointerActions {
 const DRAG_PIXELS = 4;
 const ZOOM_PER_NOTCH = 1.25;
 
-/** Mouse and touch on the diagram: drag to pan, wheel to zoom, click to choose. */
+/** Handles pointer input on the diagram: drag to pan, scroll to zoom, click to select. */
 export class SpaceTimePointer {
   readonly #canvas: HTMLCanvasElement;
   readonly #store: Store;
@@ -78,7 +78,7 @@ export class SpaceTimePointer {
 
   #wheel(event: WheelEvent): void {
     const scene = this.#scene();
-    // A vertical wheel without a modifier zooms only over the picture itself, not over its names.
+    // Over the node names, let the wheel scroll the page instead of zooming.
     if (scene === null || event.offsetX < scene.left) return;
     event.preventDefault();
     const { from, to } = this.#store.state;

@@ -9,7 +9,7 @@ import { hitAt, type Hit } from './hit-test.ts';
 import { SpaceTimePointer } from './space-time-pointer.ts';
 import { showTooltip, hideTooltip } from './tooltip.ts';
 
-/** Of the window's height so much is the diagram's; more lanes than fit make it taller, up to the box's own limit. */
+/** The fraction of the window height that the diagram uses. It grows if the lanes need more. */
 const ROOM_PART = 0.46;
 const MIN_HEIGHT = 240;
 const MAX_HEIGHT = 640;
@@ -18,7 +18,7 @@ function roomFor(windowHeight: number): number {
   return Math.min(MAX_HEIGHT, Math.max(MIN_HEIGHT, windowHeight * ROOM_PART));
 }
 
-/** The diagram of messages, states, operations and faults over time. */
+/** The space-time diagram, which shows messages, states, operations and faults over time. */
 export class SpaceTime {
   readonly canvas: HTMLCanvasElement;
   readonly #store: Store;
@@ -28,10 +28,10 @@ export class SpaceTime {
   #scene: Scene | null = null;
   #onShown: (shown: Shown, scene: Scene) => void;
   readonly #run: number | null;
-  /** The chosen row when the picture was drawn last. */
+  /** The selected row at the time of the last draw. */
   #cursor = -1;
 
-  /** `run`: always this run (side by side); null: the current one. */
+  /** `run` pins the diagram to one run. With null, it shows the store's current run. */
   constructor(
     store: Store,
     theme: Theme,
@@ -95,7 +95,7 @@ export class SpaceTime {
     this.#showLaneOf(run.model.data.rows.node[state.cursor] ?? -1, scene);
   }
 
-  /** More lanes than fit are scrolled: that of the chosen event is to be seen. */
+  /** Scrolls the lane of the selected event into view if not all lanes fit. */
   #showLaneOf(node: number, { layout }: Scene): void {
     const box = this.canvas.parentElement!;
     const lane = layout.byNode[node];
@@ -105,7 +105,7 @@ export class SpaceTime {
       box.scrollTop = lane.top + lane.height - clientHeight / 2;
   }
 
-  /** What is at a point of the canvas. */
+  /** Returns the item at a point on the canvas. */
   hit(x: number, y: number): Hit | null {
     return this.#scene === null ? null : hitAt(this.#scene, x, y);
   }

@@ -8,7 +8,7 @@ import { toneSwatch } from './swatch.ts';
 const SHOWN_ENTRIES = 40;
 const LOG_FIELDS: readonly string[] = [LOG_FIELD, LOG_FIRST_FIELD];
 
-/** The state of every node at the cursor; replicated logs side by side, with what conflicts. */
+/** Mounts the States tab: each node's state at the cursor, and replicated logs side by side. */
 export function mountStates(store: Store): void {
   const element = byId('panel-state');
   store.listen((state) => {
@@ -22,7 +22,7 @@ export function mountStates(store: Store): void {
           { class: 'empty' },
           model.count === 0
             ? 'This run has no events.'
-            : 'No event is chosen. Click one in the picture, or press → .',
+            : 'No event is selected. Click one in the diagram, or press →.',
         ),
       );
       return;
@@ -65,7 +65,10 @@ export function mountStates(store: Store): void {
   });
 }
 
-/** One row a node, one column an index; colour and number tell the term, bold the committed, a frame the conflicts. */
+/**
+ * Renders the logs with one row per node and one column per index. Each cell shows the entry's
+ * term. Committed entries are bold, and conflicting entries are framed.
+ */
 function logStrip(logs: readonly HeldLog[], names: readonly string[]): HTMLElement {
   const last = Math.max(...logs.map(({ first, entries }) => first + entries.length - 1), 1);
   const first = Math.max(Math.min(...logs.map((log) => log.first)), last - SHOWN_ENTRIES + 1);
@@ -81,14 +84,14 @@ function logStrip(logs: readonly HeldLog[], names: readonly string[]): HTMLEleme
     h(
       'p',
       {},
-      `Logs: terms by index${hidden > 0 ? `, the last ${indexes.length} (${hidden} before are not drawn)` : ''}. `,
+      `Log terms by index${hidden > 0 ? `, last ${indexes.length} entries (${hidden} earlier entries omitted)` : ''}. `,
       conflicts.length > 0
         ? h(
             'strong',
             { class: 'bad', 'data-testid': 'conflict' },
-            `Index ${conflicts[0]!}${conflicts.length > 1 ? ` and ${conflicts.length - 1} more` : ''}: nodes hold different entries.`,
+            `The logs conflict at index ${conflicts[0]!}${conflicts.length > 1 ? ` and ${conflicts.length - 1} more` : ''}.`,
           )
-        : 'Where two nodes hold an entry at an index, it is the same.',
+        : 'The logs have no conflicting entries.',
     ),
     h(
       'table',
@@ -139,7 +142,7 @@ function logCell(log: HeldLog, index: number, conflicts: readonly number[]): HTM
     'td',
     {
       class: `term-${Number(term) % 6}${committed ? ' committed' : ' uncommitted'}${conflict ? ' conflict' : ''}`,
-      title: `index ${index}, term ${visible(entry)}${committed ? ', committed here' : ', not committed here'}${conflict ? ', other nodes hold another entry' : ''}`,
+      title: `index ${index}, term ${visible(entry)}${committed ? ', committed on this node' : ', not committed on this node'}${conflict ? ', conflicts with another node' : ''}`,
     },
     term,
   );

@@ -5,8 +5,9 @@ import { getCause } from '../model/stated-cause.ts';
 import { byId, h, replace, visible } from './dom.ts';
 
 /**
- * What the command line prints of the run, byte for byte: the element's text is that text. Operations and events that it
- * names are links to the picture. `difference`: what two runs differ in, which comes first then.
+ * Mounts the summary, which contains the exact text that the command line prints for the run.
+ * Operation numbers link to the diagram. `difference` replaces the headline when two runs are
+ * compared.
  */
 export function mountStory(store: Store, difference?: string): void {
   const element = byId('story-text');
@@ -21,13 +22,13 @@ export function mountStory(store: Store, difference?: string): void {
   });
 }
 
-/** The sentence, and below it how it comes about: the scenario's own words. */
+/** Mounts the headline, the cause, and the scenario's claim. */
 function mountHeadline(store: Store, head: RunHead, difference?: string): void {
   const { mood, sentence } = headlineOf(head);
   const headline = byId('headline');
   headline.className = mood;
   headline.textContent = visible(difference ?? sentence);
-  // Below the difference of two runs, it would read as the cause of that difference.
+  // Hide the cause when comparing runs, because it would read as the cause of their difference.
   const cause = difference === undefined ? getCause(head) : null;
   byId('cause').hidden = cause === null;
   byId('cause').textContent = visible(cause?.sentence ?? '');
@@ -39,12 +40,12 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
     head.source === '' ? null : h('span', { class: 'source' }, ` Source: ${visible(head.source)}`),
   );
   mountMoments(store, head);
-  // Without a claim, and without a run to rely on, the text is the explanation.
+  // Expand the details if the run did not pass, or if there is no claim that explains it.
   const { outcome } = head;
   (byId('findings') as HTMLDetailsElement).open = head.claim === '' || outcome !== 'passed';
 }
 
-/** The moments that the picture has flags for, under the same numbers. */
+/** Lists the key events, numbered like their flags in the diagram. */
 function mountMoments(store: Store, { moments = [] }: RunHead): void {
   const list = byId('moments');
   list.hidden = moments.length === 0;

@@ -2,7 +2,7 @@ import { fillTone, type Tone } from '../draw/tones.ts';
 import { prepareCanvas } from './canvas.ts';
 import { h } from './dom.ts';
 
-/** A small piece of a tone, drawn by what draws the lanes: the legend cannot differ from the picture. */
+/** Draws a legend sample with the same function as the lanes, so that the two always match. */
 export function toneSwatch(tone: Tone): HTMLElement {
   return swatch(22, 12, (context) => {
     fillTone(context, tone, 0, 0, 22, 12);

@@ -13,7 +13,10 @@ const TITLES: Readonly<Record<Tab, string>> = {
   campaign: 'Campaign',
 };
 
-/** The views below the picture, as tabs (WAI-ARIA tabs pattern: arrows move, one tab stop). `left`: tabs not offered. */
+/**
+ * Mounts the tabs below the diagram, except for `omitted`. They follow the WAI-ARIA tabs pattern:
+ * one tab stop, with arrow keys to switch.
+ */
 export function mountTabs(store: Store, left: readonly Tab[]): void {
   const offered = TABS.filter((tab) => !left.includes(tab));
   const buttons = offered.map((tab) =>

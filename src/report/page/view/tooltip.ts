@@ -3,7 +3,7 @@ import { visible } from './dom.ts';
 
 const MOST_CHARACTERS = 600;
 
-/** A few lines beside the pointer. */
+/** Shows a tooltip next to the pointer. */
 export function showTooltip(text: string, event: PointerEvent): void {
   const tooltip = byId('tooltip');
   const shown = visible(text);

@@ -7,7 +7,10 @@ const SIZE = { width: 420, height: 300 };
 const NODE = 20;
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** What isolation the history has, and the cycles that break it. */
+/**
+ * Mounts the Transactions tab: the result for each isolation level, and the cycles that violate
+ * them.
+ */
 export function mountTransactions(store: Store): void {
   const element = byId('panel-transactions');
   let drawn: unknown = null;
@@ -21,7 +24,7 @@ export function mountTransactions(store: Store): void {
         h(
           'p',
           { class: 'empty' },
-          'The operations of this history are no transactions (txn): there is no dependency graph to draw.',
+          'This history has no transactions (txn operations), so there is no dependency graph.',
         ),
       );
       return;
@@ -29,7 +32,7 @@ export function mountTransactions(store: Store): void {
     const { levels, cycles, others } = transactions;
     replace(
       element,
-      h('h3', {}, 'Isolation, level by level'),
+      h('h3', {}, 'Isolation levels'),
       h(
         'table',
         { class: 'levels' },
@@ -95,7 +98,7 @@ function cyclePicture(store: Store, { transactions, edges }: CycleData): SVGElem
     role: 'img',
   });
   const title = make('title', {});
-  title.textContent = `A cycle: ${edges.map(({ from, to, type }) => `#${transactions[from]!.operation} ${type} #${transactions[to]!.operation}`).join(', ')}`;
+  title.textContent = `Dependency cycle: ${edges.map(({ from, to, type }) => `#${transactions[from]!.operation} ${type} #${transactions[to]!.operation}`).join(', ')}`;
   svg.append(title);
   const places = onCircle(transactions.length, { x: SIZE.width / 2, y: SIZE.height / 2 }, 100);
   for (const { from, to, type, because } of edges) {

@@ -6,7 +6,7 @@ import { icon, type IconName } from './icon.ts';
 
 const PLAY_MS = 120;
 
-/** Steps, the slider over all events, where the cursor stands, and what is shown of what. */
+/** The playback toolbar: step buttons, an event slider, the cursor position, and zoom controls. */
 export class Transport {
   readonly #store: Store;
   readonly #slider: HTMLInputElement;
@@ -22,7 +22,7 @@ export class Transport {
       id: 'slider',
       min: 0,
       step: 1,
-      'aria-label': 'Event at the cursor',
+      'aria-label': 'Selected event',
       oninput: () => {
         const row = store.current.model.rowOfEvent(Number(this.#slider.value));
         if (row >= 0) store.moveTo(row);
@@ -31,14 +31,14 @@ export class Transport {
     this.#place = h('output', { id: 'place', 'data-testid': 'place' });
     this.#axis = h('button', {
       id: 'axis',
-      title: 'Axis (x)',
+      title: 'Switch axis (x)',
       onclick: () => {
         nextAxis(store);
       },
     });
     this.#repeats = h('button', {
       id: 'repeats',
-      title: 'Heartbeats, retries and polls (m)',
+      title: 'Show or hide heartbeats, retries and polls (m)',
       onclick: () => {
         store.set({ repeats: !store.state.repeats });
       },
@@ -71,20 +71,20 @@ export class Transport {
     );
     replace(
       byId('transport'),
-      button('backFar', 'Violation before (p)', () => nextViolation(store.current, cursor(), -1)),
-      button('back', 'Event before (←)', () => nextEvent(store.current, cursor(), -1)),
+      button('backFar', 'Previous violation (p)', () => nextViolation(store.current, cursor(), -1)),
+      button('back', 'Previous event (←)', () => nextEvent(store.current, cursor(), -1)),
       play,
       button('forward', 'Next event (→)', () => nextEvent(store.current, cursor(), 1)),
       button('forwardFar', 'Next violation (n)', () => nextViolation(store.current, cursor(), 1)),
-      button('faultBack', 'Fault edge before ([)', () => nextFault(store.current, cursor(), -1)),
-      button('faultForward', 'Next fault edge (])', () => nextFault(store.current, cursor(), 1)),
+      button('faultBack', 'Previous fault start or end ([)', () => nextFault(store.current, cursor(), -1)),
+      button('faultForward', 'Next fault start or end (])', () => nextFault(store.current, cursor(), 1)),
       this.#slider,
       this.#place,
       this.#axis,
       this.#repeats,
-      zoomButton('−', 'Farther (-)', '-', store),
-      zoomButton('+', 'Nearer (+)', '+', store),
-      zoomButton('Whole run', 'The whole run (0)', '0', store),
+      zoomButton('−', 'Zoom out (-)', '-', store),
+      zoomButton('+', 'Zoom in (+)', '+', store),
+      zoomButton('Whole run', 'Show the whole run (0)', '0', store),
     );
     store.listen(() => {
       this.#update();
@@ -99,16 +99,16 @@ export class Transport {
     this.#slider.min = '1';
     this.#slider.disabled = model.count === 0;
     this.#repeats.hidden = !this.#store.current.hasRepeats;
-    this.#repeats.textContent = repeats ? 'fold repeats' : 'draw repeats';
+    this.#repeats.textContent = repeats ? 'hide repeats' : 'show repeats';
     this.#axis.textContent = {
       time: 'axis: time',
-      folded: 'axis: time, idle folded',
-      rank: 'axis: event by event',
+      folded: 'axis: time, idle collapsed',
+      rank: 'axis: event order',
     }[axis];
     if (cursor < 0) {
       this.#slider.value = '1';
       this.#place.textContent =
-        model.count === 0 ? 'no events' : `${model.data.head.events} events, none chosen`;
+        model.count === 0 ? 'no events' : `${model.data.head.events} events, none selected`;
       return;
     }
     this.#slider.value = String(event[cursor]!);
@@ -127,7 +127,7 @@ export class Transport {
       replace(button, icon('play'));
       return;
     }
-    // Whoever asked for less motion steps by hand.
+    // Do not autoplay for users who prefer reduced motion.
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
     replace(button, icon('pause'));
     this.#playing = setInterval(() => {
@@ -153,7 +153,7 @@ function zoomButton(text: string, title: string, key: string, store: Store): HTM
   );
 }
 
-/** The zoom keys use none. */
+/** The zoom shortcuts do not call any of these actions. */
 const NO_ACTIONS = {
   help: () => undefined,
   closeHelp: () => false,
