@@ -3,6 +3,7 @@ import { isStoreModel } from '../../scenario/metrics/by-operation.ts';
 import { PLAIN, verdictSign, wrap } from '../text/format.ts';
 import { operationLines } from '../text/operation-lines.ts';
 import { shellWord } from '../reproduce-words.ts';
+import { formatVerdict } from '../text/verdict-text.ts';
 import { collectOperations } from './operation-data.ts';
 import { collectOrders, leftOut, modelData } from './order-data.ts';
 import type { NodeData, RunData } from './report-data.ts';
@@ -122,7 +123,7 @@ function textOf(
   { verdict, consistency, summary, because }: HistoryVerdict,
   core: readonly number[],
 ): string[] {
-  const head = `${verdictSign(PLAIN, verdict)} ${name} › ${consistency} ${verdict}   ${history.length} operations`;
+  const head = `${verdictSign(PLAIN, verdict)} ${name} › ${consistency} ${verdict === 'not judged' ? 'not checked' : formatVerdict(verdict)}   ${history.length} operations`;
   if (verdict === 'holds') return [head];
   const shown = core.slice(0, MAX_OPERATIONS).map((index) => history.operation(index));
   const rows = shown.length === 0 ? [] : ['', ...operationLines(shown, [])];

@@ -3,8 +3,17 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
 import { definitionOf } from '../../sim/faults/fault-kinds.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
-import { describeFault } from '../text/describe-fault.ts';
+import {
+  describeFaultBegun,
+  describeFaultExactly,
+  describeFault,
+  describeTotalEffect,
+} from '../text/describe-fault.ts';
+import { displayName } from '../../util/aliases.ts';
 import type { FaultData } from './report-data.ts';
+
+/** A fault's label in the diagram names its targets if there are at most this many. */
+const MAX_LABELED_TARGETS = 2;
 
 /** Returns each fault of the run's schedule with its actual start, end, targets and effect. */
 export function collectFaults({ schedule, faults, trace, scenario }: RunResult): FaultData[] {
@@ -16,10 +25,13 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
     const targets = (report?.targets ?? []).map((name) => names.indexOf(name));
     const begun = report !== undefined && report.startUs !== null;
     const links = edges.links.get(fault.id) ?? [];
+    const effect = report?.effect ?? 0;
     return {
       id: fault.id,
       kind: fault.action.kind,
-      text: describeFault(fault),
+      text: begun ? describeFaultBegun({ fault, targets: report.targets }) : describeFault(fault),
+      planned: describeFaultExactly(fault),
+      label: formatLabel(fault, report?.targets ?? []),
       startUs: begun ? report.startUs : null,
       endUs: begun ? report.endUs : null,
       startRow: edges.start.get(fault.id) ?? -1,
@@ -27,9 +39,15 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
       targets,
       links,
       sides: definitionOf(fault.action.kind).on === 'links' ? sidesOf(links, targets) : [],
-      effect: report?.effect ?? 0,
+      effect,
+      effectText: effect === 0 ? 'no effect' : describeTotalEffect(fault.action.kind, effect),
     };
   });
+}
+
+function formatLabel({ id, action }: Fault, targets: readonly string[]): string {
+  const names = targets.length <= MAX_LABELED_TARGETS ? targets.join(', ') : '';
+  return `${id} ${displayName(action.kind)} ${names}`.trimEnd();
 }
 
 interface Edges {

@@ -97,8 +97,12 @@ export interface PropertyData {
 export interface FaultData {
   readonly id: string;
   readonly kind: FaultKind;
-  /** A one-line description of the fault for display. */
+  /** A one-line description that names the nodes that the fault hit. */
   readonly text: string;
+  /** The fault as it was scheduled, without rounding, for comparing two schedules. */
+  readonly planned: string;
+  /** The short label in the diagram, such as `f1 kill n2`. */
+  readonly label: string;
   readonly startUs: number | null;
   /** Null if the fault lasted until the end of the run. */
   readonly endUs: number | null;
@@ -111,6 +115,8 @@ export interface FaultData {
   /** For a partition, the groups of nodes that could still communicate. Empty for other faults. */
   readonly sides: readonly (readonly number[])[];
   readonly effect: number;
+  /** The effect with its unit, such as `3 messages dropped`. */
+  readonly effectText: string;
 }
 
 export interface OperationData {

@@ -21,8 +21,8 @@ export function isMoment({ kind }: FaultData): boolean {
   return atOnce === true && takesDown !== true;
 }
 
-export function faultName({ id, kind, effect }: FaultData): string {
-  return `${id} ${kind}${effect > 0 ? '' : ' (no effect)'}`;
+export function faultName({ label, effect }: FaultData): string {
+  return `${label}${effect > 0 ? '' : ' (no effect)'}`;
 }
 
 /**

@@ -10,6 +10,12 @@ export interface Episode {
   readonly reason: string;
 }
 
+function formatCrashReason(reason: unknown): string {
+  // The trace stores a graceful shutdown under this text.
+  if (reason === 'asked to end') return 'SIGTERM';
+  return typeof reason === 'string' ? reason : 'crash';
+}
+
 export function episodesOf(model: RunModel): Episode[] {
   const { kind, node } = model.data.rows;
   const open = new Map<string, Episode>();
@@ -29,7 +35,7 @@ export function episodesOf(model: RunModel): Episode[] {
     if (kind[row] === Kind.CRASH) {
       end(row, 'paused');
       const reason = model.payload(row);
-      begin(row, 'down', typeof reason === 'string' ? reason : 'crash');
+      begin(row, 'down', formatCrashReason(reason));
     } else if (kind[row] === Kind.START) end(row, 'down');
     else if (kind[row] === Kind.PAUSE) begin(row, 'paused', 'paused');
     else if (kind[row] === Kind.RESUME) end(row, 'paused');

@@ -1,5 +1,7 @@
 import { asSentence } from '../../../util/text/plain-text.ts';
 import type { PropertyData, RunHead } from '../../html/report-data.ts';
+import { formatVerdict } from '../../text/verdict-text.ts';
+import { displayName } from '../../../util/aliases.ts';
 
 /** The overall status, used as a CSS class. `shown` is a violation that the scenario expects. */
 type Mood = 'holds' | 'shown' | 'broken' | 'unknown';
@@ -28,18 +30,22 @@ export function headlineOf(head: RunHead): Headline {
   if (head.outcome === 'failed') return { mood: 'broken', sign: '✗', badge: 'violated', sentence };
   if (head.outcome === 'inconclusive') {
     const isVacuous = head.properties.some(({ verdict }) => verdict === 'vacuous');
-    return { mood: 'unknown', sign: '?', badge: isVacuous ? 'vacuous' : 'inconclusive', sentence };
+    return {
+      mood: 'unknown',
+      sign: '?',
+      badge: isVacuous ? 'not exercised' : 'inconclusive',
+      sentence,
+    };
   }
-  if (told !== undefined)
-    return { mood: 'shown', sign: '✗', badge: 'expected failure', sentence };
+  if (told !== undefined) return { mood: 'shown', sign: '✗', badge: 'expected failure', sentence };
   return { mood: 'holds', sign: '✓', badge: 'passed', sentence: withoutViolation(head) };
 }
 
 function sentenceOf(told: PropertyData, head: RunHead): string {
   if (told.declared === 'violated' && told.verdict === 'holds')
-    return `${told.name} was expected to fail, but passed in this run.`;
+    return `${displayName(told.name)} was expected to fail, but passed in this run.`;
   const text = told.sentence.trim();
-  if (text === '') return `${told.name}: ${formatVerdict(told.verdict)}.`;
+  if (text === '') return `${displayName(told.name)}: ${formatVerdict(told.verdict)}.`;
   return asSentence(text, [
     ...head.nodes.map(({ name }) => name),
     ...head.faults.map(({ id }) => id),
@@ -52,6 +58,6 @@ function withoutViolation({ title, properties }: RunHead): string {
     ({ verdict, notJudged }) => verdict === 'holds' && notJudged === undefined,
   );
   return judged.length === 1
-    ? `${judged[0]!.name} passed.`
-    : `All ${judged.length} checks passed.`;
+    ? `${displayName(judged[0]!.name)} passed.`
+    : `All ${judged.length} properties passed.`;
 }

@@ -1,5 +1,8 @@
 import type { CampaignData, ReportData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
+import { describeTotalEffect } from '../../text/describe-fault.ts';
+import { formatFailureName, formatVerdict } from '../../text/verdict-text.ts';
+import { displayName } from '../../../util/aliases.ts';
 import { byId, h, replace, visible } from './dom.ts';
 
 /**
@@ -28,7 +31,7 @@ export function mountCampaign(
   }
   replace(
     element,
-    h('h3', {}, `Campaign: ${campaign.verdict}`),
+    h('h3', {}, `Campaign: ${formatVerdict(campaign.verdict)}`),
     h(
       'p',
       { class: 'totals', 'data-testid': 'totals' },
@@ -57,8 +60,12 @@ export function mountCampaign(
       { class: 'columns' },
       numbers(
         'Faults and their effects',
-        ['fault', 'scheduled', 'injected', 'had an effect', 'total effect'],
-        campaign.faults.map((row) => row.map(String)),
+        ['fault', 'scheduled', 'injected', 'effective', 'total effect'],
+        campaign.faults.map(([kind, scheduled, injected, effective, effect]) => [
+          displayName(kind),
+          ...[scheduled, injected, effective].map(String),
+          describeTotalEffect(kind, effect),
+        ]),
         (row) => row[3] === '0',
       ),
       numbers(
@@ -107,7 +114,7 @@ function bucketRow(
   return h(
     'tr',
     {},
-    h('td', {}, `✗ ${visible(bucket.signature)}`),
+    h('td', {}, `✗ ${visible(formatFailureName(bucket.signature, bucket.sentence))}`),
     h('td', {}, visible(bucket.scenario)),
     h('td', { class: 'number' }, String(bucket.count)),
     h('td', { class: 'number' }, visible(bucket.seed)),

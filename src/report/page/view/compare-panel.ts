@@ -1,6 +1,7 @@
 import type { ReportData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { alignRuns, type Pairing } from '../model/align-runs.ts';
+import { displayName } from '../../../util/aliases.ts';
 import { byId, foreign, h, replace, visible } from './dom.ts';
 
 const BEFORE = 6;
@@ -128,7 +129,13 @@ function figureDiff({ runs }: ReportData): HTMLElement | null {
         'tbody',
         {},
         ...rows.map(([name, inA, inB]) =>
-          h('tr', {}, h('th', { scope: 'row' }, name), h('td', {}, inA), h('td', {}, inB)),
+          h(
+            'tr',
+            {},
+            h('th', { scope: 'row' }, displayName(name)),
+            h('td', {}, inA),
+            h('td', {}, inB),
+          ),
         ),
       ),
     ),
@@ -137,7 +144,7 @@ function figureDiff({ runs }: ReportData): HTMLElement | null {
 
 /** Renders the faults that occur in only one of the runs. */
 function scheduleDiff({ runs }: ReportData): HTMLElement | null {
-  const [a, b] = runs.map(({ head }) => head.faults.map(({ text }) => text));
+  const [a, b] = runs.map(({ head }) => head.faults.map(({ planned }) => planned));
   const only = (list: readonly string[], other: readonly string[]): string[] =>
     list.filter((text) => !other.includes(text));
   const lines = [

@@ -42,7 +42,7 @@ function faultAt(scene: Scene, x: number, y: number): Hit | null {
     return {
       row: fault.startRow,
       operation: -1,
-      text: `${fault.text}\non ${on || 'nobody'}; effect ${fault.effect}`,
+      text: `${fault.text}\n${on || 'no matching node'}: ${fault.effectText}`,
     };
   }
   return null;

@@ -8,6 +8,8 @@ import { guessRelatedFault, faultOfLoss } from '../model/related-faults.ts';
 import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { operationText } from '../model/operation-index.ts';
+import { formatVerdict } from '../../text/verdict-text.ts';
+import { displayName } from '../../../util/aliases.ts';
 import { byId, clip, foreign, h, replace, visible } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 160;
@@ -80,12 +82,12 @@ export function mountInspector(store: Store): void {
   });
 }
 
-/** Lists the result of each check. */
+/** Lists the verdict of each property. */
 function propertyList(model: RunModel): HTMLElement[] {
   const { properties } = model.data.head;
   const signs = { holds: '✓', violated: '✗', inconclusive: '?', vacuous: '∅' };
   return [
-    h('h2', {}, `Checks (${properties.length})`),
+    h('h2', {}, `Properties (${properties.length})`),
     h(
       'ul',
       { class: 'properties', 'data-testid': 'properties' },
@@ -94,9 +96,13 @@ function propertyList(model: RunModel): HTMLElement[] {
           ? h(
               'li',
               { class: verdict === 'holds' ? '' : 'bad' },
-              `${signs[verdict]} ${name}${verdict === 'holds' ? '' : `: ${verdict}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
+              `${signs[verdict]} ${displayName(name)}${verdict === 'holds' ? '' : `: ${formatVerdict(verdict)}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
             )
-          : h('li', { class: 'not-judged' }, visible(`– ${name} not checked: ${notJudged}`)),
+          : h(
+              'li',
+              { class: 'not-judged' },
+              visible(`– ${displayName(name)} not checked: ${notJudged}`),
+            ),
       ),
     ),
   ];
@@ -147,9 +153,7 @@ function whyPart(store: Store, row: number): HTMLElement {
     'section',
     {},
     h('h3', {}, 'Causes'),
-    chain.length === 0
-      ? h('p', { class: 'empty' }, 'This event has no earlier cause.')
-      : null,
+    chain.length === 0 ? h('p', { class: 'empty' }, 'This event has no earlier cause.') : null,
     h(
       'ol',
       { class: 'chain', 'data-testid': 'why' },
@@ -261,7 +265,9 @@ function statePart(
       ? h(
           'p',
           { class: 'empty' },
-          names.length === 0 ? 'This node exposes no state.' : 'This event did not change the state.',
+          names.length === 0
+            ? 'This node exposes no state.'
+            : 'This event did not change the state.',
         )
       : h(
           'table',

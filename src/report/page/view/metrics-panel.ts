@@ -7,6 +7,7 @@ import { OKABE_ITO, readPalette } from '../draw/palette.ts';
 import { nameWidth } from '../draw/scene.ts';
 import { metricsOf, type Metrics } from '../model/metrics.ts';
 import type { FigureData } from '../../html/report-data.ts';
+import { displayName } from '../../../util/aliases.ts';
 import { byId, h, replace } from './dom.ts';
 
 const CHART_HEIGHT = 132;
@@ -41,7 +42,13 @@ function figureTable(figures: readonly FigureData[]): HTMLElement {
         'tbody',
         {},
         ...figures.map(({ name, value, sentence }) =>
-          h('tr', {}, h('th', { scope: 'row' }, name), h('td', {}, value), h('td', {}, sentence)),
+          h(
+            'tr',
+            {},
+            h('th', { scope: 'row' }, displayName(name)),
+            h('td', {}, value),
+            h('td', {}, sentence),
+          ),
         ),
       ),
     ),

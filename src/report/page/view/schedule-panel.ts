@@ -48,7 +48,9 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
                   'p',
                   {},
                   shrunk.sizes,
-                  shrunk.minimal ? '' : ' Shrinking ran out of budget, so a smaller schedule may exist.',
+                  shrunk.minimal
+                    ? ''
+                    : ' Shrinking ran out of budget, so a smaller schedule may exist.',
                 ),
                 h(
                   'table',
@@ -108,7 +110,7 @@ function faultTable(store: Store): HTMLElement {
     h(
       'tbody',
       {},
-      ...faults.map(({ text, startUs, endUs, targets, effect, startRow }) =>
+      ...faults.map(({ text, startUs, endUs, targets, effect, effectText, startRow }) =>
         h(
           'tr',
           {
@@ -119,13 +121,9 @@ function faultTable(store: Store): HTMLElement {
           },
           h('td', {}, visible(text)),
           h('td', { class: 'number' }, seconds(startUs, 'never')),
-          h(
-            'td',
-            { class: 'number' },
-            startUs === null ? '' : seconds(endUs, 'end of run'),
-          ),
+          h('td', { class: 'number' }, startUs === null ? '' : seconds(endUs, 'end of run')),
           h('td', {}, targets.map((node) => nodes[node]?.name ?? '').join(' ')),
-          h('td', { class: 'number' }, effect === 0 ? 'no effect' : String(effect)),
+          h('td', {}, effectText),
         ),
       ),
     ),

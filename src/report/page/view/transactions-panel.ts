@@ -1,6 +1,7 @@
 import type { CycleData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { arcBetween, onCircle } from '../layout/circle.ts';
+import { formatVerdict } from '../../text/verdict-text.ts';
 import { byId, h, replace, visible } from './dom.ts';
 
 const SIZE = { width: 420, height: 300 };
@@ -47,7 +48,7 @@ export function mountTransactions(store: Store): void {
               h(
                 'td',
                 {},
-                `${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '?'} ${verdict}`,
+                `${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '?'} ${verdict === 'not judged' ? 'not checked' : formatVerdict(verdict)}`,
               ),
               h('td', {}, visible(summary)),
             ),
