@@ -1,5 +1,6 @@
-// The benchmarks of `splitbrain bench`. They measure the product, and nothing in it depends on
-// them. `tools/docs` uses the comparisons of locks, stores and consensus protocols for its tables.
+// Overview: the benchmarks of `splitbrain bench`; no product code depends on them. `speed/` and
+// `checker/` measure throughput in real time. `locks/`, `stores/` and `consensus/` compare
+// protocols in simulated time, and `tools/docs` builds its tables from them.
 import { readFileSync } from 'node:fs';
 
 import { compileScenario } from '../scenario/compile/compile.ts';

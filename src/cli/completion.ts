@@ -1,13 +1,13 @@
-// Not a completion library: the script is derived from the commander program in a few functions.
+// Generating the scripts from the commander program takes only a few functions, so no completion
+// library is used.
 import type { Command } from 'commander';
 
-/** The shells that completion is written for. */
 export const SHELLS = ['bash', 'zsh', 'fish'] as const;
 export type Shell = (typeof SHELLS)[number];
 
-/** What can follow a command: its options with what they take, and the commands below it. */
+/** The options and subcommands that can follow a command. */
 interface Node {
-  /** `` for the program itself, `corpus add` for a command below a command. */
+  /** The full command, such as `corpus add`. It is empty for the program itself. */
   readonly path: string;
   readonly about: string;
   readonly options: readonly {
@@ -18,7 +18,7 @@ interface Node {
   readonly commands: readonly Node[];
 }
 
-/** A completion script, made from the commands as they are registered: it cannot be out of date. */
+/** Generates a completion script from the registered commands, so it cannot be out of date. */
 export function completionScript(program: Command, shell: Shell): string {
   const root = nodeOf(program, '');
   const nodes = [root, ...below(root)];
@@ -52,7 +52,9 @@ function wordsOf({ options, commands }: Node): string[] {
   ];
 }
 
-/** Runs and scenarios are asked of the command line itself, so that new ones are there at once. */
+/**
+ * The script calls `splitbrain list` for scenario names, so new scenarios are completed at once.
+ */
 const RUNS = 'last last-failed';
 const NAMES =
   'splitbrain list --json 2>/dev/null | sed -n \'s/.*"name": *"\\([^"]*\\)".*/\\1/p\' | sed \'p;s,.*/,,\' | sort -u';
@@ -96,13 +98,15 @@ complete -o filenames -F _splitbrain splitbrain
 `;
 }
 
-/** How a path looks when its last word has just been read: `corpus` + ` ` + `add`. */
+/**
+ * Formats a command path as the script's loop sees it: the parent path, a space, and the last word.
+ */
 function pathPattern(path: string): string {
   const words = path.split(' ');
   return `${words.slice(0, -1).join(' ')} ${words.at(-1)!}`;
 }
 
-/** zsh understands bash's functions. */
+/** Reuses the bash script through zsh's `bashcompinit`. */
 function zsh(nodes: readonly Node[]): string {
   return `#compdef splitbrain
 # splitbrain completion for zsh: eval "$(splitbrain completion zsh)"
@@ -142,7 +146,7 @@ function fish(nodes: readonly Node[]): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** One word of a shell. */
+/** Quotes text as a single shell word. */
 function quote(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }

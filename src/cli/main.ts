@@ -2,9 +2,10 @@ import { EXIT } from './io/exit-codes.ts';
 import type { Captured } from './io/output.ts';
 import { packageVersion } from '../report/package-version.ts';
 
-/** The command line. Sets the exit code; anything heavy is loaded only by the command that needs it. */
+/** The entry point of the command line. It sets the exit code and imports other modules lazily. */
 export async function main(args: readonly string[]): Promise<void> {
-  // Node's own codes for an uncaught exception (1) and a promise that never settles (13) would read as verdicts.
+  // Node's default code for an uncaught exception (1) or an unsettled promise (13) could be
+  // mistaken for a test result.
   process.exitCode = EXIT.internal;
   if (args.length === 1 && (args[0] === '--version' || args[0] === '-V')) {
     const { print } = await import('./io/output.ts');
@@ -24,8 +25,8 @@ export async function main(args: readonly string[]): Promise<void> {
 }
 
 /**
- * For tests: one command after the other in the caller's process, with its working folder and environment. Modules and services of
- * people's own would stay loaded for all later commands.
+ * Runs a command in this process, for tests. Calls must not overlap, and any user module that a
+ * command loads stays loaded.
  */
 export async function runInProcess(args: readonly string[]): Promise<Captured> {
   const { captured } = await import('./io/output.ts');
@@ -33,7 +34,7 @@ export async function runInProcess(args: readonly string[]): Promise<Captured> {
 }
 
 async function run(args: readonly string[]): Promise<number> {
-  // Simulated code reads local times, and every thread has the zone of its process.
+  // Simulated code can read local time. Worker threads inherit the time zone from the process.
   process.env['TZ'] = 'UTC';
   const { runProgram } = await import('./program.ts');
   return runProgram(args);

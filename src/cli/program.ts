@@ -1,3 +1,8 @@
+// Overview: The command line, built on commander. This file and `registration/` declare the
+// commands, and each handler in `commands/` is imported only when it runs, which keeps startup
+// fast. `inputs/` resolves arguments to scenarios and user code, `runs/` reads and writes run
+// folders, and `io/` handles output, signals and exit codes.
+
 import { Argument, Command, Option } from 'commander';
 
 import { CONSISTENCIES } from '../checker/consistency/lattice/consistency.ts';
@@ -10,12 +15,14 @@ import type { ListOptions } from './commands/list.ts';
 import type { SweepOptions } from './commands/sweep.ts';
 import type { RunCommandOptions } from './commands/run.ts';
 import { inHostTurn } from '../sim/engine/promise-jobs.ts';
+import { groupCommands, HELP_FOOTER, HELP_STYLE } from './help.ts';
 import { exitForError } from './io/exit-for-error.ts';
 import { checkFlagCombinations } from './inputs/flag-combinations.ts';
 import { EXIT } from './io/exit-codes.ts';
 import { print, tell } from './io/output.ts';
 import { addCampaignCommands } from './registration/campaign.ts';
 import {
+  aliasOption,
   jsonOption,
   seedOption,
   setOption,
@@ -44,44 +51,29 @@ export async function runProgram(args: readonly string[]): Promise<number> {
   }
 }
 
-const GLOBAL_EXAMPLES = `
-Examples:
-  $ splitbrain init ./server.js                      a first scenario of your service
-  $ splitbrain init                                  a first test of your own nodes
-  $ splitbrain list                                  what can be run
-  $ splitbrain run showcase                          one scenario, its verdict
-  $ splitbrain run 'raft/*' --json                   many, as data
-  $ splitbrain replay last-failed                    the same run again, hash verified
-  $ splitbrain show last-failed --why violation      what led to it
-  $ splitbrain fuzz default-faults --seeds 1000      many seeds, failures in buckets
-  $ splitbrain shrink last-failed                    the smallest story that still fails
-  $ splitbrain check history.jsonl --model register  judge any history
-
-Exit codes: 0 as declared, 1 violated, 2 inconclusive or vacuous, 3 not the recorded run, or non-deterministic,
-            4 no scenario or file of that name, 64 a mistake in the command or in a file, 70 internal error`;
-
 export function createProgram(setExit: SetExit): Command {
   const program = new Command('splitbrain')
     .description(
-      'Runs distributed protocols in a simulated world, breaks them from a seed, and judges what clients saw.',
+      'Deterministic simulation testing for distributed systems: inject faults, check the results, and reproduce any failure from its seed.',
     )
     .version(packageVersion(), '-V, --version')
-    .addHelpText('after', GLOBAL_EXAMPLES)
+    .configureHelp(HELP_STYLE)
+    .addHelpText('after', HELP_FOOTER)
     .addOption(
-      new Option('--protocol <file>', 'a TypeScript or JavaScript file that adds a protocol')
+      new Option('--protocol <file>', 'load a protocol from a TypeScript or JavaScript file')
         .argParser((file: string, before: readonly string[]) => [...before, file])
         .default([], 'none'),
     )
     .hook('preAction', async (_, command) => {
       checkFlagCombinations(command);
-      // It writes about a service's file, which must not be started here.
+      // `init` receives the entry file of a service, which must not be loaded here.
       if (command.name() === 'init') return;
-      // It adds up what was run elsewhere, and runs nothing.
+      // `merge` only combines results, so it needs none of the user's code.
       if (command.name() === 'merge') return;
       const runsCorpus = ['verify', 'prune'].includes(command.name());
       const args = runsCorpus ? [command.opts<{ readonly dir: string }>().dir] : command.args;
       const { protocol } = program.opts<{ readonly protocol: readonly string[] }>();
-      // It judges recorded histories: no scenario of one's own has a say in that.
+      // `check` reads recorded histories, so the user's scenarios are irrelevant to it.
       if (command.name() === 'check' && protocol.length === 0) return;
       const here = needsCode(OWN_SCENARIOS);
       if (protocol.length === 0 && !here && !args.some(mayMeanCode)) return;
@@ -99,7 +91,7 @@ export function createProgram(setExit: SetExit): Command {
         tell(text.trimEnd());
       },
     })
-    .showHelpAfterError('(splitbrain --help shows examples)');
+    .showHelpAfterError('(run `splitbrain --help` for usage and examples)');
   addInit(program);
   addRun(program, setExit);
   addReplay(program, setExit);
@@ -114,6 +106,7 @@ export function createProgram(setExit: SetExit): Command {
   addBench(program);
   addCampaignCommands(program, setExit);
   addCompletion(program);
+  groupCommands(program);
   for (const command of program.commands) command.exitOverride();
   return program;
 }
@@ -121,29 +114,29 @@ export function createProgram(setExit: SetExit): Command {
 function addRun(program: Command, setExit: SetExit): void {
   program
     .command('run')
-    .description('run scenarios, one run each, and print their verdicts')
-    .argument('<scenario...>', 'names, patterns (raft/*), files or folders')
+    .description('Run each scenario once and print the results of its checks.')
+    .argument('<scenario...>', 'scenario names, patterns (raft/*), files or folders')
     .addOption(seedOption())
     .addOption(setOption())
     .addOption(jsonOption())
-    .option('-v, --verbose', 'all properties and the story of the run')
-    .option('-q, --quiet', 'nothing for runs that end as declared')
+    .option('-v, --verbose', 'print every check and the timeline of the run')
+    .option('-q, --quiet', 'print nothing for runs that end as expected')
     .option(
       '--stop-at-violation',
-      'judge the history while it grows; end at the first wrong answer',
+      'check the history during the run and stop at the first violation',
     )
-    .option('--no-files', 'leave no files under .splitbrain/')
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-files', 'do not write files under .splitbrain/')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
 Examples:
   $ splitbrain run showcase
-  $ splitbrain run showcase --seed 7 -v          with the story of the run
+  $ splitbrain run showcase --seed 7 -v          # also print the timeline
   $ splitbrain run ./my-scenario.yaml --json
-  $ splitbrain run failover-async --set config.replicationDelay=10ms   what if?
-  $ splitbrain run 'raft/*'                      every Raft scenario`,
+  $ splitbrain run failover-async --set config.replicationDelay=10ms
+  $ splitbrain run 'raft/*'                      # every Raft scenario`,
     )
     .action(async (names: string[], options: RunCommandOptions) => {
       const { run } = await import('./commands/run.ts');
@@ -156,55 +149,69 @@ const MODEL_ROWS = MODEL_TABLE.map(({ name, rule }) => [name, rule]);
 function addCheck(program: Command, setExit: SetExit): void {
   program
     .command('check')
-    .description('check a recorded history of any system for consistency')
-    .argument('[history...]', 'files: JSON lines, Jepsen EDN, Porcupine logs; gzip too')
+    .description('Check a recorded history from any system for consistency.')
+    .argument(
+      '[history...]',
+      'history files: JSON lines, Jepsen EDN or Porcupine logs, optionally gzipped',
+    )
     .option(
       '-c, --consistency <model...>',
-      'all, or names of the list below (default: linearizable; of transactions serializable)',
+      'consistency levels from the list below, or all (default: linearizable, or serializable for transactions)',
     )
     .option(
       '-m, --model <type>',
-      'what is judged: a name of the list below, or a file with a specification of your own (default: told by the operations)',
+      'a model from the list below, or a file with a user-defined specification (default: detected from the operations)',
     )
     .option(
       '--format <format>',
-      'auto, jsonl, json, edn, jepsen-text, porcupine, porcupine-json or kv',
+      'input format: auto, jsonl, json, edn, jepsen-text, porcupine, porcupine-json or kv',
       'auto',
     )
     .option('--initial <value>', 'the state before the first operation, as JSON')
     .addOption(
-      new Option('--nil-read <meaning>', 'what a read of null saw').choices(['value', 'unknown']),
+      new Option(
+        '--nil-read <meaning>',
+        'whether a read of null saw the value null, or gives no information',
+      ).choices(['value', 'unknown']),
     )
     .addOption(
-      new Option('--cas-fail <meaning>', 'what a failed cas means').choices([
-        'no-effect',
-        'compare-failed',
-        'compare-if-said',
-      ]),
+      new Option(
+        '--cas-fail <meaning>',
+        'what a failed compare-and-set implies; compare-if-said assumes a mismatch only if the error mentions "compare"',
+      ).choices(['no-effect', 'compare-failed', 'compare-if-said']),
     )
-    .option('--independent', 'values are [key, value] pairs (default: told from the values)')
-    .option('--no-independent', 'a value that is a pair is one value')
-    .option('--allow-negative', 'the accounts of a bank may be below zero')
+    .option(
+      '--independent',
+      'treat values as [key, value] pairs (default: detected from the values)',
+    )
+    .option('--no-independent', 'treat a pair as a single value')
+    .option('--allow-negative', 'allow negative balances in the bank model')
     .addOption(
-      new Option('--order <by>', 'real-time order').choices(['line', 'time']).default('line'),
+      new Option('--order <by>', 'take the real-time order from line numbers or from timestamps')
+        .choices(['line', 'time'])
+        .default('line'),
     )
-    .option('--budget <configurations>', 'work before the verdict is inconclusive', wholeNumber)
-    .option('--witness', 'print an order that explains every answer')
+    .option(
+      '--budget <configurations>',
+      'maximum number of search states before the result is inconclusive',
+      wholeNumber,
+    )
+    .option('--witness', 'print a linearization that explains every response')
     .addOption(jsonOption())
     .addHelpText(
       'after',
       `
 Examples:
   $ splitbrain check history.jsonl --model cas-register
-  $ splitbrain check etcd_000.log                       (format and data type are recognised)
+  $ splitbrain check etcd_000.log                       # detects the format and the model
   $ splitbrain check knossos.edn --model cas-register --initial 0
   $ splitbrain check *.jsonl.gz --model kv --json
-  $ splitbrain check history.jsonl --model ./account.ts (a data type of your own)
+  $ splitbrain check history.jsonl --model ./account.ts # a user-defined model
 
 Models:
 ${formatTable(MODEL_ROWS, { indent: 2 }).join('\n')}
 
-Consistencies:
+Consistency levels:
 ${CONSISTENCIES.map((name) => `  ${name}`).join('\n')}`,
     )
     .action(async (files: string[], options: CheckCommandOptions) => {
@@ -218,21 +225,22 @@ function addList(program: Command): void {
   program
     .command('list')
     .description(
-      'list scenarios; with options: protocols, planted bugs, properties, figures, kinds of fault that a nemesis draws, presets',
+      'List scenarios. The options list protocols, planted bugs, properties, metrics, fault types or presets instead.',
     )
     .argument(
       '[pattern]',
-      'names that match, or words to find scenarios by, also in Chinese; of the other lists names, or a protocol',
+      'a name, a pattern, or search terms in English or Chinese; with an option, a name or a protocol',
     )
-    .option('--protocols', 'protocols, their config keys and operations')
-    .option('--bugs', 'planted bugs')
-    .option('--properties', 'properties a scenario can declare')
-    .option('--figures', 'what runs measure, for `require: figures:`')
-    .option('--nemesis', 'the profiles and words of a nemesis, which draws faults from the seed')
+    .option('--protocols', 'list protocols with their config keys and operations')
+    .option('--bugs', 'list planted bugs')
+    .option('--properties', 'list the properties that a scenario can check')
+    .option('--metrics', 'list the metrics that runs measure, for `require: metrics:`')
+    .addOption(aliasOption('--figures', '--metrics'))
     .option(
-      '--presets',
-      'products and servers that can be named, and what of each is not simulated',
+      '--nemesis',
+      'list the fault profiles and fault types of the nemesis (the random fault injector)',
     )
+    .option('--presets', 'list simulated servers and product presets, with their limitations')
     .addOption(jsonOption())
     .addHelpText(
       'after',
@@ -252,11 +260,13 @@ Examples:
 }
 
 function addScenario(program: Command, setExit: SetExit): void {
-  const scenario = program.command('scenario').description('work with scenario files');
+  const scenario = program
+    .command('scenario')
+    .description('Validate scenario files or print their JSON Schema.');
   scenario
     .command('validate')
-    .description('check scenario files without running them')
-    .argument('<scenario...>', 'files, folders, names or patterns')
+    .description('Check scenario files without running them.')
+    .argument('<scenario...>', 'scenario files, folders, names or patterns')
     .addHelpText(
       'after',
       `
@@ -270,7 +280,7 @@ Examples:
     });
   scenario
     .command('schema')
-    .description('print the JSON Schema of scenario files, for editors')
+    .description('Print the JSON Schema of scenario files, for editors.')
     .addHelpText('after', '\nExample:\n  $ splitbrain scenario schema > scenario.schema.json')
     .action(async () => {
       const { schema } = await import('./commands/scenario.ts');
@@ -283,7 +293,7 @@ function addDoctor(program: Command, setExit: SetExit): void {
   program
     .command('doctor')
     .description(
-      'check that equal seeds give equal runs, that leaks are found, and that services run on this Node.js release',
+      'Check that the same seed gives the same run, that non-determinism is detected, and that services run on this Node.js release.',
     )
     .addOption(jsonOption())
     .addHelpText('after', '\nExample:\n  $ splitbrain doctor')
@@ -296,18 +306,24 @@ function addDoctor(program: Command, setExit: SetExit): void {
 function addSweep(program: Command, setExit: SetExit): void {
   program
     .command('sweep')
-    .description('run one scenario with a key at several values, and say where figures change')
-    .argument('<scenario>', 'its name or file')
-    .requiredOption('--over <key=values>', 'as network.latency=1ms,10ms,100ms')
-    .requiredOption('--figure <name...>', 'what to compare; `list --figures` has the names')
-    .option('--seeds <n>', 'runs for each value; the median counts', wholeNumber, 5)
+    .description(
+      'Run a scenario with several values of one key, and show where the metrics change most.',
+    )
+    .argument('<scenario>', 'a scenario name or file')
+    .requiredOption(
+      '--over <key=values>',
+      'the key and its values, such as network.latency=1ms,10ms,100ms',
+    )
+    .requiredOption('--metric <name...>', 'metrics to compare (see `splitbrain list --metrics`)')
+    .addOption(aliasOption('--figure <name...>', '--metric'))
+    .option('--seeds <n>', 'runs per value; the median is reported', wholeNumber, 5)
     .addOption(setOption())
     .addOption(jsonOption())
     .addHelpText(
       'after',
       `
 Example:
-  $ splitbrain sweep inconsistency-window --over config.shipEvery=0s,20ms,100ms --figure window-max stale-reads-share`,
+  $ splitbrain sweep inconsistency-window --over config.shipEvery=0s,20ms,100ms --metric window-max stale-reads-share`,
     )
     .action(async (name: string, options: SweepOptions) => {
       const { sweep } = await import('./commands/sweep.ts');
@@ -318,7 +334,9 @@ Example:
 function addSelfcheck(program: Command, setExit: SetExit): void {
   program
     .command('selfcheck')
-    .description('compare simulated waiting times, losses and stale reads with their formulas')
+    .description(
+      'Compare simulated latencies, loss rates and stale reads with their theoretical values.',
+    )
     .addOption(jsonOption())
     .addHelpText('after', '\nExample:\n  $ splitbrain selfcheck')
     .action(async (options: { json?: boolean }) => {
@@ -330,14 +348,19 @@ function addSelfcheck(program: Command, setExit: SetExit): void {
 function addBench(program: Command): void {
   program
     .command('bench')
-    .description('run a benchmark: ratios within one process, or figures in virtual time')
+    .description(
+      'Run a benchmark. Results are ratios within one process, or measurements in simulated time.',
+    )
     .argument(
       '<bench>',
       'engine, raft, load, services, checker, campaign, shrink, consensus, locks, shootout or stores',
     )
     .addOption(jsonOption())
-    .option('--quick', 'a tenth of the work, for a first look')
-    .option('--histories <folder>', "with checker: also measure the folder's Jepsen etcd logs")
+    .option('--quick', 'do about a tenth of the work')
+    .option(
+      '--histories <folder>',
+      'checker only: also measure the Jepsen etcd logs in this folder',
+    )
     .addHelpText(
       'after',
       `
@@ -346,8 +369,8 @@ Examples:
   $ splitbrain bench raft --json
   $ splitbrain bench campaign
   $ splitbrain bench shrink --json
-  $ splitbrain bench shootout                # what each transaction scheme costs
-  $ splitbrain bench stores                  # which store keeps which level of consistency`,
+  $ splitbrain bench shootout                # the cost of each transaction scheme
+  $ splitbrain bench stores                  # the consistency levels that each store provides`,
     )
     .action(async (name: string, options: BenchOptions) => {
       const { bench } = await import('./commands/bench.ts');
@@ -358,8 +381,8 @@ Examples:
 function addCompletion(program: Command): void {
   program
     .command('completion')
-    .description('print a completion script for a shell')
-    .addArgument(new Argument('<shell>', 'which').choices(['bash', 'zsh', 'fish']))
+    .description('Print a shell completion script.')
+    .addArgument(new Argument('<shell>', 'the shell').choices(['bash', 'zsh', 'fish']))
     .addHelpText(
       'after',
       `

@@ -15,8 +15,9 @@ const MILLION = 1_000_000;
 const CLIENTS = 10;
 
 /**
- * `bench checker`: seconds to judge, and the highest resident memory, of each case in a fresh process. `quick` leaves out
- * the cases of a million operations. `logs` are files of Jepsen's etcd tests, which are measured together.
+ * Measures the checking time and peak resident memory of each case, in a fresh process. `quick`
+ * skips the cases with a million operations. `logs` are Jepsen etcd logs, which are measured
+ * together.
  */
 export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
   const metrics: Metrics = {};
@@ -63,7 +64,10 @@ function run<Result>(args: readonly string[]): Result {
   ) as Result;
 }
 
-/** A linearizable history of one register and busy clients, written in pieces: each operation takes effect at its end. */
+/**
+ * Streams a linearizable history of one register to a file. Each operation takes effect when it
+ * completes.
+ */
 function writeRegisterFile(path: string, operations: number): void {
   const fd = openSync(path, 'w');
   let value: number | null = null;

@@ -8,7 +8,10 @@ import { check } from '../../checker/check.ts';
 import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import { readHistory } from '../../history/formats/read-history.ts';
 
-/** What one case of `bench checker` measured, in a process of its own: memory is then its own, too. */
+/**
+ * The result of one case of `bench checker`. Each case has its own process, so that its memory use
+ * is isolated.
+ */
 export interface CheckerCaseResult {
   readonly verdict: string;
   readonly parseSeconds: number;
@@ -18,7 +21,7 @@ export interface CheckerCaseResult {
 
 const ETCD_ROUNDS = 5;
 
-/** Milliseconds to judge each of these logs once the code is warm: the best of a few rounds. */
+/** The time to check each log, as the best of several rounds so that the JIT is warm. */
 export interface EtcdResult {
   readonly milliseconds: readonly number[];
 }
@@ -65,7 +68,7 @@ async function measure(name: string, file: string | undefined): Promise<CheckerC
     verdict = report.verdicts.find((one) => one.verdict !== 'not judged')?.verdict ?? 'not judged';
   } else {
     const [found] = checkerBenchCases().filter((candidate) => candidate.name === name);
-    if (found === undefined) throw new RangeError(`no checker case is called ${name}`);
+    if (found === undefined) throw new RangeError(`unknown checker case ${name}`);
     const [result] = runCheckerBench([found], seconds);
     return {
       verdict: result!.verdict,
@@ -81,7 +84,7 @@ function maxResidentMib(): number {
   return process.resourceUsage().maxRSS / 1024;
 }
 
-// The entry of a child process: name and, for a case that begins with parsing, a file.
+// Entry point of the child process. The arguments are the case's name and its input files.
 const [, , name, ...files] = process.argv;
 if (name === 'objects')
   process.stdout.write(JSON.stringify([...objectGrowth(seconds, files.map(Number))]));

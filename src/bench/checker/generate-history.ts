@@ -1,24 +1,27 @@
 import { HistoryBuilder } from '../../history/history-builder.ts';
 import type { History } from '../../history/history.ts';
 
-/** What a generated history is like. All clients are always busy; half of the operations of a register are reads. */
+/**
+ * Options for a generated history. Every client is always busy, and half of a register's operations
+ * are reads.
+ */
 export interface GeneratedHistory {
   readonly kind: 'register' | 'cas';
   readonly operations: number;
   readonly clients: number;
-  /** Independent objects; 1 leaves the key out. */
+  /** Number of independent objects. With 1, operations have no key. */
   readonly keys: number;
-  /** Of 1000 writes, so many get no answer. */
+  /** Number of writes per 1,000 that get no response. */
   readonly crashedPerMille: number;
   /**
-   * Plant one read, at 98 % of the history, of a value whose overwriting was acknowledged before the read began; where
-   * values repeat that is the initial value.
+   * Inserts one stale read at 98% of the history. It returns a value that an acknowledged write had
+   * already overwritten, or the initial value if values repeat.
    */
   readonly staleRead: boolean;
   readonly seed: number;
 }
 
-/** A 32-bit generator of its own, so that the bench needs nothing of the simulator. */
+/** A local xorshift generator, which keeps this benchmark independent of the simulator. */
 function generator(seed: number): (below: number) => number {
   let state = (Math.imul(seed, 0x9e3779b1) ^ 0x5bd1e995) >>> 0 || 1;
   return (below) => {
@@ -38,9 +41,9 @@ interface Busy {
   readonly key: number;
   readonly value: number;
   readonly from: number;
-  /** A value that had been overwritten, and that acknowledged, before the operation began. */
+  /** A value whose overwrite was acknowledged before the operation began. */
   readonly overwritten: number | null | undefined;
-  /** The value of the latest write that had been acknowledged before the operation began. */
+  /** The value of the latest write that was acknowledged before the operation began. */
   readonly acknowledged: number | undefined;
   took: boolean;
   answer: number | null;
@@ -48,8 +51,8 @@ interface Busy {
 }
 
 /**
- * Generates a linearizable history: each operation takes effect at a random moment between invocation and answer; with
- * `staleRead`, one read tells what had been overwritten. The same options give the same history.
+ * Generates a linearizable history, in which each operation takes effect at a random time between
+ * its invocation and its response. The result depends only on the options.
  */
 export function generateHistory(options: GeneratedHistory): History {
   const draw = generator(options.seed);
@@ -94,7 +97,8 @@ export function generateHistory(options: GeneratedHistory): History {
     if (op.failed) builder.complete(op.process, 'fail', undefined, time, 'compare');
     else builder.complete(op.process, 'ok', op.kind === 'read' ? answer : undefined, time);
     if (op.kind !== 'read' && !op.failed) {
-      // What was acknowledged before this write began is overwritten for good, now that this one is acknowledged.
+      // This write is now acknowledged, so any value acknowledged before it began can no longer be
+      // read.
       overwritten[op.key] = options.kind === 'cas' ? null : op.acknowledged;
       acknowledged[op.key] = op.value;
     }

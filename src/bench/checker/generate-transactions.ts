@@ -1,20 +1,26 @@
 import { HistoryBuilder } from '../../history/history-builder.ts';
 import type { History } from '../../history/history.ts';
 
-/** What a generated history of transactions is like. All clients are always busy. */
+/** Options for a generated history of transactions. Every client is always busy. */
 export interface GeneratedTransactions {
   readonly kind: 'list-append' | 'rw-register';
   readonly transactions: number;
   readonly clients: number;
-  /** Keys in use at a time; a key is replaced by a new one after so many writes, so that lists stay short. */
+  /**
+   * Number of keys in use at once. A key is replaced after `writesPerKey` writes, so that lists
+   * stay short.
+   */
   readonly keys: number;
   readonly writesPerKey: number;
   /**
-   * Whether transactions take effect one by one, or read a snapshot and write when they end; there, of two that write one
-   * key at a time the second fails.
+   * `serial` runs transactions one at a time. `snapshots` uses snapshot isolation, in which the
+   * first committer wins.
    */
   readonly store: 'serial' | 'snapshots';
-  /** Plant, at 98 % of the history, one transaction that misses a write which had been acknowledged before it began. */
+  /**
+   * Inserts one transaction, at 98% of the history, that misses a write acknowledged before it
+   * began.
+   */
   readonly staleRead: boolean;
   readonly seed: number;
 }
@@ -24,25 +30,26 @@ type Step = [f: string, key: number, value: unknown];
 interface Busy {
   readonly process: number;
   readonly steps: Step[];
-  /** What its keys held that had been acknowledged when it began, before their last write. */
+  /** For each key that it reads, the contents before the latest acknowledged write. */
   readonly overwritten: ReadonlyMap<number, readonly number[]>;
   took: boolean;
-  /** With snapshots: how many versions each written key had. */
+  /** The number of versions that each written key had in the snapshot. */
   readonly versions: Map<number, number>;
 }
 
 const PLANTED_AT = 0.98;
 
 /**
- * Generates a history of transactions of one to four reads and writes. Each takes effect, or its snapshot, at a random
- * moment between invocation and answer. The same options give the same history.
+ * Generates a history of transactions with one to four reads and writes each. A transaction takes
+ * effect, or takes its snapshot, at a random time between invocation and response. The result
+ * depends only on the options.
  */
 export function generateTransactions(options: GeneratedTransactions): History {
   const draw = generator(options.seed);
   const serial = options.store === 'serial';
   const lists = options.kind === 'list-append';
   const builder = new HistoryBuilder();
-  /** Everything written to each key, and how much of that had been acknowledged. */
+  /** All values written to each key. `acknowledged` counts how many of them were acknowledged. */
   const state = new Map<number, number[]>();
   const acknowledged = new Map<number, number>();
   const slots = Array.from({ length: options.keys }, (_, key) => key);
@@ -119,7 +126,10 @@ export function generateTransactions(options: GeneratedTransactions): History {
     if (serial) install(running);
   }
 
-  /** False if another one wrote one of the keys since the transaction looked at them. */
+  /**
+   * Commits the writes. Returns false if another transaction wrote one of the keys after the
+   * snapshot.
+   */
   function install(running: Busy): boolean {
     for (const [key, count] of running.versions)
       if ((state.get(key)?.length ?? 0) > count) return false;
@@ -133,7 +143,7 @@ export function generateTransactions(options: GeneratedTransactions): History {
   }
 }
 
-/** A 32-bit generator of its own, so that the bench needs nothing of the simulator. */
+/** A local xorshift generator, which keeps this benchmark independent of the simulator. */
 function generator(seed: number): (below: number) => number {
   let state = (Math.imul(seed, 0x9e3779b1) ^ 0x5bd1e995) >>> 0 || 1;
   return (below) => {

@@ -6,12 +6,18 @@ import type { Consistency } from '../../checker/consistency/lattice/consistency.
 import { generateHistory } from './generate-history.ts';
 
 const CLIENTS = 5;
-/** A usual history, ten and a hundred times as long. */
+/** The length of a typical history, then 10 and 100 times that. */
 const SIZES = [1_000, 10_000, 100_000];
-/** Whole collections are read so often, whatever the length: what is read is part of the history's size. */
+/**
+ * The number of full reads of a collection is fixed, because their results add to the history's
+ * size.
+ */
 const READS = 20;
 
-/** One data type at work: what a client asks next, and what it is answered; `undefined`: it has to wait. */
+/**
+ * Generates the requests and responses of one data type. A response of `undefined` means that the
+ * request must wait.
+ */
 interface Worker {
   readonly ask: (turn: number, reads: boolean) => readonly [f: string, input: unknown];
   readonly answer: (
@@ -80,7 +86,10 @@ function collection(put: string): Worker {
   };
 }
 
-/** All clients are always busy; each request takes effect between call and answer. */
+/**
+ * Generates a history in which every client is always busy and each request takes effect before its
+ * response.
+ */
 function busyHistory(model: string, operations: number): History {
   const { ask, answer } = WORKERS[model]!();
   const builder = new HistoryBuilder();
@@ -100,7 +109,7 @@ function busyHistory(model: string, operations: number): History {
     } else if (one.told === undefined) {
       const told = answer(one.f, one.input, process);
       if (told !== undefined) one.told = told;
-      // The last ones may wait for a lock that nobody will release.
+      // The last requests may wait for a lock that is never released.
       else if (builder.length >= operations) open[process] = undefined;
     } else {
       builder.complete(process, 'ok', one.told.output);
@@ -110,7 +119,7 @@ function busyHistory(model: string, operations: number): History {
   return builder.build();
 }
 
-/** What is judged of registers beside linearizability. */
+/** The consistency levels, other than linearizability, that are measured on registers. */
 const MEMORY_MODELS: readonly Consistency[] = [
   'sequential',
   'causal-memory',
@@ -130,7 +139,10 @@ export interface Growth {
   readonly definite: boolean;
 }
 
-/** Judges each data type, and registers under each consistency, at three sizes. */
+/**
+ * Measures how the checking time grows with the history's length, for each data type and each
+ * consistency level.
+ */
 export function* objectGrowth(
   nowSeconds: () => number,
   sizes: readonly number[] = SIZES,

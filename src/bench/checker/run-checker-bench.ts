@@ -3,7 +3,6 @@ import type { Verdict } from '../../checker/verdict/verdict.ts';
 import { generateHistory } from './generate-history.ts';
 import type { GeneratedHistory } from './generate-history.ts';
 
-/** One measured case. */
 export interface BenchCase {
   readonly name: string;
   readonly generated: GeneratedHistory;
@@ -14,7 +13,7 @@ export interface BenchResult {
   readonly operations: number;
   readonly verdict: Verdict['verdict'];
   readonly procedure: string;
-  /** As the given clock says, without generating the history. */
+  /** Checking time only, without generating the history. */
   readonly seconds: number;
   readonly work: number;
   readonly coreSize: number;
@@ -40,7 +39,7 @@ function caseOf(name: string, more: Partial<GeneratedHistory>): BenchCase[] {
   ];
 }
 
-/** The cases that the project promises something about, each with and without a stale read near the end. */
+/** The cases with documented performance, each with and without a stale read near the end. */
 export function checkerBenchCases(): BenchCase[] {
   return [
     ...CLIENTS.flatMap((clients) => caseOf(`register-1m-c${clients}`, { clients })),
@@ -55,7 +54,7 @@ export function checkerBenchCases(): BenchCase[] {
   ];
 }
 
-/** Runs cases one after the other. `nowSeconds` is the caller's clock: this room has none. */
+/** Runs the cases in order, timing them with the caller's clock. */
 export function runCheckerBench(
   cases: readonly BenchCase[],
   nowSeconds: () => number,

@@ -2,20 +2,23 @@ import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import { ISOLATION_LEVELS } from '../../checker/transactions/isolation.ts';
 import { generateTransactions } from './generate-transactions.ts';
 
-/** Transactions of an everyday test run, and ten and a hundred times as many: time should grow alike. */
+/** The size of a typical test run, then 10 and 100 times that. The time should grow linearly. */
 const SIZES = [1_000, 10_000, 100_000];
 
 export interface TransactionBenchCase {
   readonly name: string;
   readonly transactions: number;
-  /** Judges a generated history; returns the verdict and the seconds by the caller's clock, without generating. */
+  /** Generates and checks a history. The returned time covers only the check. */
   readonly run: (nowSeconds: () => number) => {
     readonly verdict: string;
     readonly seconds: number;
   };
 }
 
-/** Every isolation level on lists with a stale read near the end, and on registers whose order of versions is open. */
+/**
+ * Covers every isolation level, on lists with a stale read near the end and on registers whose
+ * version order is unknown.
+ */
 export function transactionBenchCases(): TransactionBenchCase[] {
   return (['list-append', 'rw-register'] as const).flatMap((kind) =>
     ISOLATION_LEVELS.flatMap((level) =>

@@ -4,18 +4,20 @@ import { runScenario } from '../../scenario/run/run.ts';
 import type { World } from '../../scenario/run/world.ts';
 import { compileDocument, type ScenarioDocument } from '../../search/documents/document.ts';
 
-/** What one operation takes on a network without faults, when nothing else is asked. */
+/** The cost of one operation on an otherwise idle cluster without faults. */
 export interface OperationCost {
-  /** Between servers. */
+  /** Messages between servers. */
   readonly messages: number;
   readonly syncs: number;
-  /** One after the other, from the client's question to its answer. */
+  /** Sequential message delays between the client's request and the response. */
   readonly delays: number;
-  /** Syncs that the client waits for. */
+  /** Number of fsyncs that the client waits for. */
   readonly syncsAwaited: number;
 }
 
-/** By operation, and whether the client asked the leader or a follower, which hands the request on. */
+/**
+ * Costs by operation, and by whether the request went to the leader or was forwarded by a follower.
+ */
 export interface CalmCost {
   readonly writeAtLeader: OperationCost;
   readonly writeAtFollower: OperationCost;
@@ -27,7 +29,10 @@ const FIRST_MS = 1_000;
 const APART_MS = 200;
 type Step = NonNullable<ScenarioDocument['script']>[number];
 
-/** Each stays with the server that it happens to ask first. */
+/**
+ * Each client sticks to the first server that it picks, so many clients are needed to reach both
+ * roles.
+ */
 const CLIENTS = 12;
 const SEEDS = ['1', '2', '3'];
 
@@ -40,17 +45,19 @@ interface Seen {
   syncs: number;
 }
 
-/** One operation after the other, each alone: nothing is shared between them. */
+/** Runs one operation at a time, so that no message or fsync is shared between operations. */
 export function calmCost(protocol: string, servers: number): CalmCost {
   const quick = operations(protocol, servers, 0);
-  // The same with syncs that take as long as a message: what is longer now was spent on them.
+  // Repeat with fsyncs that take one message delay. The added latency then counts the fsyncs.
   const synced = operations(protocol, servers, DELAY_MS);
   const cost = (f: string, atLeader: boolean): OperationCost => {
     const [one, other] = [quick, synced].map((seen) =>
       seen.find((operation) => operation.f === f && (operation.asked === 0) === atLeader),
     );
     if (one === undefined || other === undefined)
-      throw new Error(`${protocol}: no client asked for a ${f} as wanted`);
+      throw new Error(
+        `${protocol}: no client sent a ${f} to ${atLeader ? 'the leader' : 'a follower'}`,
+      );
     const delays = Math.round(one.tookUs / 1_000 / DELAY_MS);
     return {
       messages: one.messages,
@@ -93,10 +100,10 @@ function calmDocument(protocol: string, servers: number, syncMs: number): Scenar
   const clients = Array.from({ length: CLIENTS }, (_, index) => index);
   return {
     name: `${protocol}-calm`,
-    title: `${protocol}: what an operation costs`,
+    title: `${protocol}: cost per operation`,
     protocol,
     topology: { servers, clients: CLIENTS },
-    // Heartbeats so rare that none is counted.
+    // Heartbeats are so rare that none is counted.
     config: {
       requests: 'forward',
       sessions: false,
@@ -113,7 +120,7 @@ function calmDocument(protocol: string, servers: number, syncMs: number): Scenar
   };
 }
 
-/** Counts from outside what each operation sets going. */
+/** Counts the messages and fsyncs that each operation causes. */
 function watch({ simulation, servers }: World, seen: Seen[]): void {
   const { observer } = simulation;
   const isServer = (node: NodeId): boolean => servers.includes(node);

@@ -2,11 +2,11 @@ import type { Metrics } from '../speed/engine-bench.ts';
 import { calmCost, type CalmCost } from './calm-cost.ts';
 import { leaderless, survives, type Leaderless } from './failures.ts';
 
-/** One protocol with so many servers. */
+/** The measurements of one protocol at one cluster size. */
 export interface ConsensusFigures {
   readonly protocol: string;
   readonly servers: number;
-  /** Servers that may be down while the others serve. */
+  /** Number of server failures that the cluster tolerates. */
   readonly survives: number;
   readonly cost: CalmCost;
   readonly leaderless: Leaderless;
@@ -15,7 +15,10 @@ export interface ConsensusFigures {
 const CONSENSUS_PROTOCOLS = ['raft', 'multi-paxos'] as const;
 const CLUSTER_SIZES = [3, 4, 5, 6, 7] as const;
 
-/** The same network, the same operations, the same seeds: virtual time and counts, equal on every machine. */
+/**
+ * Measures each protocol with the same network, operations and seeds. All results are counts or
+ * simulated times, so they are the same on every machine.
+ */
 export function compareConsensus(): readonly ConsensusFigures[] {
   return CLUSTER_SIZES.flatMap((servers) =>
     CONSENSUS_PROTOCOLS.map((protocol) => ({
@@ -28,7 +31,7 @@ export function compareConsensus(): readonly ConsensusFigures[] {
   );
 }
 
-/** `bench consensus`: the same as numbers by name. */
+/** Returns the comparison as named metrics, for `bench consensus`. */
 export function benchConsensus(): Metrics {
   return Object.fromEntries(
     compareConsensus().flatMap(({ protocol, servers, survives: down, cost, leaderless: gap }) =>

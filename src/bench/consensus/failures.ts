@@ -2,17 +2,20 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import { compileDocument, type ScenarioDocument } from '../../search/documents/document.ts';
 
-/** How long a cluster is without a leader after the leader has crashed. Times in virtual µs. */
+/** The simulated time that a cluster has no leader after its leader crashes. */
 export interface Leaderless {
   readonly medianUs: number;
-  /** 19 of 20 runs take at most so long. */
+  /** The 95th percentile. */
   readonly us95: number;
 }
 
 const RUNS = 100;
 const CRASH_MS = 1_000;
 
-/** The leader crashes, at another moment between two heartbeats in each run, and stays away. */
+/**
+ * Kills the leader permanently. In each run the crash falls at a different point between two
+ * heartbeats.
+ */
 export function leaderless(protocol: string, servers: number): Leaderless {
   const document: ScenarioDocument = {
     ...cluster(protocol, servers),
@@ -36,13 +39,14 @@ export function leaderless(protocol: string, servers: number): Leaderless {
       },
     });
     const nextUs = ledUs.find((us) => us > CRASH_MS * 1_000);
-    if (nextUs === undefined) throw new Error(`${protocol}: nobody led after the leader's crash`);
+    if (nextUs === undefined)
+      throw new Error(`${protocol}: no leader was elected after the leader crashed`);
     return nextUs - CRASH_MS * 1_000;
   }).sort((a, b) => a - b);
   return { medianUs: times[RUNS / 2]!, us95: times[Math.ceil(RUNS * 0.95) - 1]! };
 }
 
-/** How many servers may be down for good while the others still serve. */
+/** Returns how many servers can be down permanently while the cluster still serves writes. */
 export function survives(protocol: string, servers: number): number {
   let down = 0;
   while (down + 1 < servers && servesWithout(protocol, servers, down + 1)) down += 1;
@@ -64,7 +68,7 @@ function servesWithout(protocol: string, servers: number, down: number): boolean
 function cluster(protocol: string, servers: number): Omit<ScenarioDocument, 'duration'> {
   return {
     name: `${protocol}-failures`,
-    title: `${protocol}: what a cluster survives`,
+    title: `${protocol}: fault tolerance`,
     protocol,
     topology: { servers, clients: 1 },
     network: { latency: ['1ms', '10ms'] },

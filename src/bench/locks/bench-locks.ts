@@ -6,8 +6,9 @@ import { LOCK_FAULTS } from './lock-fault.ts';
 import { LOCK_SCHEMES } from './scheme.ts';
 
 /**
- * `bench locks`: what each lock scheme costs and, unless `quick`, how it fares under each fault: 1 for a notion that was
- * broken. All figures are of virtual time: the same on every machine. `docs/protocols/lock-comparison.md` has them as tables.
+ * Measures the cost of each lock scheme and, unless `quick` is set, its safety under each fault (1
+ * means violated). All results use simulated time, so they are the same on every machine.
+ * `docs/protocols/lock-comparison.md` shows them as tables.
  */
 export function benchLocks(quick: boolean): Metrics {
   const metrics: Metrics = {};

@@ -5,26 +5,29 @@ import { compileDocument, type ScenarioDocument } from '../../search/documents/d
 import { figureOf } from './judge-fault.ts';
 import type { LockScheme } from './scheme.ts';
 
-/** A bound that follows from the parameters, and what runs came to. Times in µs. */
+/** A time bound derived from a scheme's parameters, and the measured value. */
 export interface LockBound {
   readonly scheme: LockScheme;
-  /** What is bounded. */
+  /** A description of the bounded quantity. */
   readonly what: string;
-  /** The formula in words. */
+  /** The formula of the bound, as text. */
   readonly rule: string;
   readonly boundUs: number;
-  /** The greatest of all runs. */
+  /** The maximum over all runs. */
   readonly measuredUs: number;
 }
 
-/** Runs of each; the moment of the crash moves through the service's rhythm. */
+/**
+ * Runs per bound. Each crashes the holder at a different point in the service's tick or keepalive
+ * period.
+ */
 const RUNS = 8;
 
 function crashMs(scheme: LockScheme, run: number): number {
   return Math.floor((scheme.rhythmUs * run) / RUNS / 1_000);
 }
 
-/** From the crash of a holder to the next grant. */
+/** Measures the time from a holder's crash to the next grant. */
 export function nextGrantBound(scheme: LockScheme): LockBound {
   let measuredUs = 0;
   for (let run = 0; run < RUNS; run += 1) {
@@ -32,7 +35,7 @@ export function nextGrantBound(scheme: LockScheme): LockBound {
     const [held, next] = result.world.lockTimeline()!.holds;
     const crashUs = result.faults.find(({ id }) => id === 'dies')!.startUs!;
     if (held === undefined || next === undefined || next.fromUs < crashUs)
-      throw new Error(`${scheme.id}: nobody got the lock after the holder's crash`);
+      throw new Error(`${scheme.id}: no client acquired the lock after the holder crashed`);
     measuredUs = Math.max(measuredUs, next.fromUs - crashUs);
   }
   return {
@@ -44,7 +47,10 @@ export function nextGrantBound(scheme: LockScheme): LockBound {
   };
 }
 
-/** Of schemes on Redis: how long what a dead client left behind lives on, and how late a server notices. */
+/**
+ * Measures how long a crashed client's keys stay in Redis, and how late Redis removes an expired
+ * key.
+ */
 function redisBounds(scheme: LockScheme): LockBound[] {
   const runs = Array.from({ length: RUNS }, (_, run) =>
     runOf(crashDocument(scheme, crashMs(scheme, run)), run),
@@ -53,14 +59,14 @@ function redisBounds(scheme: LockScheme): LockBound[] {
   return [
     {
       scheme,
-      what: 'life of a copy that nobody owns any more',
+      what: 'lifetime of an orphaned lock key',
       rule: 'ttl + active expiry',
       boundUs: 10_100_000,
       measuredUs: greatest('orphan-life-max'),
     },
     {
       scheme,
-      what: 'a key is stored after its time is over',
+      what: 'delay in removing an expired key',
       rule: 'active expiry',
       boundUs: 100_000,
       measuredUs: greatest('late-expiry-max'),
@@ -76,7 +82,7 @@ function runOf(document: ScenarioDocument, run: number): RunResult {
 function crashDocument(scheme: LockScheme, afterMs: number): ScenarioDocument {
   return {
     name: `${scheme.id}-holder-crash`,
-    title: `${scheme.title}: the holder dies`,
+    title: `${scheme.title}: the holder crashes`,
     protocol: scheme.protocol,
     topology: { servers: [...scheme.servers, 'store'], clients: 2 },
     config: { ...scheme.config, holds: { c1: '9s' }, hold: '100ms' },
@@ -100,9 +106,10 @@ function crashDocument(scheme: LockScheme, afterMs: number): ScenarioDocument {
   };
 }
 
-/** Every bound that is known of a scheme, measured. */
+/** Measures every known bound of a scheme. */
 export function boundsOf(scheme: LockScheme): LockBound[] {
-  // Contenders that listen ask at the very end of the lock's life: it is noticed before the active cycle comes round.
+  // Subscribed waiters retry as soon as the lock expires, so Redis removes the key before its
+  // active expiry cycle does.
   const expires = scheme.protocol === 'redlock' && scheme.config['wait'] !== 'notify';
   const own = expires ? redisBounds(scheme) : [];
   return [nextGrantBound(scheme), ...own];

@@ -5,7 +5,7 @@ import type { World } from '../../scenario/run/world.ts';
 import { compileDocument, type ScenarioDocument } from '../../search/documents/document.ts';
 import type { LockScheme } from './scheme.ts';
 
-/** What a lock costs under one workload, per grant where it says so. Times in virtual µs. */
+/** The cost of a lock scheme under one workload, in simulated time. */
 export interface LockCost {
   readonly scheme: LockScheme;
   readonly grants: number;
@@ -13,15 +13,18 @@ export interface LockCost {
   readonly syncsPerGrant: number;
   readonly waitMedianUs: number;
   readonly wait99Us: number;
-  /** Jain's fairness index of all waiting times: 1 when all wait equally long, towards 0 when few wait for all. */
+  /**
+   * Jain's fairness index of the waiting times. It is 1 if all are equal, and approaches 0 if a few
+   * dominate.
+   */
   readonly evenness: number;
-  /** Most later askers that got a lock before somebody who waited for it. */
+  /** The maximum number of later requests that were granted before a waiting one. */
   readonly overtakes: number;
 }
 
 const CLIENTS = 50;
 const KEYS = 10;
-/** Sessions and leaders stand by then. */
+/** Sessions are open and leaders are elected by this time. */
 const FROM_US = 3_000_000;
 const SEED = '1';
 
@@ -31,7 +34,10 @@ interface Wait {
   readonly grantedUs: number;
 }
 
-/** Runs the workload: 50 clients, 10 locks, healthy network. Messages and syncs of the protected resource are not counted. */
+/**
+ * Runs 50 clients on 10 locks without faults. The protected resource's messages and fsyncs are not
+ * counted.
+ */
 export function lockCost(scheme: LockScheme): LockCost {
   const document = costDocument(scheme);
   const scenario = compileDocument({ document, file: 'cost.yaml', protocols: PROTOCOLS });
@@ -59,7 +65,7 @@ export function lockCost(scheme: LockScheme): LockCost {
 function costDocument(scheme: LockScheme): ScenarioDocument {
   return {
     name: `${scheme.id}-cost`,
-    title: `${scheme.title}: what a lock costs`,
+    title: `${scheme.title}: cost per lock`,
     protocol: scheme.protocol,
     topology: { servers: [...scheme.servers, 'store'], clients: CLIENTS },
     config: { ...scheme.config, hold: ['5ms', '20ms'] },
@@ -71,7 +77,7 @@ function costDocument(scheme: LockScheme): ScenarioDocument {
   };
 }
 
-/** Counts what the lock service does, from outside. */
+/** Counts the messages and fsyncs of the lock service. */
 function countUse({ simulation, servers }: World, used: { messages: number; syncs: number }): void {
   const store = servers.at(-1)!;
   const { observer } = simulation;
@@ -88,7 +94,7 @@ function countUse({ simulation, servers }: World, used: { messages: number; sync
   };
 }
 
-/** Every lock that was had, with when it had been asked for. */
+/** Lists each grant with the time at which it was requested. */
 function waitsOf({ world, history, scenario }: RunResult): readonly Wait[] {
   const asked = new Map<number, number[]>();
   for (let index = 0; index < history.length; index += 1) {

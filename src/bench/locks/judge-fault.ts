@@ -5,30 +5,36 @@ import { compileDocument, type ScenarioDocument } from '../../search/documents/d
 import { SCRIPT, type LockFault } from './lock-fault.ts';
 import type { LockScheme } from './scheme.ts';
 
-/** The three notions of holding a lock. */
+/**
+ * The three senses of mutual exclusion: in the service's grants, in the clients' beliefs, and in
+ * the effects on the resource.
+ */
 export const NOTIONS = ['grant', 'belief', 'effect'] as const;
 export type Notion = (typeof NOTIONS)[number];
 
-/** What one run showed. */
+/** The safety violations in one run. */
 interface Damage {
   readonly broken: Readonly<Record<Notion, boolean>>;
-  /** Longest time that somebody believed after the service had ended its grant, µs. */
+  /** The longest time that a client believed it held the lock after its grant had ended. */
   readonly overrunUs: number;
 }
 
-/** One cell of the table: a scheme under a fault. */
+/** One cell of the comparison table: a lock scheme under a fault. */
 export interface Cell extends Damage {
   readonly scheme: LockScheme;
   readonly fault: LockFault;
-  /** The smallest severity that breaks a notion; null: none up to the greatest. Equal to 0 where there is no severity. */
+  /**
+   * The smallest severity that violates each notion, or null if none does. It is 0 for a violating
+   * fault that has no severity.
+   */
   readonly smallest: Readonly<Record<Notion, number | null>>;
 }
 
-/** Search ends when it knows the smallest severity this well: 1 ms, a hundredth of a per cent. */
+/** The precision of the search for the smallest severity: 1 ms or 0.01%. */
 const RESOLUTION = { us: 1_000, ppm: 100 } as const;
 const SEED = '1';
 
-/** Judges a scheme under a fault, and searches for the smallest fault that breaks each notion. */
+/** Runs a scheme under a fault, and finds the smallest severity that violates each notion. */
 export function judgeFault(scheme: LockScheme, fault: LockFault): Cell {
   const known = new Map<number, Damage>();
   const at = (severity: number): Damage => {
@@ -45,7 +51,9 @@ export function judgeFault(scheme: LockScheme, fault: LockFault): Cell {
   return { scheme, fault, smallest, ...at(fault.shown) };
 }
 
-/** Bisection: what a fault breaks, a greater one of its kind breaks too. */
+/**
+ * Uses binary search, which assumes that a more severe fault violates whatever a milder one does.
+ */
 function smallestThat(
   { unit, most }: LockFault,
   breaks: (severity: number) => boolean,
@@ -75,10 +83,10 @@ function damageOf(result: RunResult): Damage {
   };
 }
 
-/** @throws Error when the protocol does not measure it. */
+/** @throws Error if the protocol does not measure this metric. */
 export function figureOf({ figures, scenario }: RunResult, name: string): number {
   const figure = figures.find((one) => one.name === name);
-  if (figure === undefined) throw new Error(`${scenario.protocol.name} has no figure "${name}"`);
+  if (figure === undefined) throw new Error(`${scenario.protocol.name} has no metric "${name}"`);
   return figure.value;
 }
 
@@ -92,7 +100,10 @@ function runUnder(scheme: LockScheme, fault: LockFault, severity: number): RunRe
   return runScenario(scenario, { seed: SEED });
 }
 
-/** The scenario of one cell; written as a file it can be run, shown and shrunk. */
+/**
+ * Builds the scenario of one cell. Written to a file, it can be run, shown and shrunk like any
+ * other.
+ */
 function faultDocument(scheme: LockScheme, fault: LockFault, severity: number): ScenarioDocument {
   const bite = severity === 0 && fault.unit !== null ? [] : fault.faults(scheme, severity);
   return {
@@ -107,7 +118,7 @@ function faultDocument(scheme: LockScheme, fault: LockFault, severity: number): 
     liveness: 'none',
     script: [...(fault.script ?? SCRIPT)],
     faults: [...scheme.handicap, ...bite].map((entry) => ({ ...entry, mayMiss: true })),
-    // Everything may be violated, and the run goes on to show the rest.
+    // Expecting every violation keeps the run going after the first one.
     properties: Object.fromEntries(
       PROTOCOLS[scheme.protocol]!.invariants.map(({ name }) => [name, 'violated' as const]),
     ),

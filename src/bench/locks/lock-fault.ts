@@ -2,33 +2,35 @@ import type { FaultEntry, StepEntry } from '../../scenario/spec/schema.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
 import type { LockScheme } from './scheme.ts';
 
-/** How bad a fault is: a length in µs, or a drift in parts per million. */
+/** The unit of a fault's severity: a duration in µs, or a clock drift in parts per million. */
 type Unit = 'us' | 'ppm';
 
-/** A way to hurt a lock, with a severity that can be searched; or, without a unit, as it is. */
+/** A fault that threatens a lock. If it has a unit, its severity can be varied. */
 export interface LockFault {
   readonly id: string;
-  /** With `…` where the severity stands. */
+  /** A description, with `…` as the placeholder for the severity. */
   readonly title: string;
   readonly unit: Unit | null;
-  /** The greatest severity that is searched. */
+  /** The upper limit of the search. */
   readonly most: number;
-  /** The severity of the table's verdicts. */
+  /** The severity at which the table reports results. */
   readonly shown: number;
   readonly faults: (scheme: LockScheme, severity: number) => readonly FaultEntry[];
-  /** How long the holder works, and whether it looks at its lease before it writes. */
+  /** Configures how long the holder works, and whether it checks its lease before writing. */
   readonly config: (scheme: LockScheme) => Readonly<Record<string, unknown>>;
-  /** What is asked, where it is not {@link SCRIPT}. */
+  /** The client operations. Defaults to {@link SCRIPT}. */
   readonly script?: readonly StepEntry[];
 }
 
 const HOLD = { check: 'none', holds: { c1: '1s' }, hold: '100ms' };
-/** What is asked: c1 holds, c2 contends. */
+/** c1 takes the lock, and c2 then contends for it. */
 export const SCRIPT: readonly StepEntry[] = [
   { id: 'a', at: '2s', client: 'c1', do: 'increment', key: 'x' },
   { id: 'b', at: '3s', client: 'c2', do: 'increment', key: 'x' },
 ];
-/** Redis forces the first write of a second at once; here that is another lock's. */
+/**
+ * Redis fsyncs the first write in each second immediately, so this script takes another lock first.
+ */
 const SECOND_OF_ITS_SECOND: readonly StepEntry[] = [
   { id: 'first', at: '2s', client: 'c2', do: 'increment', key: 'y' },
   ...SCRIPT.map((step) => (step.id === 'a' ? { ...step, at: '2200ms' } : step)),
@@ -39,10 +41,10 @@ const LONGEST_US = 60_000_000;
 const SHOWN_US = 15_000_000;
 const DRIFT_PPM = 900_000;
 
-/** The lock servers' names, for faults of all of them. */
+/** Targets all lock servers. */
 const all = ({ servers }: LockScheme): string[] => [...servers];
 
-/** The network keeps the holder's write for that long. */
+/** Delays the holder's write in the network. */
 const slowWrite = (us: number): FaultEntry => ({
   id: 'slow-packet',
   at: '0s',
@@ -74,7 +76,7 @@ export const LOCK_FAULTS: readonly LockFault[] = [
   },
   {
     id: 'pause-after-check',
-    title: 'the holder is paused for … between looking at its lease and writing',
+    title: 'the holder is paused for … between checking its lease and writing',
     unit: 'us',
     most: LONGEST_US,
     shown: SHOWN_US,
@@ -92,7 +94,7 @@ export const LOCK_FAULTS: readonly LockFault[] = [
   },
   {
     id: 'delayed-write',
-    title: 'the network keeps the write for …',
+    title: 'the network delays the write by …',
     unit: 'us',
     most: LONGEST_US,
     shown: SHOWN_US,
@@ -101,7 +103,7 @@ export const LOCK_FAULTS: readonly LockFault[] = [
   },
   {
     id: 'delayed-write-of-the-dead',
-    title: 'the holder dies after it has written; the network keeps the write for …',
+    title: 'the holder crashes after sending its write, which the network delays by …',
     unit: 'us',
     most: LONGEST_US,
     shown: SHOWN_US,
@@ -194,7 +196,7 @@ export const LOCK_FAULTS: readonly LockFault[] = [
   },
   {
     id: 'server-kill',
-    title: 'a lock server is killed 3 ms after the grant and comes back',
+    title: 'a lock server is killed 3 ms after the grant and restarts',
     unit: null,
     most: 0,
     shown: 0,
@@ -206,7 +208,7 @@ export const LOCK_FAULTS: readonly LockFault[] = [
   {
     id: 'lazy-disk-power-loss',
     title:
-      'a lock server loses power 300 ms after the grant, not the first of its second; where it is a choice, it forces its disk once a second',
+      'a lock server loses power 300 ms after a grant that was not the first write in that second; if configurable, it fsyncs once per second',
     unit: null,
     most: 0,
     shown: 0,
@@ -225,7 +227,7 @@ export const LOCK_FAULTS: readonly LockFault[] = [
   },
   {
     id: 'disk-loss',
-    title: 'a lock server loses its disk 300 ms after the grant and comes back empty',
+    title: 'a lock server loses its disk 300 ms after the grant and restarts empty',
     unit: null,
     most: 0,
     shown: 0,

@@ -1,36 +1,48 @@
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 
-/** A way to lock, set up so that schemes can be compared: one lease length, one protected resource, named `store`. */
+/**
+ * A lock implementation, configured for comparison. All schemes have the same lease length and one
+ * protected resource, named `store`.
+ */
 export interface LockScheme {
   readonly id: string;
   readonly title: string;
   readonly protocol: string;
-  /** The lock servers; the resource comes after them. */
+  /** The lock servers, without the protected resource. */
   readonly servers: readonly string[];
   readonly config: Readonly<Record<string, unknown>>;
   readonly network: NonNullable<ScenarioDocument['network']>;
-  /** The lock server that a fault of one server hits: the worst of them. */
+  /** The target of single-server faults: the server whose failure does the most harm. */
   readonly worst: string;
   /**
-   * Faults that bring about the worst lawful state before the fault under test: RedLock's holder has a bare majority,
-   * which the worst server belongs to.
+   * Faults that set up the worst legal state before the fault under test. For RedLock, the holder
+   * gets a bare majority that includes the `worst` server.
    */
   readonly handicap: NonNullable<ScenarioDocument['faults']>;
-  /** Whether a server may be told to keep its data less safely than always: Redis' `appendfsync everysec`. */
+  /**
+   * Settings that fsync less often, such as Redis's `appendfsync everysec`, or null if the scheme
+   * has none.
+   */
   readonly lazyDisk: Readonly<Record<string, unknown>> | null;
-  /** The service's own rhythm (ticks, keepalives): where in it a holder dies decides how long the next one waits. */
+  /**
+   * The period of the service's ticks or keepalives. The next client's wait depends on when in this
+   * period the holder crashes.
+   */
   readonly rhythmUs: number;
-  /** After a holder's crash: the longest that the next contender can wait for the lock, µs, derived from the parameters. */
+  /**
+   * The upper bound on the next client's wait after the holder crashes, derived from the
+   * parameters.
+   */
   readonly nextGrantUs: number;
-  /** Written beside the figure. */
+  /** The formula of `nextGrantUs`, as text. */
   readonly nextGrantRule: string;
 }
 
-/** One lease for all: the time to live of a key, the timeout of a session. */
+/** All schemes use this as their key TTL or session timeout. */
 const LEASE = '10s';
 const LEASE_US = 10_000_000;
 const RETRY_US = 300_000;
-/** Of a round trip, with room for what a server has to do: the network of {@link LATENCY}. */
+/** A round trip at {@link LATENCY}, plus an allowance for the server's work. */
 const ROUND_TRIP_US = 20_000;
 const TICK_US = 2_000_000;
 
@@ -56,7 +68,7 @@ const etcd = {
   worst: 'leader',
   handicap: [],
   lazyDisk: null,
-  // A lease is kept alive at every third of its time.
+  // The client renews its lease after each third of the TTL.
   rhythmUs: Math.ceil(LEASE_US / 3),
   nextGrantUs: LEASE_US + EXPIRY_CHECK_US + ROUND_TRIP_US,
   nextGrantRule: 'lease ttl + expiry check + round trip',
@@ -92,7 +104,6 @@ const redlock = {
   handicap: bareMajority,
 };
 
-/** All ways to lock that are compared; a new one is one more entry. */
 export const LOCK_SCHEMES: readonly LockScheme[] = [
   {
     ...oneRedis,
@@ -103,7 +114,7 @@ export const LOCK_SCHEMES: readonly LockScheme[] = [
   {
     ...oneRedis,
     id: 'installed-redis',
-    title: 'one Redis server as installed',
+    title: 'one Redis server with default settings',
     config: { ttl: LEASE, retryCount: -1, allowEven: true },
     lazyDisk: null,
   },
@@ -111,7 +122,7 @@ export const LOCK_SCHEMES: readonly LockScheme[] = [
     ...oneRedis,
     ...notifiedRule,
     id: 'notified-redis',
-    title: 'one Redis server that tells of releases',
+    title: 'one Redis server with release notifications',
     config: { ...patience, allowEven: true, wait: 'notify' },
   },
   {
@@ -167,7 +178,8 @@ export const LOCK_SCHEMES: readonly LockScheme[] = [
     id: 'etcd-delay',
     title: 'etcd lease with lock-delay of 5 s',
     config: { ttl: LEASE, expiryCheck: '500ms', lockDelay: '5s' },
-    // The leader looks twice: whether the lease has ended, and whether the lock-delay that began then has.
+    // The leader polls twice: once for the end of the lease, and once for the end of the
+    // lock-delay.
     nextGrantUs: LEASE_US + LOCK_DELAY_US + 2 * EXPIRY_CHECK_US + ROUND_TRIP_US,
     nextGrantRule: 'lease ttl + lock-delay + two expiry checks + round trip',
   },

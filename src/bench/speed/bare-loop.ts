@@ -15,15 +15,15 @@ interface PendingEvent {
   readonly order: number;
   readonly from: number;
   readonly to: number;
-  /** Null for a resend timer of `channel`, set when `sequence` was sent. */
+  /** Null for the resend timer of `channel`, which was set when `sequence` was sent. */
   readonly message: Ping | null;
   readonly channel: number;
   readonly sequence: number;
 }
 
 /**
- * The work written by hand as one would for this job alone: a typed-array heap, message objects, one switch; no nodes,
- * links, faults, trace or hash. It is the yardstick of `bench engine`.
+ * The baseline of `bench engine`: the ping workload as a hand-written loop over a typed-array heap,
+ * without nodes, links, faults, trace or hash.
  */
 export function runBareLoop(run: PingRun): PingResult {
   const delays = new RandomStream(run.seed, 'delay');

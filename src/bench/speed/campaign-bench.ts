@@ -9,21 +9,24 @@ import { processorSeconds } from '../../util/cpu-time.ts';
 import type { Metrics } from './engine-bench.ts';
 
 export interface CampaignBenchSizes {
-  /** Seeds of each timed campaign. */
+  /** Number of seeds in each timed campaign. */
   readonly seeds: number;
-  /** Times that one worker and two workers take turns. */
+  /** Number of times that the one-worker and two-worker campaigns alternate. */
   readonly rounds: number;
-  /** Seeds of the campaign whose memory is watched. */
+  /** Number of seeds in the campaign whose memory is measured. */
   readonly memorySeeds: number;
 }
 
-/** The share of a timed campaign in which its workers load, and translate what they will run often. */
+/** The fraction of a campaign during which workers start and the JIT warms up. */
 const WARM_UP_SHARE = 0.2;
 
 /**
- * Seeds a second with one worker and with two, which take turns so that noise meets both alike; the best of each counts.
- * `scaling` leaves out the warm-up, which each worker has for itself and a long campaign forgets; `scalingWithWarmUp` does
- * not. `scalingByCpu` is what the processor time alone would allow on two free cores: it holds on a busy machine too.
+ * Measures seeds per second with one and two workers. They alternate so that noise affects both
+ * equally, and the best round counts.
+ *
+ * `scaling` excludes the warm-up, which is negligible in a long campaign, and `scalingWithWarmUp`
+ * includes it. `scalingByCpu` is the speedup that CPU time implies on two idle cores, so it is
+ * valid on a busy machine too.
  */
 export async function benchCampaign(
   timed: Subject,
@@ -46,7 +49,7 @@ export async function benchCampaign(
   };
 }
 
-/** Seeds a second of a whole campaign and of the part after its warm-up, and its processor time. */
+/** A campaign's seeds per second, overall and after the warm-up, and its CPU time. */
 interface CampaignTiming {
   readonly rate: number;
   readonly warmRate: number;
@@ -84,7 +87,9 @@ async function timeCampaign(
 
 const MIB = 1 << 20;
 
-/** Resident memory over a long campaign: its peak in the second half against its peak in the first, warm-up left out. */
+/**
+ * Compares the peak resident memory in the two halves of a long campaign, excluding the warm-up.
+ */
 async function benchMemory(small: Subject, seeds: number): Promise<Metrics> {
   let [firstHalf, secondHalf] = [0, 0];
   const result = await campaign(small, seeds, 1, ({ done }) => {

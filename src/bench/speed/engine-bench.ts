@@ -3,11 +3,13 @@ import { runPingNodes, type NodeStyle } from './ping-nodes.ts';
 import type { PingRun } from './ping-workload.ts';
 import { processorSeconds } from '../../util/cpu-time.ts';
 
-/** Named figures of one benchmark; ratios compare drivers that took turns in this process. */
+/**
+ * The named results of a benchmark. A ratio compares two drivers that alternated in one process.
+ */
 export type Metrics = Record<string, number>;
 
 const CHANNELS = 10;
-/** In these the compiler gets to know the drivers. */
+/** These rounds warm up the JIT and are not counted. */
 const WARM_UP_ROUNDS = 3;
 const ROUNDS = 25;
 
@@ -16,9 +18,11 @@ type Drivers = Readonly<Record<string, (run: PingRun) => unknown>>;
 const traceOff = (run: PingRun): unknown => runPingNodes(run, 'callbacks', 'off');
 
 /**
- * `bench engine`: delivered messages per second of processor time for each driver, and its ratio to the one that it is compared
- * with; medians of many short rounds, in which drivers take turns. `messages`: of one driver in one round. Styles come after the
- * bare loop, for a program has one: the compiler makes slower code of what serves several.
+ * Measures each driver's delivered messages per CPU second, as the median of many short,
+ * alternating rounds. `messages` is the count per driver and round.
+ *
+ * The node styles are measured last. A real program uses one style, and V8 generates slower code
+ * once it has seen several.
  */
 export async function benchEngine(messages: number): Promise<Metrics> {
   const engine = await ratesOf(messages, {
@@ -42,7 +46,7 @@ export async function benchEngine(messages: number): Promise<Metrics> {
   };
 }
 
-/** By driver: messages a second, round by round. */
+/** Returns each driver's messages per second in each round. */
 async function ratesOf(messages: number, drivers: Drivers): Promise<Record<string, number[]>> {
   const rates: Record<string, number[]> = {};
   for (let round = -WARM_UP_ROUNDS; round < ROUNDS; round += 1)

@@ -11,8 +11,9 @@ const ROUNDS = 3;
 const CHANNELS = 10;
 
 /**
- * `bench load`: so many requests by a balancer to one of two services, which look into a cache and ask a database that can do only so
- * much. The ratio is to a bare loop that delivers as many messages, in turn.
+ * Sends requests through a load balancer to two services, which use a cache and a database of
+ * limited capacity. The ratio compares this with a bare loop that delivers the same number of
+ * messages.
  */
 export function benchLoad(requests: number): Metrics {
   const scenario = compileDocument({
@@ -45,7 +46,7 @@ export function benchLoad(requests: number): Metrics {
   const ratios: number[] = [];
   let delivered = 0;
   let asked = 0;
-  // Round 0 warms the compiler up and is not counted.
+  // Round 0 warms up the JIT and is not counted.
   for (let round = 0; round <= ROUNDS; round += 1) {
     const seed = `bench-${round}`;
     const { timings, messages, history } = runScenario(scenario, { seed, trace: 'off' });

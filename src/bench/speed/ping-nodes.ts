@@ -80,7 +80,7 @@ class CallbackNode implements NodeProgram {
   }
 }
 
-/** Answers every call with a pong; the base of the two sequential styles. */
+/** The base class of the generator and async styles. It replies to every call with a pong. */
 class AnsweringNode implements NodeProgram {
   readonly env: NodeEnv;
   readonly tally: Tally;
@@ -153,7 +153,7 @@ function anotherNode(self: NodeId, stream: RandomStream): NodeId {
 
 const STYLES = { callbacks: CallbackNode, tasks: TaskNode, async: AsyncNode };
 
-/** The ping workload on the real engine and network. */
+/** Runs the ping workload on the simulator's engine and network. */
 export async function runPingNodes(
   run: PingRun,
   style: NodeStyle,

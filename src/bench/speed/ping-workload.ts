@@ -1,6 +1,7 @@
 /**
- * The work that `bench engine` measures, told once for all its drivers: 5 nodes, each with `channels` pings under way to
- * random peers; every message takes 1-10 ms and 5 % are lost; a ping unanswered after 25 ms is sent again by a timer.
+ * The workload that all drivers of `bench engine` run. Each of 5 nodes keeps `channels` pings in
+ * flight to random peers. A message takes 1-10 ms, 5% are lost, and a ping is resent after 25 ms
+ * without a reply.
  */
 export const PING_NODES = 5;
 export const MIN_DELAY_US = 1_000;
@@ -21,7 +22,10 @@ export interface PingRun {
   readonly messages: number;
 }
 
-/** What a driver did; `checksum` sums all delivered sequence numbers, so that no work can be optimised away. */
+/**
+ * A driver's result. `checksum` sums the delivered sequence numbers, so that the JIT cannot
+ * eliminate the work.
+ */
 export interface PingResult {
   readonly delivered: number;
   readonly checksum: number;

@@ -9,12 +9,13 @@ import { packagePath } from '../../util/package-paths.ts';
 
 const WARM_UP_SEEDS = 100;
 const CLUSTER_RUNS = 15;
-/** Virtual time of one run of {@link benchCluster}. */
+/** Simulated duration of one run of {@link benchCluster}. */
 const CLUSTER_US = 120_000_000;
 
 /**
- * `bench raft`: whole runs of a scenario (faults, invariants, history check), seed after seed. The share of the invariants
- * is what the same seeds take without them, run in turn. Seconds are those of the processor: neighbours take none of them.
+ * Measures complete runs of a scenario, with faults, invariants and the history check. Each seed
+ * also runs without invariants, which gives their cost. Rates use CPU time, so other processes do
+ * not affect them.
  */
 export function benchRaft(scenario: Scenario, scenarioFile: string, seeds: number): Metrics {
   const runOne = (seed: number, invariants: boolean): RunResult =>
@@ -54,9 +55,9 @@ export function benchRaft(scenario: Scenario, scenarioFile: string, seeds: numbe
 }
 
 /**
- * Messages delivered per second by the same cluster without faults, one write in flight, 1..10 ms and 5 % loss on every link:
- * work that a bare Raft library in an event loop can be timed on, here with disks, clients, history and hash beside it; once with
- * every invariant and once without any. The best run counts.
+ * Measures messages per second without faults, with one write in flight, 1-10 ms latency and 5%
+ * loss. A plain Raft library can be timed on the same workload, although this one also has disks,
+ * clients, a history and a hash. It runs with and without invariants, and the best run counts.
  */
 function benchCluster(base: Scenario): Metrics {
   const scenario: Scenario = {
@@ -83,7 +84,7 @@ function benchCluster(base: Scenario): Metrics {
   return { messagesPerSecondBare: bare, messagesPerSecondInvariants: judged };
 }
 
-/** Resident memory of a fresh process after one run, and of one that did nothing. */
+/** Measures the resident memory of a fresh process after one run, and of an idle process. */
 function memoryOfOneRun(scenarioFile: string): Metrics {
   const cli = packagePath('bin/splitbrain.js');
   const rss = (script: string): number =>

@@ -16,12 +16,12 @@ import { packageUrl } from '../../util/package-paths.ts';
 
 const PROGRAMS = packageUrl('examples/greetings/');
 const ROUNDS = 5;
-/** Before time is taken, so that the compiler has done its work. */
+/** These requests warm up the JIT and are not timed. */
 const WARM_UP_REQUESTS = 2_000;
 
 /**
- * The same programs on loopback and in the simulation: processor time of a request, of both sides. Then short runs of them, with
- * installed packages loaded anew and kept.
+ * Compares the CPU time per request, for client and server together, on real loopback and in the
+ * simulator. It then times short runs with and without the package cache.
  */
 export async function benchServices(requests: number, runs: number): Promise<Metrics> {
   const realMs: number[] = [];
@@ -31,7 +31,7 @@ export async function benchServices(requests: number, runs: number): Promise<Met
   await runOf(await scenarioWith(WARM_UP_REQUESTS), 'warm-up');
   for (let round = 0; round < ROUNDS; round += 1) {
     realMs.push(await onLoopback(requests));
-    // What a run costs beside its requests is in both.
+    // Subtracting the shorter run removes the fixed cost of a run.
     const one = await runOf(long, String(round));
     simulatedMs.push((await runOf(longer, String(round))) - one);
   }
@@ -67,17 +67,20 @@ async function scenarioWith(requests: number): Promise<Scenario> {
   });
 }
 
-/** Processor time of one run, ms. */
+/** Returns the CPU time of one run in milliseconds. */
 async function runOf(scenario: Scenario, seed: string, packages?: KeptPackages): Promise<number> {
   const options = packages === undefined ? { seed } : { seed, prepare: packages.prepare };
   const begin = processorSeconds();
   const result = await runScenarioInTurns(scenario, options, () => true);
   const [failure] = result!.failures;
-  if (failure !== undefined) throw new Error(`the service has failed: ${failure.error.message}`);
+  if (failure !== undefined) throw new Error(`the service failed: ${failure.error.message}`);
   return 1_000 * (processorSeconds() - begin);
 }
 
-/** Processor time of these requests between two programs of one real process, ms. */
+/**
+ * Returns the CPU time in milliseconds for the requests over real loopback, with both programs in
+ * one process.
+ */
 async function onLoopback(requests: number): Promise<number> {
   const [server, client] = ['server.js', 'client.js'].map((file) =>
     JSON.stringify(new URL(file, PROGRAMS).href),

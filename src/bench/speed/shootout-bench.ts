@@ -3,14 +3,14 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import { compileDocument, withDocument, type Subject } from '../../search/documents/document.ts';
 import type { Metrics } from './engine-bench.ts';
 
-/** A scheme, the scenario that runs the business case by it, and what its developer has to write. */
+/** A transaction scheme in the comparison. */
 export interface Scheme {
   readonly name: string;
-  /** Messages that each service must have a business handler for. */
+  /** The messages for which a developer must write business logic in each service. */
   readonly handlers: readonly string[];
 }
 
-/** In the order of the table; the scenario of each is `cost-shootout-NAME`. */
+/** The schemes in table order. Each has a scenario named `cost-shootout-NAME`. */
 export const SCHEMES: readonly Scheme[] = [
   { name: 'two-phase', handlers: ['Work'] },
   { name: 'three-phase', handlers: ['Work'] },
@@ -22,7 +22,7 @@ export const SCHEMES: readonly Scheme[] = [
   { name: 'notification', handlers: ['Change', 'Call', 'Reconcile'] },
 ];
 
-/** The columns: what is measured of each scheme. */
+/** The measurements of each scheme. */
 export const COLUMNS = [
   'latencyP50Us',
   'latencyP99Us',
@@ -38,22 +38,26 @@ export const COLUMNS = [
 export type Column = (typeof COLUMNS)[number];
 
 const SEEDS = 5;
-/** So few accounts that the clients are in each other's way. */
+/** With this few accounts, the clients contend with each other. */
 const CONTENDED_KEYS = 2;
-/** What a scheme calls the time for which it binds rows; a scheme without one binds nothing. */
+/**
+ * The metrics under which schemes report how long they lock or reserve rows. A scheme with neither
+ * holds no rows.
+ */
 const LOCK_FIGURES = ['lock-time-mean', 'reserved-mean'];
 const BUSINESS = ['transfer', 'order'];
 
 /**
- * `bench shootout`: one business case (transfers, orders with stock, audits) by every scheme, without faults. Virtual time
- * and counts only: the same figures on every machine. `subjects`: the scenarios of {@link SCHEMES}.
+ * Runs the same workload (transfers, orders and audits) with every scheme, without faults. All
+ * results are counts or simulated times, so they are the same on every machine. `subjects` holds
+ * the scenarios of {@link SCHEMES}.
  */
 export function benchShootout(subjects: ReadonlyMap<string, Subject>): Metrics {
   const metrics: Metrics = {};
   for (const { name, handlers } of SCHEMES) {
     const subject = subjects.get(name);
     if (subject === undefined)
-      throw new RangeError(`there is no scenario cost-shootout-${name}: the scheme cannot be run`);
+      throw new RangeError(`the scenario cost-shootout-${name} is missing`);
     const row = { ...measured(subject), handlers: handlers.length };
     for (const column of COLUMNS) metrics[`${name}.${column}`] = row[column];
   }

@@ -15,13 +15,13 @@ import { violationsOf, type Failure } from '../../search/campaign/signature.ts';
 import { shrink } from '../../search/shrink/shrink.ts';
 import type { Metrics } from './engine-bench.ts';
 
-/** A planted bug and the scenario that a person wrote to show it: what shrinking is measured against. */
+/** A planted bug and a scripted scenario that triggers it, which is the baseline for shrinking. */
 export interface ShrinkCase {
   readonly bug: string;
   readonly handMade: Subject;
 }
 
-/** One failing seed, shrunk. */
+/** The result of shrinking one failing seed. */
 export interface ShrinkRow {
   readonly bug: string;
   readonly seed: string;
@@ -30,23 +30,26 @@ export interface ShrinkRow {
   readonly after: number;
   readonly handMade: number;
   readonly ratio: number;
-  /** The smallest known for the same property: this bug's other seeds, the hand-made scenario, and that one shrunk. */
+  /**
+   * The smallest known size for the same property, among this bug's seeds and the scripted scenario
+   * before and after shrinking.
+   */
   readonly best: number;
   readonly seconds: number;
   readonly runs: number;
   readonly minimal: boolean;
-  /** The written file gave the same property and the same hash, every time. */
+  /** True if every replay of the written file gave the same violation and hash. */
   readonly replayed: boolean;
 }
 
 export interface ShrinkBench {
   readonly rows: readonly ShrinkRow[];
-  /** Cases for which fewer failing seeds were found than asked for. */
+  /** The cases with fewer failing seeds than requested. */
   readonly missing: readonly string[];
   readonly metrics: Metrics;
 }
 
-/** Raft bugs that a scripted scenario shows, and that chance finds too. */
+/** Raft bugs that have a scripted scenario and that random search also finds. */
 export const SHRINK_CASES: Readonly<Record<string, string>> = {
   'apply-on-append': 'apply-before-commit',
   'double-vote': 'split-brain-double-vote',
@@ -68,8 +71,8 @@ const REPLAYS = 3;
 const LIMIT_MS = 60_000;
 
 /**
- * What a person has to read: faults, operations, servers, clients, and the entries of logs that a hand-made scenario
- * plants (a drawn run has to make them by operations).
+ * Counts the items that a reader must follow: faults, operations, servers and clients. Preloaded
+ * log entries count too, because a random run needs operations to create them.
  */
 export function scheduleSize({ faults, script, topology, config }: ScenarioDocument): number {
   const planted = config?.['logs'];
@@ -83,8 +86,8 @@ export function scheduleSize({ faults, script, topology, config }: ScenarioDocum
 }
 
 /**
- * Shrinks the first failing seeds of each case under swarm configurations of `base`, and compares what is left with the
- * hand-made scenario. Only failures of a property that the hand-made scenario declares violated count.
+ * Shrinks the first failing swarm seeds of each case, and compares the result with the scripted
+ * scenario. Only violations that the scripted scenario expects are used.
  */
 export function benchShrink(
   base: Subject,
@@ -135,7 +138,7 @@ function failingRuns(base: Subject, { bug, handMade }: ShrinkCase, count: number
   return found;
 }
 
-/** The hand-made scenario's own size when it is shrunk to this one property. */
+/** Returns the size of the scripted scenario after shrinking it for one property. */
 function shrunkByHand({ handMade }: ShrinkCase, property: string): number {
   const seed = handMade.document.seed ?? '1';
   const limits = { maxRuns: 20_000, maxMs: LIMIT_MS };

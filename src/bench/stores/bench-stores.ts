@@ -3,7 +3,10 @@ import type { ScenarioDocument } from '../../search/documents/document.ts';
 import { measureStore, SITUATIONS, type MeasuredStore } from './store-matrix.ts';
 import { STORE_ROWS } from './store-rows.ts';
 
-/** `bench stores`: every store in every situation, as numbers by name; a level's number is the first seed that breaks it, or 0. */
+/**
+ * Runs every store in every situation. The metric of a consistency level is the first seed that
+ * violates it, or 0.
+ */
 export function benchStores(
   situations: readonly ScenarioDocument[],
   runs: number,

@@ -7,7 +7,10 @@ import {
 } from '../../search/documents/document.ts';
 import { hasCopies, type StoreRow } from './store-rows.ts';
 
-/** What each store is judged by; the last two by invariants, which every protocol calls by its own name. */
+/**
+ * The guarantees that each store is checked for. The last two are invariants, whose names differ by
+ * protocol.
+ */
 export const COLUMNS = [
   'linearizable',
   'sequential',
@@ -28,17 +31,20 @@ const INVARIANTS: Readonly<Record<string, Partial<Record<Column, string>>>> = {
   'multi-paxos': { converges: 'servers-catch-up', 'keeps writes': 'chosen-survives' },
 };
 
-/** Under which name a run of this protocol judges the column; null: nobody does. */
+/** Returns the property that checks a column in this protocol, or null if there is none. */
 export function propertyOf(column: Column, protocol: string): string | null {
   if (column === 'converges' || column === 'keeps writes')
     return INVARIANTS[protocol]?.[column] ?? null;
   return column === 'causal' ? 'weak-causal' : column;
 }
 
-/** The scenario with this store in it; every column is judged, whatever its protocol promises. */
+/**
+ * Puts a store into a scenario that checks every column, even those that the store does not
+ * guarantee.
+ */
 function storeDocument(base: ScenarioDocument, row: StoreRow): ScenarioDocument {
   const document = { ...base, ...row.set };
-  // What is declared violated is judged without excuses, and the run goes on.
+  // A property that is expected to fail is checked without exemptions, and does not stop the run.
   const names = [
     ...PROTOCOLS[document.protocol]!.invariants.map(({ name }) => name),
     ...COLUMNS.flatMap((column) => propertyOf(column, document.protocol) ?? []),
@@ -47,10 +53,13 @@ function storeDocument(base: ScenarioDocument, row: StoreRow): ScenarioDocument 
   return { ...document, properties };
 }
 
-/** By column: the first of these seeds that breaks it; null: none does. Of some protocols nobody judges every column. */
+/**
+ * The first seed that violates each column, or null if none does. A column that the protocol cannot
+ * check is missing.
+ */
 export type Broken = Readonly<Partial<Record<Column, string | null>>>;
 
-/** Runs one store under one situation, until every column is broken or the seeds are used up. */
+/** Runs one store in one situation, until every column is violated or the seeds run out. */
 export function judgeStore(base: ScenarioDocument, row: StoreRow, seeds: Iterable<string>): Broken {
   const document = storeDocument(base, row);
   const scenario = compileDocument({ document, file: `${row.id}.yaml`, protocols: PROTOCOLS });
@@ -70,17 +79,17 @@ export function judgeStore(base: ScenarioDocument, row: StoreRow, seeds: Iterabl
   return broken;
 }
 
-/** What is known of one store: of each situation the levels that it breaks, and what it costs. */
+/** A store's violations in each situation, its availability and its latency. */
 export interface MeasuredStore {
   readonly row: StoreRow;
   readonly broken: readonly Broken[];
-  /** Null: nothing of it can be divided. */
+  /** Null if the store has no replicas to partition. */
   readonly divided: Divided | null;
-  /** Null: its tiers stand in one place. */
+  /** Null for a tiered store, whose servers are all in one location. */
   readonly cost: StoreCost | null;
 }
 
-/** One row of the matrix; `situations` are the scenarios that the store is put into. */
+/** Measures one row of the matrix. */
 export function measureStore(
   situations: readonly ScenarioDocument[],
   row: StoreRow,
@@ -94,10 +103,10 @@ export function measureStore(
   };
 }
 
-/** From calm to dying servers: the scenarios that every store is put into. */
+/** The scenarios that every store runs in: no faults, a partition, and crashing servers. */
 export const SITUATIONS = ['store-in-calm', 'store-in-a-partition', 'store-with-dying-servers'];
 
-/** What breaks one of these breaks the levels before it, too. */
+/** For each level, the weaker levels that it implies. */
 const WEAKER: Partial<Record<Column, readonly Column[]>> = {
   linearizable: ['sequential', 'causal', 'pram', 'read-your-writes', 'monotonic-reads'],
   sequential: ['causal', 'pram', 'read-your-writes', 'monotonic-reads'],
@@ -105,7 +114,7 @@ const WEAKER: Partial<Record<Column, readonly Column[]>> = {
   pram: ['read-your-writes', 'monotonic-reads'],
 };
 
-/** The broken levels that no weaker one explains, each with its seed. */
+/** Returns the weakest violated levels, each with its seed. */
 export function brokenFirst(broken: Broken): readonly (readonly [Column, string])[] {
   return COLUMNS.flatMap((column) => {
     const seed = broken[column];
@@ -115,7 +124,7 @@ export function brokenFirst(broken: Broken): readonly (readonly [Column, string]
   });
 }
 
-/** What both sides of a long partition were given, and whether clients saw one order of all. */
+/** The availability on each side of a long partition, and whether the history was linearizable. */
 export interface Divided {
   readonly isLinearizable: boolean;
   readonly largerSide: number;
@@ -124,7 +133,10 @@ export interface Divided {
 
 const PATIENCE_MS = 100;
 
-/** The first server, who leads where anybody does, stands on the smaller side, with half of the clients. */
+/**
+ * Partitions the store. The first server, which is the leader if there is one, is on the minority
+ * side with half of the clients.
+ */
 export function divideStore(row: StoreRow, seed: string): Divided {
   const topology = (row.set['topology'] ?? { servers: 3 }) as ScenarioDocument['topology'];
   const servers = nodeNames(topology.servers, 'n');
@@ -170,7 +182,7 @@ export function divideStore(row: StoreRow, seed: string): Divided {
   };
 }
 
-/** What one request takes, half of the time, without any fault. Times in virtual µs. */
+/** Median latencies without faults, in simulated time. */
 interface StoreCost {
   readonly readUs: number;
   readonly writeUs: number;
@@ -178,7 +190,7 @@ interface StoreCost {
 
 const [NEAR, FAR] = ['500us', '40ms'];
 
-/** Servers in data centres of their own, each with clients beside it. */
+/** Measures latency with each server in its own data centre, next to one client. */
 function costOfStore(row: StoreRow, seed: string): StoreCost {
   const topology = (row.set['topology'] ?? { servers: 3 }) as ScenarioDocument['topology'];
   const servers = nodeNames(topology.servers, 'n');

@@ -1,4 +1,4 @@
-/** One store of the matrix: the keys of a scenario file that make it. */
+/** One store in the matrix. `set` holds the scenario keys that define it. */
 export interface StoreRow {
   readonly id: string;
   readonly title: string;
@@ -31,69 +31,75 @@ const tiers = (
   },
 });
 
-/** Copies are up to so far behind. */
+/** Replicas lag by up to this interval. */
 const BEHIND = { shipEvery: '50ms' };
 /** Some messages take much longer than others. */
 const UNEVEN = { network: { latency: { exponential: { mean: '20ms' } } } };
 const MAJORITY = { acknowledge: 'majority', primaryShows: 'acknowledged' };
 
-/** The stores, from one server to several regions. */
 export const STORE_ROWS: readonly StoreRow[] = [
-  replication('single', 'one server that syncs', { failover: 'none' }, servers(1)),
+  replication('single', 'one server with fsync', { failover: 'none' }, servers(1)),
   replication(
     'single-no-sync',
-    'one server that does not sync',
+    'one server without fsync',
     { failover: 'none', flush: 'never' },
     servers(1),
   ),
-  replication('async', 'primary, asynchronous copies', {}),
-  replication('async-unfenced', 'the same; a cut-off primary serves on', { fenced: false }),
-  replication('async-random', 'asynchronous; readers ask any copy', { ...BEHIND, reads: 'random' }),
-  replication('async-pinned', 'asynchronous; readers ask their copy', {
+  replication('async', 'primary with asynchronous replicas', {}),
+  replication('async-unfenced', 'asynchronous; an isolated primary keeps serving', {
+    fenced: false,
+  }),
+  replication('async-random', 'asynchronous; reads from any replica', {
+    ...BEHIND,
+    reads: 'random',
+  }),
+  replication('async-pinned', 'asynchronous; each client reads from one replica', {
     ...BEHIND,
     reads: 'pinned',
   }),
-  replication('async-own-writes', 'the same; the primary for 200 ms after a write', {
+  replication('async-own-writes', 'asynchronous; reads from the primary for 200 ms after a write', {
     ...BEHIND,
     reads: 'pinned',
     primaryAfterWrite: '200ms',
   }),
-  replication('async-token', 'asynchronous; readers bring a token', {
+  replication('async-token', 'asynchronous; reads carry a session token', {
     ...BEHIND,
     reads: 'session',
   }),
-  replication('semi-sync', 'one copy has it before others see it', {
+  replication('semi-sync', 'semi-synchronous; visible after one replica acknowledges', {
     acknowledge: 2,
     primaryShows: 'acknowledged',
   }),
-  replication('semi-sync-timeout', 'the same, and asynchronous after 200 ms', {
+  replication('semi-sync-timeout', 'semi-synchronous; falls back to asynchronous after 200 ms', {
     acknowledge: 2,
     primaryShows: 'acknowledged',
     acknowledgeWithin: '200ms',
     afterThat: 'asynchronous',
   }),
-  replication('semi-sync-after-commit', 'others see it before a copy has it', { acknowledge: 2 }),
-  replication('write-all', 'all copies have it; readers ask any', {
+  replication('semi-sync-after-commit', 'semi-synchronous; visible before a replica acknowledges', {
+    acknowledge: 2,
+  }),
+  replication('write-all', 'writes to all replicas; reads from any', {
     acknowledge: 'all',
     primaryShows: 'acknowledged',
     reads: 'random',
   }),
-  replication('chain', 'chain, read at the tail', { writes: 'chain' }, servers(4)),
+  replication('chain', 'chain replication; reads from the tail', { writes: 'chain' }, servers(4)),
   replication(
     'craq',
-    'chain, read anywhere (CRAQ)',
+    'chain replication; reads from any node (CRAQ)',
     { writes: 'chain', reads: 'random' },
     servers(4),
   ),
   replication(
     'quorum',
-    'R + W > N, versions asked for',
+    'R + W > N, versions read from a quorum',
     { writes: 'quorum', clock: 'asked', repair: 'never' },
     UNEVEN,
   ),
   replication(
     'quorum-clocks',
-    'R + W > N, versions by clocks that differ',
+    'R + W > N, versions from skewed clocks',
     { writes: 'quorum', clock: 'wall' },
     { clocks: { n1: { offset: '300ms' } } },
   ),
@@ -102,19 +108,19 @@ export const STORE_ROWS: readonly StoreRow[] = [
     clock: 'asked',
     repair: 'before',
   }),
-  replication('abd-no-sync', 'the same, without syncing', {
+  replication('abd-no-sync', 'ABD without fsync', {
     writes: 'quorum',
     clock: 'asked',
     repair: 'before',
     flush: 'never',
   }),
-  replication('paxos-each-key', 'Paxos for each key, without a leader (Cassandra SERIAL)', {
+  replication('paxos-each-key', 'leaderless Paxos per key (Cassandra SERIAL)', {
     writes: 'quorum',
     clock: 'promised',
   }),
   replication(
     'one-one',
-    'N = 3, R = W = 1, hints and comparison',
+    'N = 3, R = W = 1, hinted handoff and anti-entropy',
     { writes: 'quorum', readCopies: 1, writeCopies: 1 },
     servers(5),
   ),
@@ -124,16 +130,16 @@ export const STORE_ROWS: readonly StoreRow[] = [
     { writes: 'quorum', sloppy: true, clock: 'asked' },
     servers(5),
   ),
-  replication('regions', 'three regions, the last writer wins', { writes: 'regions' }),
-  replication('regions-causal', 'three regions in causal order', {
+  replication('regions', 'three regions, last writer wins', { writes: 'regions' }),
+  replication('regions-causal', 'three regions with causal delivery', {
     writes: 'regions',
     causal: true,
   }),
-  replication('regions-gossip', 'three regions that gossip all they have', {
+  replication('regions-gossip', 'three regions with full-state gossip', {
     writes: 'regions',
     spread: 'gossip',
   }),
-  replication('majority-token', 'a majority has it; readers bring a token (ZooKeeper)', {
+  replication('majority-token', 'majority writes; reads carry a session token (ZooKeeper)', {
     ...MAJORITY,
     ...BEHIND,
     copiesShow: 'acknowledged',
@@ -142,35 +148,35 @@ export const STORE_ROWS: readonly StoreRow[] = [
   { id: 'raft', title: 'Raft, ReadIndex (etcd)', set: { protocol: 'raft' } },
   {
     id: 'raft-leader-local',
-    title: 'Raft, the leader answers at once',
+    title: 'Raft, the leader reads locally',
     set: { protocol: 'raft', config: { reads: 'leaderLocal' } },
   },
   {
     id: 'raft-lease',
-    title: 'Raft, the leader answers within its lease',
+    title: 'Raft, lease reads',
     set: { protocol: 'raft', config: { reads: 'lease', checkQuorum: true, stickyLeader: true } },
   },
-  tiers('cache-aside', 'database behind a cache, deleted after each write', {
+  tiers('cache-aside', 'cache-aside, invalidated after each write', {
     shop: { asks: { db: {} }, cache: { at: 'redis', ttl: '1s' } },
   }),
-  tiers('cache-lease', 'the same, filled in by leave alone', {
+  tiers('cache-lease', 'cache-aside with leases', {
     shop: { asks: { db: {} }, cache: { at: 'redis', ttl: '1s', lease: true } },
   }),
-  tiers('cache-set', 'database behind a cache that is set after each write', {
+  tiers('cache-set', 'cache updated after each write', {
     shop: { asks: { db: {} }, cache: { at: 'redis', ttl: '1s', onWrite: 'set-after' } },
   }),
   tiers(
     'cache-in-process',
-    'a cache in the memory of each of two services',
+    'an in-process cache in each of two services',
     { shop: { servers: ['shop1', 'shop2'], asks: { db: {} }, cache: { at: 'shop', ttl: '1s' } } },
     ['shop1', 'shop2', 'db'],
   ),
-  tiers('write-behind', 'a cache takes writes, the database comes to know later', {
+  tiers('write-behind', 'write-behind cache', {
     shop: { asks: { db: {} }, cache: { at: 'redis', onWrite: 'write-behind', lease: true } },
   }),
   tiers(
     'queue',
-    'writes go through a queue, reads to the database',
+    'writes through a queue; reads from the database',
     {
       shop: { asks: { queue: {} } },
       queue: { consumers: 1, asks: { db: {} } },
@@ -180,7 +186,7 @@ export const STORE_ROWS: readonly StoreRow[] = [
   { id: 'multi-paxos', title: 'Multi-Paxos', set: { protocol: 'multi-paxos' } },
 ];
 
-/** One server, and a database behind a cache, have no sides that a partition could divide. */
+/** A single server and a cached database have no replicas to partition. */
 export function hasCopies({ id, set }: StoreRow): boolean {
   return set['protocol'] !== 'tiers' && !id.startsWith('single');
 }

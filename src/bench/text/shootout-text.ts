@@ -5,17 +5,17 @@ import { formatTable } from '../../util/text/table.ts';
 const HEADS: Readonly<Record<Column, string>> = {
   latencyP50Us: 'p50',
   latencyP99Us: 'p99',
-  lockTimeMeanUs: 'bound',
+  lockTimeMeanUs: 'locked',
   messagesPerOperation: 'messages',
-  forcedWritesPerOperation: 'forced',
+  forcedWritesPerOperation: 'fsyncs',
   operationsPerSecond: 'ok/s',
   operationsPerSecondContended: 'ok/s 2 keys',
-  abortedPercentContended: 'refused',
+  abortedPercentContended: 'aborted',
   tornAuditsPercent: 'torn audits',
   handlers: 'handlers',
 };
 
-/** The table of `bench shootout`: a row for each scheme. */
+/** Formats the table of `bench shootout`, with a row for each scheme. */
 export function shootoutText(metrics: Readonly<Record<string, number>>): string[] {
   const rows = [
     ['scheme', ...COLUMNS.map((column) => HEADS[column])],

@@ -1,12 +1,12 @@
 import type { ShrinkRow } from '../speed/shrink-bench.ts';
 
-/** The head of the table of `bench shrink`, in Markdown as the documentation has it. */
+/** The Markdown table header of `bench shrink`. */
 export const SHRINK_BENCH_HEAD: readonly string[] = [
-  '| bug | seed | property | before | after | by hand | ratio | best known | runs | s | minimal | replays |',
+  '| bug | seed | property | before | after | scripted | ratio | best known | runs | s | minimal | replays |',
   '| --- | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | --- | --- |',
 ];
 
-/** One row of it: sizes are faults, operations, servers and clients together. */
+/** Formats one row. A size is the sum of faults, operations, servers and clients. */
 export function shrinkBenchLine(row: ShrinkRow): string {
   const cells = [
     row.bug,
@@ -20,7 +20,7 @@ export function shrinkBenchLine(row: ShrinkRow): string {
     row.runs,
     row.seconds.toFixed(1),
     row.minimal ? 'yes' : 'no',
-    row.replayed ? 'alike' : 'NOT ALIKE',
+    row.replayed ? 'identical' : 'DIFFERENT',
   ];
   return `| ${cells.join(' | ')} |`;
 }

@@ -1,7 +1,7 @@
 import { COLUMNS, type Column, type MeasuredStore } from '../stores/store-matrix.ts';
 import { alignLeft } from '../../util/text/table.ts';
 
-/** Short enough for a terminal of 80 columns. */
+/** Abbreviated to fit a terminal of 80 columns. */
 const HEADS: Readonly<Record<Column, string>> = {
   linearizable: 'lin',
   sequential: 'seq',
@@ -16,13 +16,13 @@ const STORE_WIDTH = 23;
 const COLUMN_WIDTH = 5;
 const SIDES_WIDTH = 9;
 
-/** What a level is called is in docs/protocols/replication.md; what the marks mean is said here. */
+/** Explains the table's symbols. docs/protocols/replication.md defines the consistency levels. */
 export const STORE_MATRIX_LEGEND: readonly string[] = [
   '',
-  '✓ held in every run, ✗ was broken, - is judged by nobody;',
-  'in turn without faults, in a partition, with dying servers.',
-  'sides    percent answered on the larger and the smaller side of a partition',
-  'r/w ms   half of the reads and writes, with 40 ms between the servers',
+  '✓ passed in every run, ✗ violated, - not checked.',
+  'The three symbols are for no faults, a partition, and crashing servers.',
+  'sides    availability (%) on the majority and minority sides of a partition',
+  'r/w ms   median read and write latency, with 40 ms between servers',
 ];
 
 export const STORE_MATRIX_HEAD = [
@@ -32,7 +32,6 @@ export const STORE_MATRIX_HEAD = [
   'r/w ms',
 ].join('');
 
-/** The row of one store. */
 export function storeMatrixLine({ row, broken, divided, cost }: MeasuredStore): string {
   const sides =
     divided === null ? '-' : `${Math.round(divided.largerSide)}/${Math.round(divided.smallerSide)}`;
@@ -46,7 +45,7 @@ export function storeMatrixLine({ row, broken, divided, cost }: MeasuredStore): 
   ].join('');
 }
 
-/** A mark for each situation. */
+/** Formats one symbol for each situation. */
 export function marks(broken: MeasuredStore['broken'], column: Column): string {
   if (broken[0]![column] === undefined) return '-';
   return broken.map((one) => (one[column] === null ? '✓' : '✗')).join('');

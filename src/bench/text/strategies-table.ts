@@ -6,21 +6,21 @@ interface Facts {
 }
 
 /**
- * Strategies side by side as Markdown: per bug the median of seeds (of states, for an exhaustive search) and of CPU seconds,
- * and what they add up to.
+ * Compares the strategies in Markdown: a summary, then each bug's median seeds (or states) and CPU
+ * seconds.
  */
 export function strategiesTable(result: ZooResult, { budget, repeats }: Facts): string[] {
   const names = (result.bugs[0]?.hunts ?? []).map(({ strategy }) => strategy);
   const of = (index: number): HuntSummary[] => result.bugs.map(({ hunts }) => hunts[index]!);
   return [
-    `${repeats} searches of at most ${budget} seeds for each of ${result.bugs.length} bugs and each strategy (an exhaustive one, which has no chance in it: one). ` +
-      `Correct code, over the same seeds: ${result.correct.falseAlarms} false alarms in ${result.correct.seeds} seeds and states.`,
+    `Each strategy ran ${repeats} searches of at most ${budget} seeds for each of ${result.bugs.length} bugs. The exhaustive strategy is not random, so it ran once. ` +
+      `On the same seeds, the correct code raised ${result.correct.falseAlarms} false alarms in ${result.correct.seeds} seeds and states.`,
     '',
-    '| strategy | bugs found | searches that found | found by it alone | CPU s (sum of medians) |',
+    '| strategy | bugs found | successful searches | found by no other | CPU s (sum of medians) |',
     '| --- | --- | --- | --- | --- |',
     ...names.map((name, index) => summaryRow(name, of(index), result.bugs, index)),
     '',
-    'Median seeds to detection (states, for exhaustive), then CPU seconds; `-`: not found; `(1 of 3)`: by so many of the searches.',
+    'Each cell shows the median seeds to detection (states, for exhaustive), then CPU seconds. `-` means not found, and `(1 of 3)` means found by one of three searches.',
     '',
     `| bug | rarity | ${names.join(' | ')} | caught by |`,
     `| --- | --- | ${names.map(() => '---').join(' | ')} | --- |`,

@@ -13,7 +13,7 @@ export interface JobMessage {
 export type JobReply =
   { readonly part: unknown } | { readonly value: unknown } | { readonly error: ErrorData };
 
-/** What a thread can say of an error: classes do not travel, names do. */
+/** An error in serializable form. Its class does not survive `postMessage`, but its name does. */
 interface ErrorData {
   readonly name: string;
   readonly message: string;
@@ -22,12 +22,12 @@ interface ErrorData {
 }
 
 export interface JobOptions {
-  /** Real time after which it is cut; null: none. */
+  /** Wall-clock time limit, or null for none. */
   readonly timeMs: number | null;
   readonly onPart?: (part: unknown) => void;
 }
 
-/** How a job ended: with its result, or cut by a signal or by its time. */
+/** A job either returns a result or is aborted by a signal or its time limit. */
 export type JobEnd<R> =
   { readonly ended: 'done'; readonly value: R } | { readonly ended: 'interrupted' | 'time' };
 
@@ -39,8 +39,8 @@ export class HeapExhaustedError extends CommandError {
 }
 
 /**
- * A thread for what holds its thread: the command hears signals meanwhile, and can end the work at any point, also in the
- * middle of one long run. What the job told by then is what there is.
+ * Runs blocking jobs in a worker. The main thread stays free to handle signals, and can abort a job
+ * even in the middle of a run. The caller then uses the partial results reported so far.
  */
 export class Background {
   readonly #signal: AbortSignal;
@@ -54,7 +54,10 @@ export class Background {
     return this.#signal.aborted;
   }
 
-  /** If earlier jobs have filled the thread's heap, repeats the job in a new thread. @throws HeapExhaustedError */
+  /**
+   * If earlier jobs have filled the thread's heap, repeats the job in a new thread. @throws
+   * HeapExhaustedError
+   */
   async run<N extends JobName>(
     name: N,
     input: JobInput<N>,
@@ -76,7 +79,7 @@ export class Background {
     { timeMs, onPart = () => undefined }: JobOptions,
   ): Promise<JobEnd<JobResult<N>>> {
     if (this.#signal.aborted) return { ended: 'interrupted' };
-    // Sources that run untranslated have no thread: it would need the translator too.
+    // A worker cannot load the TypeScript sources, so without a build the job runs in this thread.
     if (RUNS_FROM_SOURCE) {
       const { JOBS } = await import('./jobs.ts');
       const job = JOBS[name] as (
@@ -120,7 +123,7 @@ export class Background {
         this.#signal.removeEventListener('abort', onAbort);
         worker.off('message', onMessage);
         worker.off('error', onError);
-        // An idle thread keeps no command from ending, also one that ends with an error.
+        // An idle worker must not keep the process alive, even if the command ends with an error.
         worker.unref();
       };
       this.#signal.addEventListener('abort', onAbort);
@@ -131,7 +134,7 @@ export class Background {
     });
   }
 
-  /** Ends the thread, whatever it does. */
+  /** Terminates the worker, even during a job. */
   async close(): Promise<void> {
     const worker = this.#worker;
     this.#worker = null;

@@ -11,7 +11,7 @@ import type { RowPlaces } from '../../report/html/source-places.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
 
-/** A subject as data: protocols are code, which every thread has itself. */
+/** A subject in serializable form. Protocols are code, so each thread loads its own. */
 export type SubjectData = Omit<Subject, 'protocols'>;
 
 export function subjectData({ document, file }: Subject): SubjectData {
@@ -33,7 +33,7 @@ export interface ShrinkInput extends Pick<
   'seed' | 'schedule' | 'signature' | 'limits'
 > {
   readonly subject: SubjectData;
-  /** What the seed draws is shrunk, when there is a plan. */
+  /** If set, the scenario that this plan generates for the seed is shrunk. */
   readonly plan?: RunPlan;
 }
 
@@ -42,7 +42,7 @@ export interface VerifyInput {
   readonly pinned: Expectation;
 }
 
-/** How a corpus entry did, as data. */
+/** The result of verifying a corpus entry, in serializable form. */
 export interface VerifiedEntry {
   readonly status: string;
   readonly asExpected: boolean;
@@ -56,15 +56,18 @@ export interface RepeatInput {
   readonly seed: string;
 }
 
-/** A run once more, as data. */
+/** The result of repeating a run, in serializable form. */
 export interface RepeatedRun {
   readonly hash: string;
   readonly places: RowPlaces;
 }
 
-/** What takes long and holds its thread: data in, parts on the way, data out. */
+/** Long, blocking jobs. Their inputs, partial results and results are all serializable. */
 export const JOBS = {
-  /** The document that a seed stands for: a guided search runs earlier seeds again to know it. */
+  /**
+   * Generates the scenario for a seed. This can be slow, because a guided search reruns earlier
+   * seeds.
+   */
   draw: async ({ subject, seed, plan }: DrawInput): Promise<ScenarioDocument> => {
     const { planDocument } = await import('../../search/campaign/one-run.ts');
     return inHostTurn(() => planDocument(subjectOf(subject), seed, plan));

@@ -11,24 +11,25 @@ export interface ShrinkJob {
   readonly seed: string;
   readonly schedule?: readonly Fault[] | null;
   readonly signature?: string | null;
-  /** What the seed draws is shrunk, when there is a plan. */
+  /** If set, the scenario that this plan generates for the seed is shrunk. */
   readonly plan?: RunPlan;
-  /** Real time for shrinking, and as much again for explaining. */
+  /** Wall-clock limit for shrinking. Explaining gets the same amount again. */
   readonly timeMs: number;
 }
 
-/** For the first run and the thread's own beginning, which no search can do without. */
+/** Extra time for starting the worker and for the initial run. */
 const GRACE_MS = 5_000;
 
 export interface ShrinkEnd {
-  /** The smallest run found, also when the search was cut; null when it was cut before anything was found. */
+  /** The smallest failing run found, or null if the search was aborted before it found one. */
   readonly shrunk: ShrunkRun | null;
   readonly cut: 'interrupted' | 'time' | 'heap' | null;
 }
 
 /**
- * Shrinks a failure in the background thread. If that runs out of heap, a new one continues from the smallest run so far,
- * as long as the search makes progress. @throws what `shrink` throws, or HeapExhaustedError if nothing was found.
+ * Shrinks a failure in the background thread. If that runs out of heap, a new one continues from
+ * the smallest run so far, as long as the search makes progress. @throws what `shrink` throws, or
+ * HeapExhaustedError if nothing was found.
  */
 export async function shrinkInBackground(
   background: Background,

@@ -4,13 +4,13 @@ import { loadOwnModule } from '../../testing/modules/own-modules.ts';
 import { errorData, type JobMessage, type JobReply } from './background.ts';
 import { JOBS } from './jobs.ts';
 
-// Stacks name the TypeScript line, for modules that are loaded from now on.
+// Makes stack traces show TypeScript lines in modules that are loaded from here on.
 process.setSourceMapsEnabled(true);
 
 for (const file of (workerData as { readonly modules: readonly string[] }).modules)
   await loadOwnModule(file);
 
-/** The thread of {@link Background}: one job after another. */
+/** This file is the worker of {@link Background}. It runs one job at a time. */
 const port = parentPort!;
 const reply = (message: JobReply): void => {
   port.postMessage(message);

@@ -12,11 +12,11 @@ export interface BenchOptions {
   readonly histories?: string;
 }
 
-/** `splitbrain bench`. */
+/** Implements `splitbrain bench`. */
 export async function bench(name: string, options: BenchOptions): Promise<void> {
   if (!Object.hasOwn(BENCHMARKS, name))
     throw new CommandError(
-      `no bench is called "${name}": expected ${Object.keys(BENCHMARKS).join(', ')}`,
+      `unknown benchmark "${name}": expected ${Object.keys(BENCHMARKS).join(', ')}`,
     );
   const { run, format } = BENCHMARKS[name]!;
   const { json = false, quick = false, histories } = options;
@@ -26,7 +26,9 @@ export async function bench(name: string, options: BenchOptions): Promise<void> 
     );
   const historyFiles = histories === undefined ? [] : listHistoryFiles(histories);
   if (!json && format === undefined)
-    tell(`bench ${name}: takes some minutes at most; the machine's noise is in the figures`);
+    tell(
+      `bench ${name}: this can take a few minutes, and other load on the machine affects the results`,
+    );
   // With --json, stdout holds one object, so the rows of a table go to stderr.
   const metrics = await run({ quick, historyFiles, printRow: json ? tell : print });
   if (json) print(JSON.stringify({ bench: name, metrics }, null, 2));

@@ -43,7 +43,10 @@ export interface CheckCommandOptions {
 
 const FORMATS = ['auto', ...HISTORY_FORMATS];
 
-/** `-c linearizable history.edn` takes the file for another consistency; it is put where it belongs. */
+/**
+ * In `-c linearizable history.edn`, commander reads the file as another consistency level. This
+ * moves it back to the files.
+ */
 export function filesAmong(
   files: readonly string[],
   options: CheckCommandOptions,
@@ -53,7 +56,7 @@ export function filesAmong(
     name !== 'all' && consistencyNamed(name) === undefined && existsSync(name);
   const found = files.length > 0 ? files : asked.filter(isFile);
   if (found.length === 0)
-    throw new CommandError('no history to judge; give a file: splitbrain check history.jsonl');
+    throw new CommandError('no history to check. Pass a file: splitbrain check history.jsonl');
   const consistency = files.length > 0 ? asked : asked.filter((name) => !isFile(name));
   return {
     files: found,
@@ -61,7 +64,7 @@ export function filesAmong(
   };
 }
 
-/** `splitbrain check`. Returns the exit code. */
+/** Implements `splitbrain check`. Returns the exit code. */
 export async function checkFiles(
   files: readonly string[],
   options: CheckCommandOptions,
@@ -70,7 +73,7 @@ export async function checkFiles(
     throw new CommandError(`--format ${options.format}: expected one of ${FORMATS.join(', ')}`);
   const asked = { ...options, model: await modelMeant(options.model) };
   const judged: { file: string; verdict: JudgedVerdict }[] = [];
-  /** Of the file at which a signal came. */
+  /** The file that was being checked when a signal arrived. */
   let cut: string | null = null;
   const refused: { file: string; error: string }[] = [];
   const signals = catchSignals();
@@ -102,7 +105,7 @@ export async function checkFiles(
       }
       if (judgements === null) break;
     } catch (error) {
-      // The other files still get their verdicts; a file that stands alone gets the usual message.
+      // One bad file does not stop the others. With a single file, the error is reported as usual.
       if (files.length === 1 || !isAboutTheFile(error)) throw error;
       refused.push({ file, error: error.message });
       tell(error.message);
@@ -119,38 +122,39 @@ export async function checkFiles(
     print(JSON.stringify(results.length === 1 && !isCut ? results[0] : whole, null, 2));
   }
   const outcomes = judged
-    // Of everything at once, what cannot be asked of this history says nothing; what was asked by name must be answered.
+    // With `all`, levels that do not apply to this history are ignored. A level requested by name
+    // must be checked.
     .filter(({ verdict }) => verdict.verdict !== 'not judged' || !isAll(options))
     .map(({ verdict }) => outcomeOf(verdict));
   if (options.json !== true && judged.length + refused.length > 1)
-    print(`${summaryLine(outcomes)}${refused.length > 0 ? `, ${refused.length} not read` : ''}`);
+    print(`${summaryLine(outcomes)}${refused.length > 0 ? `, ${refused.length} unreadable` : ''}`);
   if (isCut) {
     const done = new Set([...judged, ...refused].map(({ file }) => file));
     const isPart = cut !== null && done.delete(cut);
-    const part = isPart ? `, in the middle of ${cut ?? ''}: its other consistencies are open` : '';
+    const part = isPart ? `; ${cut ?? ''} was only partly checked` : '';
     tell(
       `Interrupted after ${done.size} of ${files.length} ${files.length === 1 ? 'file' : 'files'}${part}.`,
     );
     return signals.exitCode();
   }
   if (refused.length > 0) return EXIT.usage;
-  // Where nothing could be judged nothing holds.
+  // If nothing could be checked, the result is inconclusive and not a pass.
   return outcomes.length > 0 ? exitFor(outcomes) : EXIT.inconclusive;
 }
 
-/** A run and its own history speak of the same clients. */
+/** Uses the run's client names, so that `check` and `run` describe a history in the same way. */
 function asInItsRun(history: History, file: string): History {
   const clients = clientsBehind(file) ?? [];
   return clients.length === 0 ? history : namedByClient(history, clients);
 }
 
-/** What was assumed to read the file stands first among the evidence: the verdict depends on it. */
+/** Puts the parser's assumptions first in the evidence, because the verdict depends on them. */
 function withNotes(verdict: JudgedVerdict, notes: readonly string[]): JudgedVerdict {
   if (notes.length === 0) return verdict;
   return Object.assign({}, verdict, { evidence: [...notes, ...(verdict.evidence ?? [])] });
 }
 
-/** What is wrong with one file says nothing about the others; a wrong option does. */
+/** Distinguishes an error in one file from an invalid option, which would affect every file. */
 function isAboutTheFile(error: unknown): error is HistoryError {
   return error instanceof HistoryError && error.file !== undefined;
 }
@@ -166,7 +170,10 @@ function isAll(options: Pick<CheckCommandOptions, 'consistency'>): boolean {
   return options.consistency?.includes('all') ?? false;
 }
 
-/** A specification of somebody's own stands in a file: `account.ts`, or `types.ts:account` for one of several. */
+/**
+ * Resolves `--model`, which may name a user-defined specification: `account.ts`, or
+ * `types.ts:account` for one export.
+ */
 async function modelMeant(word: string | undefined): Promise<string | Model | undefined> {
   const [, file, name] = CODE_WORD.exec(word ?? '') ?? [];
   if (file === undefined) return word;
@@ -176,7 +183,10 @@ async function modelMeant(word: string | undefined): Promise<string | Model | un
 
 type Asked = Omit<CheckCommandOptions, 'model'> & { readonly model: string | Model | undefined };
 
-/** Without a consistency, the model's own question; else the lattice, which puts into `known` what it has so far. */
+/**
+ * Runs the model's default check, or the requested consistency levels. Each level's verdict is
+ * added to `known` when it is ready, so that it survives an interrupt.
+ */
 function judge(history: History, options: Asked, known: ModelVerdict[]): readonly JudgedVerdict[] {
   const { model, consistency, independent, allowNegative } = options;
   const asked = {
@@ -234,11 +244,19 @@ function parseInitial(text: string): unknown {
   }
 }
 
+/** Text output uses these labels, while JSON keeps the stored values. */
+const VERDICT_LABELS: Readonly<Record<string, string>> = {
+  holds: 'passed',
+  vacuous: 'not exercised',
+  'not judged': 'not checked',
+};
+
 function printVerdict(file: string, verdict: JudgedVerdict): void {
-  // A workload has no consistency to name: its rules are its own.
+  // A workload model checks its own invariants, so it has no consistency level to print.
   const question = verdict.consistency === 'invariant' ? '' : `${verdict.consistency} `;
   const { vacuous } = verdict;
-  print(`${file}: ${question}${verdict.model}: ${answerOf(verdict)}`);
+  const value = answerOf(verdict);
+  print(`${file}: ${question}${verdict.model}: ${VERDICT_LABELS[value] ?? value}`);
   if (vacuous !== undefined) print(`  ${vacuous}`);
   if (verdict.verdict === 'not judged') {
     print(`  ${'reason' in verdict ? (verdict.reason ?? '') : ''}`);
@@ -246,7 +264,7 @@ function printVerdict(file: string, verdict: JudgedVerdict): void {
   }
   const notes = 'notes' in verdict ? (verdict.notes ?? []) : [];
   for (const line of verdict.evidence ?? []) print(`  ${visible(line)}`);
-  print(`  ${verdict.operations} operations, judged by ${verdict.procedure}`);
+  print(`  ${verdict.operations} operations, checked by ${verdict.procedure}`);
   for (const note of notes) print(`  ${visible(note)}`);
   if (verdict.verdict !== 'holds') {
     print('');
@@ -266,7 +284,7 @@ function verdictJson(verdict: JudgedVerdict): Record<string, unknown> {
   return { ...Object.fromEntries(told), verdict: answerOf(verdict) };
 }
 
-/** The names of the clients behind a run's `history.jsonl`; undefined for any other file. */
+/** Returns the client names for a run folder's `history.jsonl`, or undefined for any other file. */
 function clientsBehind(historyFile: string): readonly string[] | undefined {
   if (basename(historyFile) !== 'history.jsonl') return undefined;
   try {

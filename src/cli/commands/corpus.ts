@@ -32,17 +32,19 @@ export interface CorpusAddOptions extends CorpusOptions {
   readonly expect?: Expected;
 }
 
-/** `corpus add`: pins failing runs as two files each, for git. */
+/**
+ * Implements `corpus add`, which saves each failing run as a scenario file and an expectation file.
+ */
 export function corpusAdd(args: readonly string[], options: CorpusAddOptions): number {
   if (args.length > 1 && options.name !== undefined)
-    throw new CommandError('--name is the name of one entry: add the runs one after the other');
+    throw new CommandError('--name applies to one entry: add the runs one at a time');
   const added = args.map((arg) => pin(arg, options));
   if (options.json === true)
     print(JSON.stringify(added.length === 1 ? added[0] : { entries: added }, null, 2));
   return EXIT.ok;
 }
 
-/** A file from `shrink` is taken as it is, comments and all. */
+/** Saves one run. A scenario file is copied with its comments if the run needs no change to it. */
 function pin(arg: string, options: CorpusAddOptions): Expectation & { readonly added: string } {
   const opened = openFailure(arg, options);
   const { seed } = opened;
@@ -53,7 +55,7 @@ function pin(arg: string, options: CorpusAddOptions): Expectation & { readonly a
   const pinned = expectationOf(subject, seed, expected, packageVersion());
   const name = options.name ?? document.name;
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
-    throw new CommandError(`--name ${name}: expected lower case letters, digits and -`);
+    throw new CommandError(`--name ${name}: expected lowercase letters, digits and hyphens`);
   const scenarioFile = join(options.dir, `${name}.yaml`);
   const expectFile = join(options.dir, `${name}.expect.json`);
   const before = existsSync(expectFile) ? readPinned({ expectFile }) : null;
@@ -70,12 +72,12 @@ function pin(arg: string, options: CorpusAddOptions): Expectation & { readonly a
     print(`added ${scenarioFile}: ${pinned.signature}, expected ${pinned.expected}`);
   if (before !== null && before.signature !== pinned.signature)
     tell(
-      `replaced what ${scenarioFile} pinned before: ${before.signature}, seed ${before.seed}. To keep both, take it back from git and add this one with --name`,
+      `replaced the entry ${scenarioFile}, which recorded ${before.signature}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
     );
   return { added: scenarioFile, ...pinned };
 }
 
-/** `corpus list`. */
+/** Implements `corpus list`. */
 export function corpusList(options: CorpusOptions): number {
   const { entries: rows, unreadCode } = readEntries(options.dir, (file) => ({
     ...file,
@@ -93,8 +95,8 @@ export function corpusList(options: CorpusOptions): number {
 const INCONCLUSIVE: readonly string[] = ['stale', 'not simulated'];
 
 /**
- * `corpus verify`: exit 1 when an entry is not as expected, 2 when one is inconclusive; 130 or 143 when a signal came, with what was
- * verified by then; 64 when some could not be read.
+ * Implements `corpus verify`. The exit code is 1 if an entry is not as expected, 2 if one is
+ * inconclusive, 64 if one is unreadable, and 130 or 143 after a signal.
  */
 export async function corpusVerify(options: CorpusOptions): Promise<number> {
   const isText = options.json !== true;
@@ -109,7 +111,7 @@ export async function corpusVerify(options: CorpusOptions): Promise<number> {
   if (isText) {
     const good = rows.filter(({ asExpected }) => asExpected).length;
     print(
-      `${good} passed, ${rows.length - good - inconclusive} failed, ${inconclusive} inconclusive${unread > 0 ? `, ${unread} not read` : ''}`,
+      `${good} passed, ${rows.length - good - inconclusive} failed, ${inconclusive} inconclusive${unread > 0 ? `, ${unread} unreadable` : ''}`,
     );
   } else print(JSON.stringify({ entries: rows }, null, 2));
   if (signalCode !== null) {
@@ -122,7 +124,7 @@ export async function corpusVerify(options: CorpusOptions): Promise<number> {
   return inconclusive > 0 ? EXIT.inconclusive : EXIT.ok;
 }
 
-/** `corpus prune`: removes stale entries; none when a signal comes first. */
+/** Implements `corpus prune`, which removes stale entries. If interrupted, it removes nothing. */
 export async function corpusPrune(options: CorpusOptions): Promise<number> {
   const { rows, files, unreadCode, signalCode } = await verifyAll(options, () => undefined);
   if (signalCode !== null) {
@@ -143,7 +145,7 @@ export async function corpusPrune(options: CorpusOptions): Promise<number> {
   return unreadCode;
 }
 
-/** What can be read; a file that cannot is told, and the others do not wait for it. */
+/** Reads every entry. An unreadable one is reported and skipped. */
 function readEntries<T>(
   dir: string,
   read: (file: CorpusFile) => T,
@@ -154,19 +156,19 @@ function readEntries<T>(
 
 type Row = { readonly name: string } & VerifiedEntry;
 
-/** Runs every entry, in a thread of its own: one long run must not keep a signal waiting. */
+/** Runs the entries in a worker, so that a long run does not delay signal handling. */
 async function verifyAll(
   { dir, json }: CorpusOptions,
   onRow: (row: Row) => void,
 ): Promise<{
   readonly rows: readonly Row[];
-  /** Those that could be read, in the order of the rows. */
+  /** The readable entries, in the same order as `rows`. */
   readonly files: readonly CorpusFile[];
   readonly unread: number;
   readonly unreadCode: number;
   readonly signalCode: number | null;
 }> {
-  // All files are read before anything runs: a mistake in the last one is told at once.
+  // Read every file first, so that a mistake in the last one is reported immediately.
   const { entries, unread, unreadCode } = readEntries(dir, (file) => ({
     file,
     pinned: readPinned(file),
@@ -180,7 +182,7 @@ async function verifyAll(
     file: { name },
     ...input
   } of entries) {
-    progress.show(`corpus: ${rows.length} of ${entries.length} entries, now ${name}`);
+    progress.show(`corpus: ${rows.length} of ${entries.length} entries done, running ${name}`);
     const end = await background.run('verify', input, { timeMs: null });
     progress.clear();
     if (end.ended !== 'done') break;

@@ -15,7 +15,7 @@ export interface DiffCommandOptions {
   readonly seed?: string;
   readonly otherSeed?: string;
   readonly without?: readonly string[];
-  /** Keys of the scenario that are changed for the other run. */
+  /** Scenario keys to override in the second run. */
   readonly set?: readonly string[];
   readonly lines: number;
   readonly width?: number;
@@ -24,10 +24,12 @@ export interface DiffCommandOptions {
   readonly ascii?: boolean;
 }
 
-/** Two columns need room; nobody says how much when they go into a pipe. */
+/** Width of the two-column output when stdout is not a terminal. */
 const PIPED_WIDTH = 200;
 
-/** `splitbrain diff`: 0 when the runs are identical, 3 when they differ. */
+/**
+ * Implements `splitbrain diff`. The exit code is 0 if the runs are identical and 3 if they differ.
+ */
 export function diff(
   arg: string,
   otherArg: string | undefined,
@@ -60,19 +62,25 @@ function otherRun(
 ): { readonly run: RecordedRun; readonly verified: boolean } {
   const { without, otherSeed, set } = options;
   if (without !== undefined && set !== undefined)
-    throw new CommandError('--set and --without: change one of them at a time');
+    throw new CommandError('--set and --without cannot be combined: use one at a time');
   if (otherArg !== undefined) {
     if (without !== undefined)
-      throw new CommandError('--without is for one run: without which faults should the other be?');
+      throw new CommandError(
+        '--without needs exactly one run, which it compares with a copy that omits those faults',
+      );
     if (set !== undefined)
-      throw new CommandError('--set is for one run: the other is then the same, with the change');
+      throw new CommandError(
+        '--set needs exactly one run, which it compares with a copy that has the override',
+      );
     return recordVerified(openRun(otherArg, otherSeed));
   }
   if (set !== undefined) return recordVerified(openRun(arg, otherSeed ?? a.result.seed, { set }));
   if (without === undefined && otherSeed === undefined)
-    throw new CommandError('with what? Name another run, or give --without, --set or --other-seed');
+    throw new CommandError(
+      'nothing to compare with: name a second run, or pass --without, --set or --other-seed',
+    );
   const { scenario, seed, schedule } = a.result;
-  // Another seed draws other faults; without it the faults stay what they were.
+  // Another seed generates its own faults, unless --without fixes the schedule.
   const kept = without === undefined ? null : scheduleWithout(schedule, without, '--without');
   const run = recordRun(scenario, {
     seed: otherSeed ?? seed,

@@ -24,14 +24,17 @@ interface Finding {
 const SCENARIO = packagePath('scenarios/raft/default-faults.yaml');
 const WORKER = workerPath('run-hash');
 
-/** `splitbrain doctor`: proves determinism and runs the service self-test. Returns the exit code. */
+/**
+ * Implements `splitbrain doctor`, which tests determinism and runs the service self-test. Returns
+ * the exit code.
+ */
 export async function doctor(options: { readonly json?: boolean }): Promise<number> {
   const job: HashJob = { text: readText(SCENARIO), file: 'default-faults.yaml', seed: 'doctor' };
   const hash = runHash(job);
   const same = (name: string, other: string): Finding => ({
     name,
     ok: other === hash,
-    detail: other === hash ? hash : `${hash} here, ${other} there`,
+    detail: other === hash ? hash : `expected ${hash}, got ${other}`,
   });
   runHash({ ...job, seed: 'another' });
   const again = runHash(job);
@@ -49,20 +52,20 @@ export async function doctor(options: { readonly json?: boolean }): Promise<numb
       ok: true,
       detail: `splitbrain ${packageVersion()}, Node ${process.version}`,
     },
-    same('same seed again in this process, another seed between', again),
+    same('same seed again in this process, after a different seed', again),
     same('same seed in a worker thread', inThread),
     same('same seed in a fresh process', inProcess),
     {
-      name: 'a planted Date.now is refused',
+      name: "a call to the host's Date.now is rejected",
       ok: clock !== null,
-      detail: clock === null ? 'nothing refused it' : firstFrames(clock),
+      detail: clock === null ? 'the call was not rejected' : firstFrames(clock),
     },
     {
-      name: 'a planted order leak is located',
+      name: 'planted non-determinism is located',
       ok: leak !== null,
       detail:
         leak === null
-          ? 'the two runs were taken for equal'
+          ? 'the two different runs were reported as equal'
           : describeDivergence(leak, ['n1', 'n2', 'n3']),
     },
   ];

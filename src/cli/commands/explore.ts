@@ -48,8 +48,9 @@ const ORDERS: Readonly<Record<ExploreCommandOptions['order'], SearchOrder>> = {
 };
 
 /**
- * `splitbrain explore`. Exit 0: every state within the bounds was visited and none breaks a property; 1: one does; 2: states
- * or time ended first; 130 or 143: interrupted, and what was covered by then is told.
+ * Implements `splitbrain explore`. The exit code is 0 if no state within the bounds violates a
+ * property, 1 if one does, and 2 if the state or time limit was reached first. After a signal it
+ * prints the progress so far and returns 130 or 143.
  */
 export async function exploreCommand(
   name: string,
@@ -80,7 +81,7 @@ export async function exploreCommand(
 function worldOf(name: string, options: ExploreCommandOptions): SmallWorld {
   const entries = selectScenarios([name]);
   if (entries.length > 1)
-    throw new CommandError(`"${name}" means ${entries.length} scenarios; name one of them`);
+    throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const { file } = entries[0]!;
   const read = readSubject(readText(file), file);
   const subject: Subject =
@@ -95,12 +96,12 @@ function worldOf(name: string, options: ExploreCommandOptions): SmallWorld {
   const { servers, protocol } = world.exploration.scenario;
   if (servers.length > MAX_SERVERS)
     throw new CommandError(
-      `${read.document.name} has ${servers.length} servers: no exploration of so many ends. ${protocol.asksItself === true ? `Give it at most ${MAX_SERVERS}` : 'Give --servers 3'}`,
+      `${read.document.name} has ${servers.length} servers, which is too many to explore. ${protocol.asksItself === true ? `Use at most ${MAX_SERVERS}` : 'Pass --servers 3'}`,
     );
   return world;
 }
 
-/** How an exploration ended, or what ended it. */
+/** The reason why an exploration ended. */
 type Ending = ExploreEnd | 'time' | 'interrupted';
 
 async function runExploration(
@@ -119,13 +120,13 @@ async function runExploration(
   });
   let reached: Exploring | null = null;
   for (;;) {
-    // Signals get their chance, and what async nodes do can be waited for.
+    // Yielding to the event loop lets signal handlers and the promises of async nodes run.
     const turn = await inHostTurn(() => search.next());
     if (turn.done === true) return { end: turn.value, reached: reached!, elapsedMs: elapsedMs() };
     reached = turn.value;
     const { states, depth, frontier } = reached;
     progress.show(
-      `${states} states, ${depth} steps deep, ${frontier} to follow; ${Math.round((reached.transitions * 1_000) / elapsedMs())} steps/s`,
+      `${states} states, depth ${depth}, ${frontier} queued; ${Math.round((reached.transitions * 1_000) / elapsedMs())} steps/s`,
     );
     if (signal.aborted) return { end: 'interrupted', reached, elapsedMs: elapsedMs() };
     if (options.time !== undefined && elapsedMs() >= options.time)
@@ -133,7 +134,7 @@ async function runExploration(
   }
 }
 
-/** Writes the steps to a violation as a scenario of its own and returns the file. */
+/** Writes the path to a violation as a scenario file and returns the file's path. */
 function writeStory(
   { subject, exploration }: SmallWorld,
   violation: ExploredViolation,
@@ -147,7 +148,7 @@ function writeStory(
   const document = {
     ...storyDocument(subject.document, exploration, path),
     name,
-    title: `${property} violated, in ${path.length} steps`,
+    title: `${property} violated in ${path.length} steps`,
   };
   writeScenarioFile(file, document, storyNotes(violation, describeBounds(exploration.bounds)));
   return file;

@@ -22,14 +22,17 @@ export interface ExportCommandOptions {
   readonly max?: number;
   readonly graph: ExportOptions['graph'];
   readonly table: ExportOptions['table'];
-  /** Faults to leave out of a second run, for formats that compare. */
-  readonly twinWithout?: readonly string[];
+  /** Faults to omit from a second run, for formats that compare two runs. */
+  readonly compareWithout?: readonly string[];
 }
 
-/** What is being written is not the run that was recorded. */
+/** The rerun differs from the recorded run. */
 class AnotherRunError extends Error {}
 
-/** `splitbrain export`: runs again, verifies the hash, and writes the run in a format of somebody else's tool. */
+/**
+ * Implements `splitbrain export`, which reruns a run, verifies its hash and writes it in another
+ * tool's format.
+ */
 export function exportRun(arg: string, options: ExportCommandOptions): number {
   const pieces = piecesOf(openRun(arg, options.seed, options), options);
   try {
@@ -40,7 +43,7 @@ export function exportRun(arg: string, options: ExportCommandOptions): number {
     }
   } catch (error) {
     if (!(error instanceof AnotherRunError)) throw error;
-    tell('nothing was written: a file must not claim to be the recorded run when it is another');
+    tell('nothing was written, because the rerun differs from the recorded run');
     return EXIT.nondeterministic;
   }
   return EXIT.ok;
@@ -59,7 +62,7 @@ function printPieces(pieces: Iterable<string>): void {
   output.flush();
 }
 
-/** @throws AnotherRunError */
+/** @throws RunMismatchError if the rerun differs from the recorded run. */
 function piecesOf(opened: OpenedRun, options: ExportCommandOptions): Iterable<string> {
   const { write, follow } = EXPORT_FORMATS[options.format]!;
   const writeRows = follow?.(options) ?? null;
@@ -68,10 +71,13 @@ function piecesOf(opened: OpenedRun, options: ExportCommandOptions): Iterable<st
     : piecesOfRows(opened, isPrinted(options), writeRows);
 }
 
-/** Written while it runs; a file that turns out to be of another run is never seen under its name. */
+/**
+ * Streams the output during the run. If the hash turns out to differ, the temporary file is
+ * discarded.
+ */
 function* piecesOfRows(opened: OpenedRun, printed: boolean, write: RowExporter): Generator<string> {
   const { scenario, seed, schedule, hash } = opened;
-  // What is printed cannot be taken back: it is verified before.
+  // Printed output cannot be discarded, so verify the hash first.
   const verifiesBefore = printed && hash !== null;
   if (verifiesBefore) mustBeRecorded(isRecorded(opened, runScenario(scenario, { seed, schedule })));
   const run = new FollowedRun(scenario, { seed, schedule });
@@ -91,7 +97,7 @@ function* piecesOfWhole(
     graph: options.graph,
     table: options.table,
     row: options.event === undefined ? violationRow(run) : rowOfPlace(run, options.event),
-    other: options.twinWithout === undefined ? null : twinOf(run, options.twinWithout),
+    other: options.compareWithout === undefined ? null : twinOf(run, options.compareWithout),
     ...describeReproduction(opened, run.result),
     note: (text) => {
       tell(`note: ${text}`);
@@ -107,6 +113,6 @@ function twinOf({ result }: RecordedRun, without: readonly string[]): RecordedRu
   const { scenario, seed, schedule } = result;
   return recordRun(scenario, {
     seed,
-    schedule: scheduleWithout(schedule, without, '--twin-without'),
+    schedule: scheduleWithout(schedule, without, '--compare-without'),
   });
 }

@@ -47,7 +47,7 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 
 export interface FuzzOptions {
-  /** Keys of the scenario and their values for this time. */
+  /** Overrides of scenario keys, as `key=value`. */
   readonly set?: readonly string[];
   readonly seeds?: string;
   readonly time?: number;
@@ -57,8 +57,8 @@ export interface FuzzOptions {
   readonly strategy: Strategy;
   readonly verifyDeterminism?: number | true;
   readonly requireCoverage?: boolean;
-  readonly figures?: boolean;
-  /** The folder of a corpus. */
+  readonly metrics?: boolean;
+  /** The folder of a corpus whose expected failures are ignored. */
   readonly known?: string;
   readonly state?: string | false;
   readonly resume?: boolean;
@@ -75,16 +75,16 @@ export interface FuzzOptions {
 
 const DEFAULT_SEEDS = '100';
 
-/** Without a name: the scenarios that lie here. */
+/** Falls back to the project's `scenarios/` folder if no scenario is named. */
 function namesOrOwn(names: readonly string[]): readonly string[] {
   if (names.length > 0) return names;
   if (yamlFiles(OWN_SCENARIOS).length > 0) return [OWN_SCENARIOS];
   throw new CommandError(
-    `name a scenario, for there is none in ${OWN_SCENARIOS}/: \`splitbrain init ./server.js\` writes one for a service of yours, \`splitbrain list\` shows those that there are`,
+    `no scenario was named and ${OWN_SCENARIOS}/ contains none. Create one for your service with \`splitbrain init ./server.js\`, or see the built-in ones with \`splitbrain list\``,
   );
 }
 
-/** `splitbrain fuzz`: a campaign. Returns the exit code. */
+/** Implements `splitbrain fuzz`, which runs a campaign. Returns the exit code. */
 export async function fuzz(names: readonly string[], options: FuzzOptions): Promise<number> {
   const entries = withChanges(selectScenarios(namesOrOwn(names)), options.set);
   const subjects = entries.map(({ file }) => readSubject(readText(file), file));
@@ -111,7 +111,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
       swarm: options.swarm ?? false,
       strategy: options.strategy,
       verifyPercent: verifyPercent(options),
-      ...(options.figures === true ? { figures: true } : {}),
+      ...(options.metrics === true ? { figures: true } : {}),
       ...(options.known === undefined ? {} : { known: knownFailures(options.known) }),
     },
     workers: options.workers ?? null,
@@ -131,7 +131,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   events?.end(result, judgeCampaign(result, requireCoverage).verdict);
   const comparison = previous === null ? null : compareCampaigns(previous, result);
   const isText = options.json !== true;
-  // What the campaign found comes first: explaining it takes its time, and may be cut.
+  // Print the results first, because shrinking is slow and may be interrupted.
   if (isText)
     printLines(
       campaignText(
@@ -186,7 +186,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   if (unwritten !== null) tell(`error: ${unwritten}`);
   if (signals.signal.aborted) {
     if (result.ended !== 'interrupted')
-      tell('interrupted while explaining: the campaign itself is complete');
+      tell('interrupted while shrinking; all seeds had already run');
     return signals.exitCode();
   }
   return result.stateError === null && unwritten === null
@@ -194,16 +194,19 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     : EXIT.internal;
 }
 
-/** After a signal only what takes no time is still done. */
+/** After a signal, saving the failing run gets only this much time. */
 const LAST_MOMENT_MS = 500;
 
-/** The failure that is `last-failed` from now on; or why its files could not be written, which costs nobody the results. */
+/**
+ * Saves a failing run as `last-failed`. A write error is returned instead of thrown, so that the
+ * campaign's results are still printed.
+ */
 async function keptFailure(
   result: CampaignResult,
   background: Background,
   hold: Hold,
 ): Promise<KeptFailure | CommandError | null> {
-  // A run that differs each time is not the one that was seen.
+  // A non-deterministic run cannot be reproduced, so saving a rerun would be misleading.
   if (result.tally.divergenceCount > 0) return null;
   const startMs = performance.now();
   try {
@@ -236,17 +239,20 @@ function reportToCi(result: CampaignResult, options: FuzzOptions, requireCoverag
     appendSummary(env['GITHUB_STEP_SUMMARY'], githubSummary(result, requireCoverage));
 }
 
-/** Kinds of failure whose configuration is printed; the files of all can be had with `replay --swarm`. */
+/**
+ * Maximum number of failures whose swarm configuration is printed. `replay --swarm` writes any of
+ * the others.
+ */
 const MAX_DRAWN = 3;
 
-/** What the seed of a failure stands for, resolved: on the screen, and as a scenario of its own. */
+/** Prints the configuration that each failing seed generated, and writes it as a scenario file. */
 async function printDrawn(result: CampaignResult, background: Background): Promise<void> {
   for (const bucket of bucketsOf(result.tally).slice(0, MAX_DRAWN)) {
     const document = await drawnFor(result, bucket, background);
     if (document === null) return;
     const { seed, signature } = bucket;
     print('');
-    print(`  Configuration that seed ${seed} drew (${signature})   ${writeResolved(document)}`);
+    print(`  Configuration generated by seed ${seed} (${signature})   ${writeResolved(document)}`);
     for (const line of drawnConfiguration(document)) print(`    ${line}`);
   }
 }
@@ -274,7 +280,7 @@ function stateFile(
     options.seeds,
     options.shard,
     options.swarm,
-    ...(options.figures === true ? ['figures'] : []),
+    ...(options.metrics === true ? ['figures'] : []),
   ];
   const digest = createHash('sha256').update(JSON.stringify([about, options.strategy]));
   const name = subjects.length === 1 ? subjects[0]!.document.name : `${subjects.length}-scenarios`;
@@ -282,8 +288,8 @@ function stateFile(
 }
 
 /**
- * Starts the services of a scenario once, with no fault: the run, where one of them ends at that with an exception. Then no seed tells
- * anything more. Null: all start.
+ * Starts a scenario's services once without faults. Returns the run if one of them throws at
+ * startup, because every seed would then fail in the same way. Otherwise returns null.
  */
 async function neverStarts(scenario: Scenario): Promise<RunResult | null> {
   const { servers, clients, defaultSeed } = scenario;

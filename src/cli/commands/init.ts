@@ -23,7 +23,10 @@ const RUN_TEST: Readonly<Record<Runner, string>> = {
   'node-test': 'node --test',
 };
 
-/** `splitbrain init ./server.js`: a first scenario that runs this service under faults, and its client. Overwrites nothing. */
+/**
+ * Implements `splitbrain init ./server.js`, which creates a scenario and a client for the service.
+ * It overwrites nothing.
+ */
 export function initService(entry: string): void {
   const { modules } = readProject(nearest('package.json', dirname(entry)) ?? dirname(entry));
   const files = serviceFiles({
@@ -36,13 +39,13 @@ export function initService(entry: string): void {
   for (const [name, text] of files) write(join(OWN_SCENARIOS, name), text);
   const [file, client] = [...files.keys()].map((name) => join(OWN_SCENARIOS, name));
   tellNext([
-    [`edit ${client!}`, 'what clients ask, and what they record of the answers'],
-    ['npx splitbrain fuzz', 'runs it 100 times, each with other faults'],
-    [`npx splitbrain report ${file!} --open`, 'shows one run'],
+    [`edit ${client!}`, 'choose the requests to send and the responses to record'],
+    ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
+    [`npx splitbrain report ${file!} --open`, 'view one run in a browser'],
   ]);
 }
 
-/** The first folder that has `path`, from here up; null: none has. */
+/** Returns the nearest folder at or above `from` that contains `path`, or null. */
 function nearest(path: string, from = '.'): string | null {
   for (let folder = resolve(from); ; folder = dirname(folder)) {
     if (existsSync(join(folder, path))) return folder;
@@ -50,7 +53,10 @@ function nearest(path: string, from = '.'): string | null {
   }
 }
 
-/** `splitbrain init`: a first simulation and its test, for the runner that the project has. Overwrites nothing. */
+/**
+ * Implements `splitbrain init`, which creates an example simulation and a test for the project's
+ * test runner. It overwrites nothing.
+ */
 export function init(folder: string): void {
   const project = readProject(folder);
   if (project.packages === null)
@@ -59,13 +65,16 @@ export function init(folder: string): void {
   for (const [name, text] of files) write(join(folder, FOLDER, name), text);
   const [simulation, test] = [...files.keys()].map((name) => `${FOLDER}/${name}`);
   const commands: [command: string, meaning: string][] = [
-    [`${runTest(project)} ${test!}`, 'finds a bug, and says how to repeat it'],
-    ['npx splitbrain report last-failed --open', 'shows the run that failed'],
-    [`npx splitbrain fuzz ${simulation!} --seeds 200`, 'searches without a test runner'],
+    [`${runTest(project)} ${test!}`, "find the example's bug and print how to reproduce it"],
+    ['npx splitbrain report last-failed --open', 'view the failing run in a browser'],
+    [`npx splitbrain fuzz ${simulation!} --seeds 200`, 'search for failures without a test runner'],
   ];
   const missing = missingPackages(project);
   if (missing.length > 0)
-    commands.unshift([`npm install --save-dev ${missing.join(' ')}`, 'what is missing']);
+    commands.unshift([
+      `npm install --save-dev ${missing.join(' ')}`,
+      'install the missing packages',
+    ]);
   const elsewhere = relative(process.cwd(), folder);
   if (elsewhere !== '') commands.unshift([`cd ${shellWord(elsewhere)}`, '']);
   tellNext(commands);
@@ -89,7 +98,7 @@ function missingPackages({ runner, packages }: Project): string[] {
 function write(path: string, text: string): void {
   const shown = relative(process.cwd(), path);
   if (existsSync(path)) {
-    print(`kept    ${shown}: it was there already`);
+    print(`kept    ${shown} (already exists)`);
     return;
   }
   try {
@@ -97,7 +106,7 @@ function write(path: string, text: string): void {
     writeFileSync(path, text, { flag: 'wx' });
   } catch (error) {
     throw new CommandError(
-      `cannot write ${shown}: ${fileProblem(path, error)}. Name another folder, or free some space.`,
+      `cannot write ${shown}: ${fileProblem(path, error)}. Choose another folder, or free some space.`,
     );
   }
   print(`wrote   ${shown}`);

@@ -9,10 +9,13 @@ import { ProgressPrinter } from '../io/progress.ts';
 import { catchSignals } from '../io/signals.ts';
 import { recordVerified } from '../runs/verified-run.ts';
 
-/** Real time between two turns of the host's event loop: signals get their chance. */
+/** Maximum time between yields to the event loop, so that signal handlers can run. */
 const TURN_MS = 50;
 
-/** Goes on with a search until it ends or a signal comes; then what was known last is what there is. */
+/**
+ * Runs a search until it finishes or a signal arrives. After a signal, returns its latest partial
+ * result.
+ */
 async function inTurns<T>(
   search: Generator<T, T>,
   signal: AbortSignal,
@@ -32,23 +35,26 @@ async function inTurns<T>(
 
 export interface LikelihoodCommandOptions {
   readonly seed?: string;
-  readonly cuts: number;
+  readonly points: number;
   readonly runs: number;
   readonly json?: boolean;
   readonly color?: boolean;
   readonly ascii?: boolean;
 }
 
-/** `splitbrain likelihood`: when was it decided that this run fails? A signal ends it with what was measured by then. */
+/**
+ * Implements `splitbrain likelihood`, which finds when a run's failure became likely. After a
+ * signal it prints the results so far.
+ */
 export async function likelihood(arg: string, options: LikelihoodCommandOptions): Promise<number> {
-  if (options.cuts < 1 || options.runs < 1)
-    throw new CommandError('--cuts and --runs: expected 1 or more');
+  if (options.points < 1 || options.runs < 1)
+    throw new CommandError('--points and --runs: expected 1 or more');
   const { run, verified } = recordVerified(openRun(arg, options.seed));
   if (!verified) return EXIT.nondeterministic;
   const row = violationRow(run);
   if (row < 0)
     throw new CommandError(
-      'no property of this run is violated at a place in it: there is nothing to be likely',
+      'this run has no violation at a specific event, so there is no likelihood to measure',
       EXIT.nothingSelected,
     );
   const { trace, scenario, seed, schedule, properties, hash } = run.result;
@@ -61,13 +67,13 @@ export async function likelihood(arg: string, options: LikelihoodCommandOptions)
       schedule,
       property,
       untilEvent: trace.row(row).event,
-      cuts: options.cuts,
+      cuts: options.points,
       runs: options.runs,
     }),
     signals.signal,
     ({ points }) => {
       progress.show(
-        `${points.length} of up to ${2 * options.cuts} places, ${options.runs} runs each`,
+        `${points.length} of up to ${2 * options.points} points, ${options.runs} runs each`,
       );
     },
   );
@@ -82,6 +88,6 @@ export async function likelihood(arg: string, options: LikelihoodCommandOptions)
   } else
     printLines(likelihoodText(run, property, found, stdoutStyle(options), !signals.signal.aborted));
   if (!signals.signal.aborted) return EXIT.ok;
-  tell('interrupted: this is what was measured by then');
+  tell('interrupted: the results are partial');
   return signals.exitCode();
 }

@@ -22,30 +22,31 @@ export interface ListOptions {
   readonly protocols?: boolean;
   readonly bugs?: boolean;
   readonly properties?: boolean;
-  readonly figures?: boolean;
+  readonly metrics?: boolean;
   readonly nemesis?: boolean;
   readonly presets?: boolean;
   readonly json?: boolean;
 }
 
-/** `splitbrain list`. */
+/** Implements `splitbrain list`. */
 export function list(pattern: string | undefined, options: ListOptions): void {
   const json = options.json ?? false;
   if (options.protocols === true) listProtocols(pattern, json);
   else if (options.bugs === true) listBugs(pattern, json);
   else if (options.properties === true) listProperties(pattern, json);
-  else if (options.figures === true) listFigures(pattern, json);
+  else if (options.metrics === true) listFigures(pattern, json);
   else if (options.nemesis === true) listNemesis(pattern, json);
   else if (options.presets === true) listPresets(pattern, json);
   else listScenarios(pattern, json);
 }
 
-/** Some lists of things, and the words by which each thing can be asked for. */
+/** Items, each with the names that select it. */
 type Listed<T> = readonly (readonly [thing: T, names: readonly string[]])[];
 
 /**
- * What a pattern means of several lists at once: nothing of one of them is fine as long as something of another is meant.
- * @throws CommandError (exit 4) when it means nothing of any.
+ * Returns a filter for the pattern, which can be applied to several lists. `known` holds the names
+ * in all of them.
+ * @throws CommandError (exit code 4) if the pattern matches none of those names.
  */
 function chooser(
   pattern: string | undefined,
@@ -55,7 +56,7 @@ function chooser(
   const isMeant = pattern === undefined ? () => true : namePattern(pattern);
   if (pattern !== undefined && !known.some(isMeant))
     throw new CommandError(
-      `no ${what} "${pattern}": ${suggest(pattern, [...new Set(known)])}`,
+      `no ${what} matches "${pattern}": ${suggest(pattern, [...new Set(known)])}`,
       EXIT.nothingSelected,
     );
   return (listed) => listed.flatMap(([thing, names]) => (names.some(isMeant) ? [thing] : []));
@@ -112,7 +113,7 @@ function listBugs(pattern: string | undefined, json: boolean): void {
     own.map((bug) => ({ protocol: name, ...bug })),
   );
   const names = [...all.map(({ protocol }) => protocol), ...all.map(({ id }) => id)];
-  const chosen = chooser(pattern, 'protocol with planted bugs, and no bug', names);
+  const chosen = chooser(pattern, 'planted bug or protocol with planted bugs', names);
   const bugs = chosen(all.map((bug) => [bug, [bug.protocol, bug.id]]));
   if (json) {
     print(JSON.stringify({ bugs }, null, 2));
@@ -146,7 +147,7 @@ function listPresets(pattern: string | undefined, json: boolean): void {
     if (kind !== group) print(`${group === '' ? '' : '\n'}${kind}`);
     group = kind;
     print(`  ${name}: ${says}`);
-    print(`    has not: ${lacks}`);
+    print(`    not simulated: ${lacks}`);
   }
 }
 
@@ -167,12 +168,14 @@ function listProperties(pattern: string | undefined, json: boolean): void {
     return;
   }
   for (const name of builtIn) print(`every run  ${name}: ${BUILT_IN_MEANINGS[name]}`);
-  if (levels.length > 0) print(`consistency levels, to declare: ${levels.join(', ')}`);
+  if (levels.length > 0) print(`consistency levels: ${levels.join(', ')}`);
   for (const { protocol, name, statement, source } of invariants)
     print(`${protocol}  ${name}: ${statement} (${source})`);
 }
 
-/** Who reads and writes registers is measured alike, whatever the protocol. */
+/**
+ * All protocols whose clients read and write registers share the metrics listed under this name.
+ */
 const STORES = 'store';
 
 function listFigures(pattern: string | undefined, json: boolean): void {
@@ -191,7 +194,7 @@ function listFigures(pattern: string | undefined, json: boolean): void {
   ];
   const figures = chooser(
     pattern,
-    'protocol or figure',
+    'protocol or metric',
     all.flatMap(namesOf),
   )(all.map((figure) => [figure, namesOf(figure)]));
   if (json) {
@@ -200,7 +203,7 @@ function listFigures(pattern: string | undefined, json: boolean): void {
   }
   if (figures.some(({ protocol }) => protocol === STORES))
     print(
-      `${STORES}: ${stores.join(', ')}, and each protocol whose clients read and write registers`,
+      `${STORES}: ${stores.join(', ')}, and any other protocol whose clients read and write registers`,
     );
   const rows = figures.map(({ protocol, name, unit, sentence }) => [
     protocol,
@@ -214,7 +217,7 @@ function listFigures(pattern: string | undefined, json: boolean): void {
 function listNemesis(pattern: string | undefined, json: boolean): void {
   const [profileNames, allWords] = [Object.keys(NEMESIS_PROFILES), [...DRAWN_KINDS.keys()]];
   const known = [...profileNames, ...allWords];
-  const chosen = chooser(pattern, 'profile or word of a nemesis', known);
+  const chosen = chooser(pattern, 'fault profile or fault type', known);
   const profiles = chosen(Object.entries(NEMESIS_PROFILES).map((one) => [one, [one[0]]]));
   const words = chosen([...DRAWN_KINDS].map(([word, { says }]) => [[word, says] as const, [word]]));
   if (json) {
@@ -224,11 +227,14 @@ function listNemesis(pattern: string | undefined, json: boolean): void {
   }
   const width = measureWidest(allWords);
   if (profiles.length > 0)
-    print('profiles, for `faults: default` or `faults: { profile: default, gap: [50ms, 200ms] }`');
+    print(
+      'Fault profiles, for `faults: default` or `faults: { profile: default, gap: [50ms, 200ms] }`',
+    );
   for (const [name, { weights }] of profiles) {
     const drawn = Object.entries(weights).map(([word, weight]) => `${word} ${weight}`);
     print(`  ${alignLeft(name, width)}  ${drawn.join(', ')}`);
   }
-  if (words.length > 0) print('words, for `faults: { weights: { kill-one: 2, drop-clients: 1 } }`');
+  if (words.length > 0)
+    print('Fault types, for `faults: { weights: { kill-one: 2, drop-clients: 1 } }`');
   for (const [word, meaning] of words) print(`  ${alignLeft(word, width)}  ${meaning}`);
 }

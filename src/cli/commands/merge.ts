@@ -18,8 +18,8 @@ export interface MergeOptions {
 }
 
 /**
- * `splitbrain merge`: what the shards add up to. Exit 2 when some are missing, 64 when a file is no result: a shard that was
- * killed leaves half of one, and the others count all the same.
+ * Implements `splitbrain merge`. The exit code is 2 if shards are missing and 64 if a file is
+ * invalid. A killed shard leaves a truncated file, so the other files are still merged.
  */
 export function merge(files: readonly string[], options: MergeOptions): number {
   const requireCoverage = options.requireCoverage ?? false;
@@ -37,7 +37,7 @@ export function merge(files: readonly string[], options: MergeOptions): number {
   if (options.junit !== undefined) writeWhole(options.junit, junitXml(result, requireCoverage));
   if (missing.length > 0) tell(`incomplete: shards ${missing.join(', ')} are missing`);
   if (unfinished.length > 0)
-    tell(`incomplete: ${unfinished.join(', ')} ended before all seeds had run`);
+    tell(`incomplete: ${unfinished.join(', ')} stopped before all seeds had run`);
   const exit = exitForCampaign(result, requireCoverage);
   if (codes.length > 0 && exit !== EXIT.violated) return Math.max(...codes);
   return exit === EXIT.ok && missing.length + unfinished.length > 0 ? EXIT.inconclusive : exit;

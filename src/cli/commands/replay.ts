@@ -15,17 +15,19 @@ import { recordVerified } from '../runs/verified-run.ts';
 import { printRun, type RunCommandOptions } from './run.ts';
 
 export interface ReplayOptions extends RunCommandOptions {
-  /** Step through it instead of printing its verdict. */
+  /** Opens the debugger instead of printing the result. */
   readonly step?: boolean;
   readonly until?: number;
   readonly without?: readonly string[];
   readonly swarm?: boolean;
   readonly strategy?: Strategy;
-  /** The trace hash that the run must have, or its first digits. */
+  /** The expected trace hash, or a prefix of it. */
   readonly expect?: string;
 }
 
-/** `splitbrain replay`: the same run again, its hash verified. Returns the exit code. */
+/**
+ * Implements `splitbrain replay`, which repeats a run and verifies its hash. Returns the exit code.
+ */
 export function replay(arg: string, options: ReplayOptions): number {
   const opened = openRun(arg, options.seed, options);
   const once = (): RunResult =>
@@ -57,21 +59,21 @@ export function replay(arg: string, options: ReplayOptions): number {
     else
       tell(
         options.expect !== undefined && once().hash === result.hash
-          ? `! ANOTHER RUN  ${run}, twice: this run repeats itself, and is not the expected one. If the code, the scenario or ` +
-              'splitbrain changed since, this is what it does now: leave out --expect. Else look for a slip in the hash, the seed or the file.'
+          ? `! DIFFERENT RUN  ${run}, twice. The run is deterministic, but it is not the expected one. If the code, the scenario or ` +
+              'splitbrain has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.'
           : `! NON-DETERMINISTIC  ${run}. Two runs of the same seed differ. ${divergenceAdvice(opened)}`,
       );
     return EXIT.nondeterministic;
   }
   const outcome = outcomeOf(result.properties);
   if (options.json !== true) {
-    if (expected !== null) print(`  trace ${result.hash} verified: the runs are equal`);
+    if (expected !== null) print(`  trace ${result.hash} verified: the runs are identical`);
     print(summaryLine([outcome]));
   }
   return exitFor([outcome]);
 }
 
-/** What the hash must begin with; null when this run is not meant to equal any other. */
+/** Returns the expected prefix of the hash, or null if the options change the run. */
 function expectedHash(
   opened: OpenedRun,
   { expect, without, until }: ReplayOptions,
@@ -83,19 +85,22 @@ function expectedHash(
     return expect;
   }
   if (without !== undefined || until !== undefined) return null;
-  // A scenario has no recorded hash, nor has an edited schedule: the proof is a second run.
+  // A scenario or an edited schedule has no recorded hash, so compare with a second run.
   return opened.hash ?? runAgain();
 }
 
 function scheduleOf(opened: OpenedRun, without: readonly string[]): readonly Fault[] | null {
   if (without.length === 0) return opened.schedule;
-  // Only a world knows what its nemesis draws; no event of it is run.
+  // The nemesis generates its schedule when the world is built, so start a run and stop it at once.
   const schedule =
     opened.schedule ?? runScenario(opened.scenario, { seed: opened.seed, untilEvent: 1 }).schedule;
   return scheduleWithout(schedule, without, '--without');
 }
 
-/** `splitbrain replay --step`: the run as a debugger, its hash verified; see `cli/step`. */
+/**
+ * Implements `splitbrain replay --step`, which verifies the hash and opens the debugger in
+ * `cli/step`.
+ */
 export async function stepThrough(arg: string, options: ReplayOptions): Promise<number> {
   const opened = openRun(arg, options.seed, options);
   const schedule = scheduleOf(opened, options.without ?? []);

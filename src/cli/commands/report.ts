@@ -28,7 +28,10 @@ export interface ReportOptions {
   readonly open?: boolean;
 }
 
-/** `splitbrain report`: one HTML file of a run, of two, of a campaign or of a history. Returns the exit code. */
+/**
+ * Implements `splitbrain report`, which writes one HTML file for a run, two runs, a campaign or a
+ * history. Returns the exit code.
+ */
 export async function report(args: readonly string[], options: ReportOptions): Promise<number> {
   const parts = await partsOf(args, options);
   const data: ReportData = {
@@ -51,17 +54,19 @@ export async function report(args: readonly string[], options: ReportOptions): P
 
 async function partsOf(args: readonly string[], options: ReportOptions): Promise<ReportParts> {
   if (args.length > 2)
-    throw new CommandError(`${args.length} runs: expected one, or two to put side by side`);
+    throw new CommandError(`got ${args.length} runs: expected one, or two to compare`);
   const [first, second] = args as [string, string | undefined];
   for (const arg of args) refuseForeignFolder(arg);
   if (second !== undefined) {
     if (options.live === true || options.shrink === true || options.set !== undefined)
-      throw new CommandError('--live, --set and --shrink are for the report of one run');
+      throw new CommandError('--live, --set and --shrink apply only to the report of a single run');
     return compareReport(first, second, options);
   }
   if (isFile(first) && codeFile(first) === null) {
     if (options.set !== undefined && !/\.ya?ml$/i.test(first))
-      throw new CommandError('--set is for scenarios: this file has what was run');
+      throw new CommandError(
+        '--set applies only to scenarios, and this file contains recorded results',
+      );
     const kind = resultKind(first);
     if (kind === 'campaign') {
       rejectRunFlags(options, 'a campaign');
@@ -82,13 +87,13 @@ function rejectRunFlags(options: ReportOptions, subject: string): void {
     throw new CommandError(`--${flag} has no effect on the report of ${subject}: remove it`);
 }
 
-/** A folder that is neither a run nor holds scenarios is a mistake that deserves its own words. */
+/** Gives a specific error for a folder that is neither a run folder nor a folder of scenarios. */
 function refuseForeignFolder(arg: string): void {
   const folder = resolveRunFolder(arg);
   if (!existsSync(folder)) {
     if (/[/\\]/.test(folder) && !/\.ya?ml$/i.test(folder) && folder.includes('.splitbrain'))
       throw new CommandError(
-        `there is no folder ${folder}: run the scenario again, or name the scenario`,
+        `the folder ${folder} does not exist: run the scenario again, or pass the scenario's name`,
       );
     return;
   }
@@ -96,7 +101,7 @@ function refuseForeignFolder(arg: string): void {
   if (readdirSync(folder, { recursive: true }).some((name) => /\.ya?ml$/i.test(String(name))))
     return;
   throw new CommandError(
-    `${folder} is a folder without run.json: expected one that \`splitbrain run\` wrote (.splitbrain/runs/<scenario>/<id>), or a scenario`,
+    `${folder} has no run.json: expected a folder that \`splitbrain run\` wrote (.splitbrain/runs/<scenario>/<id>), or a scenario`,
   );
 }
 
@@ -119,7 +124,7 @@ function writeWhole(file: string, html: string): void {
     writeAtomically(file, html);
   } catch (error) {
     throw new CommandError(
-      `cannot write the report to ${file}: ${fileProblem(file, error)}. Choose another place with -o.`,
+      `cannot write the report to ${file}: ${fileProblem(file, error)}. Choose another path with -o.`,
       EXIT.internal,
     );
   }
@@ -131,7 +136,7 @@ function sizeText(bytes: number): string {
     : `${(bytes / 1_000_000).toFixed(1)} MB`;
 }
 
-/** With the system's own opener; whether a browser comes up is between the two of them. */
+/** Starts the operating system's opener without waiting for the browser. */
 function openInBrowser(file: string): void {
   const [command, ...words] =
     process.platform === 'darwin'
@@ -141,7 +146,7 @@ function openInBrowser(file: string): void {
         : ['xdg-open'];
   const child = spawn(command, [...words, resolve(file)], { detached: true, stdio: 'ignore' });
   child.on('error', () => {
-    tell(`could not start ${command}: open the file yourself`);
+    tell(`could not start ${command}: open the file in a browser manually`);
   });
   child.unref();
 }

@@ -16,7 +16,7 @@ import { writeRunFolder } from '../runs/run-folder.ts';
 import { catchSignals } from '../io/signals.ts';
 
 export interface RunCommandOptions {
-  /** Keys of the scenario and their values for this time. */
+  /** Overrides of scenario keys, as `key=value`. */
   readonly set?: readonly string[];
   readonly seed?: string;
   readonly json?: boolean;
@@ -28,11 +28,11 @@ export interface RunCommandOptions {
   readonly ascii?: boolean;
 }
 
-/** `splitbrain run`: one run for each scenario, until a signal. Returns the exit code. */
+/** Implements `splitbrain run`, which runs each scenario once. Returns the exit code. */
 export async function run(names: readonly string[], options: RunCommandOptions): Promise<number> {
   const results: RunResult[] = [];
   let unwritten: CommandError | null = null;
-  // All files are read before anything runs: mistakes are told at once.
+  // Read every file first, so that mistakes are reported immediately.
   const { read: scenarios, codes } = readEach(
     withChanges(selectScenarios(names), options.set),
     ({ file }) => loadScenario(file),
@@ -63,7 +63,7 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     if (result === null) break;
     results.push(result);
     if (options.json !== true) printRun(result, options);
-    // Where one run's files have no room, the others' have none either; the verdicts do not depend on them.
+    // After one write error, skip the remaining run folders. The results do not depend on them.
     if (options.files !== false) unwritten ??= writtenRun(result);
   }
   const outcomes = results.map((result) => outcomeOf(result.properties));
@@ -73,13 +73,13 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     print(JSON.stringify({ runs: results.map((result) => runJson(result)) }, null, 2));
   if (interrupted) tell(`Interrupted after ${results.length} of ${scenarios.length} runs.`);
   if (options.json !== true && (interrupted || options.quiet !== true))
-    print(`${summaryLine(outcomes)}${codes.length > 0 ? `, ${codes.length} not read` : ''}`);
+    print(`${summaryLine(outcomes)}${codes.length > 0 ? `, ${codes.length} unreadable` : ''}`);
   if (unwritten !== null) tell(`error: ${unwritten.message}`);
   if (interrupted) return signals.exitCode();
   return unwritten?.exitCode ?? (codes.length > 0 ? Math.max(...codes) : exitFor(outcomes));
 }
 
-/** Null, or why the files of a run could not be written. */
+/** Writes the run folder. Returns the error if that fails, and otherwise null. */
 function writtenRun(result: RunResult): CommandError | null {
   try {
     writeRunFolder(result, readText(result.scenario.file!));
@@ -90,14 +90,14 @@ function writtenRun(result: RunResult): CommandError | null {
   }
 }
 
-/** The text of one run, with its story when `verbose`. */
+/** Prints the result of a run, preceded by its timeline with `--verbose`. */
 export function printRun(result: RunResult, options: RunCommandOptions, reproduce?: string): void {
   if (options.quiet === true && outcomeOf(result.properties) === 'passed') return;
   if (options.verbose === true) {
     const { scenario } = result;
     const style = stdoutStyle(options);
     const width = style.width === undefined ? Infinity : textWidth(style, 0);
-    // Without a title of its own, a scenario has its name for one.
+    // The title defaults to the name, which should not be printed twice.
     const heading = [...new Set([scenario.name, scenario.title])].join(': ');
     printLines(wrap(heading, width, '  '));
     if (scenario.claim !== '')

@@ -4,7 +4,10 @@ import { EXIT } from '../io/exit-codes.ts';
 import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, tell } from '../io/output.ts';
 
-/** `splitbrain scenario validate`: reports the problems of every file. Returns the exit code. */
+/**
+ * Implements `splitbrain scenario validate`, which reports the problems in every file. Returns the
+ * exit code.
+ */
 export function validate(names: readonly string[]): number {
   let failed = 0;
   const entries = selectScenarios(names);
@@ -22,7 +25,7 @@ export function validate(names: readonly string[]): number {
   return failed === 0 ? EXIT.ok : EXIT.usage;
 }
 
-/** `splitbrain scenario schema`. */
+/** Implements `splitbrain scenario schema`. */
 export function schema(): void {
   print(JSON.stringify(scenarioJsonSchema(), null, 2));
 }

@@ -12,7 +12,10 @@ export interface SelfcheckOptions {
 
 const SAMPLES = 12;
 
-/** `splitbrain selfcheck`: does the simulator measure what theory says? Returns the exit code. */
+/**
+ * Implements `splitbrain selfcheck`, which compares simulated measurements with theory. Returns the
+ * exit code.
+ */
 export function selfcheck(options: SelfcheckOptions): number {
   const progress = new ProgressPrinter('auto', options.json === true);
   const all = [...QUEUE_CHECKS, ...LOAD_CHECKS, ...COPY_CHECKS];
@@ -26,7 +29,7 @@ export function selfcheck(options: SelfcheckOptions): number {
   else {
     for (const check of checked) print(lineOf(check));
     print(
-      `${checked.length - wrong} of ${checked.length} as theory says, within three standard errors`,
+      `${checked.length - wrong} of ${checked.length} measurements match theory within three standard errors`,
     );
   }
   return wrong === 0 ? EXIT.ok : EXIT.violated;

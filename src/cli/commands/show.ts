@@ -21,15 +21,15 @@ export interface ShowCommandOptions {
   readonly set?: readonly string[];
   readonly from?: number;
   readonly to?: number;
-  /** A place: an event, `violation`, `#3` or a fault's id. */
+  /** An event number, `violation`, an operation such as `#3`, or a fault ID. */
   readonly event?: string;
-  /** How many events before and after it; default {@link AROUND}. */
+  /** Number of events to show before and after `event`. Defaults to {@link AROUND}. */
   readonly around?: number;
   readonly why?: string;
   readonly op?: string;
   readonly node?: readonly string[];
   readonly kind?: readonly string[];
-  readonly story?: boolean;
+  readonly timeline?: boolean;
   readonly full?: boolean;
   readonly width?: number;
   readonly color?: boolean;
@@ -38,14 +38,14 @@ export interface ShowCommandOptions {
 
 const AROUND = 10;
 
-/** `splitbrain show`: runs again with everything kept, and prints the rows asked for. */
+/** Implements `splitbrain show`, which reruns with a full trace and prints the selected rows. */
 export function show(arg: string, options: ShowCommandOptions): number {
   const opened = openRun(arg, options.seed, options);
   const names = [...opened.scenario.servers, ...opened.scenario.clients];
   refuseUnknown('--node', options.node ?? [], names);
   refuseUnknown('--kind', options.kind ?? [], [...Object.values(KIND_NAMES), STATE_KIND]);
   if (options.around !== undefined && options.event === undefined)
-    throw new CommandError('--around: around which event? Add --event');
+    throw new CommandError('--around needs --event to select the event');
   const { run, verified } = recordVerified(opened);
   const shown = {
     style: stdoutStyle(options),
@@ -72,7 +72,7 @@ function* causeLines(run: RecordedRun, place: string, options: ShowOptions): Gen
   yield* whyLines(run, why, options);
 }
 
-/** The timeline of a lock service, below its events. */
+/** Renders the timeline of lock holders, if the protocol is a lock service. */
 function pictureOf({ result }: RecordedRun, style: Style): readonly string[] {
   const picture = lockPicture(result, style);
   return picture.length === 0 ? [] : ['', ...picture];
@@ -91,7 +91,7 @@ function filterOf(run: RecordedRun, options: ShowCommandOptions): ShowFilter {
     nodes: options.node === undefined ? null : new Set(options.node),
     kinds: options.kind === undefined ? null : new Set(options.kind),
     operation: options.op === undefined ? null : operationNumber(run, options.op),
-    story: options.story ?? false,
+    story: options.timeline ?? false,
   };
 }
 
@@ -99,7 +99,7 @@ function operationNumber({ result: { history } }: RecordedRun, text: string): nu
   const number = /^#?(\d+)$/.exec(text)?.[1];
   if (number === undefined || Number(number) >= history.length)
     throw new CommandError(
-      `--op ${text}: expected an operation of this run, ${history.length === 0 ? 'which has none' : `#0 to #${history.length - 1}`}`,
+      `--op ${text}: expected an operation of this run, ${history.length === 0 ? 'but it has none' : `#0 to #${history.length - 1}`}`,
     );
   return Number(number);
 }

@@ -8,7 +8,9 @@ import { tell } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { writeShrunk } from './shrink.ts';
 
-/** Buckets shrunk after a campaign, and the real time for each: a campaign should not end with a long silence. */
+/**
+ * The number of buckets and the time for each are limited, so that a campaign finishes promptly.
+ */
 const MAX_BUCKETS = 5;
 export const SHRINK_TIME_MS = 15_000;
 
@@ -18,7 +20,7 @@ export interface ShrunkBucket {
   readonly json: Record<string, unknown>;
 }
 
-/** Shrinks the shortest failure of each of the most frequent buckets, one after another, until the background is closed. */
+/** Shrinks the shortest failure in each of the largest buckets, until a signal arrives. */
 export async function* shrinkBuckets(
   result: CampaignResult,
   background: Background,
@@ -54,10 +56,12 @@ async function shrinkBucket(
       },
     );
     if (shrunk === null && cut === 'time')
-      tell(`note: ${signature} was not shrunk: no run ended in time; --shrink-time gives it more`);
+      tell(
+        `note: ${signature} was not shrunk, because no run finished in time. Raise --shrink-time.`,
+      );
     return shrunk;
   } catch (error) {
-    // The campaign's result stands without it.
+    // The campaign's result is valid without shrinking.
     tell(`note: ${signature} was not shrunk: ${(error as Error).message}`);
     return null;
   }

@@ -35,7 +35,7 @@ export interface ShrinkCommandOptions {
   readonly ascii?: boolean;
 }
 
-/** What `shrink` and `corpus add` begin from. */
+/** The failing run that `shrink` or `corpus add` starts from. */
 export interface OpenedFailure {
   readonly subject: Subject;
   readonly seed: string;
@@ -45,8 +45,9 @@ export interface OpenedFailure {
 const DEFAULT_TIME_MS = 45_000;
 
 /**
- * `splitbrain shrink`: writes the smallest scenario that still fails. Returns the exit code: 1, for it fails; 130 or 143 when
- * a signal ended the search, with the smallest by then.
+ * Implements `splitbrain shrink`, which writes the smallest scenario that still fails. The exit
+ * code is 1, because the scenario fails. After a signal it writes the smallest one so far and
+ * returns 130 or 143.
  */
 export async function shrinkCommand(arg: string, options: ShrinkCommandOptions): Promise<number> {
   const opened = openFailure(arg, options);
@@ -68,7 +69,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     tell(
       interrupted
         ? 'interrupted before a smaller run was found: nothing was written'
-        : 'the time ended before a single run had: --time gives it more',
+        : 'no run finished within the time limit: raise --time',
     );
     return interrupted ? signals.exitCode() : EXIT.inconclusive;
   }
@@ -80,18 +81,18 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     print(`  Written to  ${file}`);
     const words = shrunkWords(shrunk, file);
     print(`  Reproduce   npx splitbrain replay ${words}`);
-    print(`  Keep        npx splitbrain corpus add ${words}`);
+    print(`  Save        npx splitbrain corpus add ${words}`);
   }
-  if (cut === 'interrupted') tell('interrupted: this is the smallest run found by then');
+  if (cut === 'interrupted') tell('interrupted: this is the smallest run found so far');
   return interrupted ? signals.exitCode() : EXIT.violated;
 }
 
-/** The arguments with which a command runs a shrunk file. */
+/** Formats the command-line arguments that select a shrunk scenario file. */
 export function shrunkWords({ document }: ShrunkRun, file: string): string {
   return shellWord(projectPath(file)) + protocolOption(document.protocol, file);
 }
 
-/** Writes the shrunk scenario under its own name and returns the file. */
+/** Writes the shrunk scenario under a new name and returns the file's path. */
 export function writeShrunk(shrunk: ShrunkRun, out: string | undefined): string {
   const name = shrunkName(shrunk);
   const file = out ?? join('.splitbrain', 'shrunk', `${name}.yaml`);
@@ -103,7 +104,7 @@ function shrunkDocument({ document, failure }: ShrunkRun, name: string): Scenari
   return {
     ...omit(document, 'claim', 'source', 'tags'),
     name,
-    title: `${failure.property} violated, smallest run found`,
+    title: `${failure.property} violated (shrunk run)`,
   };
 }
 
@@ -111,7 +112,7 @@ function shrunkName({ subject, failure, seed }: ShrunkRun): string {
   return plainName(`${subject.document.name}-${failure.property}-seed-${seed}`, 80);
 }
 
-/** A run folder, `last-failed`, or a scenario and a seed. */
+/** Opens a run folder, `last-failed`, or a scenario with a seed. */
 export function openFailure(
   arg: string,
   options: Pick<ShrinkCommandOptions, 'seed' | 'swarm' | 'strategy'>,
@@ -119,7 +120,7 @@ export function openFailure(
   const folder = resolveRunFolder(arg);
   if (isRunFolder(folder)) {
     if (options.seed !== undefined)
-      throw new CommandError('--seed is for scenarios: a run folder has its own seed');
+      throw new CommandError('--seed applies only to scenarios: a run folder already has a seed');
     const { record } = readRunFolder(folder);
     const { seed, schedule } = openRun(arg, undefined);
     const subject = readSubject(record.scenarioText, record.scenarioFile ?? folder);
@@ -127,7 +128,7 @@ export function openFailure(
   }
   const entries = selectScenarios([arg]);
   if (entries.length > 1)
-    throw new CommandError(`"${arg}" means ${entries.length} scenarios; name one of them`);
+    throw new CommandError(`"${arg}" matches ${entries.length} scenarios; name one of them`);
   const { file } = entries[0]!;
   const subject = readSubject(readText(file), file);
   const seed = options.seed ?? subject.document.seed ?? '1';

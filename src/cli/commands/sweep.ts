@@ -9,9 +9,9 @@ import { ProgressPrinter } from '../io/progress.ts';
 import { formatTable } from '../../util/text/table.ts';
 
 export interface SweepOptions {
-  /** `network.latency=1ms,10ms,100ms`. */
+  /** The key and its values, such as `network.latency=1ms,10ms,100ms`. */
   readonly over: string;
-  readonly figure: readonly string[];
+  readonly metric: readonly string[];
   readonly seeds: number;
   readonly set?: readonly string[];
   readonly json?: boolean;
@@ -19,16 +19,19 @@ export interface SweepOptions {
 
 interface Step {
   readonly value: string;
-  /** By name, the median over the seeds; absent: no run could measure it. */
+  /** The median of each metric over the seeds. A metric that no run measured is missing. */
   readonly figures: ReadonlyMap<string, Figure>;
 }
 
-/** `splitbrain sweep`: one scenario with one of its keys at several values, and where a figure changes the most. */
+/**
+ * Implements `splitbrain sweep`, which runs a scenario with several values of one key and shows
+ * where each metric changes most.
+ */
 export function sweep(name: string, options: SweepOptions): number {
   const { key, values } = sweptOver(options.over);
   const entries = selectScenarios([name]);
   if (entries.length > 1)
-    throw new CommandError(`"${name}" means ${entries.length} scenarios; name one of them`);
+    throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const progress = new ProgressPrinter('auto', options.json === true);
   const changes = changesOf(options);
   const steps = values.map((value, at): Step => {
@@ -37,28 +40,28 @@ export function sweep(name: string, options: SweepOptions): number {
     return { value, figures: mediansOf(entry!.file, options) };
   });
   progress.clear();
-  const unknown = options.figure.find((figure) => steps.every((step) => !step.figures.has(figure)));
+  const unknown = options.metric.find((figure) => steps.every((step) => !step.figures.has(figure)));
   if (unknown !== undefined)
     throw new CommandError(
-      `--figure ${unknown}: no run measured it; \`splitbrain list --figures\` has the names`,
+      `--metric ${unknown}: no run measured it. \`splitbrain list --metrics\` lists the names`,
     );
   if (options.json === true) {
     const plain = steps.map(({ value, figures }) => ({ value, figures: [...figures.values()] }));
     print(JSON.stringify({ scenario: name, key, steps: plain }, null, 2));
-  } else for (const line of tableOf(key, steps, options.figure)) print(line);
+  } else for (const line of tableOf(key, steps, options.metric)) print(line);
   return 0;
 }
 
-function mediansOf(file: string, { seeds, figure }: SweepOptions): ReadonlyMap<string, Figure> {
+function mediansOf(file: string, { seeds, metric }: SweepOptions): ReadonlyMap<string, Figure> {
   const scenario = loadScenario(file);
   const measured = new Map<string, Figure[]>();
   for (let seed = 1; seed <= seeds; seed += 1) {
     const { figures, unsupported } = runScenario(scenario, { seed: String(seed) });
-    // The figures of a run that was cut short would look like a result.
+    // Metrics from a run that stopped early would be misleading.
     if (unsupported[0] !== undefined)
       throw new CommandError(`seed ${seed}: ${unsupported[0].message}`, EXIT.inconclusive);
     for (const one of figures)
-      if (figure.includes(one.name))
+      if (metric.includes(one.name))
         measured.set(one.name, [...(measured.get(one.name) ?? []), one]);
   }
   return new Map(
@@ -83,7 +86,7 @@ function tableOf(key: string, steps: readonly Step[], figures: readonly string[]
   ];
 }
 
-/** Between which two values a figure changes the most. */
+/** Describes the pair of adjacent values between which a metric changes most. */
 function cliffText(key: string, steps: readonly Step[], name: string): string {
   const known = steps.filter(({ figures }) => figures.has(name));
   const valueOf = (step: Step): number => step.figures.get(name)!.value;
@@ -94,7 +97,7 @@ function cliffText(key: string, steps: readonly Step[], name: string): string {
     if (Math.abs(valueOf(next) - valueOf(step)) > Math.abs(valueOf(to) - valueOf(from)))
       [from, to] = [step, next];
   }
-  if (valueOf(from) === valueOf(to)) return `${name} is the same for all of them.`;
+  if (valueOf(from) === valueOf(to)) return `${name} is the same for all values.`;
   const [before, after] = [from, to].map((step) => figureText(step.figures.get(name)!));
   return `${name} changes the most between ${key} ${from.value} and ${to.value}: from ${before!} to ${after!}.`;
 }

@@ -31,10 +31,13 @@ export interface ZooCommandOptions {
 }
 
 const STRATEGIES: readonly string[] = HUNT_STRATEGIES;
-/** Those that know no more than the scenario: `directed` is told what each bug asks for. */
+/** `directed` is left out of the comparison, because it is given the setup that each bug needs. */
 const COMPARED: readonly string[] = ['random', 'pct', 'guided', 'exhaustive'];
 
-/** `splitbrain zoo`. Exit 1 on a false alarm of correct code, 2 when a bug was not found within the budget. */
+/**
+ * Implements `splitbrain mutants`. The exit code is 1 if the correct code raises a false alarm, and
+ * 2 if a bug is not found within the budget.
+ */
 export async function zoo(names: readonly string[], options: ZooCommandOptions): Promise<number> {
   for (const strategy of options.strategy)
     if (!STRATEGIES.includes(strategy))
@@ -62,7 +65,7 @@ export async function zoo(names: readonly string[], options: ZooCommandOptions):
     signal: signals.signal,
     onProgress: (done, total) => {
       const seconds = Math.round((performance.now() - startMs) / 1_000);
-      progress.show(`zoo: ${done} of ${total} searches in ${seconds} s`);
+      progress.show(`mutants: ${done} of ${total} searches in ${seconds} s`);
     },
   });
   progress.clear();
@@ -73,14 +76,14 @@ export async function zoo(names: readonly string[], options: ZooCommandOptions):
   else printLines(killTable(result, stdoutStyle(options)));
   if (result.replacedWorkers > 0) tell(`note: ${describeReplacedWorkers(result.replacedWorkers)}`);
   if (result.interrupted) {
-    tell('interrupted: the table has what was searched by then');
+    tell('interrupted: the table shows only the finished searches');
     return signals.exitCode();
   }
   if (result.correct.falseAlarms > 0) return EXIT.violated;
   return result.bugs.every(isFound) && result.abortedSearches === 0 ? EXIT.ok : EXIT.inconclusive;
 }
 
-/** All there are; the zoo chooses. A file that does not compile is told of elsewhere. */
+/** Loads every scenario. Invalid files are skipped, because other commands report them. */
 function zooSubjects(): ReturnType<typeof readSubject>[] {
   return allScenarios().flatMap(({ file }) => {
     try {

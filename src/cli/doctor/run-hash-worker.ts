@@ -4,7 +4,7 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import { compileScenario } from '../../scenario/compile/compile.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 
-/** One run of a scenario text; what `doctor` compares between threads and processes. */
+/** A run whose hash `doctor` compares across threads and processes. */
 export interface HashJob {
   readonly text: string;
   readonly file: string;
@@ -15,7 +15,8 @@ export function runHash({ text, file, seed }: HashJob): string {
   return runScenario(compileScenario(text, file, PROTOCOLS), { seed }).hash;
 }
 
-// As the entry of a worker thread or of a process: the job comes in, the hash goes out.
+// When this file is the entry point of a worker or a child process, it runs the job and returns the
+// hash.
 if (!isMainThread) parentPort?.postMessage(runHash(workerData as HashJob));
 else if (process.argv[2] === '--hash-job')
   process.stdout.write(runHash(JSON.parse(process.argv[3]!) as HashJob));

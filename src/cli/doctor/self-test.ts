@@ -5,7 +5,7 @@ import { KIND_NAMES } from '../../sim/engine/event-kind.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
 import { Network } from '../../sim/network/network.ts';
 
-/** A world of three nodes that greet each other every 10 ms for a virtual second. */
+/** Simulates three nodes that send each other a message every 10 ms for one second. */
 function greetingWorld(seed: string, onTick: (env: NodeEnv) => readonly number[]): Simulation {
   const simulation = new Simulation({ seed, trace: 'events' });
   const program = (env: NodeEnv): NodeProgram => ({
@@ -25,7 +25,10 @@ function greetingWorld(seed: string, onTick: (env: NodeEnv) => readonly number[]
   return simulation;
 }
 
-/** Plants a `Date.now` in a node: the error that must refuse it, or null when nothing did. */
+/**
+ * Calls `Date.now` inside a node. Returns the error that rejects the call, or null if it was
+ * allowed.
+ */
 export function plantAmbientClock(): AmbientAccessError | null {
   try {
     greetingWorld('clock', () => (Date.now() > 0 ? [0, 1, 2] : []));
@@ -37,8 +40,8 @@ export function plantAmbientClock(): AmbientAccessError | null {
 }
 
 /**
- * Plants an order that depends on what ran before in this process (a counter outside the world), and says where the two
- * runs part: null when that was not found.
+ * Makes the order of messages depend on a counter outside the simulation, and runs the same seed
+ * twice. Returns where the runs diverge, or null if the difference was not detected.
  */
 export function plantOrderLeak(): Divergence | null {
   let ticks = 0;
@@ -51,7 +54,7 @@ export function plantOrderLeak(): Divergence | null {
   return firstDivergence(first.trace, second.trace);
 }
 
-/** `event 381: n2 send to n1, but n2 send to n3`. */
+/** Describes the first event at which two runs differ. */
 export function describeDivergence(
   { event, left, right }: Divergence,
   names: readonly string[],

@@ -9,13 +9,13 @@ import { fileProblem } from '../io/file-error.ts';
 
 export type Runner = 'vitest' | 'jest' | 'node-test' | 'bun';
 
-/** What decides how tests are written in somebody's project. */
+/** The settings of a project that determine which test files `init` writes. */
 export interface Project {
   readonly runner: Runner;
   readonly typescript: boolean;
-  /** Its `.js` files are ES modules. */
+  /** True if its `.js` files are ES modules. */
   readonly modules: boolean;
-  /** What its package.json names, for any purpose; null: it has none. */
+  /** All dependencies in its package.json, or null if it has no package.json. */
   readonly packages: readonly string[] | null;
 }
 
@@ -29,17 +29,17 @@ const MANIFEST = z.object({
 });
 type Manifest = z.infer<typeof MANIFEST>;
 
-/** How scripts start each runner. */
+/** Patterns that detect each test runner in a package.json script. */
 const STARTED: Readonly<Record<Runner, RegExp>> = {
   vitest: /\bvitest\b/,
   jest: /\bjest\b/,
   bun: /\bbun test\b/,
   'node-test': /\b(?:node|tsx)\b.* --test\b/,
 };
-/** jest reads TypeScript only with one of these. */
+/** Jest needs one of these packages to run TypeScript. */
 const JEST_COMPILERS = ['ts-jest', '@swc/jest', '@babel/preset-typescript', 'esbuild-jest'];
 
-/** @throws CommandError for a package.json that cannot be read. */
+/** @throws CommandError if package.json is unreadable or invalid. */
 export function readProject(folder: string): Project {
   const manifest = readManifest(join(folder, 'package.json'));
   if (manifest === null)
@@ -68,7 +68,7 @@ function readManifest(file: string): Manifest | null {
         : error instanceof TextError || error instanceof SyntaxError
           ? error.message
           : fileProblem(file, error);
-    throw new CommandError(`${file}: ${problem}. Mend it, then try again.`);
+    throw new CommandError(`${file}: ${problem}. Fix it, then try again.`);
   }
 }
 
@@ -106,7 +106,7 @@ function readsTypeScript(
   );
 }
 
-/** Whether somebody has written JavaScript here; files that set up tools are no sign of it. */
+/** Returns true if the project has JavaScript sources. Configuration files do not count. */
 function hasJavaScript(folder: string): boolean {
   return ['.', 'src', 'lib', 'test', 'tests']
     .map((name) => join(folder, name))

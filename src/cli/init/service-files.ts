@@ -2,26 +2,26 @@ import { basename, extname, relative, sep } from 'node:path';
 
 import { plainName } from '../../scenario/spec/plain-name.ts';
 
-/** Routes as Express, Fastify, Hono, Koa's router and their like declare them. */
+/** Matches route declarations in Express, Fastify, Hono, Koa's router and similar frameworks. */
 const ROUTE = /\.(get|post|put|patch|delete)\(\s*['"`](\/[^'"`]*)['"`]/g;
 const MAX_ROUTES = 6;
 
-/** A file's name, which says nothing of what the service is. */
+/** File names that are too generic to serve as the service's name. */
 const NAMELESS = ['index', 'main', 'app'];
 
 export interface ServiceStart {
-  /** The file that `node` is given. */
+  /** The file that `node` runs to start the service. */
   readonly entry: string;
   readonly source: string;
-  /** The folder of the scenario. */
+  /** The folder for the scenario file. */
   readonly folder: string;
-  /** Where `splitbrain` is installed. */
+  /** The folder where `splitbrain` is installed. */
   readonly packageFolder: string;
-  /** The project's `.js` files are ES modules. */
+  /** True if the project's `.js` files are ES modules. */
   readonly modules: boolean;
 }
 
-/** A first scenario for a service, and its client: texts by the files' names. */
+/** Generates a scenario and a client for a service. Returns the contents by file name. */
 export function serviceFiles(start: ServiceStart): ReadonlyMap<string, string> {
   const { entry, folder, packageFolder, modules } = start;
   const file = basename(entry, extname(entry));
@@ -43,10 +43,11 @@ function scenarioText(name: string, entry: string, client: string, schema: strin
   return `# yaml-language-server: $schema=${schema}
 name: ${name}
 services:
-  # What it reads from its environment: { entry: ..., env: { REDIS_URL: redis://cache } }, and beside it \`cache: redis\`.
+  # To give the service a Redis server, add \`cache: redis\` here and pass its address:
+  # { entry: ..., env: { REDIS_URL: redis://cache } }
   ${name}: { entry: ${entry} }
 clients: { entry: ./${client}, count: 2 }
-# Without faults towards the end: clients can then look at what is left.
+# Faults stop after 3 s, so that clients can check the final state.
 faults: { profile: default, until: 3s }
 duration: 8s
 `;
@@ -54,7 +55,7 @@ duration: 8s
 
 type Route = readonly [method: string, path: string];
 
-/** What stands for a part of the path gets a value. */
+/** Finds the routes in a service's source, and replaces each path parameter with `1`. */
 function routesIn(source: string): Route[] {
   const found = [...source.matchAll(ROUTE)].map(([, method, path]): Route => [
     method!,
@@ -67,10 +68,11 @@ function routesIn(source: string): Route[] {
 function clientText(name: string, routes: readonly Route[]): string {
   const calls = routes.map(([method, path]) => {
     const body = ['get', 'delete'].includes(method) ? '' : ', { id: `${id}-${round}` }';
-    return `    await ask(() => http.${method}('${name}', '${path}'${body}));`;
+    return `    await tryRequest(() => http.${method}('${name}', '${path}'${body}));`;
   });
-  return `// What a client of the service does, in simulated time. Let it ask what yours ask, and record what it is told:
-// answers are judged then, too. node_modules/splitbrain/docs/guides/getting-started.md shows how.
+  return `// A client of the service, which runs in simulated time. Send the requests that your real clients
+// send, and record the responses so that splitbrain can check them for consistency.
+// See node_modules/splitbrain/docs/guides/getting-started.md.
 export async function client({ id, http, wait }) {
   for (let round = 1; round <= 5; round += 1) {
     await wait('200ms');
@@ -78,8 +80,8 @@ ${calls.join('\n')}
   }
 }
 
-/** Returns the response, or null if the request failed. Under faults, some requests do. */
-async function ask(request) {
+/** Returns the response, or null if the request failed. Some failures are normal under faults. */
+async function tryRequest(request) {
   try {
     const response = await request();
     return response.status < 400 ? response : null;

@@ -8,7 +8,7 @@ import type { Project, Runner } from './project.ts';
 const TEMPLATES = packagePath('templates/');
 const NAMES = ['order-numbers.sim', 'order-numbers.test'] as const;
 
-/** How the test names the file beside it, where sources are TypeScript: each runner finds it in its own way. */
+/** The extension that each test runner needs in an import of a TypeScript file. */
 const SOURCE_ENDING: Readonly<Record<Runner, string>> = {
   vitest: '.js',
   bun: '.js',
@@ -16,7 +16,10 @@ const SOURCE_ENDING: Readonly<Record<Runner, string>> = {
   'node-test': '.ts',
 };
 
-/** The first simulation and the first test in the language of a project: texts by the files' names. */
+/**
+ * Generates the example simulation and its test in the project's language. Returns the contents by
+ * file name.
+ */
 export function writtenFiles(project: Project): ReadonlyMap<string, string> {
   const { runner, typescript } = project;
   const extension = extensionFor(project);
@@ -33,7 +36,10 @@ export function writtenFiles(project: Project): ReadonlyMap<string, string> {
   );
 }
 
-/** jest reads CommonJS without flags, the others ES modules; whatever the project's own `.js` files are. */
+/**
+ * Chooses CommonJS for Jest, which needs a flag for ES modules, and ES modules for the other
+ * runners.
+ */
 function extensionFor({ runner, typescript, modules }: Project): string {
   if (typescript) return '.ts';
   if (runner === 'jest') return modules ? '.cjs' : '.js';
@@ -42,7 +48,7 @@ function extensionFor({ runner, typescript, modules }: Project): string {
 
 function asJavaScript(source: string, commonJs: boolean): string {
   const { code } = transform(source, { transforms: ['typescript'], disableESTransforms: true });
-  // What was in the place of the types.
+  // Removes the whitespace and commas that stripping the types leaves behind.
   const tidy = code
     .replaceAll(', }', ' }')
     .replaceAll('} ;', '};')

@@ -11,28 +11,31 @@ import { loadScenario, readText, type ScenarioEntry } from './find-scenarios.ts'
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { RESOLVED, serviceFiles } from '../runs/service-files.ts';
 
-/** A key of a scenario file, with the value that it is given instead: `config.ttl=5s`, `faults.cut.for=2s`. */
+/** An override of one scenario key, such as `config.ttl=5s` or `faults.cut.for=2s`. */
 interface Change {
   readonly path: readonly string[];
   readonly value: unknown;
   readonly written: string;
 }
 
-/** Options of commands that change keys. */
+/** The command options that override scenario keys. */
 export interface ChangingOptions {
   readonly set?: readonly string[];
-  /** Of a sweep: `network.latency=1ms,10ms,100ms`. */
+  /** The `--over` option of `sweep`, such as `network.latency=1ms,10ms,100ms`. */
   readonly over?: string;
 }
 
-/** What is changed together, as written after `--set`: of a sweep once for each value; none: nothing is changed. */
+/**
+ * Returns one list of `key=value` overrides for each variant to run: one per value in a sweep, one
+ * for `--set` alone, and none otherwise.
+ */
 export function changesOf({ set = [], over }: ChangingOptions): readonly (readonly string[])[] {
   if (over === undefined) return set.length === 0 ? [] : [set];
   const { key, values } = sweptOver(over);
   return values.map((value) => [...set, `${key}=${value}`]);
 }
 
-/** @throws CommandError for what is no key with several values. */
+/** @throws CommandError unless `over` has a key and at least two values. */
 export function sweptOver(over: string): { readonly key: string; readonly values: string[] } {
   const [, key, list] = /^([^=]+)=(.+)$/s.exec(over) ?? [];
   const values = list?.split(',').map((value) => value.trim()) ?? [];
@@ -44,8 +47,8 @@ export function sweptOver(over: string): { readonly key: string; readonly values
 }
 
 /**
- * The same scenarios with some of their keys changed (`--set config.ttl=5s`), each written as a file of its own: that is what its
- * reproduction line names.
+ * Applies `--set` overrides. Each changed scenario is written to a file, so that the reproduction
+ * command can refer to it.
  */
 export function withChanges(
   entries: readonly ScenarioEntry[],
@@ -53,18 +56,18 @@ export function withChanges(
 ): readonly ScenarioEntry[] {
   if (written.length === 0) return entries;
   return entries.map(({ file, ...names }) => {
-    // What is wrong in the file itself is told first, with its own lines.
+    // Load the original first, so that its errors are reported with its own line numbers.
     loadScenario(file);
     return { ...names, file: writeChanged(file, written) };
   });
 }
 
-/** Whether a scenario file brings its services: then it is code to load. */
+/** Returns true if a scenario file defines services, and so must be loaded like a module. */
 export function hasOwnServices(file: string): boolean {
   return serviceFiles(file).includes(file);
 }
 
-/** Writes a scenario with other values of its keys, and returns the file. */
+/** Writes a copy of a scenario with the overrides applied, and returns the copy's path. */
 export function writeChanged(file: string, written: readonly string[]): string {
   const own = hasOwnServices(file);
   const document = parse(own ? readTextFile(file) : readText(file)) as ScenarioDocument;
@@ -78,7 +81,9 @@ export function writeChanged(file: string, written: readonly string[]): string {
   return changed;
 }
 
-/** Keys of a file with services that make another program of it; the others only say how that is run. */
+/**
+ * Keys that change which program a services file defines. The other keys only affect how it runs.
+ */
 const PROGRAM_KEYS: readonly string[] = [
   'name',
   'services',
@@ -88,7 +93,10 @@ const PROGRAM_KEYS: readonly string[] = [
   'promises',
 ];
 
-/** Where the services are as they were, a scenario for them: what is found with it can be kept without this copy. */
+/**
+ * If the services are unchanged, the result refers to the original file for them. A saved failure
+ * then does not depend on the generated copy.
+ */
 function withServices(
   document: Readonly<Record<string, unknown>>,
   changes: readonly Change[],
@@ -99,19 +107,19 @@ function withServices(
   return simulationOfFile(JSON.stringify(document), file, false).scenario;
 }
 
-/** @throws CommandError for what is no `key=value`. */
+/** @throws CommandError unless the text is `key=value`. */
 function changeOf(written: string): Change {
   const [, path, value] = /^([^=]+)=(.*)$/s.exec(written) ?? [];
   if (path === undefined || value === undefined || path.split('.').includes(''))
     throw new CommandError(
-      `--set ${written}: expected a key of the scenario file and its value, such as config.ttl=5s or topology.servers=5`,
+      `--set ${written}: expected key=value, such as config.ttl=5s or topology.servers=5`,
     );
   try {
-    // Places are told as `faults[0].at`.
+    // Error messages write paths as `faults[0].at`, so accept that form too.
     const keys = path.trim().replaceAll(/\[(\d+)\]/g, '.$1');
     return { path: keys.split('.'), value: parse(value) as unknown, written };
   } catch {
-    throw new CommandError(`--set ${written}: ${value} is no value that YAML can read`);
+    throw new CommandError(`--set ${written}: ${value} is not a valid YAML value`);
   }
 }
 
@@ -127,14 +135,14 @@ function setIn(document: Record<string, unknown>, { path, value, written }: Chan
   }
 }
 
-/** Of what is in a list, such as a fault, by its `id`, or by its number from 0 on. */
+/** Finds a list item, such as a fault, by its `id` or its zero-based index. */
 function placeInList(list: readonly unknown[], key: string, written: string): string {
   const ids = list.map((item) => (item as { readonly id?: unknown } | null)?.id);
   const place = ids.includes(key) ? ids.indexOf(key) : Number(key);
   if (Object.hasOwn(list, place)) return String(place);
   const known = ids.map((id, at) => (typeof id === 'string' ? id : `[${at}]`)).join(', ');
-  throw new CommandError(`--set ${written}: there is no ${key} in the list, which has ${known}`);
+  throw new CommandError(`--set ${written}: the list has no item ${key}. Its items are ${known}`);
 }
 
-/** Also for names that every object has, such as `constructor`. */
+/** `defineProperty` with this descriptor also works for inherited names, such as `constructor`. */
 const PLAIN = { enumerable: true, writable: true, configurable: true };

@@ -6,18 +6,21 @@ import { fileOfProtocol } from '../../scenario/registry.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { CODE_WORD } from './code-word.ts';
 
-/** What of a campaign's file says where its code was. */
+/** The fields of a campaign result that locate a scenario's code. */
 export interface CodeOfSubject {
   readonly file: string;
   readonly recorded?: RecordedSubject;
 }
 
-/** The file that brings a subject's protocol, if it is people's own; a file of an earlier version has only the scenario's. */
+/**
+ * Returns the file that defines a subject's user-defined protocol. Results from older versions
+ * record only the scenario's file.
+ */
 export function codeOfSubject({ file, recorded }: CodeOfSubject): string {
   return recorded?.protocol?.file ?? recorded?.word ?? file;
 }
 
-/** The files that may bring the protocols of a campaign that was written as JSON. */
+/** Lists the files that may define the protocols in a `fuzz --json` result. */
 export function campaignCode(file: string): readonly string[] {
   try {
     const { subjects } = JSON.parse(readTextFile(file)) as {
@@ -25,25 +28,25 @@ export function campaignCode(file: string): readonly string[] {
     };
     return subjects.map((subject) => codeOfSubject(subject));
   } catch {
-    return []; // Cut off: the command that reads it says so.
+    return []; // The command that reads an invalid file reports the error.
   }
 }
 
-/** That something recorded cannot be run again here, and what to do. */
+/** Returns the error message for a recording whose code is not on this machine. */
 export function codeMissing(
   recorded: string,
   what: 'run' | 'campaign',
   files: readonly string[],
 ): string {
   return (
-    `${recorded}: this ${what} ran code of yours, and ${files.join(', ')} is not here. ` +
-    "Call this in that project's folder, or say where the file is: --protocol <file>"
+    `${recorded}: this ${what} needs ${files.join(', ')}, which was not found. ` +
+    "Run the command in that project's folder, or pass the file with --protocol <file>"
   );
 }
 
 /**
- * Where a recorded scenario is now. One with services stands in the file that brings its protocol: whoever named that with
- * `--protocol` said where it is.
+ * Returns the current path of a recorded scenario. If the scenario is defined in the same file as
+ * its protocol, `--protocol` gives the new location of both.
  */
 export function scenarioFileNow(recorded: string, protocol: string): string {
   const code = fileOfProtocol(protocol);

@@ -5,13 +5,13 @@ import { POINTERS } from '../../report/path-word.ts';
 
 export { CODE_WORD };
 
-/** The file of code that a word of the command line means; null: none. */
+/** Returns the existing source file that an argument names, or null. */
 export function codeFile(word: string): string | null {
   const file = CODE_WORD.exec(word)?.[1];
   return file !== undefined && existsSync(file) ? file : null;
 }
 
-/** Whether a word may lead to people's own code: a file of it, or a run that was made with it. */
+/** Returns true if an argument may need user code: it names a file, a folder or a recorded run. */
 export function mayMeanCode(word: string): boolean {
   return POINTERS.some((name) => name === word) || existsSync(word) || codeFile(word) !== null;
 }

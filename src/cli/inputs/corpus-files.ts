@@ -15,10 +15,10 @@ export interface CorpusFile {
   readonly expectFile: string;
 }
 
-/** @throws CommandError when there is none. */
+/** @throws CommandError if the folder has no entries. */
 export function corpusFiles(dir: string): CorpusFile[] {
   if (existsSync(dir) && !statSync(dir).isDirectory())
-    throw new CommandError(`--dir ${dir}: it is a file; expected the folder of the corpus`);
+    throw new CommandError(`--dir ${dir}: expected the corpus folder, but this is a file`);
   const names = existsSync(dir)
     ? readdirSync(dir, { recursive: true })
         .map(String)
@@ -27,7 +27,7 @@ export function corpusFiles(dir: string): CorpusFile[] {
     : [];
   if (names.length === 0)
     throw new CommandError(
-      `no corpus entries in ${dir}: splitbrain corpus add pins a failing run`,
+      `no corpus entries in ${dir}. Save a failing run with \`splitbrain corpus add\``,
       EXIT.nothingSelected,
     );
   return names.map((file) => {
@@ -41,7 +41,7 @@ export function readPinned({ expectFile }: Pick<CorpusFile, 'expectFile'>): Expe
   return parseExpectation(readText(expectFile), expectFile);
 }
 
-/** What a corpus expects to fail, for campaigns that are to find something else. */
+/** Returns the failures that a corpus expects, for `fuzz --known`. */
 export function knownFailures(dir: string): readonly KnownFailure[] {
   return corpusFiles(dir).flatMap((entry): KnownFailure[] => {
     const { expected, signature } = readPinned(entry);

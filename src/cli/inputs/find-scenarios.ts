@@ -25,14 +25,19 @@ import { yamlFiles } from '../runs/service-files.ts';
 
 export type { ScenarioEntry };
 
-/** Whether a scenario came with the package: what its file declares is held to by our tests, and no matter of the user's. */
+/**
+ * Returns true for a scenario that ships with the package. Our tests cover those, so users see no
+ * warnings about them.
+ */
 export const isBundled = (file: string): boolean =>
   resolve(file).startsWith(resolve(BUNDLED) + sep);
 
-/** The scenarios below `scenarios/` of the working directory and those that came with the package, by family and name. */
+/**
+ * Lists the project's scenarios in `scenarios/` and the bundled ones, sorted by family and name.
+ */
 export function allScenarios(): ScenarioEntry[] {
   const entries = new Map(listScenarioFiles().map((entry) => [entry.qualifiedName, entry]));
-  // Those with services were loaded as modules, too.
+  // Scenario files with services are also loaded as modules, so skip the duplicates.
   const found = new Set([...entries.values()].map(({ file }) => file));
   for (const { file, name } of allOwnScenarios())
     if (!found.has(file)) entries.set(file, { file, name, qualifiedName: name });
@@ -42,9 +47,9 @@ export function allScenarios(): ScenarioEntry[] {
 }
 
 /**
- * The scenario files that arguments mean: paths of files or folders, names (`showcase`, `raft/showcase`), patterns
- * (`raft/*`), or a part of a name (`herd`) where only one has it.
- * @throws CommandError (exit 4) for an argument that means none, or a part of several names.
+ * Resolves arguments to scenarios. An argument is a file, a folder, a name (`showcase`,
+ * `raft/showcase`), a pattern (`raft/*`), or an unambiguous part of a name (`herd`).
+ * @throws CommandError (exit code 4) if an argument matches nothing, or is part of several names.
  */
 export function selectScenarios(args: readonly string[]): ScenarioEntry[] {
   const known = allScenarios();
@@ -59,7 +64,7 @@ export function selectScenarios(args: readonly string[]): ScenarioEntry[] {
   return [...selected.values()];
 }
 
-/** The scenarios that a path, a name or a pattern means exactly; none is no mistake here. */
+/** Returns the scenarios that a path, name or pattern matches exactly. The result may be empty. */
 export function scenariosNamed(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
   const own = ownScenarios(arg);
   if (own !== null) return own.map(({ file, name }) => ({ file, name, qualifiedName: name }));
@@ -73,21 +78,24 @@ export function scenariosNamed(arg: string, known: readonly ScenarioEntry[]): Sc
 
 /**
  * Reads and compiles a scenario file.
- * @throws ScenarioError for what is wrong in it, CommandError when it cannot be read.
+ * @throws ScenarioError if it is invalid, or CommandError if it is unreadable.
  */
 export function loadScenario(file: string): Scenario {
   const text = readText(file);
-  // One with services was loaded as the module that it is, unless it cannot be: then this says why.
+  // A file with services should already be loaded as a module. If it is not, report why.
   if (hasServices(text)) {
     const { name } = simulationOfFile(text, file).scenario;
-    const fix = 'give this one another name';
-    const message = `another file here has the name "${name}"`;
+    const fix = 'rename this scenario';
+    const message = `another file in this project already uses the name "${name}"`;
     throw new ScenarioError(file, [{ line: 1, column: 1, path: 'name', message, fix }]);
   }
   return compileScenario(text, file, PROTOCOLS);
 }
 
-/** The text of any file that a command reads. @throws CommandError when it cannot be read, or is no text. */
+/**
+ * Reads an input file of any command.
+ * @throws CommandError if it is unreadable or is not text.
+ */
 export function readText(file: string): string {
   throwLoadFailure(file);
   const own = ownScenarioText(file);

@@ -6,15 +6,15 @@ import { CommandError } from '../io/exit-codes.ts';
 const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   replay: { '--step': ['--json', '--verbose', '--expect'] },
   show: {
-    '--why': ['--story', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
+    '--why': ['--timeline', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
   },
   fuzz: { '--no-state': ['--resume'] },
-  zoo: { '--compare': ['--strategy'] },
+  mutants: { '--compare': ['--strategy'] },
   list: {
-    '--protocols': ['--bugs', '--properties', '--figures', '--nemesis', '--presets'],
-    '--bugs': ['--properties', '--figures', '--nemesis', '--presets'],
-    '--properties': ['--figures', '--nemesis', '--presets'],
-    '--figures': ['--nemesis', '--presets'],
+    '--protocols': ['--bugs', '--properties', '--metrics', '--nemesis', '--presets'],
+    '--bugs': ['--properties', '--metrics', '--nemesis', '--presets'],
+    '--properties': ['--metrics', '--nemesis', '--presets'],
+    '--metrics': ['--nemesis', '--presets'],
     '--nemesis': ['--presets'],
   },
 };
@@ -25,7 +25,7 @@ const EXPORT_FLAGS: Readonly<Record<string, readonly string[]>> = {
   '--max': ['shiviz', 'mermaid', 'markdown', 'dot', 'itf'],
   '--graph': ['dot'],
   '--table': ['csv'],
-  '--twin-without': ['shiviz'],
+  '--compare-without': ['shiviz'],
 };
 
 /**

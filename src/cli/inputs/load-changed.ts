@@ -10,7 +10,10 @@ import { CommandError } from '../io/exit-codes.ts';
 import { selectScenarios, type ScenarioEntry } from './find-scenarios.ts';
 import { OWN_SCENARIOS } from '../runs/service-files.ts';
 
-/** Loads scenario files with services as a command's options change them: what they start has to be there before it reads any. */
+/**
+ * Loads the services of scenarios with `--set` applied. Loading is asynchronous, so it must finish
+ * before the command reads a scenario.
+ */
 export async function loadChanged(
   words: readonly string[],
   options: ChangingOptions,
@@ -22,7 +25,7 @@ export async function loadChanged(
       if (hasOwnServices(file)) for (const written of changes) await loadOne(file, written);
 }
 
-/** None for a word that means no scenario: the command itself will say so. */
+/** Returns an empty list if the argument matches no scenario. The command reports that later. */
 function scenariosMeant(word: string): readonly ScenarioEntry[] {
   try {
     return selectScenarios([word]);
@@ -37,7 +40,7 @@ async function loadOne(file: string, written: readonly string[]): Promise<void> 
     const changed = writeChanged(file, written);
     if (hasOwnServices(changed)) await loadOwnModule(changed);
   } catch (error) {
-    // Told by who reads it, as for any other scenario.
+    // The command reports these errors when it reads the scenario.
     if (!(error instanceof ScenarioError || error instanceof CommandError)) throw error;
   }
 }

@@ -14,7 +14,10 @@ import { resultKind } from './result-file.ts';
 import { recordedPath, resolveRunFolder } from '../runs/run-folder.ts';
 import { OWN_SCENARIOS, scenariosWithProtocolFile, serviceFiles } from '../runs/service-files.ts';
 
-/** Loads the modules that a command's words mean, and those behind a run folder, before the command reads any scenario. */
+/**
+ * Loads the modules that the arguments name or that a recorded run used. This must finish before
+ * the command reads a scenario.
+ */
 export async function loadOwnCode(
   words: readonly string[],
   protocols: readonly string[],
@@ -37,7 +40,8 @@ export async function loadOwnCode(
       try {
         await loadOwnModule(file);
       } catch (error) {
-        // Whoever reads the file says so; others beside it can be run.
+        // The error is reported when the file is read, so the other files in its folder can still
+        // run.
         if (!isFileError(error) || file === word) throw error;
       }
   }
@@ -47,7 +51,10 @@ function isFileError(error: unknown): error is Error {
   return error instanceof ScenarioError || error instanceof ModuleError;
 }
 
-/** What a recorded run, or a campaign, was made with. @throws CommandError when a run's code is not here. */
+/**
+ * Lists the modules that a recorded run or campaign used.
+ * @throws CommandError if a run's module is missing.
+ */
 function modulesBehind(word: string, protocols: readonly string[]): readonly string[] {
   if (resultKind(word) === 'campaign')
     return campaignCode(word).flatMap((code) => codeFile(code) ?? serviceFiles(code));
@@ -57,12 +64,12 @@ function modulesBehind(word: string, protocols: readonly string[]): readonly str
     const text = readTextFile(join(folder, 'run.json'));
     ({ modules = [] } = JSON.parse(text) as { readonly modules?: readonly string[] });
   } catch {
-    // No run folder, or a damaged one: the command itself will say so.
+    // This is not a valid run folder. The command reports that later if it needs one.
     return [];
   }
   const files = modules.map((file) => recordedPath(folder, file));
   const missing = files.filter((file) => !existsSync(file));
-  // Whoever names the code says where it is now.
+  // `--protocol` gives the new location of a module that has moved.
   if (missing.length === 0 || protocols.length > 0)
     return files.filter((file) => !missing.includes(file));
   throw new CommandError(codeMissing(folder, 'run', missing));

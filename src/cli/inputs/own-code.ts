@@ -14,14 +14,14 @@ import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { tell } from '../io/output.ts';
 import { RESOLVED } from '../runs/service-files.ts';
 
-/** A scenario inside a module of people's own. */
+/** A scenario that a user's module exports. */
 export interface OwnScenario {
-  /** As the command line names it, and so does every text about it. */
+  /** The argument that selects it, which is also how output refers to it. */
   readonly file: string;
   readonly name: string;
 }
 
-/** The loaded module that a word of the command line means, and which of its scenarios; null: none. */
+/** Resolves `file` or `file:scenario` to a loaded module. Returns null if it is not one. */
 function moduleMeant(
   word: string,
 ): { readonly own: OwnModule; readonly file: string; readonly wanted?: string } | null {
@@ -31,7 +31,10 @@ function moduleMeant(
   return { own, file, ...(wanted === undefined ? {} : { wanted }) };
 }
 
-/** The scenarios of a module that was loaded; null: the word means no module. */
+/**
+ * Returns the scenarios that an argument selects from a loaded module, or null if it names no
+ * module.
+ */
 export function ownScenarios(word: string): readonly OwnScenario[] | null {
   const meant = moduleMeant(word);
   if (meant === null) return null;
@@ -39,8 +42,8 @@ export function ownScenarios(word: string): readonly OwnScenario[] | null {
   const names = [...own.scenarios.keys()];
   if (names.length === 0)
     throw new CommandError(
-      `${file} adds the protocol ${own.protocols.join(', ')} and has no scenario: export \`scenarios = [{ name, protocol, ... }]\`, ` +
-        `or name a scenario file and --protocol ${file}`,
+      `${file} defines the protocol ${own.protocols.join(', ')} but no scenario: export \`scenarios = [{ name, protocol, ... }]\`, ` +
+        `or pass a scenario file together with --protocol ${file}`,
       EXIT.nothingSelected,
     );
   if (wanted === undefined)
@@ -58,10 +61,10 @@ export function ownScenarios(word: string): readonly OwnScenario[] | null {
   return [{ file: `${file}:${name}`, name }];
 }
 
-/** A command resolves a word several times, and warns about it once. */
+/** A command resolves an argument several times, but should warn about it only once. */
 const warned = new Set<string>();
 
-/** Those of all modules that were loaded, without what `--set` made of them. */
+/** Lists the scenarios of all loaded modules, except the copies that `--set` generated. */
 export function allOwnScenarios(): readonly OwnScenario[] {
   return ownFiles()
     .map((file) => relative(process.cwd(), file))
@@ -69,7 +72,7 @@ export function allOwnScenarios(): readonly OwnScenario[] {
     .flatMap((file) => ownScenarios(file)!);
 }
 
-/** The text of a scenario inside a module; null: the file is no such thing. */
+/** Returns the text of a scenario in a loaded module, or null if the argument names none. */
 export function ownScenarioText(file: string): string | null {
   const meant = moduleMeant(file);
   if (meant === null) return null;
@@ -80,18 +83,23 @@ export function ownScenarioText(file: string): string | null {
   return own.scenarios.get(name) ?? own.planted.get(name) ?? null;
 }
 
-/** The protocols of a module that a word means; the word itself where it means none. */
+/**
+ * Returns the protocols of the module that an argument names. Any other argument is taken as a
+ * protocol name.
+ */
 export function ownProtocols(word: string): readonly string[] {
   return moduleMeant(word)?.own.protocols ?? [word];
 }
 
-/** The module that a scenario's protocol came from, as a run folder keeps it. */
+/**
+ * Returns the module that defines a scenario's protocol, as the relative path that run.json stores.
+ */
 export function modulesOf({ protocol }: Scenario): readonly string[] {
   const file = fileOfProtocol(protocol.name);
   return file === null ? [] : [relative(process.cwd(), file)];
 }
 
-/** Why the `protocolFile` of a scenario file could not be loaded, by the scenario file's absolute path. */
+/** The errors from loading a `protocolFile`, by the absolute path of the scenario file. */
 const loadFailures = new Map<string, Error>();
 
 /** Defers the error until the file is read, so that the other files of its folder still run. */

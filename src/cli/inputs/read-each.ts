@@ -1,12 +1,12 @@
 import { exitForError } from '../io/exit-for-error.ts';
 
-/** What could be read of several files, and the exit code of each that could not. */
+/** The files that were read, and an exit code for each file that could not be. */
 export interface ReadFiles<T> {
   readonly read: readonly T[];
   readonly codes: readonly number[];
 }
 
-/** Reads them all: what is wrong in one is told, and the others do not wait for it. */
+/** Reads every file. An invalid one is reported and skipped. */
 export function readEach<File, T>(
   files: readonly File[],
   readOne: (file: File) => T,

@@ -5,8 +5,8 @@ import { TextStream } from '../../util/text/text-stream.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
 /**
- * JSON that splitbrain wrote and that people hand back to it: what `fuzz --json` or `merge --json` printed, what `run --json` or
- * `replay --json` printed, or the `run.json` of a run folder.
+ * The kinds of JSON that splitbrain writes and users may pass back: the output of `fuzz --json` or
+ * `merge --json`, the output of `run --json` or `replay --json`, and a run folder's `run.json`.
  */
 export type ResultKind = 'campaign' | 'verdicts' | 'run record';
 
@@ -17,7 +17,7 @@ const BEGINNINGS: readonly (readonly [ResultKind, RegExp])[] = [
 ];
 const SNIFFED_BYTES = 200;
 
-/** Told by how the file begins; null: it is none of these, or no file. */
+/** Detects the kind from the first bytes of the file. Returns null for anything else. */
 export function resultKind(file: string): ResultKind | null {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return null;
   const bytes = Buffer.alloc(SNIFFED_BYTES);
@@ -29,15 +29,15 @@ export function resultKind(file: string): ResultKind | null {
     const text = new TextStream(head).write(head).toString('utf8');
     return BEGINNINGS.find(([, beginning]) => beginning.test(text))?.[0] ?? null;
   } catch {
-    return null; // No text at all: whoever reads it as something else says so.
+    return null; // The file is not text. The command that reads it reports that.
   }
 }
 
-/** What both kinds of printed results have of a run. */
+/** The fields that both kinds of printed result have for a run. */
 interface ToldRun {
   readonly scenario: string;
   readonly seed: string;
-  /** Of a campaign's failure. */
+  /** Present only for a campaign's failure. */
   readonly signature?: string;
   readonly reproduce: string;
 }
@@ -50,8 +50,8 @@ interface ToldCampaign {
 const MOST_RUNS = 10;
 
 /**
- * For where a run or a scenario is expected: printed results name runs, and hold none. @throws CommandError with the lines to
- * type instead, when the file is such a one.
+ * Rejects JSON output that was passed in place of a run or a scenario.
+ * @throws CommandError that lists the commands to use instead.
  */
 export function refuseResults(file: string, command: 'replay' | 'report' = 'replay'): void {
   const kind = resultKind(file);
@@ -59,13 +59,13 @@ export function refuseResults(file: string, command: 'replay' | 'report' = 'repl
   const data = parsed(file);
   if (kind === 'verdicts')
     throw new CommandError(
-      `${file} has the verdicts that \`run --json\` printed, and not the run. Where its scenario is, type${runLines(data.runs, command)}`,
+      `${file} is the output of \`run --json\`, which has results but not the run itself. In the scenario's project, use:${runLines(data.runs, command)}`,
     );
-  const what = `${file} is what \`fuzz --json\` printed of seeds ${data.seedRange}`;
+  const what = `${file} is the output of \`fuzz --json\` for seeds ${data.seedRange}`;
   throw new CommandError(
     data.buckets.length === 0
-      ? `${what}: none of them failed. Name a scenario, and with --seed one of these`
-      : `${what}, and has no run. For one that failed, type in the folder where it ran${runLines(data.buckets, command)}`,
+      ? `${what}, and none of them failed. Pass the scenario, and one of those seeds with --seed`
+      : `${what}, not a run. To open a failing seed, use this in the folder where it ran:${runLines(data.buckets, command)}`,
   );
 }
 
@@ -78,7 +78,9 @@ function runLines(runs: readonly ToldRun[], command: 'replay' | 'report'): strin
   return shown.join('') + (more > 0 ? `\n  and ${more} more` : '');
 }
 
-/** A report takes the same words, but for the hash, and for what only `replay` draws or leaves out. */
+/**
+ * Converts a `replay` command to a `report` command, unless it uses options that only `replay` has.
+ */
 function lineFor(command: 'replay' | 'report', reproduce: string): string {
   if (command === 'replay' || / --(?:swarm|strategy|without) /.test(reproduce)) return reproduce;
   return reproduce.replace(' replay ', ' report ').replace(/ --expect [0-9a-f]+/, '');
@@ -89,7 +91,7 @@ function parsed(file: string): { readonly runs: readonly ToldRun[] } & ToldCampa
     return JSON.parse(readTextFile(file)) as { readonly runs: readonly ToldRun[] } & ToldCampaign;
   } catch (error) {
     throw new CommandError(
-      `${file}: ${(error as Error).message}. It begins as what --json prints, and may be cut off`,
+      `${file}: ${(error as Error).message}. It looks like --json output that was truncated`,
     );
   }
 }

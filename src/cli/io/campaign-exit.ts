@@ -2,7 +2,6 @@ import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import { judgeCampaign } from '../../search/campaign/verdict.ts';
 import { EXIT } from './exit-codes.ts';
 
-/** The exit code of a whole campaign. */
 export function exitForCampaign(result: CampaignResult, requireCoverage: boolean): number {
   switch (judgeCampaign(result, requireCoverage).verdict) {
     case 'nondeterministic':

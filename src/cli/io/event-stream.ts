@@ -6,11 +6,14 @@ import { bucketsOf, type Bucket } from '../../search/campaign/tally.ts';
 import { outcomeCounts, type CampaignVerdict } from '../../search/campaign/verdict.ts';
 import { writeWhole } from '../runs/scenario-files.ts';
 
-/** `--jsonl`: campaign.start, progress, failure.found (once for each bucket), campaign.end; one object a line. */
+/**
+ * Writes the `--jsonl` events, one object per line: campaign.start, progress, failure.found (once
+ * per bucket) and campaign.end.
+ */
 export class EventStream {
   readonly #file: string;
   readonly #told = new Set<string>();
-  /** Why the stream ends early; the campaign goes on without it, and says so at its end. */
+  /** The write error that ended the stream. The campaign continues and reports it at the end. */
   error: string | null = null;
 
   constructor(file: string) {
@@ -51,7 +54,7 @@ export class EventStream {
     try {
       appendFileSync(this.#file, `${JSON.stringify(event)}\n`);
     } catch (error) {
-      this.error = `cannot write ${this.#file}: ${(error as Error).message}. Free some space or name another place; the campaign itself is complete.`;
+      this.error = `cannot write ${this.#file}: ${(error as Error).message}. Free some space or choose another path. The campaign's results are not affected.`;
     }
   }
 }

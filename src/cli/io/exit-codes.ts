@@ -1,6 +1,6 @@
 import type { RunOutcome } from '../../scenario/run/run-result.ts';
 
-/** What each means: docs/reference/output.md. */
+/** docs/reference/output.md explains each code. */
 export const EXIT = {
   ok: 0,
   violated: 1,
@@ -16,13 +16,16 @@ export function exitFor(outcomes: readonly RunOutcome[]): number {
   return outcomes.includes('inconclusive') ? EXIT.inconclusive : EXIT.ok;
 }
 
-/** `3 passed, 1 failed, 0 inconclusive`. */
+/** Formats a summary such as `3 passed, 1 failed, 0 inconclusive`. */
 export function summaryLine(outcomes: readonly RunOutcome[]): string {
   const count = (outcome: RunOutcome): number => outcomes.filter((one) => one === outcome).length;
   return `${count('passed')} passed, ${count('failed')} failed, ${count('inconclusive')} inconclusive`;
 }
 
-/** A mistake of the person at the keyboard (exit 64), or nothing found (exit 4): its message is all they need. */
+/**
+ * An error that is printed without a stack trace, such as a usage error (exit code 64) or an
+ * unknown scenario (exit code 4).
+ */
 export class CommandError extends Error {
   readonly exitCode: number;
 

@@ -4,7 +4,7 @@ import { CommandError, EXIT } from './exit-codes.ts';
 import { fileProblem, isSystemError } from './file-error.ts';
 import { tell } from './output.ts';
 
-/** Errors whose messages name the place and what was expected. */
+/** The messages of these errors already give the location and the fix. */
 const FILE_ERRORS: readonly string[] = [
   'ScenarioError',
   'HistoryError',
@@ -15,7 +15,7 @@ const FILE_ERRORS: readonly string[] = [
   'NotInstalledError',
 ];
 
-/** Says what went wrong, and gives the exit code for it. */
+/** Prints an error and returns its exit code. */
 export function exitForError(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
   if (error instanceof CommandError) {
@@ -23,12 +23,12 @@ export function exitForError(error: unknown): number {
     return error.exitCode;
   }
   if (!(error instanceof Error)) {
-    tell(`internal error, a bug in splitbrain: ${String(error)} was thrown`);
+    tell(`internal error (a bug in splitbrain): ${String(error)} was thrown`);
     return EXIT.internal;
   }
   const { name, message, stack } = error;
   if (isSystemError(error)) {
-    // A file or folder of the user's, whoever met it first.
+    // File system errors concern the user's files, wherever they were thrown.
     const { path } = error;
     tell(`error: ${path === undefined ? message : `${path}: ${fileProblem(path, error)}`}`);
     return EXIT.usage;
@@ -49,6 +49,6 @@ export function exitForError(error: unknown): number {
     tell(`! NON-DETERMINISTIC  ${stack ?? message}`);
     return EXIT.nondeterministic;
   }
-  tell(`internal error, a bug in splitbrain: ${stack ?? message}`);
+  tell(`internal error (a bug in splitbrain): ${stack ?? message}`);
   return EXIT.internal;
 }

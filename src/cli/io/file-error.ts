@@ -1,6 +1,6 @@
 import { isFolder } from '../../search/campaign/make-folder.ts';
 
-/** An error of node:fs. */
+/** An error from node:fs. */
 export type SystemError = NodeJS.ErrnoException & { readonly path?: string };
 
 export function isSystemError(error: unknown): error is SystemError {
@@ -8,21 +8,21 @@ export function isSystemError(error: unknown): error is SystemError {
 }
 
 const WORDS: Readonly<Record<string, string>> = {
-  EACCES: 'this user may not',
-  EPERM: 'this user may not',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
   EROFS: 'the file system is read-only',
-  ENOTDIR: 'a part of the path is a file, where a folder was expected',
+  ENOTDIR: 'part of the path is a file, not a folder',
   ENAMETOOLONG: 'the name is too long for this file system',
-  ELOOP: 'its links lead back to themselves',
+  ELOOP: 'too many levels of symbolic links',
 };
 
-/** Why a file cannot be read or written, in words for the person who named it. */
+/** Explains to the user why a file cannot be read or written. */
 export function fileProblem(path: string, error: unknown): string {
   if (!isSystemError(error)) return error instanceof Error ? error.message : String(error);
-  if (isFolder(path)) return 'it is a folder; expected a file';
+  if (isFolder(path)) return 'it is a folder, not a file';
   if (error.code === 'ENOENT')
     return error.syscall === 'open' && error.path === path
-      ? 'there is no such file'
+      ? 'no such file'
       : 'its folder does not exist';
   return WORDS[error.code ?? ''] ?? error.message;
 }

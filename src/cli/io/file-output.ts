@@ -6,7 +6,7 @@ import { fileProblem } from './file-error.ts';
 
 const MAX_BUFFERED = 1 << 16;
 
-/** Writes a file piece by piece; it appears whole under its name, or not at all. Returns how many bytes it has. */
+/** Writes a file atomically from chunks, and returns its size in bytes. */
 export function writePieces(path: string, pieces: Iterable<string>): number {
   const temporary = temporaryPath(path);
   const file = opened(temporary, path);
@@ -44,7 +44,7 @@ function opened(temporary: string, path: string): number {
 
 function cannotWrite(path: string, error: unknown): CommandError {
   return new CommandError(
-    `cannot write ${path}: ${fileProblem(path, error)}. Choose another place with -o, or free some space.`,
+    `cannot write ${path}: ${fileProblem(path, error)}. Choose another path with -o, or free some space.`,
     EXIT.usage,
   );
 }

@@ -5,28 +5,28 @@ import { terminalText } from '../../util/text/plain-text.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
 
 /**
- * Text for people or JSON, on stdout. What users wrote reaches neither a terminal nor a CI runner as a command. A reader that
- * went away (`| head`) changes nothing but that nothing is printed any more: the exit code is still the verdict.
+ * Prints text or JSON on stdout. It is escaped, so that user data cannot inject terminal or CI
+ * commands. If the pipe is closed (`| head`), output is dropped and the exit code is unaffected.
  */
 export function print(text: string): void {
   write(1, `${terminalText(text, hasColors(process.stdout))}\n`);
 }
 
-/** Lines for people; an end of line within one of them is text that somebody wrote. */
+/** Prints each item as one line. A newline inside an item comes from user data and is escaped. */
 export function printLines(lines: Iterable<string>): void {
   for (const line of lines) print(oneLine(line));
 }
 
-/** Much text for stdout, written in large pieces: a system call for each of a million lines would cost more than they do. */
+/** Buffers large output, because a system call per line would dominate the run time. */
 export class BufferedOutput {
   #text = '';
 
-  /** A line for people. */
+  /** Adds an escaped, human-readable line. */
   line(text: string): void {
     this.text(`${terminalText(oneLine(text), hasColors(process.stdout))}\n`);
   }
 
-  /** Data as it is, for another program; for people when a terminal reads. */
+  /** Adds raw data. It is escaped only if stdout is a terminal. */
   text(text: string): void {
     this.#text += process.stdout.isTTY ? terminalText(text, true) : text;
     if (this.#text.length > MAX_BUFFERED) this.flush();
@@ -41,12 +41,12 @@ export class BufferedOutput {
 
 const MAX_BUFFERED = 1 << 16;
 
-/** stderr is for people. Nobody to read it, or no room for it, is no reason to fail. */
+/** Prints an escaped message on stderr. Write errors are ignored. */
 export function tell(text: string): void {
   tellCommand(terminalText(text, hasColors(process.stderr)));
 }
 
-/** A command to a CI runner, on stderr; whoever composes it escapes what is in it. */
+/** Prints a CI workflow command on stderr. The caller must escape its contents. */
 export function tellCommand(text: string): void {
   try {
     write(2, `${text}\n`);
@@ -61,12 +61,12 @@ function oneLine(text: string): string {
 
 let readerIsGone = false;
 
-/** Whether nobody reads stdout any more: what only prints can end. */
+/** Returns true once the stdout pipe is closed, so that callers can stop producing output. */
 export function isStdoutClosed(): boolean {
   return readerIsGone;
 }
 
-/** What a command ended with, and what it wrote. */
+/** The exit code and output of a command. */
 export interface Captured {
   readonly code: number;
   readonly stdout: string;
@@ -75,7 +75,7 @@ export interface Captured {
 
 let kept: Record<1 | 2, Buffer[]> | null = null;
 
-/** Keeps what a command writes from the streams of the process. One command at a time. */
+/** Runs a command and captures its output instead of printing it. Calls must not overlap. */
 export async function captured(command: () => number | Promise<number>): Promise<Captured> {
   if (kept !== null) throw new Error('the output of another command is being captured');
   kept = { 1: [], 2: [] };
@@ -106,14 +106,14 @@ function write(fd: 1 | 2, text: string): void {
         return;
       }
       throw new CommandError(
-        `cannot write to ${fd === 1 ? 'stdout' : 'stderr'}: ${(error as Error).message}. Free some space, or write elsewhere.`,
+        `cannot write to ${fd === 1 ? 'stdout' : 'stderr'}: ${(error as Error).message}. Free some space, or redirect the output.`,
         EXIT.internal,
       );
     }
   }
 }
 
-/** Whether colours of our own may be in what goes to a stream. */
+/** Returns true if colour codes may be written to the stream. */
 function hasColors(stream: { readonly isTTY?: boolean }): boolean {
   return stream.isTTY === true || isForced();
 }
@@ -123,13 +123,18 @@ function isForced(): boolean {
   return forced !== '' && forced !== '0';
 }
 
-/** Columns of a line: as asked for (0: no limit), else the terminal's; what goes into a pipe is not cut. */
+/**
+ * Returns the requested width (0 means unlimited) or the terminal's. Piped output is not truncated.
+ */
 export function stdoutWidth(asked: number | undefined): number {
   if (asked !== undefined) return asked === 0 ? Infinity : asked;
   return process.stdout.isTTY ? process.stdout.columns : Infinity;
 }
 
-/** Colours and signs for stdout: `NO_COLOR` wins, then `FORCE_COLOR`, then whether a terminal reads. */
+/**
+ * Returns the output style. `NO_COLOR` takes precedence over `FORCE_COLOR`, which takes precedence
+ * over terminal detection.
+ */
 export function stdoutStyle(options: { color?: boolean; ascii?: boolean }): Style {
   const { env } = process;
   const noColor =
@@ -142,7 +147,10 @@ export function stdoutStyle(options: { color?: boolean; ascii?: boolean }): Styl
   };
 }
 
-/** Columns that texts are broken for: the terminal's, or `COLUMNS` for a pager behind a pipe. */
+/**
+ * Returns the width for wrapping text: the terminal's, or `COLUMNS` if the output is piped to a
+ * pager.
+ */
 function terminalColumns(): number | undefined {
   if (process.stdout.isTTY) return process.stdout.columns;
   const columns = Number(process.env['COLUMNS'] ?? '');

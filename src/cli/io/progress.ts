@@ -3,7 +3,10 @@ import { tell } from './output.ts';
 
 const LINE_EVERY_MS = 30_000;
 
-/** Progress on stderr: redrawn in place on a terminal, a line every 30 s elsewhere, and never redrawn under CI. */
+/**
+ * Shows progress on stderr. It redraws in place on a terminal, and prints a line every 30 s
+ * elsewhere and in CI.
+ */
 export class ProgressPrinter {
   readonly #mode: 'redraw' | 'line' | 'none';
   #lineAtMs = performance.now() + LINE_EVERY_MS;
@@ -14,7 +17,7 @@ export class ProgressPrinter {
     this.#mode = asked === 'auto' ? (redraws ? 'redraw' : 'line') : asked;
   }
 
-  /** `display`: what a terminal shows instead of the line. */
+  /** On a terminal, the lines from `display` are shown instead of `line`. */
   show(line: string, display: () => readonly string[] = () => [line]): void {
     if (this.#mode === 'redraw') {
       const width = (process.stderr.columns || 100) - 1;
@@ -32,7 +35,7 @@ export class ProgressPrinter {
 
   clear(): void {
     if (this.#drawnLines === 0) return;
-    // Back to the first line of what was drawn, and nothing from there on.
+    // Move the cursor to the first progress line and erase everything below it.
     const up = this.#drawnLines > 1 ? `\u001b[${this.#drawnLines - 1}A` : '';
     process.stderr.write(`\r${up}\u001b[J`);
     this.#drawnLines = 0;

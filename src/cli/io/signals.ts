@@ -6,26 +6,30 @@ export interface CaughtSignals {
   readonly signal: AbortSignal;
   readonly exitCode: () => number;
   readonly release: () => void;
-  /** After {@link release}: catches them again. */
+  /** Reinstalls the handlers after {@link release}. */
   readonly catchAgain: () => void;
-  /** For work that holds the thread, where no signal is heard: Ctrl-C ends it at once, SIGTERM the process. */
+  /**
+   * Runs blocking work, during which handlers cannot run. Ctrl-C aborts the work, and SIGTERM
+   * terminates the process.
+   */
   readonly hold: Hold;
 }
 
-/** Where the script below finds what it is to call. */
+/** The global through which the script in `hold` calls the work. */
 const WORK = Symbol.for('splitbrain/held-work');
 const INTERRUPTED = 'ERR_SCRIPT_EXECUTION_INTERRUPTED';
 
 /**
- * Lets signals that came meanwhile be heard: before work that holds the thread, which would not hear them any more. The first
- * turn may belong to a round of the event loop that has already looked for signals. Returns whether one has ended the work.
+ * Runs pending signal handlers and returns true if a signal has arrived. Call it before blocking
+ * work. It waits two event-loop iterations, because the current one may already have polled for
+ * signals.
  */
 export async function hasBeenInterrupted(signal: AbortSignal): Promise<boolean> {
   for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setImmediate(resolve));
   return signal.aborted;
 }
 
-/** Turns the first SIGINT or SIGTERM into an abort; a second one ends the process at once. */
+/** Turns the first SIGINT or SIGTERM into an abort. A second signal exits immediately. */
 export function catchSignals(): CaughtSignals {
   const controller = new AbortController();
   let code = 130;
@@ -46,7 +50,8 @@ export function catchSignals(): CaughtSignals {
   };
   const hold: Hold = (work) => {
     release();
-    // Only a script can be broken off, and nothing that it calls gets to clean up.
+    // Node.js can interrupt synchronous code only inside a vm script. No `finally` block in the
+    // work runs.
     Object.defineProperty(globalThis, WORK, { value: work, configurable: true });
     try {
       const script = `globalThis[Symbol.for(${JSON.stringify(WORK.description)})]()`;

@@ -8,6 +8,7 @@ import type { ShrinkCommandOptions } from '../commands/shrink.ts';
 import type { ZooCommandOptions } from '../commands/zoo.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
 import {
+  aliasOption,
   jsonOption,
   percentage,
   seedOption,
@@ -19,7 +20,7 @@ import {
   type SetExit,
 } from './options.ts';
 
-/** fuzz, explore, shrink, zoo, corpus, merge: many seeds, the smallest story of one, and what is kept of them. */
+/** Registers the commands that search many runs and manage their results. */
 export function addCampaignCommands(program: Command, setExit: SetExit): void {
   addFuzz(program, setExit);
   addExplore(program, setExit);
@@ -29,7 +30,10 @@ export function addCampaignCommands(program: Command, setExit: SetExit): void {
   addMerge(program, setExit);
 }
 
-/** Stacks name the TypeScript line. It holds for modules loaded from now on, and the commands load theirs late. */
+/**
+ * Makes stack traces show TypeScript lines. This affects only modules loaded later, which includes
+ * the command handlers.
+ */
 function showSourceLines(): void {
   process.setSourceMapsEnabled(true);
 }
@@ -38,48 +42,62 @@ function addFuzz(program: Command, setExit: SetExit): void {
   program
     .command('fuzz')
     .description(
-      'run scenarios under many seeds; failures come in buckets, the first of each shrunk',
+      'Run scenarios with many seeds, group the failures by signature, and shrink one failure from each group.',
     )
-    .argument('[scenario...]', 'names, patterns (raft/*), files or folders; default: scenarios/')
-    .option('--seeds <seeds>', 'N (1..N), A..B (both included) or @file; default 100')
-    .option('--time <duration>', 'real time after which no seed begins: 90s, 10m', wallTimeMs)
-    .option('-j, --workers <n>', 'threads; default: one a core; 0: this one', wholeNumber)
+    .argument(
+      '[scenario...]',
+      'scenario names, patterns (raft/*), files or folders (default: scenarios/)',
+    )
+    .option(
+      '--seeds <seeds>',
+      'a count N (seeds 1..N), an inclusive range A..B, or @file (default: 100)',
+    )
+    .option(
+      '--time <duration>',
+      'stop after this much wall-clock time, such as 90s or 10m',
+      wallTimeMs,
+    )
+    .option(
+      '-j, --workers <n>',
+      'number of workers; 0 uses the main thread (default: one per core)',
+      wholeNumber,
+    )
     .addOption(setOption())
-    .option('--shard <i/n>', 'the i-th of n disjoint parts; env: as an Indexed Job says')
+    .option('--shard <i/n>', 'run shard i of n; "env" takes them from a Kubernetes Indexed Job')
     .addOption(swarmOption())
     .addOption(strategyOption())
     .option(
       '--verify-determinism [percent]',
-      'run this share of passing seeds twice (default 1, under CI 100); failures always are',
+      'percentage of passing seeds to run twice (default: 1, or 100 in CI); failing seeds always run twice',
       percentage,
     )
-    .option('--require-coverage', 'exit 2 when a fault kind or an operation never took effect')
     .option(
-      '--known <folder>',
-      'a corpus: what it expects to be violated fails no run, and any other failure does',
+      '--require-coverage',
+      'exit with code 2 if a fault type never had an effect or an operation never succeeded',
     )
-    .option(
-      '--figures',
-      'what the runs measured: half of them, 99 of 100, and the worst with its seed',
-    )
-    .option('--state <file>', 'where the state goes (default: .splitbrain/campaigns/)')
-    .option('--no-state', 'write no state file')
-    .option('--resume', 'go on where the state file ends')
-    .option('--no-shrink', 'leave the failures as they are')
+    .option('--known <folder>', 'ignore the failures that the corpus in this folder expects')
+    .option('--metrics', 'report the median, 99th percentile and worst seed of each metric')
+    .addOption(aliasOption('--figures', '--metrics'))
+    .option('--state <file>', 'state file for --resume (default: in .splitbrain/campaigns/)')
+    .option('--no-state', 'do not write a state file')
+    .option('--resume', 'continue from the state file')
+    .option('--no-shrink', 'do not shrink failures')
     .option(
       '--shrink-time <duration>',
-      'real time for shrinking each of them, and as much again for explaining; default 15s',
+      'time limit for shrinking each failure, and again for explaining it (default: 15s)',
       wallTimeMs,
     )
-    .option('--no-files', 'keep no files of the first failure: last-failed stays what it was')
-    .option('--junit <file>', 'write JUnit XML: a case for each scenario and property')
-    .option('--jsonl <file>', 'write events as they come, one JSON object a line')
+    .option('--no-files', 'do not save a failing run as last-failed')
+    .option('--junit <file>', 'write JUnit XML with one test case per scenario and property')
+    .option('--jsonl <file>', 'stream events to this file, one JSON object per line')
     .addOption(
-      new Option('--progress <how>', 'on stderr').choices(['auto', 'line', 'none']).default('auto'),
+      new Option('--progress <how>', 'how to show progress on stderr')
+        .choices(['auto', 'line', 'none'])
+        .default('auto'),
     )
     .addOption(jsonOption())
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
@@ -87,7 +105,7 @@ Examples:
   $ splitbrain fuzz default-faults --seeds 1..1000
   $ splitbrain fuzz default-faults --swarm --time 10m --workers 2
   $ splitbrain fuzz 'raft/*' --seeds 200 --shard 2/8 --json > shard-2.json
-  $ splitbrain fuzz default-faults --seeds 1000 --figures    how available, how slow, how stale
+  $ splitbrain fuzz default-faults --seeds 1000 --metrics    # availability, latency and staleness
   $ splitbrain fuzz default-faults --seeds 100000 --resume`,
     )
     .action(async (names: string[], options: FuzzOptions) => {
@@ -100,29 +118,41 @@ Examples:
 function addExplore(program: Command, setExit: SetExit): void {
   program
     .command('explore')
-    .description('visit every state that a small cluster can reach within bounds')
-    .argument('<scenario>', 'a name or a file: its protocol, configuration, bug and operations')
+    .description(
+      'Model-check a small cluster: visit every state that is reachable within the bounds.',
+    )
+    .argument(
+      '<scenario>',
+      'the scenario that provides the protocol, configuration, bug and operations',
+    )
     .option(
       '--bounds <bounds>',
-      'what one story may have: timeouts, requests, clientTimeouts, crashes, powerLosses, drops, duplicates, messages, depth, syncs, symmetry',
+      'limits per path, as name=value: timeouts, requests, clientTimeouts, crashes, powerLosses, drops, duplicates, messages, depth, syncs, symmetry',
       'timeouts=2,requests=1',
     )
-    .option('--servers <n>', "default: the scenario's", wholeNumber)
-    .option('--clients <n>', 'at most as many as there are requests', wholeNumber, 1)
-    .option('--bug <id>', 'with this planted bug')
+    .option('--servers <n>', 'number of servers (default: as in the scenario)', wholeNumber)
+    .option('--clients <n>', 'number of clients, at most one per request', wholeNumber, 1)
+    .option('--bug <id>', 'enable this planted bug')
     .addOption(
-      new Option('--order <order>', 'bfs: a shortest story first; dfs: less memory')
+      new Option('--order <order>', 'bfs finds a shortest counterexample; dfs uses less memory')
         .choices(['bfs', 'dfs'])
         .default('bfs'),
     )
-    .option('--all', 'go on after a violation, and find the first of each property')
-    .option('--states <n>', 'give up after so many different states', wholeNumber)
-    .option('--time <duration>', 'real time after which to give up: 90s, 10m', wallTimeMs)
+    .option('--all', 'continue after a violation, and find the first one of each property')
+    .option('--states <n>', 'stop after this many distinct states', wholeNumber)
+    .option(
+      '--time <duration>',
+      'stop after this much wall-clock time, such as 90s or 10m',
+      wallTimeMs,
+    )
     .addOption(seedOption())
-    .option('-o, --out <file>', 'where to write the story (default: .splitbrain/explored/)')
+    .option(
+      '-o, --out <file>',
+      'file for the counterexample scenario (default: in .splitbrain/explored/)',
+    )
     .addOption(jsonOption())
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
@@ -140,21 +170,24 @@ Examples:
 function addShrink(program: Command, setExit: SetExit): void {
   program
     .command('shrink')
-    .description('find the smallest run that still fails the same way, and write it as a scenario')
+    .description('Find the smallest run that fails in the same way, and write it as a scenario.')
     .argument('<run>', 'last-failed, a run folder, or a scenario')
     .addOption(seedOption())
     .addOption(swarmOption())
     .addOption(strategyOption())
-    .option('--signature <text>', 'which failure, by property or signature; default: the first')
-    .option('-o, --out <file>', 'where to write it (default: .splitbrain/shrunk/)')
+    .option(
+      '--signature <text>',
+      'the failure to shrink, by property or signature (default: the first)',
+    )
+    .option('-o, --out <file>', 'file for the shrunk scenario (default: in .splitbrain/shrunk/)')
     .option(
       '--time <duration>',
-      'real time for shrinking, and as much again for explaining; default 45s',
+      'time limit for shrinking, and again for explaining (default: 45s)',
       wallTimeMs,
     )
     .addOption(jsonOption())
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
@@ -172,37 +205,44 @@ Examples:
 
 function addZoo(program: Command, setExit: SetExit): void {
   program
-    .command('zoo')
-    .description('search for every planted bug, and for false alarms of the correct code')
-    .argument('[protocol...]', 'default: all that have planted bugs')
-    .option('--budget <seeds>', 'seeds that one search may spend', wholeNumber, 100)
-    .option('--repeats <n>', 'searches for each bug, with other seeds', wholeNumber, 1)
-    .option('--bug <id...>', 'only these bugs')
-    .option(
-      '--strategy <name...>',
-      'random, directed, pct, guided, exhaustive; several are compared',
-      ['random', 'directed'],
+    .command('mutants')
+    .alias('zoo')
+    .description(
+      'Run mutation tests: search for every planted bug, and check that the correct code raises no false alarm.',
     )
-    .option('--compare', 'random, pct, guided and exhaustive')
-    .option('--state <file>', 'keep finished searches here, and go on where it ends')
-    .option('--docs <file>', 'write the comparison between the marks of this file')
-    .option('--no-black-box', 'no second search with what clients see alone')
-    .option('--no-swarm', 'only the scenarios as they are, without drawn configurations')
+    .argument('[protocol...]', 'protocols to test (default: all that have planted bugs)')
+    .option('--budget <seeds>', 'maximum number of seeds per search', wholeNumber, 100)
     .option(
-      '--setups',
-      "search where each bug's entry says that it can show, whatever the strategy",
+      '--repeats <n>',
+      'number of searches per bug, each with different seeds',
+      wholeNumber,
+      1,
     )
-    .option('-j, --workers <n>', 'threads; default: one a core', wholeNumber)
+    .option('--bug <id...>', 'search only for these bugs')
+    .option('--strategy <name...>', 'one or more of random, directed, pct, guided and exhaustive', [
+      'random',
+      'directed',
+    ])
+    .option('--compare', 'compare the strategies random, pct, guided and exhaustive')
+    .option('--state <file>', 'save finished searches in this file, and resume from it')
+    .option(
+      '--docs <file>',
+      'write the comparison table between the strategies markers of this Markdown file',
+    )
+    .option('--no-black-box', 'skip the second search, which checks only the client history')
+    .option('--no-swarm', 'run the scenarios as written, without random configurations')
+    .option('--setups', 'give every strategy the setup that each bug needs, not only directed')
+    .option('-j, --workers <n>', 'number of workers (default: one per core)', wholeNumber)
     .addOption(jsonOption())
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
 Examples:
-  $ splitbrain zoo raft --budget 200
-  $ splitbrain zoo raft --strategy random pct guided --repeats 5 --no-black-box
-  $ splitbrain zoo --bug figure-8 --budget 2000 --json`,
+  $ splitbrain mutants raft --budget 200
+  $ splitbrain mutants raft --strategy random pct guided --repeats 5 --no-black-box
+  $ splitbrain mutants --bug figure-8 --budget 2000 --json`,
     )
     .action(async (names: string[], options: ZooCommandOptions) => {
       const { zoo } = await import('../commands/zoo.ts');
@@ -211,20 +251,23 @@ Examples:
 }
 
 function addCorpus(program: Command, setExit: SetExit): void {
-  const corpus = program.command('corpus').description('failures pinned as files, for git');
-  const dirOption = (): Option => new Option('--dir <folder>', 'where they are').default('corpus');
+  const corpus = program
+    .command('corpus')
+    .description('Save failing runs as regression tests in version control, and verify them.');
+  const dirOption = (): Option =>
+    new Option('--dir <folder>', 'the corpus folder').default('corpus');
   corpus
     .command('add')
-    .description('pin failing runs: of each a scenario file, and what it is expected to do')
-    .argument('<run...>', 'a file from shrink, last-failed, a run folder, or a scenario')
+    .description('Save each failing run as a scenario file and an expected result.')
+    .argument('<run...>', 'a shrunk scenario file, last-failed, a run folder, or a scenario')
     .addOption(seedOption())
     .addOption(swarmOption())
     .addOption(strategyOption())
-    .option('--name <name>', "the entry's name; default: the scenario's")
+    .option('--name <name>', "name of the entry (default: the scenario's name)")
     .addOption(
       new Option(
         '--expect <verdict>',
-        'violated: it fails and should (default with a planted bug); holds: it is to be mended',
+        'violated: the failure is expected (default with a planted bug); holds: the run must pass once the bug is fixed',
       ).choices(['violated', 'holds']),
     )
     .addOption(dirOption())
@@ -251,13 +294,15 @@ function addCorpus(program: Command, setExit: SetExit): void {
       .action(async (options: CorpusOptions) => {
         setExit(await run(options));
       });
-  simple('list', 'the entries', async (options) =>
+  simple('list', 'List the entries.', async (options) =>
     (await import('../commands/corpus.ts')).corpusList(options),
   );
-  simple('verify', 'run them: still failing, fixed, or stale', async (options) =>
-    (await import('../commands/corpus.ts')).corpusVerify(options),
+  simple(
+    'verify',
+    'Run the entries and report each as still failing, fixed or stale.',
+    async (options) => (await import('../commands/corpus.ts')).corpusVerify(options),
   ).alias('run');
-  simple('prune', 'remove what is stale', async (options) =>
+  simple('prune', 'Remove stale entries.', async (options) =>
     (await import('../commands/corpus.ts')).corpusPrune(options),
   );
   for (const command of corpus.commands) command.exitOverride();
@@ -266,13 +311,16 @@ function addCorpus(program: Command, setExit: SetExit): void {
 function addMerge(program: Command, setExit: SetExit): void {
   program
     .command('merge')
-    .description('add up the results of shards')
-    .argument('<result...>', 'files that fuzz --json wrote')
-    .option('--require-coverage', 'exit 2 when a fault kind or an operation never took effect')
+    .description('Combine the results of sharded fuzz runs.')
+    .argument('<result...>', 'files with the output of `fuzz --json`')
+    .option(
+      '--require-coverage',
+      'exit with code 2 if a fault type never had an effect or an operation never succeeded',
+    )
     .option('--junit <file>', 'write JUnit XML')
     .addOption(jsonOption())
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText('after', '\nExample:\n  $ splitbrain merge shard-*.json --require-coverage')
     .action(async (files: string[], options: MergeOptions) => {
       const { merge } = await import('../commands/merge.ts');

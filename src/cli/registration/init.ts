@@ -9,25 +9,25 @@ export function addInit(program: Command): void {
   program
     .command('init')
     .description(
-      "write a first simulation: of a service that you have, or of nodes, with a test for the project's runner",
+      "Create a scenario for an existing service, or an example simulation with a test for the project's test runner.",
     )
-    .argument('[where]', 'the file that starts a service, or the folder of package.json', '.')
+    .argument('[where]', "a service's entry file, or the folder that contains package.json", '.')
     .addHelpText(
       'after',
       `
-Knows vitest, jest, node --test and bun, TypeScript and JavaScript. Changes no file that is there.
+Supports vitest, jest, node --test and bun, in TypeScript or JavaScript. Never overwrites a file.
 
 Examples:
-  $ splitbrain init ./server.js          your service under faults, as it is
-  $ splitbrain init
-  $ splitbrain init packages/orders`,
+  $ splitbrain init ./server.js          # run an existing service under injected faults
+  $ splitbrain init                      # an example simulation and its test
+  $ splitbrain init packages/orders      # the same, in another package`,
     )
     .action(async (where: string) => {
       const { init, initService } = await import('../commands/init.ts');
       if (codeFile(where) !== null) initService(where);
       else if (CODE.test(where))
         throw new CommandError(
-          `there is no file ${where}: name the one that you start with \`node\``,
+          `${where} does not exist: pass the file that you start with \`node\``,
         );
       else init(where);
     });

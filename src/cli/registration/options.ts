@@ -5,32 +5,52 @@ import { CommandError } from '../io/exit-codes.ts';
 
 export type SetExit = (code: number) => void;
 
-export const seedOption = (): Option =>
-  new Option('-s, --seed <seed>', "any text; default: the scenario's own, else 1");
+/**
+ * An old spelling of a flag. It sets the same value as the current flag and is hidden from help.
+ */
+class AliasOption extends Option {
+  readonly #attribute: string;
 
-export const setOption = (does = 'change a key of the scenario for this time'): Option =>
-  new Option('--set <key=value>', `${does}, as config.ttl=5s; may be repeated`).argParser(
+  constructor(flags: string, currentFlag: string) {
+    super(flags);
+    this.#attribute = new Option(currentFlag).attributeName();
+    this.hideHelp();
+  }
+
+  override attributeName(): string {
+    return this.#attribute;
+  }
+}
+
+export const aliasOption = (flags: string, currentFlag: string): Option =>
+  new AliasOption(flags, currentFlag);
+
+export const seedOption = (): Option =>
+  new Option('-s, --seed <seed>', "any string (default: the scenario's seed, or 1)");
+
+export const setOption = (does = 'override a scenario key'): Option =>
+  new Option('--set <key=value>', `${does}, such as config.ttl=5s (repeatable)`).argParser(
     (written: string, others: readonly string[] | undefined) => [...(others ?? []), written],
   );
 
-export const jsonOption = (): Option => new Option('--json', 'one JSON object on stdout');
+export const jsonOption = (): Option => new Option('--json', 'print one JSON object on stdout');
 
 export const swarmOption = (): Option =>
   new Option(
     '--swarm',
-    'draw topology, links, disks, workload, features and the mix of faults from the seed too',
+    'also randomize the topology, links, disks, workload, features and fault mix',
   );
 
 export const strategyOption = (): Option =>
-  new Option('--strategy <name>', `how schedules are drawn: ${STRATEGIES.join(', ')}`)
+  new Option('--strategy <name>', `how fault schedules are generated: ${STRATEGIES.join(', ')}`)
     .argParser(campaignStrategy)
     .default('random');
 
-/** @throws CommandError for a strategy that has no seeds, or that there is not. */
+/** @throws CommandError if the strategy is unknown or does not use seeds. */
 function campaignStrategy(text: string): Strategy {
   if (text === 'exhaustive')
     throw new CommandError(
-      '--strategy exhaustive: there are no seeds in it; use `splitbrain explore <scenario> --bounds ...`, or compare it by `splitbrain zoo --strategy exhaustive`',
+      '--strategy exhaustive does not use seeds. Run `splitbrain explore <scenario> --bounds ...`, or compare it with `splitbrain mutants --strategy exhaustive`',
     );
   const strategy = STRATEGIES.find((one) => one === text);
   if (strategy === undefined)
@@ -47,11 +67,11 @@ export function wholeNumber(text: string): number {
 
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
-/** Real time: `500ms`, `90s`, `10m`, `2h`. */
+/** Parses a wall-clock duration such as `500ms`, `90s`, `10m` or `2h`. */
 export function wallTimeMs(text: string): number {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text);
   if (match === null || Number(match[1]) === 0)
-    throw new CommandError(`"${text}": expected a real time with its unit, such as 90s, 10m or 2h`);
+    throw new CommandError(`"${text}": expected a duration with a unit, such as 90s, 10m or 2h`);
   return Number(match[1]) * UNIT_MS[match[2]!]!;
 }
 

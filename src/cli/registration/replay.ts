@@ -14,19 +14,19 @@ import {
 export function addReplay(program: Command, setExit: SetExit): void {
   program
     .command('replay')
-    .description('repeat a run exactly, and verify its trace hash')
+    .description('Reproduce a run exactly, and verify its trace hash.')
     .argument('<run>', 'last, last-failed, a run folder, or a scenario')
     .addOption(seedOption())
-    .option('--step', 'step through it: forth and back, to faults, states, violations; what if')
-    .option('--until <event>', 'stop after this event; with --step: begin there', wholeNumber)
+    .option('--step', 'open the interactive debugger, which steps forwards and backwards')
+    .option('--until <event>', 'stop after this event; with --step, start there', wholeNumber)
     .addOption(swarmOption())
     .addOption(strategyOption())
-    .option('--without <id...>', 'leave these faults out (the hash then differs)')
-    .option('--expect <hash>', 'the trace hash it must have, or its first digits; else exit 3')
+    .option('--without <id...>', 'omit these faults, which changes the trace hash')
+    .option('--expect <hash>', 'exit with code 3 unless the trace hash starts with these digits')
     .addOption(jsonOption())
-    .option('-v, --verbose', 'all properties and the story of the run')
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('-v, --verbose', 'print every check and the timeline of the run')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `

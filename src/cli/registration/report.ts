@@ -7,23 +7,20 @@ import { seedOption, setOption, type SetExit } from './options.ts';
 export function addReport(program: Command, setExit: SetExit): void {
   program
     .command('report')
-    .description('write one HTML file of a run, which opens by double click and needs nothing else')
+    .description('Write a self-contained HTML report of a run.')
     .argument(
       '<run...>',
-      'last, last-failed, a run folder, a scenario, a history file, or the JSON of fuzz; two runs: side by side',
+      'last, last-failed, a run folder, a scenario, a history file, or the output of `fuzz --json`; two runs are compared side by side',
     )
     .addOption(seedOption())
     .addOption(setOption())
-    .option(
-      '-o, --out <file>',
-      'where to write it; default: into the run folder, or .splitbrain/reports/',
-    )
+    .option('-o, --out <file>', 'output file (default: in the run folder or .splitbrain/reports/)')
     .option(
       '--live',
-      'put the simulator in too: the report can run again, with other seeds and faults',
+      'embed the simulator, so that the report can rerun with other seeds and faults',
     )
-    .option('--shrink', 'also find the smallest schedule that still fails (takes up to a minute)')
-    .option('--open', 'open it in a browser')
+    .option('--shrink', 'also find the smallest failing fault schedule (takes up to a minute)')
+    .option('--open', 'open the report in a browser')
     .addHelpText(
       'after',
       `
@@ -31,9 +28,9 @@ Examples:
   $ splitbrain report showcase
   $ splitbrain report last-failed --shrink --open
   $ splitbrain report default-faults --seed 17 --live -o run.html
-  $ splitbrain report leader-read-local leader-read-quorum     two runs, from where they part
+  $ splitbrain report leader-read-local leader-read-quorum     # compare two runs
   $ splitbrain fuzz default-faults --seeds 200 --json > fuzz.json; splitbrain report fuzz.json
-  $ splitbrain report jepsen.edn                               a history from anywhere`,
+  $ splitbrain report jepsen.edn                               # a history from another system`,
     )
     .action(async (runs: string[], options: ReportOptions) => {
       const { report } = await import('../commands/report.ts');

@@ -5,9 +5,16 @@ import type { ExportCommandOptions } from '../commands/export.ts';
 import type { LikelihoodCommandOptions } from '../commands/likelihood.ts';
 import type { ShowCommandOptions } from '../commands/show.ts';
 import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
-import { jsonOption, seedOption, setOption, wholeNumber, type SetExit } from './options.ts';
+import {
+  aliasOption,
+  jsonOption,
+  seedOption,
+  setOption,
+  wholeNumber,
+  type SetExit,
+} from './options.ts';
 
-/** show, diff, export, likelihood: what happened in a run, for a terminal and for pipes. */
+/** Registers the commands that inspect a run. */
 export function addSeeingCommands(program: Command, setExit: SetExit): void {
   addShow(program, setExit);
   addDiff(program, setExit);
@@ -18,31 +25,49 @@ export function addSeeingCommands(program: Command, setExit: SetExit): void {
 function addShow(program: Command, setExit: SetExit): void {
   program
     .command('show')
-    .description('print a run event by event: a lane for every node, a band for every fault')
+    .description('Print a run event by event, with a lane for each node and a band for each fault.')
     .argument('<run>', 'last, last-failed, a run folder, or a scenario')
     .addOption(seedOption())
     .addOption(setOption())
-    .option('--story', 'faults, roles, crashes and what clients asked; the rest only counted')
-    .option('-e, --event <place>', 'around this place: an event, violation, #3, or a fault')
-    .option('--around <events>', 'how many events before and after it, default 10', wholeNumber)
-    .option('--why <place>', 'its causes, back to the nearest fault or client operation')
-    .option('--op <number>', 'only what works for this operation of the history')
-    .option('--from <event>', 'first event', wholeNumber)
-    .option('--to <event>', 'last event', wholeNumber)
-    .option('-n, --node <name...>', 'only what these nodes do')
+    .option(
+      '--timeline',
+      'show only faults, role changes, crashes and client operations, and count the rest',
+    )
+    .addOption(aliasOption('--story', '--timeline'))
+    .option(
+      '-e, --event <place>',
+      'show the events around an event number, "violation", an operation (#3) or a fault ID',
+    )
+    .option(
+      '--around <events>',
+      'number of events before and after --event (default: 10)',
+      wholeNumber,
+    )
+    .option(
+      '--why <place>',
+      'show the causes of an event, back to the nearest fault or client operation',
+    )
+    .option('--op <number>', 'show only the events that belong to this client operation')
+    .option('--from <event>', 'first event to show', wholeNumber)
+    .option('--to <event>', 'last event to show', wholeNumber)
+    .option('-n, --node <name...>', 'show only the events of these nodes')
     .option(
       '-k, --kind <kind...>',
-      'only these kinds: deliver, send, drop, timer, mark, crash, invoke, state, ...',
+      'show only these event kinds: deliver, send, drop, timer, mark, crash, invoke, state, ...',
     )
-    .option('--full', 'every field of a message in full')
-    .option('--width <columns>', "cut lines here; 0: never; default: the terminal's", wholeNumber)
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--full', 'do not abbreviate message fields')
+    .option(
+      '--width <columns>',
+      "truncate lines at this width; 0 disables it (default: the terminal's width)",
+      wholeNumber,
+    )
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
 Examples:
-  $ splitbrain show showcase --story
+  $ splitbrain show showcase --timeline
   $ splitbrain show last-failed --event violation --around 20
   $ splitbrain show last-failed --why violation
   $ splitbrain show last --op 3 --node n1 n3
@@ -57,18 +82,22 @@ Examples:
 function addDiff(program: Command, setExit: SetExit): void {
   program
     .command('diff')
-    .description('compare two runs: the first difference, and what it led to')
+    .description('Compare two runs: show the first difference and its consequences.')
     .argument('<run>', 'last, last-failed, a run folder, or a scenario')
-    .argument('[other]', 'another one; default: the same, changed by the options')
+    .argument('[other]', 'the second run (default: the first run, changed by the options)')
     .addOption(seedOption())
-    .option('--other-seed <seed>', 'the seed of the other run')
-    .option('--without <id...>', 'the other run is this one without these faults')
-    .addOption(setOption('the other run is this one with a key of the scenario changed'))
-    .option('--lines <count>', 'rows side by side from the first difference on', wholeNumber, 30)
-    .option('--width <columns>', "cut lines here; default: the terminal's, else 200", wholeNumber)
+    .option('--other-seed <seed>', 'seed of the second run')
+    .option('--without <id...>', 'omit these faults from the second run')
+    .addOption(setOption('override a scenario key in the second run'))
+    .option('--lines <count>', 'number of rows to show after the first difference', wholeNumber, 30)
+    .option(
+      '--width <columns>',
+      "truncate lines at this width (default: the terminal's width, or 200)",
+      wholeNumber,
+    )
     .addOption(jsonOption())
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
@@ -103,48 +132,57 @@ const FORMATS = [
 function addExport(program: Command, setExit: SetExit): void {
   program
     .command('export')
-    .description('write a run for other tools: it is run again and its hash verified first')
+    .description("Rerun a run, verify its trace hash, and write it in another tool's format.")
     .argument('<run>', 'last, last-failed, a run folder, or a scenario')
     .addOption(
-      new Option('-f, --format <format>', 'of what tool').choices(FORMATS).makeOptionMandatory(),
+      new Option('-f, --format <format>', 'output format').choices(FORMATS).makeOptionMandatory(),
     )
-    .option('-o, --out <file>', 'where to write it; default: stdout')
+    .option('-o, --out <file>', 'output file (default: stdout)')
     .addOption(seedOption())
     .addOption(setOption())
     .option(
       '-e, --event <place>',
-      'what it is about: an event, violation, #3, or a fault; default: the violation',
+      'the event to focus on: an event number, "violation", an operation (#3) or a fault ID (default: the violation)',
     )
     .option(
       '--max <count>',
-      'at most so many events (shiviz, itf), messages (mermaid), nodes (dot)',
+      'maximum number of events (shiviz, itf), messages (mermaid) or nodes (dot)',
       wholeNumber,
     )
     .addOption(
-      new Option('--graph <what>', 'dot: what to draw')
+      new Option('--graph <what>', "dot only: the graph to write; cone is an event's causal past")
         .choices(['cone', 'anomaly', 'states'])
         .default('cone'),
     )
     .addOption(
-      new Option('--table <which>', 'csv: which table')
+      new Option('--table <which>', 'csv only: the table to write')
         .choices(['events', 'history', 'metrics', 'states', 'faults'])
         .default('events'),
     )
-    .option('--twin-without <id...>', 'shiviz: the run without these faults too, to compare')
+    .option(
+      '--compare-without <id...>',
+      'shiviz only: add a second run without these faults, for comparison',
+    )
+    .addOption(aliasOption('--twin-without <id...>', '--compare-without'))
     .addHelpText(
       'after',
       `
 Formats:
-  shiviz     vector clocks, for ShiViz; perfetto: Chrome trace JSON, for ui.perfetto.dev
-  edn        the history for Jepsen, Knossos, Elle; porcupine: the same as Porcupine's Go structs
-  mermaid    a sequence diagram that GitHub draws; markdown: a bug report with it
-  dot        Graphviz: the past of an event, the anomaly, the servers' roles
+  shiviz     a log with vector clocks, for ShiViz
+  perfetto   Chrome trace JSON, for ui.perfetto.dev
+  edn        the client history, for Jepsen, Knossos and Elle
+  porcupine  the client history, in the shape of Porcupine's Go structs
+  mermaid    a sequence diagram that GitHub can render
+  markdown   a bug report that includes the sequence diagram
+  dot        a Graphviz graph of an event's causes, the anomaly, or the servers' roles
   itf        the global state after every event, for Apalache and Quint
-  otlp       OpenTelemetry JSON; csv, jsonl: tables and rows
+  otlp       OpenTelemetry JSON
+  csv        one table, selected with --table
+  jsonl      one JSON object per trace row
 
 Examples:
   $ splitbrain export last-failed --format markdown -o report.md
-  $ splitbrain export showcase --format shiviz --twin-without cut -o showcase.log
+  $ splitbrain export showcase --format shiviz --compare-without cut -o showcase.log
   $ splitbrain export last --format perfetto -o trace.json
   $ splitbrain export last-failed --format dot --graph anomaly | dot -Tsvg > anomaly.svg
   $ splitbrain export last --format csv --table metrics`,
@@ -159,21 +197,22 @@ function addLikelihood(program: Command, setExit: SetExit): void {
   program
     .command('likelihood')
     .description(
-      'find when a run was bound to fail: go on from many of its events with new random choices',
+      'Find when a failure became likely, by branching from many events of the run with new random choices.',
     )
-    .argument('<run>', 'last-failed, a run folder, or a scenario that fails')
+    .argument('<run>', 'last-failed, a run folder, or a failing scenario')
     .addOption(seedOption())
-    .option('--cuts <count>', 'places to go on from', wholeNumber, 30)
-    .option('--runs <count>', 'runs from each of them', wholeNumber, 20)
+    .option('--points <count>', 'number of events to branch from', wholeNumber, 30)
+    .addOption(aliasOption('--cuts <count>', '--points').argParser(wholeNumber))
+    .option('--runs <count>', 'number of runs from each point', wholeNumber, 20)
     .addOption(jsonOption())
-    .option('--no-color', 'no colours')
-    .option('--ascii', 'only ASCII characters')
+    .option('--no-color', 'disable colours')
+    .option('--ascii', 'print only ASCII characters')
     .addHelpText(
       'after',
       `
 Examples:
   $ splitbrain likelihood showcase
-  $ splitbrain likelihood last-failed --cuts 60 --runs 200 --json`,
+  $ splitbrain likelihood last-failed --points 60 --runs 200 --json`,
     )
     .action(async (run: string, options: LikelihoodCommandOptions) => {
       const { likelihood } = await import('../commands/likelihood.ts');

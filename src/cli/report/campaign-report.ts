@@ -16,13 +16,13 @@ import { compileScenario } from '../../scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { traceRun, type ReportParts } from './run-report.ts';
 
-/** Of the failures of a campaign so many are shown as runs; all are listed. */
+/** Maximum number of failures that are embedded as full runs. The others are only listed. */
 const MOST_RUNS = 12;
-/** For each failure in the report. */
+/** Time limit for finding the cause of each failure. */
 const MAX_RERUN_MS = 5_000;
 const FORMAT = 'splitbrain-fuzz/1';
 
-/** What `splitbrain fuzz --json` prints; only the fields that are used here. */
+/** The fields of the `splitbrain fuzz --json` output that the report uses. */
 interface FuzzFile {
   readonly format: string;
   readonly verdict: string;
@@ -53,7 +53,7 @@ interface FuzzFile {
   readonly tally: Tally;
 }
 
-/** A campaign's failures, each with its shortest run in full. */
+/** Builds the report of a campaign, with the shortest run of each failure. */
 export function campaignReport(file: string): ReportParts {
   const fuzz = readFuzz(file);
   const missing = fuzz.subjects.filter(
@@ -74,10 +74,10 @@ export function campaignReport(file: string): ReportParts {
       sentence,
       reproduce,
       run: shown?.data === undefined ? null : runs.length - 1,
-      note: shown?.note ?? `only the first ${MOST_RUNS} failures are in this file as runs`,
+      note: shown?.note ?? `only the first ${MOST_RUNS} failures are embedded as runs`,
     };
   });
-  // A campaign without failures still has a first run to look at.
+  // If nothing failed, show a passing run.
   if (runs.length === 0) runs.push(firstRun(fuzz));
   const { coverage, tally } = fuzz;
   return {
@@ -124,7 +124,7 @@ function readFuzz(file: string): FuzzFile {
     data = JSON.parse(text) as FuzzFile;
   } catch (error) {
     throw new CommandError(
-      `${file}: ${(error as Error).message}. Expected what \`splitbrain fuzz --json\` printed; the file may be cut off.`,
+      `${file}: ${(error as Error).message}. Expected the output of \`splitbrain fuzz --json\`; the file may be truncated.`,
     );
   }
   if (data.format !== FORMAT)
@@ -137,7 +137,7 @@ function readFuzz(file: string): FuzzFile {
 function firstRun(fuzz: FuzzFile): RunData {
   const subject = fuzz.subjects[0];
   if (subject === undefined)
-    throw new CommandError('the campaign ran no scenario: there is nothing to show');
+    throw new CommandError('the campaign ran no scenario, so there is nothing to report');
   return traceRun(openedFrom(subject, subject.document.seed ?? '1')).data;
 }
 
@@ -164,13 +164,15 @@ function bucketRun(
   { scenario, seed, hash }: FuzzFile['buckets'][number],
 ): { readonly data?: RunData; readonly note: string } {
   if (fuzz.swarm === true || (fuzz.strategy !== undefined && fuzz.strategy !== 'random'))
-    return { note: 'drawn by the swarm: replay it with the command, which writes its scenario' };
+    return {
+      note: 'this seed generated its own scenario: use the replay command, which writes it to a file',
+    };
   const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
   if (subject === undefined) return { note: 'its scenario is not in the file' };
   const { data, result } = traceRun(openedFrom(subject, seed));
   if (result.hash !== hash)
     return {
-      note: `runs differently now (trace ${result.hash.slice(0, 8)}, then ${hash.slice(0, 8)}): the code changed`,
+      note: `the code has changed: the trace is now ${result.hash.slice(0, 8)}, but was ${hash.slice(0, 8)}`,
     };
   return { data: addCause(data, result, { maxMs: MAX_RERUN_MS }), note: '' };
 }

@@ -7,7 +7,7 @@ import { openRun } from '../runs/open-run.ts';
 import type { ReportOptions } from '../commands/report.ts';
 import { divergenceData, traceRun, type ReportParts } from './run-report.ts';
 
-/** Two runs in one file, from where they part. */
+/** Builds a report that compares two runs from the point where they diverge. */
 export function compareReport(first: string, second: string, options: ReportOptions): ReportParts {
   const left = traceRun(openRun(first, options.seed));
   const right = traceRun(openRun(second, options.seed));
@@ -29,8 +29,7 @@ export function compareReport(first: string, second: string, options: ReportOpti
 
 function textOf(left: RunResult, right: RunResult): string[] {
   const { event, rows } = divergenceData(left, right, []);
-  if (event === null)
-    return [`Both runs have the trace ${left.hash}: ${left.events} events, all equal.`];
+  if (event === null) return [`The runs are identical: trace ${left.hash}, ${left.events} events.`];
   const side = ({ trace, scenario }: RunResult, row: number): string =>
     row < 0
       ? 'the run had ended'

@@ -14,11 +14,13 @@ import { judgementOf } from '../../scenario/checks/judgement.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import type { ReportParts } from './run-report.ts';
 
-/** A report of a history from anywhere: no messages, but operations, orders and transactions. */
+/**
+ * Builds the report of an external history, which has operations and transactions but no messages.
+ */
 export async function historyReport(file: string): Promise<ReportParts> {
   const { history } = readValues((await readHistory(file)).history);
   if (history.length === 0)
-    throw new CommandError(`${file}: a history without operations; there is nothing to show`);
+    throw new CommandError(`${file}: the history has no operations, so there is nothing to report`);
   return {
     data: {
       title: `${basename(file)} - splitbrain`,

@@ -22,16 +22,16 @@ import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import type { ReportOptions } from '../commands/report.ts';
 import { shrunkSchedule } from './shrunk-schedule.ts';
 
-/** A thread takes longer to begin than shorter runs take. */
+/** Simulated duration from which a second thread is worth its startup time. */
 const THREAD_FROM_US = 100_000_000;
 
-/** What a kind of report consists of. */
+/** The contents of a report, before rendering. */
 export interface ReportParts {
   readonly data: Partial<ReportData> & Pick<ReportData, 'title' | 'runs'>;
-  /** Where it goes when nobody says. */
+  /** The default output path. */
   readonly file: string;
   readonly nondeterministic: boolean;
-  /** For people, on stderr. */
+  /** Messages to print on stderr. */
   readonly warnings: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export interface TracedRun {
   readonly data: RunData;
 }
 
-/** A run again with everything kept, as a report's data. `more`: what else to say of it. */
+/** Reruns with a full trace and collects the data for a report. */
 export function traceRun(opened: OpenedRun, more: MoreToSay = {}): TracedRun {
   const places = new SourcePlaces();
   const watched = watchRun(opened, places.attach);
@@ -93,8 +93,8 @@ function collected(
 }
 
 /**
- * A long run and its repetition at the same time: the second has a thread of its own, and looks for the lines of the source,
- * which takes as long as a run.
+ * Traces a long run while a worker repeats it. The worker also collects the source locations, which
+ * takes as long as a run.
  */
 async function traceTwice(opened: OpenedRun): Promise<readonly [TracedRun, secondHash: string]> {
   const { scenario, scenarioText, seed } = opened;
@@ -105,11 +105,11 @@ async function traceTwice(opened: OpenedRun): Promise<readonly [TracedRun, secon
       { scenarioText, file: scenario.file ?? scenario.name, seed },
       { timeMs: null },
     );
-    // Whoever waits for it hears of its errors; nobody does when the run here ends with one.
+    // Avoids an unhandled rejection if the run in this thread throws before the `await`.
     repeating.catch(() => undefined);
     const watched = watchRun(opened);
     const end = await repeating;
-    if (end.ended !== 'done') throw new Error('the second run was ended');
+    if (end.ended !== 'done') throw new Error('the second run was aborted');
     const { hash, places } = end.value;
     return [collected(watched, places, {}), hash];
   } finally {
@@ -127,7 +127,7 @@ export async function runReport(arg: string, options: ReportOptions): Promise<Re
   const shrunk = options.shrink === true ? await shrunkSchedule(opened) : null;
   const difference = differenceOf(first, secondHash);
   const told = difference === null ? first : traceRun(opened, { nondeterminism: difference.text });
-  // Reruns prove nothing about a run that does not repeat.
+  // Finding the cause relies on reruns, which prove nothing if the run is non-deterministic.
   const { head } = difference === null ? addCause(told.data, told.result) : told.data;
   const data = { ...told.data, head: { ...head, schedule: { ...head.schedule, shrunk } } };
   const { scenario, seed } = opened;
@@ -151,7 +151,7 @@ export async function runReport(arg: string, options: ReportOptions): Promise<Re
   };
 }
 
-/** A run without a recorded hash is compared with itself. */
+/** A run without a recorded hash is verified by running it twice. */
 function needsSecondRun({ hash, keptOnlyIn }: OpenedRun): boolean {
   return hash === null && keptOnlyIn === null;
 }
@@ -162,7 +162,10 @@ interface Difference {
   readonly others: readonly RunData[];
 }
 
-/** Null when the run repeats: its hash is the recorded one, or that of a second run, which is made here unless it is known. */
+/**
+ * Returns null if the hash equals the recorded one, or that of a second run. `known` is the second
+ * run's hash, if it has already run.
+ */
 function differenceOf({ opened, result }: TracedRun, known: string | null): Difference | null {
   if (opened.hash !== null) {
     if (opened.hash === result.hash) return null;
@@ -189,7 +192,7 @@ function differenceOf({ opened, result }: TracedRun, known: string | null): Diff
   };
 }
 
-/** Where two traced runs part, for the page. */
+/** Finds where two traced runs diverge, in the form that the HTML page uses. */
 export function divergenceData(
   left: RunResult,
   right: RunResult,

@@ -13,7 +13,11 @@ import { ProgressPrinter } from '../io/progress.ts';
 
 const SHRINK_TIME_MS = 45_000;
 
-/** The smallest run that still fails, with the necessity and slack of each of its faults. @throws CampaignError when none fails. */
+/**
+ * Shrinks the run, and reports whether each remaining fault is required and how far its timing can
+ * vary.
+ * @throws CampaignError if the run does not fail.
+ */
 export async function shrunkSchedule({
   scenario,
   scenarioText,
@@ -47,14 +51,15 @@ export async function shrunkSchedule({
         id: fault.id,
         text: describeFault(fault),
         needed: entry?.needed ?? false,
-        necessity: entry === undefined ? 'not tried: the time ended first' : necessityText(entry),
+        necessity:
+          entry === undefined ? 'not tested: the time limit was reached' : necessityText(entry),
       };
     }),
     twin:
       twin === null
         ? []
         : [
-            `Nearest run that passes (${twin.difference}): first difference at event ${twin.event}${twin.source === null ? '' : `, ${twin.source}`}.`,
+            `Nearest passing run (${twin.difference}): first difference at event ${twin.event}${twin.source === null ? '' : `, ${twin.source}`}.`,
             `Failing: ${twin.failing}. Passing: ${twin.passing}.`,
           ],
   };

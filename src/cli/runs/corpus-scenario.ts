@@ -10,7 +10,10 @@ import { copyGeneratedServices } from './generated-services.ts';
 import { writeWhole } from './scenario-files.ts';
 import { serviceFiles } from './service-files.ts';
 
-/** Writes the scenario file of a corpus entry. `text`: the file that it came from, kept for its comments; null: write the document. */
+/**
+ * Writes the scenario file of a corpus entry. If `text` is given, it is written in place of the
+ * document, which preserves its comments.
+ */
 export function writeCorpusScenario(
   file: string,
   document: ScenarioDocument,

@@ -7,8 +7,8 @@ import { readTextFile } from '../../util/text/decode-text.ts';
 import { RESOLVED } from './service-files.ts';
 
 /**
- * A services file that `--set` generated is not in version control, so whatever outlives it needs a copy. Returns the copy for `directory`,
- * or null if `code` is one of the user's files.
+ * A services file that `--set` generated is not in version control, so a corpus entry or an export
+ * needs a copy. Returns the copy for `directory`, or null if `code` is one of the user's files.
  */
 export function copyGeneratedServices(
   code: string,
@@ -17,7 +17,7 @@ export function copyGeneratedServices(
   if (!dirname(code).endsWith(RESOLVED)) return null;
   const services = parse(readTextFile(code)) as Record<string, unknown>;
   return {
-    // The file's name is the name of its protocol.
+    // The file name must not change, because it determines the protocol's name.
     file: join(directory, basename(code)),
     text: writeScenario(movedServices(services, dirname(code), directory)),
   };

@@ -8,7 +8,7 @@ import { loadScenario, readText } from '../inputs/find-scenarios.ts';
 import { writeRunFolder } from './run-folder.ts';
 import { writeResolved } from './scenario-files.ts';
 
-/** The run that stands for a campaign's failures, and where its files are. */
+/** The failing run that a campaign saved, and its folder. */
 export interface KeptFailure {
   readonly scenario: string;
   readonly seed: string;
@@ -16,8 +16,9 @@ export interface KeptFailure {
 }
 
 /**
- * Runs the first failure of a campaign again, that of its most frequent bucket, and leaves it as `run` would have: as
- * `last-failed`. Null when nothing failed, or nobody waits for it. @throws CommandError when its files cannot be written.
+ * Reruns the failure in a campaign's largest bucket and saves it as `last-failed`. Returns null if
+ * nothing failed or the user interrupted it.
+ * @throws CommandError if the files cannot be written.
  */
 export async function keepFailure(
   result: CampaignResult,
@@ -30,7 +31,7 @@ export async function keepFailure(
   const { scenario, seed } = bucket;
   const { plan, subjects } = result;
   let { file } = subjects.find(({ document }) => document.name === scenario)!;
-  // What a seed draws is a scenario of its own: the folder's text is what was run, not the file that it was drawn from.
+  // The run folder must contain the scenario that the seed generated, not the file it was based on.
   if (plan.swarm || plan.strategy !== 'random') {
     const document = await drawnFor(result, bucket, background);
     if (document === null) return null;
@@ -41,7 +42,7 @@ export async function keepFailure(
   return { scenario, seed, folder: writeRunFolder(run, readText(file)) };
 }
 
-/** What the seed of a bucket stands for, resolved; null when a signal came first. */
+/** Returns the scenario that a bucket's seed generates, or null if a signal arrives first. */
 export async function drawnFor(
   { subjects, plan }: CampaignResult,
   { scenario, seed }: Bucket,

@@ -7,8 +7,9 @@ import type { OpenedRun } from './open-run.ts';
 import { modulesOf } from '../inputs/own-code.ts';
 
 /**
- * Why a run is not the one that was recorded. Today's run is made once more: if it repeats itself, it is no leak, and what it is
- * made of has changed. `parting`: a sentence on where the two part.
+ * Explains why a rerun differs from its recording. It runs the seed once more: if the two new runs
+ * agree, the code has changed, and otherwise the run is non-deterministic. `divergence` is a
+ * sentence on where the rerun and the recording diverge.
  */
 export function notRecordedText(
   opened: OpenedRun,
@@ -21,8 +22,8 @@ export function notRecordedText(
     `${scenario.name} seed ${seed}: expected trace ${String(opened.hash)}, got ${hash}: ` +
     `this is not the recorded run.${parting === '' ? '' : ` ${parting}`}`;
   return again === hash
-    ? `! CHANGED SINCE THE RECORDING  ${run} ${whatChanged(opened)} \`splitbrain run\` records it anew.`
-    : `! NON-DETERMINISTIC  ${run} A second run has ${again}. ${divergenceAdvice(opened)}`;
+    ? `! CHANGED SINCE THE RECORDING  ${run} ${whatChanged(opened)} Use \`splitbrain run\` to record it again.`
+    : `! NON-DETERMINISTIC  ${run} A second run gave ${again}. ${divergenceAdvice(opened)}`;
 }
 
 /** Names the command that runs the seed twice and shows where the two runs diverge. */
@@ -38,11 +39,11 @@ export function divergenceAdvice({ scenario, seed, keptOnlyIn }: OpenedRun): str
 
 function whatChanged({ scenario, otherVersion, nodeVersion = process.version }: OpenedRun): string {
   if (otherVersion !== null)
-    return `It was recorded by splitbrain ${otherVersion}, this is ${packageVersion()}, whose runs may differ.`;
+    return `It was recorded by splitbrain ${otherVersion}, and runs may differ in version ${packageVersion()}.`;
   const hasOwnCode = modulesOf(scenario).length > 0;
   if (hasOwnCode && nodeVersion !== process.version)
-    return `It repeats itself, so either your code changed or Node.js behaves differently: it was recorded on ${nodeVersion}, this is ${process.version}.`;
+    return `The run is deterministic, so either your code changed or Node.js behaves differently: it was recorded on ${nodeVersion}, this is ${process.version}.`;
   return hasOwnCode
-    ? 'It repeats itself, so your code or its scenario changed since.'
-    : 'It repeats itself, so splitbrain or the recorded files changed since.';
+    ? 'The run is deterministic, so your code or its scenario has changed.'
+    : 'The run is deterministic, so splitbrain or the recorded files have changed.';
 }

@@ -10,7 +10,10 @@ import { copyGeneratedServices } from './generated-services.ts';
 import type { OpenedRun } from './open-run.ts';
 import { ownScenarioText } from '../inputs/own-code.ts';
 
-/** The files that the reader of an export needs to reproduce a run. An edited schedule is written into the scenario. */
+/**
+ * Returns the files that the reader of an export needs to reproduce a run. An edited schedule is
+ * written into the scenario.
+ */
 export function describeReproduction(
   { keptOnlyIn, scenarioText, scenario }: OpenedRun,
   { schedule }: RunResult,

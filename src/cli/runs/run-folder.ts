@@ -17,7 +17,10 @@ import { readText } from '../inputs/find-scenarios.ts';
 import { modulesOf } from '../inputs/own-code.ts';
 import { resultKind } from '../inputs/result-file.ts';
 
-/** Writes the files of a run and returns their folder. @throws CommandError when there is no room for them. */
+/**
+ * Writes the files of a run and returns their folder.
+ * @throws CommandError if they cannot be written.
+ */
 export function writeRunFolder(result: RunResult, scenarioText: string): string {
   try {
     return writeRunFiles(result, scenarioText, modulesOf(result.scenario));
@@ -30,7 +33,7 @@ export function writeRunFolder(result: RunResult, scenarioText: string): string 
   }
 }
 
-/** The folder that `last`, `last-failed` or a path means; its `run.json` means the folder, too. */
+/** Resolves `last`, `last-failed`, a folder or a `run.json` file to the run folder. */
 export function resolveRunFolder(arg: string): string {
   if (!POINTERS.some((name) => name === arg))
     return resultKind(arg) === 'run record' ? dirname(arg) : arg;
@@ -38,14 +41,15 @@ export function resolveRunFolder(arg: string): string {
     return readTextFile(join(RUNS, arg)).trim();
   } catch {
     if (arg === 'last-failed' && existsSync(join(RUNS, 'last')))
-      throw new CommandError(`no run in ${RUNS} has failed: \`last\` is the latest of them`);
+      throw new CommandError(`no run in ${RUNS} has failed: use \`last\` for the latest run`);
     throw new CommandError(`there is no ${arg} run in ${RUNS}: run a scenario first`);
   }
 }
 
 /**
- * A file that a run folder names, as it is found from here. It was written relative to the project in whose `.splitbrain` the
- * folder lies; a folder that was brought from another machine is looked at from the project.
+ * Resolves a path in a run folder's record. It is relative to the project that contains the folder.
+ * If the file is not there, as when the folder came from another machine, it is relative to the
+ * working directory.
  */
 export function recordedPath(folder: string, file: string): string {
   const whole = resolve(folder);
@@ -64,7 +68,7 @@ export interface RunFolder {
   readonly scheduleEdited: boolean;
 }
 
-/** @throws CommandError when a file of the folder is missing, or is not what `run` wrote. */
+/** @throws CommandError if a file in the folder is missing or invalid. */
 export function readRunFolder(folder: string): RunFolder {
   const recordFile = join(folder, 'run.json');
   const scheduleFile = join(folder, 'schedule.json');
@@ -72,7 +76,7 @@ export function readRunFolder(folder: string): RunFolder {
   for (const field of ['scenarioText', 'seed', 'hash', 'splitbrain'] as const)
     if (typeof record[field] !== 'string')
       throw new CommandError(
-        `${recordFile}: "${field}" is missing or is no text. ${EXPECTED_RUN_FILE}`,
+        `${recordFile}: "${field}" is missing or is not a string. ${EXPECTED_RUN_FILE}`,
       );
   const scheduleText = readText(scheduleFile);
   const { scenarioFile = null } = record;
@@ -88,8 +92,7 @@ export function readRunFolder(folder: string): RunFolder {
   };
 }
 
-const EXPECTED_RUN_FILE =
-  'Expected the file that `splitbrain run` wrote there; run the scenario again.';
+const EXPECTED_RUN_FILE = 'Expected a file written by `splitbrain run`; run the scenario again.';
 
 function parseJson(file: string, text: string): unknown {
   try {

@@ -13,7 +13,7 @@ import { pathWord } from '../../report/path-word.ts';
 import { makeFolder } from '../../search/campaign/make-folder.ts';
 import { RESOLVED } from './service-files.ts';
 
-/** Writes a scenario that was drawn, and returns its file. */
+/** Writes a generated scenario and returns the file's path. */
 export function writeResolved(document: ScenarioDocument): string {
   const seed = (document.seed ?? '1').replaceAll(/[^\w.-]/g, '_').slice(0, 40);
   const file = join(RESOLVED, `${pathWord(document.name)}-${seed}.yaml`);
@@ -21,7 +21,7 @@ export function writeResolved(document: ScenarioDocument): string {
   return file;
 }
 
-/** Writes a scenario file, whole or not at all, with the path of the user's code if it runs any. */
+/** Writes a scenario file atomically, adding `protocolFile` if it runs user code. */
 export function writeScenarioFile(
   file: string,
   document: Partial<ScenarioDocument>,
@@ -31,7 +31,10 @@ export function writeScenarioFile(
   markSelfContained(resolve(file));
 }
 
-/** Writes a file, whole or not at all. @throws CommandError (exit 70) that names the file. */
+/**
+ * Writes a file atomically.
+ * @throws CommandError (exit code 70) that names the file.
+ */
 export function writeWhole(file: string, text: string): void {
   try {
     makeFolder(dirname(file));
@@ -42,7 +45,7 @@ export function writeWhole(file: string, text: string): void {
     writeAtomically(file, text);
   } catch (error) {
     throw new CommandError(
-      `cannot write ${file}: ${fileProblem(file, error)}. Free some space or name another place.`,
+      `cannot write ${file}: ${fileProblem(file, error)}. Free some space or choose another path.`,
       EXIT.internal,
     );
   }
@@ -51,19 +54,22 @@ export function writeWhole(file: string, text: string): void {
 const BEGIN = '<!-- strategies: begin -->';
 const END = '<!-- strategies: end -->';
 
-/** Replaces what stands between the marks of a file. @throws CommandError when it has none. */
+/**
+ * Replaces the text between the two markers in a file.
+ * @throws CommandError if they are missing.
+ */
 export function writeBetweenMarks(file: string, lines: readonly string[]): void {
   const text = readText(file);
   const [begin, end] = [text.indexOf(BEGIN), text.indexOf(END)];
   if (begin < 0 || end < begin)
     throw new CommandError(
-      `${file}: expected the lines ${BEGIN} and ${END}, to write between them`,
+      `${file}: add the lines ${BEGIN} and ${END} to mark where the table goes`,
     );
   const between = `${BEGIN}\n\n${lines.join('\n')}\n\n`;
   writeWhole(file, `${text.slice(0, begin)}${between}${text.slice(end)}`);
 }
 
-/** Adds to the job summary that GitHub shows. */
+/** Appends to the job summary of GitHub Actions. */
 export function appendSummary(file: string, text: string): void {
   try {
     appendFileSync(file, text);

@@ -1,7 +1,10 @@
 import type { Fault } from '../../sim/faults/fault.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
-/** A schedule without some of its faults. @throws CommandError for one that it does not have; `option` is who asked. */
+/**
+ * Removes faults from a schedule.
+ * @throws CommandError, naming `option`, if the schedule has no fault with one of the IDs.
+ */
 export function scheduleWithout(
   schedule: readonly Fault[],
   without: readonly string[],
@@ -11,7 +14,7 @@ export function scheduleWithout(
   for (const id of without)
     if (!ids.includes(id))
       throw new CommandError(
-        `${option} ${id}: this run has no such fault; it has ${ids.join(', ') || 'none'}`,
+        `${option} ${id}: this run has no such fault. Its faults are: ${ids.join(', ') || 'none'}`,
       );
   return schedule.filter((fault) => !without.includes(fault.id));
 }

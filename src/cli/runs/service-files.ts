@@ -7,20 +7,23 @@ import { readTextFile } from '../../util/text/decode-text.ts';
 
 export { OWN_SCENARIOS, yamlFiles } from '../../search/documents/yaml-files.ts';
 
-/** Where scenarios are written that no person wrote as they are. */
+/** The folder for generated scenarios. */
 export const RESOLVED = join('.splitbrain', 'resolved');
 
-/** The scenario files with services that a word may mean: it is one, or a folder of such; these bring code, as a module does. */
+/**
+ * Lists the scenario files at a path that define services. Like modules, they must be loaded before
+ * use.
+ */
 export function serviceFiles(word: string): string[] {
   return scenarioFilesWhere(word, hasServices);
 }
 
-/** The scenario files at a path that name their code under `protocolFile`. */
+/** Lists the scenario files at a path that have a `protocolFile`. */
 export function scenariosWithProtocolFile(word: string): string[] {
   return scenarioFilesWhere(word, hasProtocolFile);
 }
 
-/** Whether a scenario file at a path needs code to be loaded. */
+/** Returns true if any scenario file at a path needs code to be loaded. */
 export function needsCode(word: string): boolean {
   return scenarioFilesWhere(word, (text) => hasServices(text) || hasProtocolFile(text)).length > 0;
 }

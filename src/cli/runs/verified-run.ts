@@ -9,20 +9,26 @@ import { notRecordedText } from './not-recorded.ts';
 import type { OpenedRun } from './open-run.ts';
 import { tell } from '../io/output.ts';
 
-/** A run made again with everything kept, and whether it is the one that was recorded. */
+/** A rerun with a full trace. */
 export interface VerifiedRun {
   readonly run: RecordedRun;
-  /** False: the hash is not the recorded one, and stderr says so. */
+  /**
+   * False if the hash differs from the recorded one. The mismatch has then been reported on stderr.
+   */
   readonly verified: boolean;
 }
 
-/** Runs what was opened again and compares hashes; a run that was never recorded has nothing to differ from. */
+/**
+ * Reruns with a full trace and compares the hash. A run without a recorded hash counts as verified.
+ */
 export function recordVerified(opened: OpenedRun): VerifiedRun {
   const run = recordRun(opened.scenario, { seed: opened.seed, schedule: opened.schedule });
   return { run, verified: isRecorded(opened, run.result) };
 }
 
-/** Whether this is the run that was recorded; if not, stderr says so. */
+/**
+ * Returns true if the result matches the recording, and otherwise reports the mismatch on stderr.
+ */
 export function isRecorded(opened: OpenedRun, result: RunResult): boolean {
   const same = opened.hash === null || opened.hash === result.hash;
   if (!same) tell(notRecordedText(opened, result, partingText(opened.checkpoints, result)));
@@ -36,22 +42,20 @@ function partingText(recorded: readonly Checkpoint[], { checkpoints, events }: R
   const until = equal === 0 ? 0 : checkpoints[equal - 1]!.event;
   const next = Math.min(checkpoints[equal]?.event ?? events, recorded[equal]?.event ?? events);
   return until === 0
-    ? `They part before event ${next}.`
-    : `They are equal up to event ${until} and part before event ${Math.max(next, until + 1)}.`;
+    ? `They diverge before event ${next}.`
+    : `They match up to event ${until} and diverge before event ${Math.max(next, until + 1)}.`;
 }
 
-/** The history is made again with the run; a file that says something else was cut short or edited. */
+/** Warns if the folder's history file is missing or differs from the history of the rerun. */
 function noteHistory(folder: string, { history }: RunResult): void {
   const file = join(folder, 'history.jsonl');
   let text: string;
   try {
     text = readTextFile(file);
   } catch {
-    tell(`note: ${file} is missing; the history was made again from the run`);
+    tell(`note: ${file} is missing; the history was regenerated from the run`);
     return;
   }
   if (text !== writeJsonl(history))
-    tell(
-      `note: ${file} was cut short or edited since the run; the history was made again from the run`,
-    );
+    tell(`note: ${file} was truncated or edited after the run; the history was regenerated`);
 }

@@ -1,6 +1,6 @@
 /**
- * The field's terms in Chinese, and what finds the scenarios about each: words of their texts (several: all of them), or
- * `family/` for a folder. The more of them fit, the earlier a scenario is listed.
+ * Maps Chinese terms to alternative English queries. All words of a query must occur in a scenario,
+ * and `family/` matches a folder. A scenario that matches more queries ranks higher.
  */
 export const CHINESE_TERMS: Readonly<Record<string, readonly string[]>> = {
   // Consistency and availability
@@ -99,7 +99,7 @@ export const CHINESE_TERMS: Readonly<Record<string, readonly string[]>> = {
   日志: ['log'],
   日志复制: ['log matching', 'replicated log'],
   状态机: ['state machine', 'rsm'],
-  // What befalls machines
+  // Machine and network faults
   重启: ['restart'],
   宕机: ['crash', 'die', 'down'],
   崩溃: ['crash'],

@@ -1,4 +1,4 @@
-/** What people call the subject of each folder of scenarios, beside what the scenarios' own texts say. */
+/** Extra search keywords for each folder of scenarios. */
 export const FAMILY_WORDS: Readonly<Record<string, string>> = {
   commit: 'two-phase commit 2pc xa atomic distributed transaction coordinator participant',
   defaults: 'defaults nemesis',

@@ -13,19 +13,21 @@ import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { ScenarioIndex, type Described } from './scenario-index.ts';
 import { ScenarioSearch } from './search-scenarios.ts';
 
-/** A scenario as it is listed. */
 interface Listed extends Described {
   readonly file: string;
 }
 
-/** Lines of a terminal whose height is not known. */
+/** The assumed height when stdout is not a terminal. */
 const USUAL_ROWS = 24;
-/** Below a list there is its last line, and the prompt. */
+/** Rows reserved for the "and N more" line and the prompt. */
 const ROWS_BELOW = 2;
-/** Columns that a title has at least, however long the names are. */
+/** Minimum width of the title column. */
 const MIN_TITLE = 24;
 
-/** `splitbrain list [pattern]`: all scenarios, those that the pattern names, or else those that its words are about. */
+/**
+ * Lists all scenarios, or those whose names match the pattern. If no name matches, the pattern is
+ * used as a search query.
+ */
 export function listScenarios(pattern: string | undefined, json: boolean): void {
   const all = allScenarios();
   const named = pattern === undefined ? all : scenariosNamed(pattern, all);
@@ -33,8 +35,7 @@ export function listScenarios(pattern: string | undefined, json: boolean): void 
   const index = new ScenarioIndex();
   const describe = (entry: ScenarioEntry): Listed => listedOf(entry, index);
   const listed = isSearch ? foundBy(pattern, all.map(describe)) : named.map(describe);
-  if (listed.length === 0)
-    throw new CommandError('there are no scenarios here', EXIT.nothingSelected);
+  if (listed.length === 0) throw new CommandError('no scenarios found', EXIT.nothingSelected);
   if (json) {
     const scenarios = listed.map(
       ({ name, title, claim, tags, protocol, declaredViolated, file }) => {
@@ -62,7 +63,7 @@ function listedOf({ file, qualifiedName: name }: ScenarioEntry, index: ScenarioI
     return { name, title, claim, tags, protocol: protocol.name, declaredViolated, file };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    const title = `(does not compile: splitbrain scenario validate ${file})`;
+    const title = `(invalid; run: splitbrain scenario validate ${file})`;
     return { name, title, claim: '', tags: [], protocol: '', declaredViolated: [], file };
   }
 }
@@ -71,7 +72,7 @@ function screenRows(): number {
   return process.stdout.isTTY ? process.stdout.rows : USUAL_ROWS;
 }
 
-/** The first of them that have room on a screen, and how many there are beside them. */
+/** Formats as many scenarios as fit on the screen, followed by a count of the rest. */
 export function screenful(listed: readonly Listed[], columns: number, rows: number): string[] {
   const room = Math.max(1, rows - ROWS_BELOW);
   const shown: string[] = [];
@@ -82,10 +83,12 @@ export function screenful(listed: readonly Listed[], columns: number, rows: numb
     count += 1;
   }
   const more = listed.length - count;
-  return more === 0 ? shown : [...shown, `and ${more} more: add a word, or --json for all`];
+  return more === 0
+    ? shown
+    : [...shown, `and ${more} more: add a search term, or use --json to list all`];
 }
 
-/** Name and title of each, the title broken between words where the line ends. */
+/** Formats each scenario as its name and its word-wrapped title. */
 function rowsOf(listed: readonly Listed[], columns: number, maxViolated: number): string[][] {
   const width = measureWidest(listed.map(({ name }) => name)) + 2;
   return listed.map(({ name, title, declaredViolated }) => {

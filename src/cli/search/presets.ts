@@ -9,9 +9,9 @@ import { SYSTEMS } from '../../protocols/replication/systems.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 
-/** Something that stands for a real system, and what of that is left out. */
+/** A simulated version of a real system, and its limitations. */
 interface Preset {
-  /** As a file writes it. */
+  /** The name to use in a scenario file. */
   readonly name: string;
   readonly says: string;
   readonly source?: string;
@@ -20,7 +20,7 @@ interface Preset {
 
 export interface PresetGroup {
   readonly title: string;
-  /** Where the names are written, in Markdown. */
+  /** Markdown that says where these names are used. */
   readonly where: string;
   readonly presets: readonly Preset[];
 }
@@ -28,40 +28,41 @@ export interface PresetGroup {
 const noted = (notes: Readonly<Record<string, PresetNote>>): Preset[] =>
   Object.entries(notes).map(([name, note]) => ({ name, ...note }));
 
-/** Every preset and every simulated server, for `list --presets` and the page of them. */
+/** Every preset and simulated server, for `list --presets` and docs/reference/presets.md. */
 export const PRESET_GROUPS: readonly PresetGroup[] = [
   {
-    title: 'Servers beside your services',
-    where: 'under `services:` of a file (`cache: redis`), or from `splitbrain/services`',
+    title: 'Backing services',
+    where:
+      'under `services:` in a scenario file (`cache: redis`), or imported from `splitbrain/services`',
     presets: Object.entries(SERVERS).map(([name, { says, lacks }]) => ({ name, says, lacks })),
   },
   {
-    title: 'Stores that keep copies',
+    title: 'Replicated stores',
     where: '`protocol: replication`, `config: { system: redis }`',
     presets: SYSTEMS.map(({ name, says, source, lacks }) => ({ name, says, source, lacks })),
   },
   {
     title: 'Circuit breakers',
-    where: '`breaker:` of `protocol: tiers` and of a `gateway`',
+    where: '`breaker:` in `protocol: tiers` or in a `gateway`',
     presets: noted(BREAKER_NOTES),
   },
   {
-    title: 'Balancers that leave out who fails',
-    where: '`ejection:` of `protocol: tiers` and of a `gateway`',
+    title: 'Load balancers with outlier ejection',
+    where: '`ejection:` in `protocol: tiers` or in a `gateway`',
     presets: noted(EJECTION_NOTES),
   },
   {
     title: 'Caches',
-    where: '`cache: { like: spring }` of `protocol: tiers`',
+    where: `cache: { like: spring }` in `protocol: tiers`,
     presets: noted(CACHE_NOTES),
   },
   {
-    title: 'Queues whose consumer fails',
-    where: '`redelivery:` of `protocol: tiers`',
+    title: 'Queue redelivery policies',
+    where: `redelivery:` in `protocol: tiers`,
     presets: noted(REDELIVERY_NOTES),
   },
   {
-    title: 'Protocols that stand for a product',
+    title: 'Protocols that model a product',
     where: '`protocol:`',
     presets: Object.values(PROTOCOLS).flatMap(({ name, product }) =>
       product === undefined ? [] : [{ name, ...product }],

@@ -4,15 +4,20 @@ import { existsSync, readFileSync } from 'node:fs';
 import { packagePath } from '../../util/package-paths.ts';
 import type { Searchable } from './search-scenarios.ts';
 
-/** What lists say of a scenario. */
+/** The fields of a scenario that `list` prints. */
 export interface Described extends Searchable {
   readonly declaredViolated: readonly string[];
 }
 
-/** Written by `tools/build.mjs`: to compile hundreds of scenarios for one list takes seconds. */
+/**
+ * `tools/build.mjs` writes this index, because compiling hundreds of scenarios for each `list`
+ * would take seconds.
+ */
 const FILE = packagePath('dist/scenarios.json');
 
-/** What the scenarios that came with the package are about, by what their files contain: an edited one is not among them. */
+/**
+ * Descriptions of the bundled scenarios, keyed by content hash so that an edited file is not found.
+ */
 export class ScenarioIndex {
   readonly #known: Readonly<Record<string, Described>>;
 
@@ -22,7 +27,7 @@ export class ScenarioIndex {
       : {};
   }
 
-  /** Of several scenarios in one module, `file` is the module with a name. */
+  /** Returns undefined for `module:name`, which is not a path on disk. */
   find(file: string): Described | undefined {
     if (!existsSync(file)) return undefined;
     const content = createHash('sha256').update(readFileSync(file)).digest('hex');

@@ -1,9 +1,9 @@
 import { CHINESE_TERMS } from './chinese-terms.ts';
 import { FAMILY_WORDS } from './family-words.ts';
 
-/** What a scenario is found by. */
+/** The searchable fields of a scenario. */
 export interface Searchable {
-  /** With its family: `raft/showcase`. */
+  /** The name with its family, such as `raft/showcase`. */
   readonly name: string;
   readonly title: string;
   readonly claim: string;
@@ -11,28 +11,27 @@ export interface Searchable {
   readonly protocol: string;
 }
 
-/** Words of a scenario and how much each place of them says about its subject. */
+/** The stemmed words in each field of a scenario, with the field's weight. */
 interface Indexed {
   readonly family: string;
   readonly places: readonly { readonly weight: number; readonly words: ReadonlySet<string> }[];
   readonly text: string;
 }
 
-/** What one word of a question may mean: each is a list of words that all have to be there. */
+/** The alternative queries for one search term. A query matches if all its words occur. */
 type Meaning = readonly (readonly string[])[];
 
 const FAMILY_WEIGHT = 6;
-/** A word that only begins like the one asked for. */
+/** Score factor for a word that matches only by prefix. */
 const BEGINS_LIKE = 0.5;
 
-/** Words that every sentence has. */
 const FILLING = new Set(
   'a an and are as at after be before by can do does for from how i if in is it my of on or the to what when while who why with'.split(
     ' ',
   ),
 );
 
-/** Scenarios that can be asked for in words, English or Chinese. */
+/** Keyword search over scenarios, in English or Chinese. */
 export class ScenarioSearch<T extends Searchable> {
   readonly #indexed: readonly { readonly scenario: T; readonly index: Indexed }[];
 
@@ -40,13 +39,13 @@ export class ScenarioSearch<T extends Searchable> {
     this.#indexed = all.map((scenario) => ({ scenario, index: indexOf(scenario) }));
   }
 
-  /** What a question is about, the best first. Those that have all of its words, or else those with most. */
+  /** Returns the scenarios that match the most terms of the query, best first. */
   find(question: string): T[] {
     const results = this.#indexed.map(({ scenario }) => ({ scenario, matched: 0, score: 0 }));
     for (const meaning of meaningsOf(question)) {
       const scores = this.#indexed.map(({ index }) => scoreOf(meaning, index));
       const matches = scores.filter((score) => score > 0).length;
-      // What few scenarios speak of says more than what all do.
+      // Inverse document frequency: a rare term counts for more than a common one.
       const rarity = Math.log2(1 + scores.length / Math.max(1, matches));
       for (const [at, result] of results.entries()) {
         if (scores[at]! > 0) result.matched += 1;
@@ -60,9 +59,9 @@ export class ScenarioSearch<T extends Searchable> {
       .map(({ scenario }) => scenario);
   }
 
-  /** The words that do find something, to name the nearest of a question that does not. */
+  /** Returns the known terms, from which to suggest one when a query finds nothing. */
   words(question: string): string[] {
-    // Two terms of two characters are never far apart: one of them has to be the same.
+    // Edit distance is useless for two-character terms, so require a shared character.
     if (isChinese(question))
       return Object.keys(CHINESE_TERMS).filter((term) =>
         Array.from(term).some((character) => question.includes(character)),
@@ -125,12 +124,15 @@ function meaningsOf(question: string): Meaning[] {
 
 const LONGEST_TERM = Math.max(...Object.keys(CHINESE_TERMS).map((term) => term.length));
 
-/** Chinese has no spaces: the longest known terms are cut out, and what is left is looked for as it stands. */
+/**
+ * Segments Chinese text, which has no spaces, by the longest known term. The remaining text is
+ * searched for literally.
+ */
 function chineseMeanings(text: string): Meaning[] {
   const meanings: Meaning[] = [];
   let unknown = '';
   const endUnknown = (): void => {
-    // A single character between terms joins them, as "after" does.
+    // A single character between two terms is usually a function word, so it is dropped.
     if (unknown.length > 1 || (unknown !== '' && unknown === text)) meanings.push([[unknown]]);
     unknown = '';
   };
@@ -165,7 +167,7 @@ function wordsOf(text: string): string[] {
   return text.toLowerCase().match(/\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu) ?? [];
 }
 
-/** `restart` of `restarts`, `restarted` and `restarting`. */
+/** Reduces `restarts`, `restarted` and `restarting` to `restart`. */
 function stem(word: string): string {
   return word.length < 4 ? word : word.replace(/(?<=...)(?:ing|ed|es|s|e)$/, '');
 }

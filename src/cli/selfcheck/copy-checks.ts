@@ -25,7 +25,7 @@ function run(
 interface Quorum {
   readonly readCopies: number;
   readonly writeCopies: number;
-  /** From the word that a write is done to the question of the reader. */
+  /** Delay between the completion of a write and the start of the read. */
   readonly afterMs: number;
 }
 
@@ -44,10 +44,13 @@ const slow = (
   delay: { exponential: { mean } },
 });
 
-/** Share of reads that give what was just written: three copies, writes of 10 ms on average, all else of 1 ms. */
+/**
+ * Measures the fraction of reads that return the latest write, with three replicas. Write messages
+ * take 10 ms on average and all others 1 ms.
+ */
 function freshShare({ readCopies, writeCopies, afterMs }: Quorum, seed: string): number {
   const script = Array.from({ length: PAIRS }, (_, at) => [
-    // c4 and c8 ask n4, which has no copy of a.
+    // c4 and c8 send their requests to n4, which holds no replica of key a.
     { id: `w${at}`, at: `${at * 200}ms`, client: 'c4', do: 'write', key: 'a', value: at },
     {
       when: { operation: `w${at}`, is: 'completed' as const },
@@ -85,7 +88,10 @@ function staleOf({ figures }: RunResult): number {
   return valueOf('stale-reads') / valueOf('reads');
 }
 
-/** Two writes a second, and half of the readers ask a copy that is always 300 ms behind. */
+/**
+ * Measures the fraction of stale reads at two writes per second, when half of the readers use a
+ * replica that always lags by 300 ms.
+ */
 function staleBehind(seed: string): number {
   const document: Parameters<typeof run>[0] = {
     topology: { servers: 2, clients: 2 },
@@ -100,7 +106,10 @@ function staleBehind(seed: string): number {
   return staleOf(run(document, seed));
 }
 
-/** Two writes a second, each on its way to the readers' copy for 300 ms on average, whatever becomes of the others. */
+/**
+ * Measures the fraction of stale reads at two writes per second, when each write independently
+ * takes 300 ms on average to reach the readers' replica.
+ */
 function staleOnTheWay(seed: string): number {
   const random = new RandomStream(seed, 'writes');
   const script: NonNullable<ScenarioDocument['script']>[number][] = [];
@@ -126,7 +135,7 @@ function staleOnTheWay(seed: string): number {
     script,
     faults: [
       { ...slow(['Store'], '300ms'), from: 'n1', to: 'n2' },
-      // Readers are answered by the copy that is near to them.
+      // Slowing the remote replica makes the local one respond to every read first.
       { ...slow(['Fetch'], '50ms'), from: 'n2', to: 'n1' },
     ],
   };
@@ -134,10 +143,10 @@ function staleOnTheWay(seed: string): number {
 }
 
 const fresh = (quorum: Quorum, theory: number): TheoryCheck => ({
-  what: `N 3, R ${quorum.readCopies}, W ${quorum.writeCopies}, ${quorum.afterMs} ms after a write: share of fresh reads`,
+  what: `Quorum N=3, R=${quorum.readCopies}, W=${quorum.writeCopies}, ${quorum.afterMs} ms after a write: fraction of fresh reads`,
   unit: 'share',
   theory,
-  formula: 'Bailis et al. 2012 (PBS), by drawing a million cases',
+  formula: 'Bailis et al. 2012 (PBS), Monte Carlo with a million samples',
   measure: (seed) => freshShare(quorum, seed),
 });
 
@@ -149,14 +158,14 @@ export const COPY_CHECKS: readonly TheoryCheck[] = [
   fresh({ readCopies: 1, writeCopies: 2, afterMs: 0 }, 0.711),
   fresh({ readCopies: 2, writeCopies: 2, afterMs: 0 }, 1),
   {
-    what: 'half of the readers at a copy that is 0.3 s behind, 2 writes a second: stale share',
+    what: 'Half of the readers use a replica that lags by 0.3 s, 2 writes/s: fraction of stale reads',
     unit: 'share',
     theory: (1 - Math.exp(-0.6)) / 2,
     formula: '(1 - e^(-λL)) / 2',
     measure: staleBehind,
   },
   {
-    what: 'readers whose copy hears of each write after 0.3 s on average, 2 writes a second: stale share',
+    what: "Each write reaches the readers' replica after 0.3 s on average, 2 writes/s: fraction of stale reads",
     unit: 'share',
     theory: 0.6 / 1.6,
     formula: 'λL / (1 + λL)',

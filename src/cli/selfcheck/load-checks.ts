@@ -12,10 +12,10 @@ import type { TheoryCheck } from './theory-check.ts';
 
 const SERVERS = 200;
 const REQUESTS = 60_000;
-/** All servers are idle at first. */
+/** The first requests are ignored, because all servers start idle. */
 const WARM_UP = 20_000;
 const SERVICE = { exponential: { mean: '1ms' } };
-/** 200 servers of 1,000 a second each, 70 % busy. */
+/** This loads 200 servers to 70%, at 1,000 requests per second each. */
 const PER_SECOND = 140_000;
 const DURATION_US = 500_000;
 
@@ -23,7 +23,7 @@ interface Asked extends Message {
   readonly sentUs: number;
 }
 
-/** Spreads requests over all others, and notes how long each took. */
+/** Balances requests over all other nodes and records each response time. */
 class Spreading implements NodeProgram {
   readonly #tookUs: number[];
   readonly #env: NodeEnv;
@@ -56,7 +56,7 @@ class Spreading implements NodeProgram {
   }
 }
 
-/** Sends back what it got when it has worked on it. */
+/** Echoes each request after its service time. */
 class Working implements NodeProgram {
   readonly #env: NodeEnv;
 
@@ -89,7 +89,7 @@ const meanMsWith =
     return counted.reduce((sum, us) => sum + us, 0) / counted.length / 1_000;
   };
 
-/** The share of questions that a cache of 1,000 entries answers, where 10,000 keys are wanted by Zipf's law. */
+/** Measures the hit rate of a 1,000-entry LRU cache for 10,000 keys with a Zipf distribution. */
 function lruHits(seed: string): number {
   const cache = new Cache<true>({ maxEntries: 1_000, leaseUs: 1 }, () => 0);
   const popularity = new Popularity(10_000, 0.99);
@@ -106,7 +106,7 @@ function lruHits(seed: string): number {
   return (cache.hits - before) / REQUESTS;
 }
 
-/** One key, asked for ten times a second at random, whose entry lives for a second. */
+/** Measures the miss rate of one key with a TTL of 1 s, at ten Poisson requests per second. */
 function expiredShare(seed: string): number {
   const clock = { nowUs: 0 };
   const cache = new Cache<true>({ maxEntries: 1, leaseUs: 1 }, () => clock.nowUs);
@@ -140,42 +140,42 @@ function movedShare(seed: string): number {
 
 export const LOAD_CHECKS: readonly TheoryCheck[] = [
   {
-    what: '200 servers, 70 % busy, each request to any of them: time from question to answer',
+    what: '200 servers at 70% utilization, random load balancing: mean response time',
     unit: 'ms',
     theory: 10 / 3,
     formula: '1 / (μ - λ)',
     measure: meanMsWith('random'),
   },
   {
-    what: 'The same, each request to the idler of two',
+    what: '200 servers at 70% utilization, power of two choices: mean response time',
     unit: 'ms',
     theory: 1.6145,
     formula: 'Σ ρ^(2^i - 2) / μ, Mitzenmacher 2001',
     measure: meanMsWith('two-choices'),
   },
   {
-    what: '10,000 keys by popularity, room for 1,000, the longest unused goes: share of hits',
+    what: 'LRU cache of 1,000 entries, 10,000 Zipf-distributed keys: hit rate',
     unit: 'share',
     theory: 0.664,
     formula: 'Che et al. 2002',
     measure: lruHits,
   },
   {
-    what: 'A key is wanted 10 times a second, its entry lives for a second: share of misses',
+    what: 'One key with a TTL of 1 s, 10 requests/s: miss rate',
     unit: 'share',
     theory: 1 / 11,
     formula: '1 / (1 + λT)',
     measure: expiredShare,
   },
   {
-    what: 'Bloom filter with 10 bits for each key: share of absent keys taken for known',
+    what: 'Bloom filter with 10 bits per key: false positive rate',
     unit: 'share',
     theory: 0.0082,
     formula: '(1 - e^(-k/b))^k, k = 7',
     measure: takenForKnown,
   },
   {
-    what: 'An eleventh server on a ring: share of keys that move',
+    what: 'Adding an eleventh server to a hash ring: fraction of keys that move',
     unit: 'share',
     theory: 1 / 11,
     formula: '1 / servers, Karger et al. 1997',

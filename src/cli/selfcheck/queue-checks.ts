@@ -6,7 +6,7 @@ import { latencySampler } from '../../sim/network/latency.ts';
 import type { TheoryCheck } from './theory-check.ts';
 
 const ARRIVALS = 12_000;
-/** The line is empty at first. */
+/** The first requests are ignored, because the queue starts empty. */
 const WARM_UP = 1_000;
 const MEAN_GAP_US = 1_250;
 
@@ -14,7 +14,7 @@ interface Asked extends Message {
   readonly sentUs: number;
 }
 
-/** A server that asks itself at random, 800 times a second, and notes how long each answer took. */
+/** A server that sends itself 800 Poisson requests per second and records each response time. */
 class Asking implements NodeProgram {
   readonly sojournsUs: number[] = [];
   readonly #env: NodeEnv;
@@ -51,11 +51,11 @@ const asking = defineProtocol({
   workload: { operations: [] },
 });
 
-/** How long each answer took that the server gave with this capacity, µs. */
+/** Returns the response times of a server with this capacity. */
 function sojournsUs(capacity: string, seed: string): readonly number[] {
   const file = [
     'name: asking',
-    'title: a server that asks itself',
+    'title: a server that sends requests to itself',
     'protocol: asking',
     'topology: { servers: 1 }',
     'duration: 30s',
@@ -78,38 +78,38 @@ const lostShare =
   (seed: string): number =>
     1 - sojournsUs(capacity, seed).length / ARRIVALS;
 
-/** Kleinrock, Queueing Systems I (1975); λ is 800 a second. */
+/** Formulas from Kleinrock, Queueing Systems I (1975). λ is 800 per second. */
 export const QUEUE_CHECKS: readonly TheoryCheck[] = [
   {
-    what: 'M/M/1, 80 % busy: time from question to answer',
+    what: 'M/M/1 at 80% utilization: mean response time',
     unit: 'ms',
     theory: 5,
     formula: '1 / (μ - λ)',
     measure: meanMs('{ service: { exponential: { mean: 1ms } } }'),
   },
   {
-    what: 'M/D/1, 80 % busy: the same',
+    what: 'M/D/1 at 80% utilization: mean response time',
     unit: 'ms',
     theory: 3,
     formula: '1/μ + ρ / (2μ (1 - ρ))',
     measure: meanMs('{ service: 1ms }'),
   },
   {
-    what: 'M/M/4, 80 % busy: the same',
+    what: 'M/M/4 at 80% utilization: mean response time',
     unit: 'ms',
     theory: 4 + 0.5964 * 5,
     formula: '1/μ + C(4, 3.2) / (4μ - λ), Erlang C',
     measure: meanMs('{ slots: 4, service: { exponential: { mean: 4ms } } }'),
   },
   {
-    what: 'M/M/1/10, 80 % busy: share that finds no room',
+    what: 'M/M/1/10 at 80% utilization: fraction of requests rejected',
     unit: 'share',
     theory: 0.02349,
     formula: '(1 - ρ) ρ^10 / (1 - ρ^11)',
     measure: lostShare('{ service: { exponential: { mean: 1ms } }, queue: 9 }'),
   },
   {
-    what: 'M/M/10/10, offered 8: share that finds no slot',
+    what: 'M/M/10/10 with an offered load of 8: fraction of requests rejected',
     unit: 'share',
     theory: 0.1217,
     formula: 'B(10, 8), Erlang B',

@@ -1,26 +1,29 @@
-/** A figure that a formula gives, and runs can measure. */
+/** A quantity that a formula predicts and a simulation can measure. */
 export interface TheoryCheck {
-  /** What is measured: `M/M/1, 80 % busy: time in the system`. */
+  /** A description, such as `M/M/1 at 80% utilization: mean response time`. */
   readonly what: string;
   readonly unit: 'ms' | 'share';
   readonly theory: number;
-  /** The formula, or where the value comes from. */
+  /** The formula or the source of the theoretical value. */
   readonly formula: string;
-  /** One independent sample. */
+  /** Takes one independent sample. */
   readonly measure: (seed: string) => number;
 }
 
 export interface CheckedTheory extends TheoryCheck {
   readonly measured: number;
   readonly standardError: number;
-  /** Within three standard errors; times are whole µs, and quantiles come from a table: 1 % is always allowed. */
+  /**
+   * True if the measurement is within three standard errors or 1% of theory. The 1% allows for
+   * whole-microsecond times and table-based distributions.
+   */
   readonly holds: boolean;
 }
 
 const THREE = 3;
 const ALWAYS_ALLOWED = 0.01;
 
-/** Takes so many samples, each with a seed of its own. */
+/** Takes `samples` measurements with different seeds and compares their mean with theory. */
 export function checkTheory(check: TheoryCheck, samples: number): CheckedTheory {
   const values = Array.from({ length: samples }, (_, at) => check.measure(`theory-${at}`));
   const measured = mean(values);

@@ -1,7 +1,7 @@
 import { StepError, type Stepper } from './stepper.ts';
 import { formatTable } from '../../util/text/table.ts';
 
-/** One command of the debugger. */
+/** A debugger command. */
 interface StepCommand {
   readonly names: readonly string[];
   readonly usage: string;
@@ -13,55 +13,56 @@ const COMMANDS: readonly StepCommand[] = [
   {
     names: ['step', 's'],
     usage: 'step [N]',
-    about: 'the next event, or the next N',
+    about: 'go forward one event, or N events',
     run: (stepper, [count]) => stepper.step(countOf(count, 1)),
   },
   {
     names: ['back', 'b'],
     usage: 'back [N]',
-    about: 'the event before, or N before',
+    about: 'go back one event, or N events',
     run: (stepper, [count]) => stepper.back(countOf(count, 1)),
   },
   {
     names: ['node', 'n'],
     usage: 'node NAME',
-    about: 'to the next event of a node',
-    run: (stepper, [name]) => stepper.node(required(name, 'which node?')),
+    about: "go to the node's next event",
+    run: (stepper, [name]) => stepper.node(required(name, 'expected a node name')),
   },
   {
     names: ['fault', 'f'],
     usage: 'fault',
-    about: 'to where the next fault begins or ends',
+    about: 'go to the next start or end of a fault',
     run: (stepper) => stepper.fault(),
   },
   {
     names: ['state', 't'],
     usage: 'state [NODE]',
-    about: 'to where a server next changes its role',
+    about: 'go to the next role change of a server',
     run: (stepper, [name]) => stepper.state(name),
   },
   {
     names: ['op', 'o'],
     usage: 'op N',
-    about: 'to the next message or step of operation #N',
-    run: (stepper, [number]) => stepper.operation(required(number, 'which operation?')),
+    about: 'go to the next event of operation #N',
+    run: (stepper, [number]) => stepper.operation(required(number, 'expected an operation number')),
   },
   {
     names: ['violation', 'v'],
     usage: 'violation',
-    about: 'to where a property is violated',
+    about: 'go to the violation',
     run: (stepper) => stepper.violation(),
   },
   {
     names: ['goto', 'g'],
     usage: 'goto PLACE',
-    about: 'to an event, violation, #N, a fault; 0 is the beginning',
-    run: (stepper, [place]) => stepper.goto(required(place, 'where to?')),
+    about: 'go to an event number, "violation", #N or a fault ID; 0 is the start',
+    run: (stepper, [place]) =>
+      stepper.goto(required(place, 'expected an event number, "violation", #N or a fault ID')),
   },
   {
     names: ['inspect', 'i'],
     usage: 'inspect [NODE] [full]',
-    about: 'what this event changed of a node, or all of it',
+    about: "show what this event changed in a node, or the node's full state",
     run: (stepper, args) =>
       stepper.inspect(
         args.find((arg) => arg !== 'full'),
@@ -71,64 +72,65 @@ const COMMANDS: readonly StepCommand[] = [
   {
     names: ['why', 'w'],
     usage: 'why [PLACE]',
-    about: 'the causes, back to the nearest fault or client operation',
+    about: 'show the causes, back to the nearest fault or client operation',
     run: (stepper, [place]) => stepper.why(place),
   },
   {
     names: ['list', 'l'],
     usage: 'list [N]',
-    about: 'the events around, N before and after',
+    about: 'show N events before and after this one',
     run: (stepper, [count]) => stepper.around(countOf(count, 5)),
   },
   {
     names: ['what-if', 'x'],
     usage: 'what-if FAULT...',
-    about: 'go on in the run without these faults',
+    about: 'switch to the run without these faults',
     run: (stepper, faults) => stepper.whatIf(faults),
   },
   {
     names: ['undo', 'u'],
     usage: 'undo',
-    about: 'back into the run before the last what-if',
+    about: 'return to the run before the last what-if',
     run: (stepper) => stepper.undo(),
   },
   {
     names: ['faults'],
     usage: 'faults',
-    about: 'the faults of the run',
+    about: 'list the faults of the run',
     run: (stepper) => stepper.faults(),
   },
   {
     names: ['ops'],
     usage: 'ops',
-    about: 'the operations of the run',
+    about: 'list the client operations of the run',
     run: (stepper) => stepper.operations(),
   },
   {
     names: ['help', 'h', '?'],
     usage: 'help',
-    about: 'this',
+    about: 'show this list',
     run: helpLines,
   },
 ];
 
-/** What can be typed first, for completion. */
+/** The command names, for tab completion. */
 export const COMMAND_NAMES: readonly string[] = [...COMMANDS.map(({ names }) => names[0]!), 'quit'];
 
-/** Carries out a line. @throws StepError when it cannot; PlaceError for a place that is not there. */
+/**
+ * Executes one input line.
+ * @throws StepError if the command is invalid, or PlaceError if its target does not exist.
+ */
 export function runLine(stepper: Stepper, line: string): Iterable<string> {
   const [word = '', ...args] = line.trim().split(/\s+/);
   const command = COMMANDS.find(({ names }) => names.includes(word));
   if (command === undefined)
-    throw new StepError(
-      `"${word}" is no command: ${COMMAND_NAMES.join(', ')} (help explains them)`,
-    );
+    throw new StepError(`unknown command "${word}". The commands are ${COMMAND_NAMES.join(', ')}`);
   return command.run(stepper, args);
 }
 
 function* helpLines(): Generator<string> {
   const rows = COMMANDS.map(({ usage, about, names }) => [names[1] ?? '', usage, about]);
-  rows.push(['q', 'quit', 'leave; an empty line repeats the last command']);
+  rows.push(['q', 'quit', 'exit; an empty line repeats the last command']);
   yield* formatTable(rows, { indent: 2 });
 }
 

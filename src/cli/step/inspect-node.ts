@@ -2,14 +2,14 @@ import { programData, type PlainData } from '../../protocols/kit/program-data.ts
 import type { RecordedRun } from '../../report/trace/recorded-run.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 
-/** A node's program before and after an event. */
+/** A node's state before and after an event. */
 export interface InspectedNode {
   readonly before: PlainData;
   readonly after: PlainData;
   readonly status: string;
 }
 
-/** Runs again up to the event and looks at the node: nothing of a program is kept while one steps. */
+/** Reruns up to the event and reads the node's state, because the trace does not store it. */
 export function inspectNode(run: RecordedRun, node: number, event: number): InspectedNode {
   const { scenario, seed, schedule } = run.result;
   let before: PlainData = null;

@@ -6,16 +6,16 @@ import { COMMAND_NAMES, runLine } from './commands.ts';
 import type { Stepper } from './stepper.ts';
 
 const PROMPT = '(step) ';
-/** What one says when one presses Ctrl-C. */
+/** The exit code after Ctrl-C. */
 const INTERRUPTED = 130;
 
 /**
- * Reads commands until `quit` or the end of the input. At a terminal with a prompt; from a pipe each command is printed
- * before what it says, so that the output reads as a session, and one that cannot be done makes the exit code 64.
+ * Reads commands until `quit` or the end of the input. Piped commands are echoed before their
+ * output, so that it reads like a session. If one of them fails, the exit code is 64.
  */
 export async function runSession(stepper: Stepper): Promise<number> {
   const atTerminal = process.stdin.isTTY && process.stdout.isTTY;
-  print(`${stepper.where()}   (help lists the commands)`);
+  print(`${stepper.where()}   (type help for the commands)`);
   return atTerminal ? atPrompt(stepper) : fromPipe(stepper);
 }
 
@@ -64,7 +64,7 @@ function isQuit(text: string): boolean {
   return text === 'quit' || text === 'q' || text === 'exit';
 }
 
-/** False when the command could not be done. */
+/** Returns false if the command failed. */
 function obey(stepper: Stepper, text: string): boolean {
   try {
     printLines(runLine(stepper, text));

@@ -1,9 +1,9 @@
 import type { PlainData } from '../../protocols/kit/program-data.ts';
 
-/** One place of a state: `raft.log.lastIndex`, with what stands there as JSON. */
+/** JSON values by their path in a state, such as `raft.log.lastIndex`. */
 type Leaves = ReadonlyMap<string, string>;
 
-/** Every leaf of plain data by its path, in order; a short list or object is one leaf. */
+/** Flattens data into leaves by path. A short array or object counts as one leaf. */
 export function leavesOf(data: PlainData): Leaves {
   const leaves = new Map<string, string>();
   collect(data, '', leaves);
@@ -22,7 +22,7 @@ function collect(data: PlainData, path: string, leaves: Map<string, string>): vo
     collect(field, path === '' ? name : `${path}.${name}`, leaves);
 }
 
-/** What changed from one state to the next, a line a leaf: `- path: old`, `+ path: new`. */
+/** Lists the changed leaves as `- path: old` and `+ path: new` lines. */
 export function stateDiff(before: PlainData, after: PlainData): string[] {
   const [old, now] = [leavesOf(before), leavesOf(after)];
   const lines: string[] = [];

@@ -18,17 +18,20 @@ import { leavesOf, stateDiff } from './state-diff.ts';
 
 const MAX_CHANGES = 40;
 
-/** A command that cannot be done; the message says why and what can. */
+/** A debugger command could not be executed. */
 export class StepError extends Error {
   override readonly name = 'StepError';
 }
 
-/** A place in a run; the debugger without its terminal: commands in, lines out. */
+/**
+ * The debugger's core: it tracks a position in a recorded run and returns each command's output as
+ * lines.
+ */
 export class Stepper {
   #run: RecordedRun;
   #event = 0;
   #causes: Causes;
-  /** Runs that a what-if was asked of, with the place then. */
+  /** The run and position before each what-if, for `undo`. */
   readonly #before: { readonly run: RecordedRun; readonly event: number }[] = [];
   readonly #options: ShowOptions;
 
@@ -38,17 +41,17 @@ export class Stepper {
     this.#options = options;
   }
 
-  /** The event that happened last; 0 before the first. */
+  /** The current event, or 0 before the first one. */
   get event(): number {
     return this.#event;
   }
 
-  /** `event 12 of 887, 0.163 s`. */
+  /** Formats the position, such as `event 12 of 887, 0.163 s`. */
   where(): string {
     const { result } = this.#run;
     const row = this.#event === 0 ? null : result.trace.row(result.trace.firstRowOf(this.#event));
     const time = ((row?.timeUs ?? 0) / 1_000_000).toFixed(6);
-    const without = this.#before.length === 0 ? '' : `   (what if, ${this.#before.length} deep)`;
+    const without = this.#before.length === 0 ? '' : `   (what-if, depth ${this.#before.length})`;
     return `event ${grouped(this.#event)} of ${grouped(result.events)}, ${time} s${without}`;
   }
 
@@ -63,12 +66,12 @@ export class Stepper {
   }
 
   *back(count: number): Generator<string> {
-    if (this.#event === 0) throw new StepError('this is the beginning');
+    if (this.#event === 0) throw new StepError('already at the start of the run');
     this.#event = Math.max(0, this.#event - count);
     yield* this.show();
   }
 
-  /** The event where one is. */
+  /** Renders the current event. */
   *show(): Generator<string> {
     if (this.#event > 0) yield* eventLines(this.#run, this.#event, this.#options);
     else yield 'before the first event';
@@ -80,12 +83,12 @@ export class Stepper {
     yield* this.show();
   }
 
-  /** The next event that begins or ends a fault. */
+  /** Moves to the next event that starts or ends a fault. */
   fault(): Generator<string> {
     return this.#next('fault', ({ kind }) => kind === Kind.FAULT_START || kind === Kind.FAULT_END);
   }
 
-  /** The next event in which a node acts. */
+  /** Moves to the node's next event. */
   node(name: string): Generator<string> {
     const node = this.#nodeNamed(name);
     return this.#next(
@@ -94,7 +97,7 @@ export class Stepper {
     );
   }
 
-  /** The next event that changes the role of a server, of this one if named. */
+  /** Moves to the next role change of the named server, or of any server. */
   *state(name: string | undefined): Generator<string> {
     const { names, states } = this.#run;
     const nodes = name === undefined ? names.keys() : [this.#nodeNamed(name)];
@@ -111,13 +114,16 @@ export class Stepper {
     yield* this.show();
   }
 
-  /** The next message of an operation, sent, got or lost, or its end. */
+  /**
+   * Moves to the next event in which a message of the operation is sent, received or lost, or the
+   * operation ends.
+   */
   operation(text: string): Generator<string> {
     const { history } = this.#run.result;
     const number = Number(/^#?(\d+)$/.exec(text)?.[1] ?? NaN);
     if (!(number < history.length))
       throw new StepError(
-        `"${text}": expected an operation of this run, ${history.length === 0 ? 'which has none' : `#0 to #${history.length - 1}`}`,
+        `"${text}": expected an operation of this run, ${history.length === 0 ? 'but it has none' : `#0 to #${history.length - 1}`}`,
       );
     return this.#next(
       `event of operation #${number}`,
@@ -127,9 +133,9 @@ export class Stepper {
 
   *violation(): Generator<string> {
     const row = violationRow(this.#run);
-    if (row < 0) throw new StepError('no property of this run is violated at a place in it');
+    if (row < 0) throw new StepError('this run has no violation at a specific event');
     const { event } = this.#run.result.trace.row(row);
-    if (event <= this.#event) yield `(the violation lies behind, at event ${event})`;
+    if (event <= this.#event) yield `(going back to the violation at event ${event})`;
     this.#event = event;
     yield* this.show();
   }
@@ -149,9 +155,11 @@ export class Stepper {
     throw new StepError(`no ${what} after event ${this.#event}`);
   }
 
-  /** A node's state: its protocol's line, what the event changed, or with `full` everything. */
+  /**
+   * Renders a node's summary line and what the event changed, or its whole state if `full` is set.
+   */
   *inspect(name: string | undefined, full: boolean): Generator<string> {
-    if (this.#event === 0) throw new StepError('nothing has happened yet: step first');
+    if (this.#event === 0) throw new StepError('no event has run yet: use step first');
     const node = name === undefined ? this.#actingNode() : this.#nodeNamed(name);
     const { names, states } = this.#run;
     const { before, after, status } = inspectNode(this.#run, node, this.#event);
@@ -161,23 +169,24 @@ export class Stepper {
       ? [...leavesOf(after)].map(([path, value]) => `  ${path}: ${value}`)
       : stateDiff(before, after).map((text) => `  ${text}`);
     if (lines.length === 0)
-      yield '  (this event changed nothing of it: `inspect NODE full` shows all)';
+      yield '  (this event did not change the node; `inspect NODE full` shows its state)';
     const shown = full ? lines : lines.slice(0, MAX_CHANGES);
     for (const text of shown) yield visible(text);
     if (shown.length < lines.length)
-      yield `  (and ${grouped(lines.length - shown.length)} more: \`inspect NODE full\` shows all of its state)`;
+      yield `  (and ${grouped(lines.length - shown.length)} more; \`inspect NODE full\` shows the whole state)`;
   }
 
   #actingNode(): number {
     const { trace } = this.#run.result;
     const { node } = trace.row(trace.firstRowOf(this.#event));
-    if (node < 0) throw new StepError('no node acts in this event: name one');
+    if (node < 0) throw new StepError('this event does not belong to a node: pass a node name');
     return node;
   }
 
   *why(place: string | undefined): Generator<string> {
     const { trace } = this.#run.result;
-    if (this.#event === 0 && place === undefined) throw new StepError('nothing has happened yet');
+    if (this.#event === 0 && place === undefined)
+      throw new StepError('no event has run yet: use step first');
     const row = place === undefined ? trace.firstRowOf(this.#event) : rowOfPlace(this.#run, place);
     yield* whyLines(this.#run, whyOf(this.#run, row), this.#options);
   }
@@ -198,7 +207,7 @@ export class Stepper {
       const span = spans.find((one) => one.fault.id === fault.id);
       const when =
         span === undefined
-          ? 'never began'
+          ? 'never started'
           : `events ${span.startEvent} to ${span.endEvent ?? 'the end'} [${span.targets.join(' ')}]`;
       yield `  ${visible(describeFault(fault))}   ${when}`;
     }
@@ -217,11 +226,14 @@ export class Stepper {
     }
   }
 
-  /** Goes over into the run without these faults: to the same event while the runs are equal there, else where they part. */
+  /**
+   * Switches to the run without these faults. The position stays if the runs match up to it, and
+   * otherwise moves to where they diverge.
+   */
   *whatIf(without: readonly string[]): Generator<string> {
     if (without.length === 0)
       throw new StepError(
-        `without which fault? This run has ${this.#run.result.schedule.map(({ id }) => id).join(', ') || 'none'}`,
+        `expected a fault ID. The faults of this run are: ${this.#run.result.schedule.map(({ id }) => id).join(', ') || 'none'}`,
       );
     const { scenario, seed, schedule } = this.#run.result;
     const other = recordRun(scenario, {
@@ -230,21 +242,21 @@ export class Stepper {
     });
     const diff = diffRuns(this.#run, other);
     if (diff === null) {
-      yield `The run without ${without.join(', ')} is identical: it made no difference.`;
+      yield `The run without ${without.join(', ')} is identical to this one.`;
       return;
     }
     const { equalEvents, first, firstActing, verdicts } = diff;
     this.#before.push({ run: this.#run, event: this.#event });
     const stays = this.#event <= equalEvents;
-    yield `Without ${without.join(', ')} the run is the same up to event ${grouped(equalEvents)}; then`;
+    yield `Without ${without.join(', ')}, the run is the same up to event ${grouped(equalEvents)}. Then:`;
     const at = firstActing ?? first;
     yield `  before: ${this.#rowWords(this.#run, at.a)}`;
     yield `  now:    ${this.#rowWords(other, at.b)}`;
     for (const { property, a, b } of verdicts) yield `  ${property}: ${a} before, ${b} now`;
     if (!stays) this.#event = Math.min(equalEvents + 1, other.result.events);
     yield stays
-      ? 'You are at the same event of that run (`undo` goes back):'
-      : 'Your event is not in that run; this is where they part (`undo` goes back):';
+      ? 'You are at the same event in the new run (`undo` goes back):'
+      : 'The new run diverges before your position, so you are now at the divergence (`undo` goes back):';
     this.#enter(other);
     yield* this.show();
   }
@@ -255,10 +267,10 @@ export class Stepper {
     return `event ${row.event}  ${visible(describeRow(row, names).trim())}`;
   }
 
-  /** Back into the run before the last what-if. */
+  /** Returns to the run before the last what-if. */
   *undo(): Generator<string> {
     const last = this.#before.pop();
-    if (last === undefined) throw new StepError('there was no what-if');
+    if (last === undefined) throw new StepError('there is no what-if to undo');
     this.#event = last.event;
     this.#enter(last.run);
     yield* this.show();
@@ -272,9 +284,7 @@ export class Stepper {
   #nodeNamed(name: string): number {
     const node = this.#run.names.indexOf(name);
     if (node < 0)
-      throw new StepError(
-        `there is no node ${name}: expected one of ${this.#run.names.join(', ')}`,
-      );
+      throw new StepError(`unknown node ${name}: expected one of ${this.#run.names.join(', ')}`);
     return node;
   }
 }

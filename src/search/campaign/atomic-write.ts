@@ -1,12 +1,18 @@
 import { randomBytes } from 'node:crypto';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 
-/** A temporary name beside `path` that no other writer uses. A process ID would not do: threads share one, and containers repeat them. */
+/**
+ * Returns a unique temporary path next to `path`. A process ID would not be unique, because threads
+ * share one and containers reuse them.
+ */
 export function temporaryPath(path: string): string {
   return `${path}.${randomBytes(6).toString('hex')}.part`;
 }
 
-/** Writes a file completely or not at all, even while other processes write the same file. @throws an Error of node:fs */
+/**
+ * Writes a file completely or not at all, even while other processes write the same file. @throws
+ * an Error of node:fs
+ */
 export function writeAtomically(path: string, text: string): void {
   const temporary = temporaryPath(path);
   try {

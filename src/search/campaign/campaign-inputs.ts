@@ -10,14 +10,20 @@ import {
 import { fileOfProtocol } from '../../scenario/registry.ts';
 import type { Subject } from '../documents/document.ts';
 
-/** Fingerprints by `<kind> <path>`, with paths relative to the campaign's base directory: `content lib/db.js`. */
+/**
+ * Fingerprints by `<kind> <path>`, with paths relative to the campaign's base directory:
+ * `content lib/db.js`.
+ */
 export type InputFingerprints = Record<string, string>;
 
 /** The fingerprint of an input that two workers saw in different states. It matches no state. */
 const CHANGED_MEANWHILE = 'changed';
 const MAX_NAMED = 5;
 
-/** Returns the directory that input paths are relative to, or null if the scenarios run none of the user's code. */
+/**
+ * Returns the directory that input paths are relative to, or null if the scenarios run none of the
+ * user's code.
+ */
 export function findInputBase(subjects: readonly Subject[]): string | null {
   const [file] = listCodeFiles(subjects);
   return file === undefined ? null : dirname(file);
@@ -31,7 +37,8 @@ export function listCodeFiles(subjects: readonly Subject[]): string[] {
 export function toFingerprints(inputs: readonly HostInput[], base: string): InputFingerprints {
   const fingerprints: InputFingerprints = {};
   for (const { kind, path, fingerprint } of inputs) {
-    // Module resolution probes every ancestor directory, and those differ once the project has moved.
+    // Module resolution probes every ancestor directory, and those differ once the project has
+    // moved.
     if (kind === 'type' && !isInProject(path, base)) continue;
     mergeFingerprints(fingerprints, { [makeKey(kind, path, base)]: fingerprint });
   }
@@ -43,7 +50,10 @@ export function mergeFingerprints(total: InputFingerprints, part: InputFingerpri
     total[key] = (total[key] ?? fingerprint) === fingerprint ? fingerprint : CHANGED_MEANWHILE;
 }
 
-/** Rewrites the paths of a moved project that lead to something that stayed behind, such as a linked package. */
+/**
+ * Rewrites the paths of a moved project that lead to something that stayed behind, such as a linked
+ * package.
+ */
 export function relocateFingerprints(
   fingerprints: InputFingerprints,
   oldBase: string,

@@ -1,3 +1,8 @@
+// Overview: A campaign (fuzz run) runs scenarios with many seeds on a pool of workers. `one-run.ts`
+// runs a seed, `tally.ts` sums the results in an order-independent way, and `verdict.ts` turns the
+// sum into a verdict. `ledger.ts` checkpoints progress for `--resume`, and `merge.ts` combines
+// shards.
+
 import { createHash } from 'node:crypto';
 
 import type { Hold } from '../../scenario/run/run.ts';
@@ -16,39 +21,41 @@ export interface CampaignOptions {
   readonly subjects: readonly Subject[];
   readonly seeds: SeedList;
   readonly plan?: Partial<RunPlan>;
-  /** Worker threads; null: one a core; 0: this thread. */
+  /** Number of workers. Null means one per core, and 0 means this thread. */
   readonly workers?: number | null;
-  /** Real time after which no further seed begins; null: none. */
+  /** Wall-clock time limit, or null for none. */
   readonly timeMs?: number | null;
   readonly shard?: Shard | null;
-  /** Where the state goes; null: nowhere. */
+  /** The file in which progress is saved, or null for none. */
   readonly stateFile?: string | null;
-  /** Go on where the state file ends. */
+  /** Continues from the state file. */
   readonly resume?: boolean;
   readonly version?: string;
-  /** Aborted: stop now, keep what is done. */
+  /** Aborting it stops the campaign and keeps the finished results. */
   readonly signal?: AbortSignal;
-  /** For what holds this thread, where runs are made in it: lets a signal end it. Default: nothing does. */
+  /**
+   * Wraps blocking work in this thread, so that a signal can interrupt it. By default it cannot.
+   */
   readonly hold?: Hold;
-  /** Called a few times a second. */
+  /** Called a few times per second. */
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
 
 export interface CampaignProgress {
   readonly tally: Tally;
-  /** Seeds done and to do (Infinity when only time bounds it). */
+  /** Number of finished seeds. `total` is Infinity if only the time is limited. */
   readonly done: number;
   readonly total: number;
   readonly elapsedMs: number;
   readonly workers: number;
   readonly subjects: readonly Subject[];
-  /** Real time that was given; null: none. */
+  /** The wall-clock time limit, or null for none. */
   readonly timeMs: number | null;
-  /** Real time since two things were seen together in one run for the first time. */
+  /** Wall-clock time since a run last covered a new pair of outcomes (see `PairCoverage`). */
   readonly sinceNewMs: number;
 }
 
-/** A campaign's end: what all runs add up to, and whether they were all that was asked for. */
+/** The summed results of a campaign, and the reason it ended. */
 export interface CampaignResult {
   readonly header: CampaignHeader;
   readonly subjects: readonly Subject[];
@@ -59,38 +66,47 @@ export interface CampaignResult {
   readonly ended: 'complete' | 'time' | 'interrupted' | 'state-file';
   readonly elapsedMs: number;
   readonly workers: number;
-  /** Seeds that were already done when it resumed. */
+  /** Number of seeds that were already finished when the campaign resumed. */
   readonly resumed: number;
-  /** Real time at the end since two things were seen together in one run for the first time: whether going on is worth it. */
+  /**
+   * Wall-clock time since a run last covered a new pair of outcomes. A long time suggests that more
+   * seeds will find little.
+   */
   readonly sinceNewMs: number;
-  /** Why the state could not be written; the tally is complete up to then. */
+  /** The error that prevented writing the state file. The tally is complete up to that point. */
   readonly stateError: string | null;
-  /** Workers that ran out of heap, or were about to. Their results were kept. */
+  /** Number of workers that ran out of heap, or were about to. Their results were kept. */
   readonly replacedWorkers?: number;
-  /** The user's files that the runs depend on. Absent: they ran none of the user's code. */
+  /** The user's files that the runs depend on. Missing if no user code ran. */
   readonly inputs?: InputFingerprints;
-  /** Some results come from a file of an earlier version, which does not record the code that ran. */
+  /** True if some results come from an older version, which did not record the code that ran. */
   readonly hasUnknownInputs?: boolean;
 }
 
-/** Real time that one task should take: long against its overhead, short against a person's patience. */
+/**
+ * Target duration of a task: long enough to hide its overhead, and short enough to keep the
+ * campaign responsive.
+ */
 const TASK_MS = 250;
 const MAX_TASK_SEEDS = 256;
 const PROGRESS_MS = 250;
 
 /**
- * Runs every scenario under every seed. The sum does not depend on the number of workers, nor on interruptions that are
- * resumed. @throws ScenarioError for a document that does not compile, CampaignError for a state file that does not fit.
+ * Runs every scenario with every seed. The result does not depend on the number of workers, or on
+ * being interrupted and resumed.
+ * @throws ScenarioError if a scenario is invalid, or CampaignError if the state file belongs to
+ * another campaign.
  */
 export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
   const plan: RunPlan = { ...DEFAULT_PLAN, ...options.plan };
   const shard = options.shard ?? null;
   const seeds = shard === null ? options.seeds : shardSeeds(options.seeds, shard);
-  if (options.subjects.length === 0) throw new CampaignError('a campaign without a scenario');
+  if (options.subjects.length === 0)
+    throw new CampaignError('a campaign needs at least one scenario');
   for (const subject of options.subjects) compileDocument(subject);
   const header = headerOf(options, plan, seeds, shard);
   const stateFile = options.stateFile ?? null;
-  // A device takes what everybody writes.
+  // A device such as /dev/null can have many writers, so it is not locked.
   const lock =
     stateFile === null || stateFile.startsWith('/dev/') ? null : StateLock.take(stateFile);
   try {
@@ -152,7 +168,8 @@ function headerOf(
   return {
     format: 'splitbrain-campaign/1',
     splitbrain: options.version ?? '',
-    // How many runs are run twice (all of them in CI) changes no run: what CI began goes on at home.
+    // `verifyPercent` is 100 in CI but changes no run. Leaving it out lets a CI campaign be resumed
+    // locally.
     digest: digestOf(options, { ...plan, verifyPercent: DEFAULT_PLAN.verifyPercent }),
     scenarios: options.subjects.map(({ document }) => document.name),
     seeds: seeds.text,
@@ -166,7 +183,9 @@ function digestOf({ subjects }: CampaignOptions, plan: RunPlan): string {
   return createHash('sha256').update(about).digest('hex').slice(0, 16);
 }
 
-/** Feeds a pool until the seeds, the time or the patience of the user end. */
+/**
+ * Hands seeds to the pool until they run out, the time limit is reached, or the user interrupts.
+ */
 class Drive {
   readonly #options: CampaignOptions;
   readonly #seeds: SeedList;
@@ -237,7 +256,7 @@ class Drive {
     }
   }
 
-  /** One worker's life: a task, then the next. */
+  /** Feeds one worker with tasks until none is left. */
   async #lane(): Promise<void> {
     for (;;) {
       const range = this.ended === 'complete' ? this.#take() : null;
@@ -265,7 +284,10 @@ class Drive {
     return range;
   }
 
-  /** Seeds that learn from each other go to one worker: another would have to run the first of them again. */
+  /**
+   * A guided lineage goes to one worker, because a second worker would have to rerun its earlier
+   * seeds.
+   */
   #whole(count: number): number {
     if (this.#options.plan?.strategy !== 'guided' || this.#next >= this.#seeds.count) return count;
     return leftOfLineage(this.#seeds.at(this.#next));
@@ -282,7 +304,7 @@ class Drive {
     this.#tellProgress();
   }
 
-  /** Also while one run takes long. */
+  /** A timer also calls this, so that progress is reported during a long run. */
   #tellProgress(): void {
     const { onProgress } = this.#options;
     const nowMs = performance.now();
@@ -300,7 +322,7 @@ class Drive {
     });
   }
 
-  /** A full disk ends the campaign, and loses nothing of what it knows. */
+  /** A write error, such as a full disk, ends the campaign but keeps its results in memory. */
   #write(action: () => void): void {
     try {
       action();

@@ -1,11 +1,13 @@
 import type { CampaignResult } from './campaign.ts';
 import { bucketsOf, type Tally } from './tally.ts';
 
-/** A campaign against the one before it: kinds of failure by scenario and signature. */
+/**
+ * Compares the failures of a campaign with those of the previous one, by scenario and signature.
+ */
 export interface CampaignComparison {
   readonly appeared: readonly string[];
   readonly ongoing: readonly string[];
-  /** Not seen any more, although all seeds were run. */
+  /** Failures that no longer occur. It is empty unless all seeds ran. */
   readonly gone: readonly string[];
 }
 

@@ -14,27 +14,27 @@ import {
 interface AspectCount {
   readonly tested: number;
   readonly untested: number;
-  /** The first run that did not test it. */
+  /** The first run that did not test this aspect. */
   readonly example?: { readonly seed: string; readonly reason: string };
 }
 
-/** The coverage of runs with the user's own services or nodes. */
+/** The coverage of runs with user-defined services or nodes. */
 export interface CoverageTally {
-  /** By `scenario/property` and `scenario/property/aspect`. */
+  /** Counts keyed by `scenario/property` and `scenario/property/aspect`. */
   aspects?: Record<string, AspectCount>;
   requests?: RequestCounts;
 }
 
 /** A property with an aspect that some runs missed and no run tested. */
 export interface CoverageGap {
-  /** `scenario/property` */
+  /** The name in the form `scenario/property`. */
   readonly name: string;
   readonly runs: number;
   readonly seed: string;
   readonly reason: string;
 }
 
-/** `properties`: those of the run that count. */
+/** Measures the coverage of one run, considering only `properties`. */
 export function measureCoverage(
   scenario: string,
   result: RunResult,

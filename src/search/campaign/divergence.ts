@@ -7,8 +7,9 @@ import { KIND_NAMES } from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 
 /**
- * Runs `first` again. Null when the second run is equal; otherwise what a person needs to find the leak: the first event
- * in which two further runs part, or, when those agree with each other, that the runs depend on what ran before.
+ * Repeats a run and returns null if the hashes match. Otherwise it runs twice more with a trace,
+ * and describes the first event at which those runs differ. If they do not differ, the first run
+ * must have left state behind.
  */
 export function* findDivergence(
   scenario: Scenario,
@@ -24,12 +25,12 @@ export function* findDivergence(
   const names = [...scenario.servers, ...scenario.clients];
   const where =
     divergence === null
-      ? `the hashes were ${first.hash} and ${second.hash}; later runs agree (${left.hash}). Suspect: state outside the nodes that an earlier run left behind (a module variable, a cache).`
-      : `${divergenceText(divergence, names)}. Suspect: ${suspect(divergence)}`;
+      ? `the hashes were ${first.hash} and ${second.hash}, but later runs agree (${left.hash}). Likely cause: an earlier run left state outside the nodes, such as a module variable or a cache.`
+      : `${divergenceText(divergence, names)}. Likely cause: ${suspect(divergence)}`;
   return `two runs of ${scenario.name} seed ${first.seed} differ: ${where}`;
 }
 
-/** `first divergent event 381 at 1.204 s: n2 sends to n1; the other run: n2 sends to n3`. */
+/** Describes the first event at which two runs differ, and what each run did there. */
 export function divergenceText(
   { event, left, right }: Divergence,
   names: readonly string[],
@@ -39,15 +40,15 @@ export function divergenceText(
 
 export function rowText(row: TraceRow | null, names: readonly string[]): string {
   if (row === null) return 'had ended';
-  const node = row.node < 0 ? 'the world' : (names[row.node] ?? `node ${row.node}`);
+  const node = row.node < 0 ? 'the simulator' : (names[row.node] ?? `node ${row.node}`);
   const peer = row.peer < 0 ? '' : ` (peer ${names[row.peer] ?? String(row.peer)})`;
   return `${node} ${KIND_NAMES[row.kind] ?? `kind ${row.kind}`}${peer} at ${formatDuration(row.timeUs)}`;
 }
 
 function suspect({ left, right }: Divergence): string {
   if (left !== null && right !== null && left.draws !== right.draws)
-    return 'one run drew more random numbers by then: a draw that depends on something outside the seed.';
+    return 'one run had drawn more random numbers, so a draw depends on something other than the seed.';
   if (left !== null && right !== null && left.digest !== right.digest && left.kind === right.kind)
-    return 'the same step with other contents: a value that comes from outside the run (a counter, a clock, an order of keys).';
-  return 'node code that reads something outside its env (Date, Math.random, a module variable, the order of a set).';
+    return 'the same event has different contents, so a value comes from outside the run (a counter, a clock or the order of keys).';
+  return 'node code reads something outside its env (Date, Math.random, a module variable or the order of a set).';
 }

@@ -1,23 +1,26 @@
 import type { Figure } from '../../protocols/kit/protocol.ts';
 
-/** A value, and the run that had it. */
+/** A minimum or maximum, and the seed that produced it. */
 interface Extreme {
   readonly value: number;
   readonly seed: string;
 }
 
-/** One figure over many runs: plain data of bounded size, which adds up in any order. */
+/** A histogram of one metric over many runs. It has bounded size and can be merged in any order. */
 export interface FigureTally {
   readonly unit: Figure['unit'];
-  /** Runs in which it had a value. */
+  /** Number of runs that measured the metric. */
   runs: number;
-  /** How many of them, by value; to three digits, so that there are never many different ones. */
+  /**
+   * Number of runs by value. Values are rounded to three significant digits, which bounds the
+   * number of keys.
+   */
   readonly counts: Record<string, number>;
   lowest: Extreme;
   highest: Extreme;
 }
 
-/** By `scenario/figure`. */
+/** Tallies keyed by `scenario/metric`. */
 export type FigureTallies = Record<string, FigureTally>;
 
 export function addFigures(
@@ -50,14 +53,17 @@ function addFigure(tallies: FigureTallies, name: string, added: FigureTally): vo
   sum.highest = further(sum.highest, added.highest, 1);
 }
 
-/** Of equal ones the run whose seed sorts first, shorter numbers before longer ones. */
+/**
+ * Returns the more extreme value. A tie goes to the smaller seed, so that the merge order does not
+ * matter.
+ */
 function further(a: Extreme, b: Extreme, sign: 1 | -1): Extreme {
   if (a.value !== b.value) return (a.value - b.value) * sign > 0 ? a : b;
   const first = a.seed.length - b.seed.length || (a.seed < b.seed ? -1 : 1);
   return first <= 0 ? a : b;
 }
 
-/** What `percent` of the runs did not exceed; `lowIsBad`: did not fall below. */
+/** Returns a percentile, counted from the highest value down if `lowIsBad` is set. */
 export function valueWithin(
   { runs, counts }: FigureTally,
   percent: number,

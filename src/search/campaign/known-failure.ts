@@ -1,15 +1,18 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 
-/** A failure that a campaign is told to expect: one of a corpus that says `"expected": "violated"`. */
+/**
+ * A failure that a campaign ignores, because a corpus entry has `"expected": "violated"` for it.
+ */
 export interface KnownFailure {
-  /** It is known of this protocol alone; that of a service is its scenario's. */
+  /**
+   * The protocol that the failure applies to. A scenario with services has a protocol of its own.
+   */
   readonly protocol: string;
-  /** The planted bug that shows it; null: none is planted. */
+  /** The planted bug that causes it, or null if there is none. */
   readonly bug: string | null;
   readonly signature: string;
 }
 
-/** Whether a failure of a run is one of those that are known. */
 export function isKnown(
   known: readonly KnownFailure[],
   { protocol, bug }: Pick<Scenario, 'protocol' | 'bug'>,

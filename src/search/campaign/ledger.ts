@@ -17,16 +17,19 @@ import { CampaignError } from './seeds.ts';
 import { emptyTally, mergeTally, type Tally } from './tally.ts';
 import { makeFolder } from './make-folder.ts';
 
-/** What a campaign is about: a state file of another campaign is not continued. */
+/** Identifies a campaign, so that it never resumes from another campaign's state file. */
 export interface CampaignHeader {
   readonly format: 'splitbrain-campaign/1';
   readonly splitbrain: string;
-  /** Of the scenarios' documents and the plan. */
+  /** A hash of the scenarios and the run plan. */
   readonly digest: string;
   readonly scenarios: readonly string[];
   readonly seeds: string;
   readonly shard: string | null;
-  /** The directory that input paths are relative to. Absent: none of the user's code runs, or an earlier version wrote the file. */
+  /**
+   * The directory that input paths are relative to. Missing if no user code runs, or an older
+   * version wrote the file.
+   */
   readonly inputBase?: string;
   /** Some seeds were run by a version that did not record their inputs. */
   readonly hasUnknownInputs?: true;
@@ -39,14 +42,14 @@ interface Line {
   readonly inputs?: InputFingerprints;
 }
 
-/** Real time between two appends: what a power cut may lose beside the runs in flight. */
+/** Minimum time between appends. A crash loses at most this much, plus the runs in progress. */
 const FLUSH_MS = 40;
-/** A file that grew by this much since it was last written whole is written whole again. */
+/** The file is compacted after it has grown by this much. */
 const COMPACT_BYTES = 1 << 20;
 
 /**
- * The state of a campaign on disk: a header, then lines that each say which positions are done and what they add up to. A
- * killed campaign leaves at worst half a last line, which is skipped.
+ * A campaign's progress, stored as an append-only log: a header, then lines with ranges of finished
+ * seeds and their tally. A killed campaign may leave a partial last line, which is skipped.
  */
 export class Ledger {
   readonly done: RangeSet = new RangeSet();
@@ -60,8 +63,10 @@ export class Ledger {
   #grownBytes = 0;
 
   /**
-   * `path` null: nothing is written. `formerDigests`: what earlier versions wrote for this campaign.
-   * @throws CampaignError when there is nothing to resume, or the file is from another campaign or other code.
+   * If `path` is null, nothing is written. `formerDigests` are the digests that older versions
+   * computed for this campaign.
+   * @throws CampaignError if there is nothing to resume, or the file is from another campaign or
+   * other code.
    */
   constructor(
     path: string | null,
@@ -75,14 +80,20 @@ export class Ledger {
     if (resume) this.#read(path, formerDigests);
   }
 
-  /** Writes the file for the first time. @throws an Error of node:fs when it cannot be written. */
+  /**
+   * Creates or compacts the file.
+   * @throws a node:fs error if it cannot be written.
+   */
   open(): void {
     if (this.#path === null) return;
     makeFolder(dirname(this.#path));
     this.#writeWhole(this.#path);
   }
 
-  /** Notes that [from, to) is done. @throws an Error of node:fs when it cannot be written. */
+  /**
+   * Records that the seeds at positions [from, to) are finished.
+   * @throws a node:fs error if the file cannot be written.
+   */
   add(from: number, to: number, tally: Tally, inputs: readonly HostInput[] = []): void {
     const { inputBase } = this.#header;
     const fingerprints = inputBase === undefined ? {} : toFingerprints(inputs, inputBase);
@@ -119,7 +130,7 @@ export class Ledger {
       } satisfies Line);
     const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
     this.#grownBytes = 0;
-    // A device file has no directory entry to exchange.
+    // A device file cannot be replaced by a rename.
     if (path.startsWith('/dev/')) {
       writeFileSync(path, text);
       return;
@@ -138,9 +149,7 @@ export class Ledger {
     );
     if (differing.length > 0)
       throw new CampaignError(
-        `${path}: the state of another campaign (${differing
-          .map((key) => `${key} ${String(header[key])}, now ${String(this.#header[key])}`)
-          .join('; ')}). Run without --resume to begin anew, or give the options of that campaign.`,
+        `${path} belongs to another campaign (${differing.map((key) => `${key} ${String(header[key])}, now ${String(this.#header[key])}`).join('; ')}). Run without --resume to start over, or use that campaign's options.`,
       );
     this.#readInputs(path, written, lines);
     for (const { ranges, tally } of onceEach(lines)) {
@@ -168,9 +177,9 @@ function makePendingLine(): { ranges: RangeSet; tally: Tally; inputs: InputFinge
   return { ranges: new RangeSet(), tally: emptyTally(), inputs: {} };
 }
 
-/** The sum in a state file, or null when there is none that can be read. */
+/** Returns the tally in a state file, or null if the file is missing or invalid. */
 export function readTally(path: string): Tally | null {
-  // A device has no end, or no content; only a file can hold an earlier campaign.
+  // Reading a device could block forever, and it cannot hold a campaign anyway.
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return null;
   try {
     const tally = emptyTally();
@@ -182,8 +191,8 @@ export function readTally(path: string): Tally | null {
 }
 
 /**
- * The lines whose seeds no earlier line has: two campaigns may have written one file. A sum cannot be taken apart, so what
- * only such a line has is run again.
+ * Drops lines that overlap earlier ones, which happens if two campaigns wrote the same file. A
+ * tally cannot be split, so the other seeds of a dropped line run again.
  */
 function onceEach(lines: readonly Line[]): Line[] {
   const done = new RangeSet();
@@ -200,7 +209,7 @@ function readLedger(path: string): { header: CampaignHeader; lines: Line[] } {
     text = readTextFile(path);
   } catch (error) {
     throw new CampaignError(
-      `--resume: cannot read ${path}: ${(error as Error).message}. Run without --resume to begin anew.`,
+      `--resume: cannot read ${path}: ${(error as Error).message}. Run without --resume to start over.`,
     );
   }
   const complete = text.split('\n').slice(0, -1);
@@ -208,10 +217,11 @@ function readLedger(path: string): { header: CampaignHeader; lines: Line[] } {
     try {
       return [JSON.parse(line)];
     } catch {
-      // Only the last line can be torn: what follows a torn line was written by another run of the program.
+      // Only the last line can be torn by a crash. Invalid JSON anywhere else means that the file
+      // is damaged.
       if (index === complete.length - 1) return [];
       throw new CampaignError(
-        `${path}:${index + 1}: not JSON; this is no state file of splitbrain, or it was edited`,
+        `${path}:${index + 1}: invalid JSON. This is not a splitbrain state file, or it was edited`,
       );
     }
   });

@@ -1,13 +1,13 @@
 import type { RunNote, UnsupportedFeature } from '../../sim/engine/limits.ts';
 
-/** How many runs had an entry, and the first of them. */
+/** The number of runs that reached a limit, and the first such run. */
 interface Occurrences {
   readonly runs: number;
   readonly scenario: string;
   readonly seed: string;
 }
 
-/** The simulator limits that the runs of a campaign reached. A list is absent if it is empty. */
+/** The simulator limits that the runs of a campaign reached. Empty lists are omitted. */
 export interface LimitTally {
   unsupported?: (UnsupportedFeature & Occurrences)[];
   notes?: (RunNote & Occurrences)[];

@@ -1,12 +1,16 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** Makes a folder and those above it. @throws what the file system says of the first that it refuses. */
+/**
+ * Creates a folder and its parents.
+ * @throws the file system's error for the first one that cannot be created.
+ */
 export function makeFolder(path: string): void {
   try {
     mkdirSync(path, { recursive: true });
   } catch (error) {
-    // On a read-only file system Node says of the whole path that it does not exist.
+    // On a read-only file system, a recursive mkdir reports ENOENT. Repeat the failing step to get
+    // the real error.
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') mkdirSync(firstMissing(path));
     throw error;
   }
@@ -19,7 +23,7 @@ function firstMissing(path: string): string {
     : firstMissing(above);
 }
 
-/** False also where a link leads nowhere, or round in a circle. */
+/** Returns false for a dangling or circular symbolic link. */
 export function isFolder(path: string): boolean {
   try {
     return statSync(path).isDirectory();

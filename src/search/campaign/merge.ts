@@ -49,18 +49,18 @@ const shardResult = z.looseObject({
   tally: z.looseObject({ runs: z.number() }),
 });
 
-/** What `fuzz --json` prints, as far as merging needs it. */
+/** The fields of the `fuzz --json` output that merging needs. */
 export type ShardResult = z.infer<typeof shardResult>;
 
 export interface MergedShards {
   readonly result: CampaignResult;
-  /** Shards of the campaign that no file brought, `3/8`. */
+  /** The shards for which no file was given, such as `3/8`. */
   readonly missing: readonly string[];
-  /** Files of shards that had not run all their seeds. */
+  /** The files of shards that stopped before running all their seeds. */
   readonly unfinished: readonly string[];
 }
 
-/** @throws CampaignError when the text is no result of `fuzz --json`. */
+/** @throws CampaignError if the text is not the output of `fuzz --json`. */
 export function parseShardResult(text: string, file: string): ShardResult {
   let data: unknown;
   try {
@@ -74,11 +74,14 @@ export function parseShardResult(text: string, file: string): ShardResult {
   if (parsed.success) return parsed.data;
   const issue = parsed.error.issues[0]!;
   throw new CampaignError(
-    `${file}: ${issue.path.join('.') || 'it'}: ${issue.message}; expected the output of splitbrain fuzz --json`,
+    `${file}: ${issue.path.join('.') || 'top level'}: ${issue.message}; expected the output of splitbrain fuzz --json`,
   );
 }
 
-/** The sum of disjoint shards. @throws CampaignError for shards of different campaigns or different code, or that overlap. */
+/**
+ * Sums the results of disjoint shards.
+ * @throws CampaignError if they overlap, or come from different campaigns or different code.
+ */
 export function mergeShards(shards: readonly Named[]): MergedShards {
   const { result: first, file: firstFile } = shards[0]!;
   const tally = emptyTally();
@@ -87,13 +90,13 @@ export function mergeShards(shards: readonly Named[]): MergedShards {
     for (const key of ['digest', 'splitbrain'] as const)
       if (result[key] !== first[key])
         throw new CampaignError(
-          `${file} and ${firstFile} are of different campaigns: ${key} ${result[key]} and ${first[key]}`,
+          `${file} and ${firstFile} come from different campaigns: ${key} ${result[key]} and ${first[key]}`,
         );
     for (const earlier of seen) requireSameCode(earlier, { file, result });
     const other = overlapping(seen, result);
     if (other !== null)
       throw new CampaignError(
-        `${file} and ${other} overlap: ${result.shard === null ? '' : `shard ${result.shard}, `}seeds ${result.seedRange}, is in both; a seed may be counted once`,
+        `${file} and ${other} overlap: both contain ${result.shard === null ? '' : `shard ${result.shard}, `}seeds ${result.seedRange}. Each seed may be counted only once`,
       );
     seen.push({ file, result });
     mergeTally(tally, result.tally as unknown as Tally);
@@ -129,7 +132,7 @@ function mergeInputs(
   };
 }
 
-/** As if one machine had run them all. */
+/** Builds the result that one machine would have produced for all the seeds. */
 function sumOf(results: readonly ShardResult[], tally: Tally): CampaignResult {
   const first = results[0]!;
   const seeds = Math.round(tally.runs / first.subjects.length);
@@ -146,7 +149,7 @@ function sumOf(results: readonly ShardResult[], tally: Tally): CampaignResult {
       file,
       document: document as unknown as ScenarioDocument,
       protocols: PROTOCOLS,
-      // Files of earlier versions say only where the scenario was.
+      // Older versions recorded only the scenario's path.
       recorded: (recorded as RecordedSubject | undefined) ?? { word: file },
     })),
     plan: {
@@ -174,7 +177,7 @@ interface Named {
   readonly result: ShardResult;
 }
 
-/** The file that ran some of the same seeds, or null. */
+/** Returns the file that ran some of the same seeds, or null. */
 function overlapping(seen: readonly Named[], result: ShardResult): string | null {
   const other = seen.find(
     ({ result: one }) =>
@@ -187,7 +190,7 @@ function overlapping(seen: readonly Named[], result: ShardResult): string | null
 
 type Bounds = readonly [first: bigint, last: bigint];
 
-/** Of a range of numbers; of a list of seeds there are none. */
+/** Parses a numeric range. Returns null for a list of seeds. */
 function boundsOf(key: string): Bounds | null {
   const match = /^(\d+)\.\.(\d+)$/.exec(key);
   return match === null ? null : [BigInt(match[1]!), BigInt(match[2]!)];
@@ -202,7 +205,7 @@ function missingShards(results: readonly ShardResult[]): string[] {
   const of = shards[0]?.of ?? 0;
   if (shards.some((shard) => shard.of !== of))
     throw new CampaignError(
-      `shards of different numbers: ${shards.map((shard) => `${shard.index}/${shard.of}`).join(', ')}; their seeds overlap`,
+      `the shards have different totals, so their seeds overlap: ${shards.map((shard) => `${shard.index}/${shard.of}`).join(', ')}`,
     );
   const given = new Set(shards.map(({ index }) => index));
   return Array.from({ length: of }, (_, index) => index + 1)

@@ -21,18 +21,21 @@ import type { KnownFailure } from './known-failure.ts';
 import type { Strategy } from './seeds.ts';
 import { failuresOf, type Failure } from './signature.ts';
 
-/** How each seed of a campaign is turned into a run. */
+/** Settings that determine how a campaign turns each seed into a run. */
 export interface RunPlan {
-  /** Draw the configuration from the seed too. */
+  /** Also randomizes the configuration for each seed. */
   readonly swarm: boolean;
   readonly strategy: Strategy;
-  /** Share of passing runs that run twice, in percent; failures always do. */
+  /**
+   * Percentage of passing runs that are repeated to check determinism. Failing runs are always
+   * repeated.
+   */
   readonly verifyPercent: number;
-  /** False: only what clients see judges the run. */
+  /** If false, only the client history is checked, and not the protocol's invariants. */
   readonly invariants: boolean;
-  /** Collect what runs measure. Absent: they are not asked, which is faster. */
+  /** Collects metrics, which makes runs slower. */
   readonly figures?: true;
-  /** Failures that fail no run. Absent: none. */
+  /** Failures that do not fail a run. */
   readonly known?: readonly KnownFailure[];
 }
 
@@ -43,24 +46,27 @@ export const DEFAULT_PLAN: RunPlan = {
   invariants: true,
 };
 
-/** What a campaign keeps of one run. */
+/** The data that a campaign takes from one run. */
 export interface RunReport {
   readonly seed: string;
-  /** Of a run that is not `verified`, it may leave out contents. */
+  /** The trace hash. Unless `verified` is set, it may not cover message contents. */
   readonly hash: string;
   readonly outcome: RunOutcome;
   readonly failures: readonly Failure[];
-  /** Null: this run was not run twice, or both were equal; otherwise where they part. */
+  /** Describes where the repeated run differed. Null if it matched, or the run was not repeated. */
   readonly divergence: string | null;
   readonly verified: boolean;
-  /** The marks that nodes made. */
+  /** The names of the marks that nodes emitted. */
   readonly marks: ReadonlySet<string>;
-  /** Absent: nobody asked. */
+  /** Missing unless the plan collects metrics. */
   readonly figures?: readonly Figure[];
   readonly result: RunResult;
 }
 
-/** The document that a seed stands for under a plan; a guided one runs those seeds again that it learned from. */
+/**
+ * Generates the scenario for a seed. For the guided strategy, this reruns the earlier seeds of its
+ * lineage.
+ */
 export function planDocument(subject: Subject, seed: string, plan: RunPlan): ScenarioDocument {
   if (plan.strategy === 'guided')
     return new Lineages(subject, plan.swarm, plan.invariants).documentOf(seed);
@@ -68,17 +74,23 @@ export function planDocument(subject: Subject, seed: string, plan: RunPlan): Sce
   return plan.strategy === 'pct' ? priorityDocument(drawn, seed) : drawn;
 }
 
-/** Where one run in so many fails, to hash all costs less than to make those again. */
+/**
+ * Number of runs that are fully hashed after a failure. If failures are this frequent, hashing
+ * every run is cheaper than repeating the failing ones.
+ */
 const HASHED_AFTER_FAILURE = 16;
 
-/** Runs one seed of a scenario and, when the plan says so, runs it again and compares. */
+/** Runs the seeds of one scenario, and repeats some of them to check determinism. */
 export class SeedRunner {
   readonly #subject: Subject;
   readonly #plan: RunPlan;
   readonly #lineages: Lineages | null;
   readonly #runs = new SearchRuns();
   #scenario: Scenario | null = null;
-  /** The first run is, too: V8 throws its optimized code away when it meets a way that nobody took before. */
+  /**
+   * The first run is hashed too. Otherwise V8 would deoptimize when it first reaches the hashing
+   * code.
+   */
   #hashedRunsLeft = 1;
 
   constructor(subject: Subject, plan: RunPlan) {
@@ -96,7 +108,7 @@ export class SeedRunner {
     }
   }
 
-  /** As {@link run}; between two steps the caller may do something else, or leave the run as it is. */
+  /** Like {@link run}, but yields so that the caller can do other work or abandon the run. */
   *inSteps(seed: string): Generator<unknown, RunReport> {
     const scenario = this.scenarioOf(seed);
     const marks = new Set<string>();
@@ -119,7 +131,8 @@ export class SeedRunner {
     if (hasFailed) this.#hashedRunsLeft = HASHED_AFTER_FAILURE;
     if (hasFailed && !isHashed) {
       const hashed = yield* run(true);
-      // A failure that does not come again must not get lost: it is told as two runs that differ.
+      // If the failure does not recur, keep the first result. It is then reported as
+      // non-determinism.
       if (hashed.events === result.events && hasViolation(hashed)) result = hashed;
     }
     if (look.states !== undefined) this.#lineages?.learn(seed, result, look.states);
@@ -141,8 +154,9 @@ export class SeedRunner {
   }
 
   /**
-   * Nobody reads the hash of a run that passes and is not run twice, and one that fails can be made again. But a planted bug is judged by
-   * hashes, and people's own code may not repeat.
+   * Decides whether the next run needs a full hash. Usually it does not, because a failing run can
+   * be repeated. However, planted bugs are checked by their hashes, and user code may be
+   * non-deterministic.
    */
   #hashesNext({ protocol, bug }: Scenario): boolean {
     if (bug !== null || !isShipped(protocol)) return true;
@@ -151,7 +165,9 @@ export class SeedRunner {
     return true;
   }
 
-  /** The scenario that a seed stands for; without a swarm or priorities the same for all. */
+  /**
+   * Returns the scenario for a seed. With the random strategy and no swarm, all seeds share one.
+   */
   scenarioOf(seed: string): Scenario {
     const { swarm, strategy } = this.#plan;
     if (!swarm && strategy === 'random') return (this.#scenario ??= compileDocument(this.#subject));
@@ -161,12 +177,16 @@ export class SeedRunner {
   }
 }
 
-/** In place: V8 gives copies of an observer shapes of their own, and every event asks it. */
+/**
+ * Modifies the observer in place. A copy would get a new V8 hidden class, which slows down every
+ * event.
+ */
 function collectMarks({ simulation }: World, marks: Set<string>): void {
   marks.clear();
   const observer = (simulation.observer ??= {});
   const onMark = observer.onMark?.bind(observer);
-  // Not assigned as it is written: V8 would put it among the old objects, and it would keep the world until a full collection.
+  // V8 allocates a function that is assigned directly to a property in the old generation. It would
+  // then keep the world alive until a full collection.
   const collect: SimulationObserver['onMark'] = (node, name, detail) => {
     marks.add(name);
     onMark?.(node, name, detail);
@@ -178,14 +198,16 @@ function hasViolation(result: RunResult): boolean {
   return failuresOf(result).some(({ violated }) => violated);
 }
 
-/** A mark of runs in which no service answered anybody: each of them passes. */
+/** Marks a run in which no service responded to any request. Such a run passes trivially. */
 export const UNANSWERED = 'nothing-answered';
 
 function isUnanswered({ figures }: RunResult): boolean {
   return figures.some(({ name, value }) => name === ANSWERED && value === 0);
 }
 
-/** Whether a passing seed is run twice: a matter of the seed alone, not of which worker has it. */
+/**
+ * Decides whether a passing seed is repeated. This depends only on the seed, and not on the worker.
+ */
 function isChosen(seed: string, percent: number): boolean {
   if (percent >= 100) return true;
   let hash = 0x811c9dc5;

@@ -1,17 +1,18 @@
 import type { RunReport } from './one-run.ts';
 import type { Tally } from './tally.ts';
 
-/** Pairs have numbers below this; two pairs rarely share one. */
+/** The size of the hash table of pairs. It is large enough that collisions are rare. */
 const PAIRS = 1 << 14;
 
 /**
- * Pairs of what happened in one run: marks, faults that bit, how operations ended, what did not hold. A campaign that finds
- * no new pair for long has little new to show. Sums are made of many runs, and only the first one with a pair tells of it.
+ * Pairwise coverage of the outcomes in a run: marks, effective faults, operation results and
+ * verdicts. A campaign that stops finding new pairs is unlikely to find new behaviour. Only the
+ * first run with a pair reports it, which keeps tallies small.
  */
 export class PairsSeen {
   readonly #seen = new Uint8Array(PAIRS);
 
-  /** Notes in `tally` the pairs that no earlier run had. */
+  /** Adds the pairs that no earlier run had to `tally`. */
   addNew(tally: Tally, report: RunReport): void {
     const hashes = Int32Array.from(happenedIn(report), hashOf).sort();
     for (let first = 0; first < hashes.length; first += 1) {

@@ -1,7 +1,10 @@
-/** Positions [from, to) that are done. */
+/** The half-open range of positions [from, to). */
 export type Range = readonly [from: number, to: number];
 
-/** A set of positions as sorted, disjoint ranges: small for any number of seeds. */
+/**
+ * A set of positions, stored as sorted disjoint ranges so that it stays small for any number of
+ * seeds.
+ */
 export class RangeSet {
   #ranges: Range[] = [];
 
@@ -24,12 +27,15 @@ export class RangeSet {
     this.#ranges = [...before, merged, ...after];
   }
 
-  /** Whether any position of [from, to) is in it. */
+  /** Returns true if any position in [from, to) is in the set. */
   overlaps(from: number, to: number): boolean {
     return this.#ranges.some(([begin, end]) => begin < to && from < end);
   }
 
-  /** The first stretch of missing positions at or after `position`, at most `count` long and below `end`; null: none. */
+  /**
+   * Returns the first range of missing positions in [position, end), up to `count` long, or null if
+   * there is none.
+   */
   gap(position: number, count: number, end: number): Range | null {
     let from = position;
     for (const [begin, stop] of this.#ranges) if (from >= begin && from < stop) from = stop;

@@ -3,11 +3,14 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { KeptPackages } from '../../scenario/run/kept-packages.ts';
 
-/** Runs of a search, in which services keep their installed packages; what the search tells of comes from a run that loads them anew. */
+/**
+ * Speeds up a search by caching the npm packages that services load. Any run that will be reported
+ * is repeated without the cache.
+ */
 export class SearchRuns {
   readonly #packages = new KeptPackages();
 
-  /** `matters`: whether this run will be told of. */
+  /** `matters` returns true for a result that will be reported. */
   *run(
     scenario: Scenario,
     options: RunOptions,

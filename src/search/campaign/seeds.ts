@@ -1,59 +1,61 @@
-/** How a campaign's seeds become schedules. */
+/** The strategies that turn a seed into a fault schedule. */
 export const STRATEGIES = ['random', 'pct', 'guided'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
 
-/** A mistake in what a campaign was asked to do; the message says what was expected. */
+/** An error in a campaign's options or input files. */
 export class CampaignError extends Error {
   override readonly name = 'CampaignError';
 }
 
-/** The seeds of a campaign, by position; `count` is Infinity when only time bounds it. */
+/** The seeds of a campaign, by position. `count` is Infinity if only the time is limited. */
 export interface SeedList {
   readonly count: number;
-  /** The seed at a position in [0, count). */
+  /** Returns the seed at a position in [0, count). */
   at(position: number): string;
-  /** As asked for: `1..1000`. */
+  /** The list as text, such as `1..1000`. */
   readonly text: string;
 }
 
 const WHOLE = /^(0x[0-9a-f]+|\d+)$/i;
-/** Shards of a campaign without an end begin this far apart. */
+/** The distance between the first seeds of two shards in an unbounded campaign. */
 const ENDLESS_SHARD = 1n << 48n;
 
-/** `17..40` (both ends included), `500` (1..500), or a list of lines (`@file`, read by the caller). */
+/**
+ * Parses an inclusive range (`17..40`) or a count (`500` means 1..500). The caller handles `@file`.
+ */
 export function parseSeeds(text: string): SeedList {
   const range = text.split('..');
   if (range.length === 2 && range.every((end) => WHOLE.test(end))) {
     const [first, last] = [BigInt(range[0]!), BigInt(range[1]!)];
     if (last < first)
       throw new CampaignError(
-        `--seeds ${text}: an empty range; write the smaller end first, for example ${last}..${first}`,
+        `--seeds ${text}: the range is empty; put the smaller number first, as in ${last}..${first}`,
       );
     return seedRange(first, Number(last - first) + 1);
   }
   if (range.length === 1 && WHOLE.test(text)) {
     const count = Number(BigInt(text));
-    if (count === 0) throw new CampaignError('--seeds 0: an empty range; ask for at least 1 seed');
+    if (count === 0) throw new CampaignError('--seeds 0: the range is empty; use at least 1 seed');
     return seedRange(1n, count);
   }
   throw new CampaignError(
-    `--seeds ${text}: expected a number (500), a range (17..40, both ends included), or @file with one seed a line`,
+    `--seeds ${text}: expected a count (500), an inclusive range (17..40), or @file with one seed per line`,
   );
 }
 
-/** Seeds 1, 2, 3, ... without end. */
+/** Returns the unbounded list 1, 2, 3, ... */
 export function endlessSeeds(): SeedList {
   return seedRange(1n, Infinity);
 }
 
-/** One seed a line; empty lines and lines that begin with # are skipped. */
+/** Parses one seed per line, skipping empty lines and lines that start with #. */
 export function seedsOfLines(text: string, name: string): SeedList {
   const seeds = text
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
   if (seeds.length === 0)
-    throw new CampaignError(`${name}: no seeds in it; expected one seed a line`);
+    throw new CampaignError(`${name} contains no seeds; expected one seed per line`);
   return listedSeeds(seeds, `@${name}`);
 }
 
@@ -70,18 +72,21 @@ function seedRange(first: bigint, count: number): SeedList {
 }
 
 export interface Shard {
-  /** From 1. */
+  /** One-based. */
   readonly index: number;
   readonly of: number;
 }
 
-/** `2/8`; `env` takes JOB_COMPLETION_INDEX (from 0, set by Kubernetes) and SPLITBRAIN_SHARDS. */
+/**
+ * Parses `2/8`. For `env`, it reads JOB_COMPLETION_INDEX (zero-based, set by Kubernetes) and
+ * SPLITBRAIN_SHARDS.
+ */
 export function parseShard(text: string, env: Readonly<Record<string, string | undefined>>): Shard {
   if (text === 'env') {
     const [index, of] = [env['JOB_COMPLETION_INDEX'], env['SPLITBRAIN_SHARDS']];
     if (index === undefined || of === undefined)
       throw new CampaignError(
-        '--shard env: expected JOB_COMPLETION_INDEX (an Indexed Job sets it) and SPLITBRAIN_SHARDS (how many shards) in the environment',
+        '--shard env needs the environment variables JOB_COMPLETION_INDEX (set by an Indexed Job) and SPLITBRAIN_SHARDS (the number of shards)',
       );
     return parseShard(`${Number(index) + 1}/${of}`, {});
   }
@@ -92,14 +97,14 @@ export function parseShard(text: string, env: Readonly<Record<string, string | u
   return { index, of };
 }
 
-/** The seeds of one shard: neighbours, and disjoint from every other shard's. */
+/** Returns the contiguous seeds of one shard, which no other shard has. */
 export function shardSeeds(seeds: SeedList, { index, of }: Shard): SeedList {
   if (seeds.count === Infinity) return seedRange(1n + BigInt(index - 1) * ENDLESS_SHARD, Infinity);
   const from = Math.floor(((index - 1) * seeds.count) / of);
   const to = Math.floor((index * seeds.count) / of);
   if (from === to)
     throw new CampaignError(
-      `--shard ${index}/${of}: no seeds left for it; ${seeds.count} seeds are too few for ${of} shards`,
+      `--shard ${index}/${of} has no seeds: ${seeds.count} seeds are too few for ${of} shards`,
     );
   return {
     count: to - from,

@@ -3,19 +3,28 @@ import { LIVENESS } from '../../scenario/checks/property-names.ts';
 import { isFailure, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
 import { compareText } from '../../util/text/compare.ts';
 
-/** What makes two failures one bug: equal signatures go into one bucket, and shrinking keeps the signature. */
+/**
+ * A failed property. Failures with the same signature count as one bug: they share a bucket, and
+ * shrinking preserves the signature.
+ */
 export interface Failure {
   readonly property: string;
-  /** `linearizable: stale read [read write]`; `election-safety`; `no-exceptions: TypeError in Raft.append`. */
+  /**
+   * For example `linearizable: stale read [read write]`, `election-safety` or
+   * `no-exceptions: TypeError in Raft.append`.
+   */
   readonly signature: string;
   readonly sentence: string;
-  /** The event at which it was seen; null for what only the whole run shows. */
+  /** The event at which it was detected, or null if it was detected after the run. */
   readonly event: number | null;
-  /** False: a declared violation did not occur. */
+  /** False if the failure is that an expected violation did not occur. */
   readonly violated: boolean;
 }
 
-/** Every property of the run that is not as declared, the one to blame first: what was seen earliest, causes before effects. */
+/**
+ * Lists the properties that did not end as expected. The earliest comes first, because it is the
+ * most likely cause.
+ */
 export function failuresOf(result: RunResult): Failure[] {
   return result.properties
     .filter((property) => isFailure(property))
@@ -29,7 +38,7 @@ export function failuresOf(result: RunResult): Failure[] {
     .sort((a, b) => rank(a) - rank(b));
 }
 
-/** As {@link failuresOf}, of every violated property, declared or not. */
+/** Like {@link listFailures}, but lists every violated property, whether expected or not. */
 export function violationsOf(result: RunResult): Failure[] {
   return result.properties
     .filter(({ verdict }) => verdict === 'violated')
@@ -44,8 +53,8 @@ export function violationsOf(result: RunResult): Failure[] {
 }
 
 /**
- * As {@link violationsOf}, those first that were not declared: a run fails by them, and a declared violation is only looked
- * into when there is nothing else.
+ * Like {@link listViolations}, but puts unexpected violations first, because they are the ones that
+ * fail the run.
  */
 export function failuresFirst(result: RunResult): Failure[] {
   const failures = failuresOf(result).filter(({ violated }) => violated);
@@ -53,7 +62,10 @@ export function failuresFirst(result: RunResult): Failure[] {
   return [...failures, ...violationsOf(result).filter(({ property }) => !failed.has(property))];
 }
 
-/** Of consistency levels the weakest first: it has the smallest story. */
+/**
+ * The order of properties that are checked after the run. The weakest consistency level comes
+ * first, because it has the smallest counterexample.
+ */
 const LAST: readonly string[] = [...[...CONSISTENCIES].reverse(), LIVENESS];
 
 function rank({ property, event, violated }: Failure): number {
@@ -62,8 +74,8 @@ function rank({ property, event, violated }: Failure): number {
 }
 
 /**
- * Made of the property, the anomaly's kind where it is more than the property's name, and the functions of the operations that
- * show it. Never of a sentence: better words are no other bug.
+ * Builds a signature from the property, the anomaly's kind and the names of the operations
+ * involved. It never uses the message, so rewording one does not create a new bug.
  */
 function signatureOf({ history }: RunResult, property: PropertyResult): string {
   const { name, verdict, operations, anomaly } = property;

@@ -13,22 +13,25 @@ import { dirname, resolve } from 'node:path';
 import { CampaignError } from './seeds.ts';
 import { makeFolder } from './make-folder.ts';
 
-/** Who writes a state file. */
+/** The process that holds a lock. */
 interface Owner {
   readonly pid: number;
   readonly host: string;
-  /** When the process began, as its machine counts: a number is given to another process one day. */
+  /** The start time of the process, which detects a reused process ID. */
   readonly started: string | null;
 }
 
 const REFRESH_MS = 10_000;
-/** Of another machine nobody can ask whether the process lives: one that has been silent for this long does not. */
+/**
+ * A process on another machine cannot be probed. Its lock counts as stale if it has not been
+ * refreshed for this long.
+ */
 const SILENT_MS = 60_000;
 const ownLocks = new Set<string>();
 
 /**
- * One campaign writes a state file. The lock lies beside it, and binds only as long as its process lives: what was killed
- * leaves nothing to clean up.
+ * A lock file that allows one campaign to write a state file. The lock is valid only while its
+ * process is alive, so a killed campaign needs no cleanup.
  */
 export class StateLock {
   readonly #path: string;
@@ -44,8 +47,8 @@ export class StateLock {
   }
 
   /**
-   * Null where no lock can be written: whether the state itself can is found out when it is.
-   * @throws CampaignError when another campaign has the file.
+   * Returns null if the lock cannot be written. Writing the state file then reports the error.
+   * @throws CampaignError if another campaign holds the lock.
    */
   static take(stateFile: string): StateLock | null {
     const path = `${stateFile}.lock`;
@@ -58,14 +61,14 @@ export class StateLock {
       return null;
     }
     try {
-      // A link appears whole or not at all, and never in the place of another.
+      // Creating a hard link is atomic, and fails if the lock exists.
       for (;;) {
         if (linked(draft, path)) return new StateLock(path);
         const holder = holderOf(path);
         if (holder !== null)
           throw new CampaignError(
-            `${stateFile}: another campaign writes it, process ${holder.pid}${holder.host === owner.host ? '' : ` on ${holder.host}`}. ` +
-              'Wait for its end or stop it, or name another file with --state (--no-state: none).',
+            `${stateFile} is in use by another campaign, process ${holder.pid}${holder.host === owner.host ? '' : ` on ${holder.host}`}. ` +
+              'Wait for it or stop it, choose another file with --state, or pass --no-state.',
           );
         removeStale(path, draft);
       }
@@ -87,14 +90,14 @@ function linked(draft: string, path: string): boolean {
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    // A file system without links: the small window between looking and writing is left open.
+    // The file system has no hard links. Accept the short race between checking and writing.
     if (holderOf(path) !== null) return false;
     writeFileSync(path, readFileSync(draft));
     return true;
   }
 }
 
-/** Null when nobody holds it. */
+/** Returns null if the lock is missing or stale. */
 function holderOf(path: string): Owner | null {
   let owner: Owner;
   let silentMs: number;
@@ -109,14 +112,14 @@ function holderOf(path: string): Owner | null {
   return isAlive(owner.pid) && startOf(owner.pid) === owner.started ? owner : null;
 }
 
-/** Takes away what a dead process left; of two who do, one finds it gone. */
+/** Removes a stale lock by renaming it, so that only one of two competing processes succeeds. */
 function removeStale(path: string, draft: string): void {
   try {
     renameSync(path, `${draft}.stale`);
   } catch {
     return;
   }
-  // Between looking and taking it, another may have put up its own.
+  // Another process may have taken the lock since the check. If so, put it back.
   if (holderOf(`${draft}.stale`) !== null) linked(`${draft}.stale`, path);
   rmSync(`${draft}.stale`, { force: true });
 }
@@ -130,7 +133,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-/** Null where the system does not say. */
+/** Returns null on systems without /proc. */
 function startOf(pid: number): string | null {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8');

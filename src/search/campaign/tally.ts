@@ -8,13 +8,13 @@ import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import type { RunReport } from './one-run.ts';
 import type { Failure } from './signature.ts';
 
-/** Failures of one signature in one scenario. */
+/** The failures of one scenario that share a signature. */
 export interface Bucket {
   readonly scenario: string;
   readonly signature: string;
   readonly property: string;
   count: number;
-  /** The failing run with the fewest events; among equals the seed that sorts first. */
+  /** The seed of the failing run with the fewest events. A tie goes to the smallest seed. */
   seed: string;
   events: number;
   hash: string;
@@ -22,7 +22,10 @@ export interface Bucket {
 }
 
 interface FaultCount {
-  /** In a schedule, begun, begun with an effect, and all effects together. */
+  /**
+   * `drawn` counts scheduled faults, `began` those that started, and `bit` those that had an
+   * effect. `effect` sums their effects.
+   */
   drawn: number;
   began: number;
   bit: number;
@@ -36,10 +39,13 @@ interface OperationTally {
   okDuringFaults: number;
 }
 
-/** Runs by verdict; those of `notJudged` are among those that hold: nothing spoke against them, and nobody looked. */
+/**
+ * Number of runs by verdict. `notJudged` counts the runs within `holds` in which the property was
+ * not checked.
+ */
 export type VerdictCounts = Partial<Record<PropertyVerdict | 'notJudged', number>>;
 
-/** A run that ended neither in a verdict nor in a crash of a node. */
+/** A run that ended without a verdict, for a reason other than a node's crash. */
 export interface RunError {
   readonly scenario: string;
   readonly seed: string;
@@ -48,43 +54,46 @@ export interface RunError {
 }
 
 /**
- * What any number of runs add up to; plain data of bounded size that goes between threads and into files. Adding is
- * commutative and associative, so that workers, shards and resumed parts give one and the same sum.
+ * The sum of any number of runs, as serializable data of bounded size. Merging is commutative and
+ * associative, so the result does not depend on workers, shards or resuming.
  */
 export interface Tally extends LimitTally, CoverageTally {
   runs: number;
   passed: number;
   failed: number;
   inconclusive: number;
-  /** Passed runs in which some property was never put to the test. */
+  /** Number of passed runs in which some property was not exercised. */
   vacuous: number;
   events: number;
   virtualUs: number;
   verified: number;
   operations: Record<string, OperationTally>;
   faults: Record<string, FaultCount>;
-  /** Runs that reached a mark. */
+  /** Number of runs that reached each mark. */
   marks: Record<string, number>;
-  /** `scenario/property`: how many runs ended with each verdict. */
+  /** Verdict counts, keyed by `scenario/property`. */
   verdicts: Record<string, VerdictCounts>;
   buckets: Record<string, Bucket>;
-  /** Failures that were expected, and failed no run; absent: there was none. */
+  /** The known failures, which did not fail a run. Missing if there were none. */
   known?: Record<string, Bucket>;
   errors: RunError[];
   errorCount: number;
   divergences: string[];
   divergenceCount: number;
-  /** Runs that ended without a verdict, and why; as many as {@link errors}. */
+  /** The first few inconclusive runs, with their reasons. */
   undecided: RunError[];
-  /** Inconclusive runs that exhausted the heap of a new worker: their number, and the first few. Absent: none. */
+  /**
+   * The number of runs that exhausted the heap of a new worker, and the first few. Missing if there
+   * were none.
+   */
   outOfMemory?: { runs: number; readonly first: RunError[] };
-  /** Pairs of things that happened in one run, by small numbers: how much of what can happen together was seen. */
+  /** The hashes of the covered pairs of outcomes (see `PairCoverage`). */
   pairs: Record<string, 1>;
-  /** What the runs measured; absent: nobody asked. */
+  /** Missing unless the plan collects metrics. */
   figures?: FigureTallies;
 }
 
-/** Errors and divergences are kept up to this many; all are counted. */
+/** Maximum number of errors or divergences that are stored. All of them are counted. */
 const KEPT = 10;
 
 export function emptyTally(): Tally {
@@ -126,7 +135,7 @@ export function addOutOfMemory(tally: Tally, run: RunError): void {
   });
 }
 
-/** A run that came to no verdict, and has no report. */
+/** Adds an inconclusive run that produced no report. */
 export function addUndecided(tally: Tally, why: RunError): void {
   tally.runs += 1;
   tally.inconclusive += 1;
@@ -134,8 +143,8 @@ export function addUndecided(tally: Tally, why: RunError): void {
 }
 
 /**
- * Adds one run, but for its {@link Tally.pairs}: those are a matter of `PairsSeen`. A failure that is `known` fails no run, and
- * hides no other one of the same run.
+ * Adds one run, except for its {@link Tally.pairs}. A known failure does not fail the run, and does
+ * not hide its other failures.
  */
 export function addReport(
   tally: Tally,
@@ -158,7 +167,7 @@ export function addReport(
   addVerdicts(tally.verdicts, scenario, result.properties);
   if (report.figures !== undefined)
     addFigures((tally.figures ??= {}), scenario, report.seed, report.figures);
-  // What one run does not put to the test another one does: vacuity is judged over the whole campaign.
+  // Another seed may exercise what this one did not, so that is decided for the whole campaign.
   const undecided = result.properties.find(({ verdict }) => verdict === 'inconclusive');
   const violations = report.failures.filter(({ violated }) => violated);
   const isExpected = ({ signature }: Failure): boolean =>
@@ -191,7 +200,6 @@ function bucketOf(
   return { scenario, signature, property, count: 1, seed, events: result.events, hash, sentence };
 }
 
-/** Adds `part` to `total`. */
 export function mergeTally(total: Tally, part: Tally): void {
   for (const key of [
     'runs',
@@ -239,7 +247,7 @@ function addCounts<Name extends string>(sum: Counts<Name>, counts: Counts<Name>)
   for (const name of Object.keys(counts) as Name[]) sum[name] = (sum[name] ?? 0) + counts[name]!;
 }
 
-/** The buckets, most frequent first. */
+/** Lists the buckets, most frequent first. */
 export function bucketsOf({ buckets }: Pick<Tally, 'buckets'>): Bucket[] {
   return Object.values(buckets).sort(
     (a, b) =>
@@ -296,7 +304,7 @@ function runName({ scenario, seed }: RunError): string {
   return `${scenario} ${seed}`;
 }
 
-/** The first {@link KEPT} in order of their names, whatever the order in which they came. */
+/** Keeps the first {@link MAX_EXAMPLES} items by name, so that the merge order does not matter. */
 function keep<T>(list: T[], added: readonly T[], name: (item: T) => string): void {
   if (added.length === 0) return;
   list.push(...added);
@@ -304,7 +312,7 @@ function keep<T>(list: T[], added: readonly T[], name: (item: T) => string): voi
   list.length = Math.min(list.length, KEPT);
 }
 
-/** Shorter numbers first, so that 9 comes before 10. */
+/** Sorts shorter seeds first, so that 9 comes before 10. */
 function compareSeeds(a: string, b: string): number {
   return a.length - b.length || compareText(a, b);
 }

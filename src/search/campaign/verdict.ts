@@ -6,20 +6,23 @@ import { listCoverageGaps } from './coverage-tally.ts';
 import { UNANSWERED } from './one-run.ts';
 import type { Tally } from './tally.ts';
 
-/** What a whole campaign says, the worst first. */
+/** The possible results of a campaign, worst first. */
 export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
 
 export interface CampaignJudgement {
   readonly verdict: CampaignVerdict;
-  /** One sentence for everything that is not as it should be. */
+  /** One message for each problem. */
   readonly reasons: readonly string[];
-  /** Those that speak of the campaign, and not of properties that some runs violate. */
+  /** The reasons other than "N runs violate a property". */
   readonly own: readonly string[];
-  /** Goals that no run reached: they decide only when coverage is required. */
+  /** Coverage goals that no run reached. They affect the verdict only if coverage is required. */
   readonly missed: readonly string[];
 }
 
-/** Judges the sum of all runs. What was never put to the test in any run makes the campaign inconclusive, not green. */
+/**
+ * Computes a campaign's verdict. If no run exercised a property, the campaign is inconclusive and
+ * does not pass.
+ */
 export function judgeCampaign(
   result: Pick<CampaignResult, 'tally' | 'subjects'>,
   requireCoverage: boolean,
@@ -28,7 +31,7 @@ export function judgeCampaign(
   const missed = missedGoals(result);
   const notFound = declaredNotFound(result).map(
     ({ scenario, property }) =>
-      `${scenario}: ${property} is declared violated, and no run violated it`,
+      `${scenario}: ${property} is expected to fail, but no run violated it`,
   );
   const vacuous = vacuousEverywhere(result);
   const first = [...tally.divergences, ...notFound];
@@ -36,11 +39,11 @@ export function judgeCampaign(
     tally.failed > 0 ? [`${tally.failed} of ${tally.runs} runs violate a property`] : [];
   const rest: string[] = [];
   for (const { scenario, seed, name, message } of tally.errors)
-    rest.push(`${scenario} seed ${seed} could not be judged: ${name}: ${message}`);
+    rest.push(`${scenario} seed ${seed} could not be checked: ${name}: ${message}`);
   const { unsupported = [] } = tally;
   for (const { feature, runs, scenario, seed, message } of unsupported)
     rest.push(
-      `${runs} of ${tally.runs} runs used ${feature}, which is a limit of splitbrain. First in ${scenario} seed ${seed}: ${message}`,
+      `${runs} of ${tally.runs} runs used ${feature}, which splitbrain does not simulate. First in ${scenario} seed ${seed}: ${message}`,
     );
   rest.push(...describeOutOfMemory(tally));
   const undecided = tally.inconclusive - (tally.outOfMemory?.runs ?? 0);
@@ -48,9 +51,9 @@ export function judgeCampaign(
   if (undecided > 0 && (open !== undefined || unsupported.length === 0)) {
     const example =
       open === undefined
-        ? 'raise maxEvents, or make the history easier to check (fewer clients, more keys)'
+        ? 'Raise maxEvents, or make the history easier to check (fewer clients, more keys)'
         : `${open.scenario} seed ${open.seed}, ${open.name}: ${open.message}`;
-    rest.push(`${undecided} of ${tally.runs} runs ended without a verdict. ${example}`);
+    rest.push(`${undecided} of ${tally.runs} runs were inconclusive. ${example}`);
   }
   rest.push(...vacuous);
   if (requireCoverage) rest.push(...missed.map((goal) => `coverage goal missed: ${goal}`));
@@ -80,7 +83,7 @@ function describeOutOfMemory({ outOfMemory, runs }: Tally): string[] {
   ];
 }
 
-/** A declared violation that no seed showed is a failure of the scenario. */
+/** Lists the expected violations that no seed produced. Each one fails its scenario. */
 function declaredNotFound({
   tally,
   subjects,
@@ -101,8 +104,8 @@ function declaredNotFound({
 }
 
 /**
- * How many runs ended how, as `run` counts them: where no run showed a declared violation, all of them failed; where none put a
- * property to the test, none passed.
+ * Counts outcomes as `run` does. If no run had an expected violation, all runs of that scenario
+ * count as failed. If no run exercised a property, they count as inconclusive.
  */
 export function outcomeCounts(
   result: Pick<CampaignResult, 'tally' | 'subjects'>,
@@ -126,7 +129,7 @@ export function outcomeCounts(
   return { passed: passed - moved, failed, inconclusive: inconclusive + moved };
 }
 
-/** Runs of one scenario in which nothing was violated. */
+/** Counts the runs of a scenario that had no violation. */
 function passedRuns({ verdicts, buckets }: Tally, scenario: string): number {
   const judged = Object.entries(verdicts).find(([name]) => name.startsWith(`${scenario}/`))?.[1];
   const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 } = judged ?? {};
@@ -135,9 +138,9 @@ function passedRuns({ verdicts, buckets }: Tally, scenario: string): number {
   return runs - failed.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** Properties that some runs left untested and no run judged: `scenario/property`, and how many runs. */
+/** Lists the properties that no run exercised, as `scenario/property` with the number of runs. */
 function neverTested(tally: Tally): [name: string, runs: number][] {
-  // A run that ends at a violation puts little else to the test.
+  // A violation ends a run early, so other properties are not expected to be exercised.
   if (tally.failed > 0) return [];
   const runs = new Map(listCoverageGaps(tally).map((gap) => [gap.name, gap.runs]));
   for (const [name, { vacuous = 0, holds, violated }] of Object.entries(tally.verdicts))
@@ -150,12 +153,12 @@ function vacuousEverywhere({
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
   if (tally.failed > 0) return [];
-  if (tally.runs === 0) return ['no run came to its end'];
+  if (tally.runs === 0) return ['no run finished'];
   const gaps = listCoverageGaps(tally);
   const reasons = neverTested(tally).map(([name, runs]) => {
     const gap = gaps.find((one) => one.name === name);
     const example = gap === undefined ? '' : `. Seed ${gap.seed}: ${gap.reason}`;
-    return `${name} was never put to the test in ${runs} runs${example}`;
+    return `${name} was not exercised in any of ${runs} runs${example}`;
   });
   const silent =
     tally.unsupported === undefined &&
@@ -164,19 +167,24 @@ function vacuousEverywhere({
     subjects.some((subject) => !asksItself(subject));
   if (silent)
     reasons.push(
-      `no client ever asked for anything in ${subjects.map(({ document }) => document.name).join(', ')}: add topology.clients and a workload or a script`,
+      `no client sent a request in ${subjects.map(({ document }) => document.name).join(', ')}: add topology.clients and a workload or a script`,
     );
   return reasons;
 }
 
-/** `sometimes` goals: every fault kind bites, every operation succeeds, also while a fault is active; every mark is reached. */
+/**
+ * Lists the missed coverage goals. Each fault kind should have an effect in some run, and each
+ * operation should succeed, also while a fault is active.
+ */
 export function missedGoals({
   tally,
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
   const goals: string[] = [];
   if (tally.runs > 0 && tally.marks[UNANSWERED] === tally.runs && tally.unsupported === undefined)
-    goals.push('no service ever answered a request: `run` it once, and `show last` tells why');
+    goals.push(
+      'no service ever responded to a request: use `splitbrain run` and then `splitbrain show last` to see why',
+    );
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
     if (bit === 0) goals.push(`no ${kind} fault (of ${drawn}) ever had an effect`);
   const faulty = Object.keys(tally.faults).length > 0;
@@ -195,7 +203,10 @@ export function missedGoals({
   return goals;
 }
 
-/** Marks of the protocols: how many runs reached each; 0 is worth a look, but some depend on the configuration. */
+/**
+ * Counts the runs that reached each mark. A count of 0 may be a gap in coverage, or the
+ * configuration may rule the mark out.
+ */
 export function markCounts({
   tally,
   subjects,
@@ -208,10 +219,12 @@ export function markCounts({
   return [...marks].map((mark) => [mark, tally.marks[mark] ?? 0]);
 }
 
-/** Whether clients ask of their own accord: no workload says then that something must be asked. */
+/**
+ * Returns true if the nodes generate their own requests, so that the scenario needs no workload.
+ */
 function asksItself({ document, protocols, recorded }: Subject): boolean {
   const protocol = protocols[document.protocol] ?? recorded?.protocol;
-  // A file of an earlier version does not say it of a protocol whose code is not here.
+  // Results from older versions do not record this for a protocol whose code is unavailable.
   return protocol === undefined || protocol.asksItself === true;
 }
 

@@ -1,3 +1,8 @@
+// Overview: A corpus is a set of failing runs saved as regression tests. Each entry is a scenario
+// file and an expectation file that records the failure's signature and the faults that took
+// effect. Verifying an entry reruns it and distinguishes a fixed bug from a run that no longer
+// reaches the bug.
+
 import { z } from 'zod';
 
 import { runScenario } from '../../scenario/run/run.ts';
@@ -8,7 +13,10 @@ import { failuresFirst, failuresOf, violationsOf } from '../campaign/signature.t
 
 export const CORPUS_FORMAT = 'splitbrain-corpus/1';
 
-/** What the run is expected to do today: fail (a planted bug, a bug not yet mended), or hold (mended). */
+/**
+ * `violated` means that the run should still fail, as for a planted or open bug. `holds` means that
+ * it should pass.
+ */
 export type Expected = 'violated' | 'holds';
 
 const expectation = z.strictObject({
@@ -19,28 +27,40 @@ const expectation = z.strictObject({
   property: z.string(),
   signature: z.string(),
   hash: z.string(),
-  /** What the schedule did when it was pinned: which faults began, on whom, and whether they bit. */
+  /**
+   * The faults that started in the recorded run, their targets, and whether each had an effect
+   * (`bit`).
+   */
   faults: z.array(
     z.strictObject({ id: z.string(), targets: z.array(z.string()), bit: z.boolean() }),
   ),
-  /** Operations that clients had asked for. */
+  /** The number of client operations in the recorded run. */
   operations: z.int(),
 });
 
-/** The second file of a corpus entry, `<name>.expect.json`; the first is an ordinary scenario, `<name>.yaml`. */
+/**
+ * The contents of `<name>.expect.json`. The entry's other file is an ordinary scenario,
+ * `<name>.yaml`.
+ */
 export type Expectation = z.infer<typeof expectation>;
 
 type CorpusStatus = 'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated';
 
 export interface CorpusVerdict {
   readonly status: CorpusStatus;
-  /** As recorded: failing where `violated` is expected, fixed where `holds` is. */
+  /**
+   * True if the entry still fails and `violated` is expected, or it is fixed and `holds` is
+   * expected.
+   */
   readonly asExpected: boolean;
   readonly sentence: string;
   readonly result: RunResult;
 }
 
-/** What to pin of a failing scenario. @throws CampaignError when it does not fail. */
+/**
+ * Runs a scenario and records its failure.
+ * @throws CampaignError if the run passes.
+ */
 export function expectationOf(
   subject: Subject,
   seed: string,
@@ -51,7 +71,7 @@ export function expectationOf(
   const [failure] = failuresFirst(result);
   if (failure === undefined)
     throw new CampaignError(
-      `${subject.document.name} seed ${seed} violates nothing: a corpus pins failures, so add one before it is mended`,
+      `${subject.document.name} seed ${seed} has no violation. A corpus stores failing runs, so add the run before you fix the bug`,
     );
   return {
     format: CORPUS_FORMAT,
@@ -66,18 +86,20 @@ export function expectationOf(
   };
 }
 
-/** @throws CampaignError for a file of another version or another kind. */
+/** @throws CampaignError if the file is invalid or has another format version. */
 export function parseExpectation(text: string, file: string): Expectation {
   let data: unknown;
   try {
     data = JSON.parse(text);
   } catch (error) {
-    throw new CampaignError(`${file}: ${(error as Error).message}; expected what corpus add wrote`);
+    throw new CampaignError(
+      `${file}: ${(error as Error).message}; expected a file written by \`splitbrain corpus add\``,
+    );
   }
   const { format } = data as { format?: unknown };
   if (format !== CORPUS_FORMAT)
     throw new CampaignError(
-      `${file}: written in format ${JSON.stringify(format ?? null)}, this version reads ${CORPUS_FORMAT}: add the scenario again with splitbrain corpus add`,
+      `${file} has format ${JSON.stringify(format ?? null)}, but this version reads ${CORPUS_FORMAT}: add the scenario again with \`splitbrain corpus add\``,
     );
   const parsed = expectation.safeParse(data);
   if (parsed.success) return parsed.data;
@@ -86,8 +108,9 @@ export function parseExpectation(text: string, file: string): Expectation {
 }
 
 /**
- * Runs a pinned failure again. `fixed` needs proof: the same faults still hit the same nodes, and nothing is violated. When
- * the code makes other choices and the story does not happen any more, the entry is `stale` and proves nothing.
+ * Reruns an entry. It counts as `fixed` only if the same faults still hit the same nodes and
+ * nothing is violated. If the changed code takes another path, the entry is `stale` and proves
+ * nothing.
  */
 export function verifyEntry(subject: Subject, pinned: Expectation): CorpusVerdict {
   const result = runScenario(compileDocument(subject), { seed: pinned.seed });
@@ -101,10 +124,15 @@ export function verifyEntry(subject: Subject, pinned: Expectation): CorpusVerdic
   const same = violations.find(({ signature }) => signature === pinned.signature);
   if (same !== undefined)
     return verdict('still failing', pinned.expected === 'violated', same.sentence);
-  // What the entry's scenario declares is no other failure: it was there beside the pinned one from the beginning.
+  // Violations that the scenario expects were already in the recorded run, so they do not count as
+  // a change.
   const other = failuresOf(result).find(({ violated }) => violated);
   if (other !== undefined)
-    return verdict('changed', false, `fails otherwise: ${other.signature}: ${other.sentence}`);
+    return verdict(
+      'changed',
+      false,
+      `It now fails differently: ${other.signature}: ${other.sentence}`,
+    );
   if (result.unsupported.length > 0)
     return verdict(
       'not simulated',
@@ -112,20 +140,20 @@ export function verifyEntry(subject: Subject, pinned: Expectation): CorpusVerdic
       result.unsupported.map(({ message }) => message).join(' '),
     );
   const nothing =
-    violations.length === 0 ? 'nothing is violated' : 'nothing is violated but what it declares';
+    violations.length === 0 ? 'nothing is violated' : 'only expected violations occur';
   const gone = storyGone(pinned, result);
   if (gone !== null)
     return verdict(
       'stale',
       false,
-      `${gone}; ${nothing}, but that proves nothing. Find it again with fuzz, or remove the entry`,
+      `${gone}, so it proves nothing that ${nothing}. Find the bug again with fuzz, or remove the entry`,
     );
   return verdict(
     'fixed',
     pinned.expected === 'holds',
     pinned.expected === 'holds'
-      ? `the same story, and ${nothing}`
-      : `the same story, and ${nothing}: if it is mended, write "expected": "holds" into its .expect.json; if the bug is planted, see why it is not found`,
+      ? `The same faults hit the same nodes, and ${nothing}`
+      : `The same faults hit the same nodes, and ${nothing}. If you fixed the bug, set "expected": "holds" in the entry's .expect.json. If it is a planted bug, find out why it was missed`,
   );
 }
 
@@ -139,12 +167,12 @@ function storyGone(pinned: Expectation, result: RunResult): string | null {
   const now = new Map(faultsOf(result).map((fault) => [fault.id, fault]));
   for (const { id, targets, bit } of pinned.faults) {
     const fault = now.get(id);
-    if (fault === undefined) return `${id} never begins any more`;
+    if (fault === undefined) return `${id} no longer starts`;
     if (fault.targets.join() !== targets.join())
-      return `${id} hits ${fault.targets.join(', ') || 'nobody'}, and hit ${targets.join(', ')}`;
-    if (bit && !fault.bit) return `${id} has no effect any more`;
+      return `${id} now hits ${fault.targets.join(', ') || 'no node'} instead of ${targets.join(', ')}`;
+    if (bit && !fault.bit) return `${id} no longer has an effect`;
   }
   return pinned.operations > 0 && result.history.length === 0
-    ? 'no client asks for anything any more'
+    ? 'clients no longer send any request'
     : null;
 }

@@ -1,3 +1,8 @@
+// Overview: Scenarios as plain data. Searches transform these documents and compile them only to
+// run them, so any run can be written as a file. `explicit.ts` writes a run's random choices into
+// its document, `write-scenario.ts` formats it as YAML, and `scenario-names.ts` finds scenarios by
+// name.
+
 import { parse } from 'yaml';
 
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
@@ -6,54 +11,57 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ScenarioFile } from '../../scenario/spec/schema.ts';
 
-/**
- * A scenario file as data. Campaigns work on documents and never on compiled scenarios: what was run can always be written
- * as a file, and a shrunk file is the very thing that was tried.
- */
+/** A scenario file as plain data. */
 export type ScenarioDocument = ScenarioFile;
 
 export type Protocols = Readonly<Record<string, ProtocolDefinition>>;
 
-/** A document and where it came from. */
+/** A scenario under test, with its source file and the available protocols. */
 export interface Subject {
   readonly document: ScenarioDocument;
-  /** Named in errors and in the line that reproduces. */
+  /** The path that errors and reproduction commands show. */
   readonly file: string;
   readonly protocols: Protocols;
-  /** Of a campaign that was read from a file: nothing of it is run here. */
+  /** Present if the subject was read from a campaign's result, in which case it is not run. */
   readonly recorded?: RecordedSubject;
 }
 
-/** What a campaign's file says of a scenario, so that its runs can be added up where neither it nor its protocol's code is. */
+/**
+ * The data that a campaign's result stores about a scenario, so that results can be merged without
+ * its file or code.
+ */
 export interface RecordedSubject {
-  /** The word by which a command names it where the campaign ran. */
+  /** The command-line argument that selected the scenario where the campaign ran. */
   readonly word: string;
-  /** Of a protocol of people's own. */
+  /** Present for a user-defined protocol. */
   readonly protocol?: {
-    /** Where its code is; absent: in the scenario's own file. */
+    /** The file that defines it. Defaults to the scenario's file. */
     readonly file?: string;
-    /** Marks that its nodes may make; absent: any. */
+    /** The marks that its nodes may emit. If missing, any name is allowed. */
     readonly marks?: readonly string[];
     readonly asksItself: boolean;
   };
 }
 
 /**
- * Reads a scenario's YAML text.
- * @throws ScenarioError listing everything that is wrong, each with line and column.
+ * Parses and validates a scenario's YAML text.
+ * @throws ScenarioError that lists every problem with its line and column.
  */
 export function readSubject(text: string, file: string, protocols: Protocols = PROTOCOLS): Subject {
   return { document: checkedDocument(text, file, protocols), file, protocols };
 }
 
-/** What a file's YAML text says, unchecked. */
+/** Parses YAML without validating it. */
 export function written(text: string): object {
   return parse(text) as object;
 }
 
-/** The document as a runnable scenario. @throws ScenarioError */
+/**
+ * Compiles the document into a runnable scenario.
+ * @throws ScenarioError if it is invalid.
+ */
 export function compileDocument({ document, file, protocols }: Subject): Scenario {
-  // JSON is YAML: the same door, the same checks as for a file.
+  // JSON is valid YAML, so a document gets the same validation as a file.
   return compileScenario(JSON.stringify(document), file, protocols, false);
 }
 
@@ -61,7 +69,7 @@ export function withDocument(subject: Subject, document: ScenarioDocument): Subj
   return { ...subject, document };
 }
 
-/** The names of a topology entry: `3` with prefix `n` is n1, n2, n3. */
+/** Expands a topology entry into names: `3` with the prefix `n` gives n1, n2 and n3. */
 export function nodeNames(entry: number | readonly string[] | undefined, prefix: string): string[] {
   if (typeof entry === 'object') return [...entry];
   return Array.from({ length: entry ?? 0 }, (_, index) => `${prefix}${index + 1}`);

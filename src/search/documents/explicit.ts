@@ -7,8 +7,8 @@ import { faultEntry } from '../../scenario/spec/write-fault.ts';
 import { omit } from './omit.ts';
 
 /**
- * The document with what its nemesis drew written out. Every fault may miss: what matters in an explicit schedule is
- * whether the failure comes back. Run under the same seed it has the same hash.
+ * Replaces the nemesis with the faults that it generated. With the same seed, the run has the same
+ * hash. Each fault gets `mayMiss`, because only the failure matters in an explicit schedule.
  */
 export function withExplicitFaults(
   document: ScenarioDocument,
@@ -20,7 +20,7 @@ export function withExplicitFaults(
   return { ...rest, faults };
 }
 
-/** The document with the quorum core that the seed drew written out: the same run, the same hash. */
+/** Writes the randomly chosen quorum core into the document. The run keeps its hash. */
 export function withExplicitCore(
   document: ScenarioDocument,
   { core }: Pick<RunResult, 'core'>,
@@ -39,8 +39,9 @@ export function withExplicitCore(
 }
 
 /**
- * As {@link withExplicitFaults}, of the faults that had an effect. What cannot have one on this topology (a ring of three
- * servers) is drawn by a nemesis, but refused in a file.
+ * Like {@link withExplicitFaults}, but keeps only the faults that had an effect. A nemesis can
+ * generate a fault that is impossible in the topology, such as a ring of three servers, which a
+ * scenario file would reject.
  */
 export function withBitingFaults(document: ScenarioDocument, result: RunResult): ScenarioDocument {
   const bitten = new Set(result.faults.filter(({ effect }) => effect > 0).map(({ id }) => id));
@@ -51,8 +52,8 @@ export function withBitingFaults(document: ScenarioDocument, result: RunResult):
 }
 
 /**
- * The document with what its workload drew as scripted steps, each at the time it was asked for. Not the same draws, so
- * another hash; whether the failure survives must be tried.
+ * Replaces the workload with a script of the operations that it generated, at their original times.
+ * This changes the random draws and the hash, so the caller must check that the failure remains.
  */
 export function withExplicitOperations(
   document: ScenarioDocument,
@@ -83,17 +84,20 @@ export function withExplicitOperations(
   return { ...rest, script: [...(document.script ?? []), ...steps] };
 }
 
-/** What was asked before the heal; the reads of the liveness phase come by themselves. */
+/**
+ * Returns the operations invoked before the faults healed. The liveness phase generates its own
+ * reads.
+ */
 function drawnOperations(history: History, durationUs: number): Operation[] {
   return history.operations().filter(({ invokeTimeUs }) => invokeTimeUs < durationUs);
 }
 
-/** Processes of client i are i, i + n, i + 2n, ... of n clients. */
+/** With n clients, client i uses the process numbers i, i + n, i + 2n, and so on. */
 export function clientOf({ process }: Operation, clients: readonly string[]): string {
   return clients[Number(process) % clients.length]!;
 }
 
-/** Steps of the file are in the history too, at their own time. */
+/** The history also contains the steps of the existing script, which must not be added twice. */
 function isScripted(
   operation: Operation,
   script: readonly StepEntry[],

@@ -1,4 +1,4 @@
-/** The object without these keys. */
+/** Returns a copy of the object without these keys. */
 export function omit<T extends object, K extends keyof T>(
   value: T,
   ...keys: readonly K[]

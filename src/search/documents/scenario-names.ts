@@ -4,20 +4,23 @@ import { nearestWord } from '../../util/nearest.ts';
 import { packagePath } from '../../util/package-paths.ts';
 import { OWN_SCENARIOS, yamlFiles } from './yaml-files.ts';
 
-/** A scenario file and the names it answers to. */
+/** A scenario file and the names that select it. */
 export interface ScenarioEntry {
-  /** As printed and as compiled: relative to the working directory when below it. */
+  /** The path, relative to the working directory if the file is inside it. */
   readonly file: string;
-  /** `showcase` for scenarios/raft/showcase.yaml. */
+  /** For example `showcase`, for scenarios/raft/showcase.yaml. */
   readonly name: string;
-  /** `raft/showcase`. */
+  /** For example `raft/showcase`. */
   readonly qualifiedName: string;
 }
 
 /** The directory of the scenarios that come with the package. */
 export const BUNDLED: string = packagePath('scenarios');
 
-/** The files in the project's `scenarios/` directory, then the bundled ones that they do not shadow. */
+/**
+ * Lists the files in the project's `scenarios/` directory, then the bundled ones that they do not
+ * shadow.
+ */
 export function listScenarioFiles(): ScenarioEntry[] {
   const own = resolve(OWN_SCENARIOS);
   const roots = own === resolve(BUNDLED) ? [BUNDLED] : [own, BUNDLED];
@@ -37,17 +40,22 @@ export function listScenarioFiles(): ScenarioEntry[] {
   return [...entries.values()];
 }
 
-/** The scenarios with this name (`showcase`, `raft/showcase`), or whose names match this pattern (`raft/*`). */
+/**
+ * Returns the scenarios that match a name (`showcase`, `raft/showcase`) or a pattern (`raft/*`).
+ */
 export function matchName(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
   const isMeant = namePattern(arg);
   return known.filter(({ name, qualifiedName }) => isMeant(name) || isMeant(qualifiedName));
 }
 
-/** Letters, digits and what joins them: neither a pattern nor the path of a file that is missing. */
+/**
+ * Only letters, digits and separators are allowed, which excludes patterns and paths of missing
+ * files.
+ */
 const SHORTER_NAME = /^[\p{L}\p{N}][\p{L}\p{N}/ _-]*$/u;
 const MAX_CANDIDATES = 10;
 
-/** Scenarios with all words of `arg` in their name, the shortest name first. */
+/** Returns the scenarios whose names contain every word of `arg`, shortest name first. */
 export function matchPartialName(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
   if (!SHORTER_NAME.test(arg)) return [];
   const wordsOf = (name: string): string[] => name.toLowerCase().split(/[^\p{L}\p{N}]+/u);
@@ -60,7 +68,9 @@ export function matchPartialName(arg: string, known: readonly ScenarioEntry[]): 
     .sort((a, b) => a.qualifiedName.length - b.qualifiedName.length);
 }
 
-/** The error message for a name that matches no scenario, or several where one is needed. */
+/**
+ * Returns the error message for a name that matches no scenario, or several where one is needed.
+ */
 export function describeMismatch(
   arg: string,
   matches: readonly ScenarioEntry[],
@@ -73,22 +83,22 @@ function severalFound(arg: string, candidates: readonly ScenarioEntry[]): string
   const shown = candidates.slice(0, MAX_CANDIDATES).map(({ qualifiedName }) => qualifiedName);
   const more = candidates.length - shown.length;
   const rest = more > 0 ? `\n  and ${more} more: splitbrain list "${arg}"` : '';
-  return `"${arg}" is part of ${candidates.length} names; say which:\n  ${shown.join('\n  ')}${rest}`;
+  return `"${arg}" matches ${candidates.length} scenarios; choose one:\n  ${shown.join('\n  ')}${rest}`;
 }
 
 function namesOf(entries: readonly ScenarioEntry[]): string[] {
   return entries.flatMap(({ name, qualifiedName }) => [name, qualifiedName]);
 }
 
-/** That an argument means nothing, and which of the words that do was nearest to it. */
+/** Returns the error message for an unknown name, with the closest known name as a suggestion. */
 export function nothingFound(arg: string, words: readonly string[]): string {
   const nearest = nearestWord(arg, words);
   const hint =
-    nearest === null ? '`splitbrain list` shows all there are' : `did you mean "${nearest}"?`;
+    nearest === null ? '`splitbrain list` shows all scenarios' : `did you mean "${nearest}"?`;
   return `no scenario, file or folder "${arg}": ${hint}`;
 }
 
-/** Whether a name is the one asked for; `*` in the pattern stands for anything. */
+/** Returns a matcher for a name, in which `*` matches any text. */
 export function namePattern(pattern: string): (name: string) => boolean {
   if (!pattern.includes('*')) return (name) => name === pattern;
   const parts = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));

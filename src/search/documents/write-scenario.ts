@@ -2,13 +2,15 @@ import { Document, isCollection, isMap, isScalar, isSeq, type Node } from 'yaml'
 
 import type { ScenarioDocument } from './document.ts';
 
-/** Comments for a written scenario: at its head, and after faults by their ids. */
+/**
+ * Comments to add to a scenario file: lines at the top, and a trailing comment for each fault ID.
+ */
 export interface ScenarioNotes {
   readonly head?: readonly string[];
   readonly faults?: ReadonlyMap<string, string>;
 }
 
-/** Keys in the order in which a person reads a scenario. */
+/** The order of keys in a written scenario. */
 const ORDER: readonly string[] = [
   'name',
   'title',
@@ -44,7 +46,7 @@ const ORDER: readonly string[] = [
 ];
 const LISTS: readonly string[] = ['script', 'faults'];
 
-/** A scenario as YAML text that a person can read and edit: one line a fault, one line an operation. */
+/** Formats a scenario as editable YAML, with one line per fault and per operation. */
 export function writeScenario(
   document: Partial<ScenarioDocument>,
   notes: ScenarioNotes = {},

@@ -6,12 +6,12 @@ import { isFolder } from '../campaign/make-folder.ts';
 /** The directory of the user's scenario files. */
 export const OWN_SCENARIOS = 'scenarios';
 
-/** The scenario files below a folder. */
+/** Lists the YAML files under a folder, sorted by path. */
 export function yamlFiles(folder: string): string[] {
   return existsSync(folder) ? yamlFilesBelow(folder).sort((a, b) => (a < b ? -1 : 1)) : [];
 }
 
-/** Node's own recursion asks for every file whether it is a folder, and enters node_modules. */
+/** Node's recursive readdir is not used, because it stats every file and enters node_modules. */
 function yamlFilesBelow(folder: string): string[] {
   const before = join(folder, '-').slice(0, -1);
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {

@@ -1,12 +1,12 @@
-/** What the explorer may choose as the next step of a story. */
+/** The kinds of step that the explorer can take. */
 export type ActionKind =
-  /** `arg`: the message, by the order of sending. */
+  /** `arg` is the message's sequence number. */
   | 'deliver'
   | 'duplicate'
   | 'drop'
-  /** `arg`: the client. */
+  /** `arg` is the client's index. */
   | 'request'
-  /** `arg`: the node and, for a timer, which of the explorer's timer names. */
+  /** `arg` is the node. For a timer, it also holds the index of the timer's name. */
   | 'timer'
   | 'wake'
   | 'sync'
@@ -29,7 +29,7 @@ const KINDS: readonly ActionKind[] = [
 const KIND_BITS = 4;
 const NODE_BITS = 6;
 
-/** One step in one number: paths are long lists, and there are millions of them. */
+/** A step packed into one integer, because the explorer stores millions of paths. */
 export type Action = number;
 
 export function action(kind: ActionKind, arg: number): Action {
@@ -48,7 +48,7 @@ export function argOf(step: Action): number {
   return step >>> KIND_BITS;
 }
 
-/** The node and the timer of a timer's step. */
+/** Unpacks the node and timer index of a timer step. */
 export function timerOf(step: Action): readonly [node: number, timer: number] {
   const arg = argOf(step);
   return [arg & ((1 << NODE_BITS) - 1), arg >>> NODE_BITS];

@@ -1,32 +1,37 @@
 import { CampaignError } from '../campaign/seeds.ts';
 
-/** How much of everything one explored story may have; SandTable's bounds (Tang et al., EuroSys 2024), and duplications. */
+/**
+ * The limits on one explored path. These are SandTable's bounds (Tang et al., EuroSys 2024), plus
+ * message duplication.
+ */
 export interface Bounds {
-  /** Operations that clients begin, all clients together. */
+  /** Maximum number of operations, for all clients together. */
   readonly requests: number;
-  /** Timers and waits of servers that come to their end, and of all of people's own nodes. */
+  /** Maximum number of timers and waits that expire on servers and on user-defined nodes. */
   readonly timeouts: number;
-  /** The same of clients: calls given up, sleeps before another try. */
+  /** Maximum number of timers that expire on clients, such as request timeouts and retry delays. */
   readonly clientTimeouts: number;
-  /** Server processes killed; each may start again. */
+  /** Maximum number of killed server processes. Each may restart. */
   readonly crashes: number;
-  /** Servers that lose their power, and with it what was not synced. */
+  /** Maximum number of power losses, which discard unsynced writes. */
   readonly powerLosses: number;
-  /** Messages lost. One that never arrives is explored without: it may stay on its way for ever. */
+  /** Maximum number of dropped messages. Even with 0, a message may stay undelivered forever. */
   readonly drops: number;
-  /** Messages that arrive and stay on their way, to arrive again. */
+  /** Maximum number of deliveries that leave the message in flight, to be delivered again. */
   readonly duplicates: number;
-  /** Messages under way at once; a state with more is not followed further. */
+  /** Maximum number of messages in flight. A state with more is not expanded. */
   readonly messages: number;
-  /** Steps of one story. */
+  /** Maximum number of steps in a path. */
   readonly depth: number;
-  /** Ends of syncs as steps of their own: 1; at once: 0. */
+  /**
+   * With 1, the completion of each fsync is a separate step. With 0, fsyncs complete immediately.
+   */
   readonly syncs: 0 | 1;
-  /** Servers differ in nothing but their names, so that states which differ in nothing else are one: 1. */
+  /** With 1, states that differ only by a permutation of the servers count as one. */
   readonly symmetry: 0 | 1;
 }
 
-/** Bounds that most planted bugs need no more than, small enough for an answer within a minute. */
+/** These are enough for most planted bugs, and small enough to finish within a minute. */
 const DEFAULT_BOUNDS: Bounds = {
   requests: 1,
   timeouts: 2,
@@ -43,7 +48,10 @@ const DEFAULT_BOUNDS: Bounds = {
 
 const SWITCHES: readonly string[] = ['syncs', 'symmetry'];
 
-/** `timeouts=3,crashes=1` over the defaults. @throws CampaignError naming what is wrong and what there is. */
+/**
+ * Parses text such as `timeouts=3,crashes=1`, with defaults for the other bounds.
+ * @throws CampaignError for an unknown name or an invalid value.
+ */
 export function parseBounds(text: string): Bounds {
   const bounds: Record<string, number> = { ...DEFAULT_BOUNDS };
   for (const part of text.split(',').filter((one) => one.trim() !== '')) {
@@ -51,7 +59,7 @@ export function parseBounds(text: string): Bounds {
     const known = Object.keys(DEFAULT_BOUNDS);
     if (!known.includes(name))
       throw new CampaignError(
-        `--bounds: there is no bound "${name}"; there are ${known.join(', ')}`,
+        `--bounds: unknown bound "${name}"; expected one of ${known.join(', ')}`,
       );
     const limit = SWITCHES.includes(name) ? 1 : 1_000;
     if (!/^\d+$/.test(value) || Number(value) > limit)
@@ -63,7 +71,7 @@ export function parseBounds(text: string): Bounds {
   return bounds as unknown as Bounds;
 }
 
-/** The bounds that are not 0, as they are written. */
+/** Formats the non-zero bounds in the syntax of `--bounds`. */
 export function describeBounds(bounds: Bounds): string {
   return Object.entries(bounds)
     .filter(([, value]) => value !== 0)

@@ -1,27 +1,28 @@
 import { bagWordA, bagWordB, keyOf, mixA, mixB, type Lanes } from './mix.ts';
 
-/** Two 32-bit lanes for every renaming of the servers, one pair after the other. */
+/** A flat list with two 32-bit hashes for each permutation of the servers. */
 export type Fingerprints = readonly number[];
 
-/** All that one node has been given. */
+/** A hash of all the inputs that one node has received. */
 export interface Given {
   readonly fingerprints: Fingerprints;
-  /** By receiver: messages since its last input. */
+  /** The number of messages sent to each receiver since the node's last input. */
   readonly sent: readonly number[];
 }
 
 /**
- * The states of deterministic nodes, told by what each node has been given. A node's state is a function of its
- * inputs in their order; a message is a function of its sender's state when it was sent. So hashes of these inputs are a
- * hash of the state, whatever the node keeps in private fields, closures and suspended generators; and steps of different
- * nodes that do not depend on each other give one state in whatever order they come.
+ * Identifies the states of deterministic nodes by their inputs. A node's state is a function of its
+ * input sequence, and a message is a function of its sender's state. Hashing the inputs therefore
+ * covers private fields, closures and suspended generators. Independent steps of different nodes
+ * give the same hash in any order.
  *
- * With `symmetric`, hashes are kept under every renaming of the servers, and the smallest stands for all.
+ * With `symmetric`, a hash is kept for each permutation of the servers, and the smallest is the
+ * canonical one.
  */
 export class Causality {
   readonly #nodes: number;
   readonly #renamings: readonly (readonly number[])[];
-  /** By renaming: the nodes by their new names, ascending. */
+  /** For each permutation, its inverse. */
   readonly #orders: readonly (readonly number[])[];
   readonly #nothingSent: readonly number[];
 
@@ -36,10 +37,10 @@ export class Causality {
     this.#nothingSent = Array.from({ length: nodes }, () => 0);
   }
 
-  /** By node: nobody was given anything. */
+  /** Returns each node's initial hash, before any input. */
   begin(): Given[] {
     return Array.from({ length: this.#nodes }, (_, node) => {
-      // Servers begin alike but for their names.
+      // Initially, servers differ only in their names.
       const fingerprints = this.#renamings.flatMap((names) => [
         mixA(0, names[node]! + 1),
         mixB(0, names[node]! + 1),
@@ -48,7 +49,7 @@ export class Causality {
     });
   }
 
-  /** A node after something that does not come from another node. */
+  /** Returns a node's hash after an input that is not a message. */
   input(given: Given, word: number): Given {
     const fingerprints = given.fingerprints.slice();
     for (let at = 0; at < fingerprints.length; at += 2) {
@@ -58,7 +59,7 @@ export class Causality {
     return { fingerprints, sent: this.#nothingSent };
   }
 
-  /** A node after a message. */
+  /** Returns a node's hash after it receives a message. */
   receive(given: Given, message: Fingerprints): Given {
     const fingerprints = given.fingerprints.slice();
     for (let at = 0; at < fingerprints.length; at += 2) {
@@ -68,7 +69,7 @@ export class Causality {
     return { fingerprints, sent: this.#nothingSent };
   }
 
-  /** What the how-many-th message of a node since its last input is told by. */
+  /** Returns the hash of the `ordinal`-th message that a node sent to `to` since its last input. */
   fingerprintsOf(sender: Given, from: number, to: number, ordinal: number): Fingerprints {
     const fingerprints = sender.fingerprints.slice();
     for (let at = 0; at < fingerprints.length; at += 2) {
@@ -80,7 +81,7 @@ export class Causality {
     return fingerprints;
   }
 
-  /** One number for the whole: the nodes, the messages on their way (as a bag), and `rest`. */
+  /** Combines the nodes, the multiset of messages in flight, and `rest` into one key. */
   key(
     nodes: readonly Given[],
     onTheirWay: readonly { readonly fingerprints: Fingerprints }[],
@@ -96,7 +97,7 @@ export class Causality {
         a = mixA(a, fingerprints[at]!);
         b = mixB(b, fingerprints[at + 1]!);
       }
-      // Equal bags have equal sums.
+      // A sum does not depend on order, so equal multisets have equal hashes.
       let bagA = 0;
       let bagB = 0;
       for (const { fingerprints } of onTheirWay) {
@@ -110,7 +111,7 @@ export class Causality {
   }
 }
 
-/** The nodes by their new names, ascending. */
+/** Inverts a permutation. */
 function inOrderOf(names: readonly number[]): number[] {
   const order: number[] = [];
   for (const [node, name] of names.entries()) order[name] = node;

@@ -7,7 +7,7 @@ import type { Seen } from './look.ts';
 import { bagWordA, bagWordB, keyOf, mixA, mixB, mixLanes, mixWord, type Lanes } from './mix.ts';
 import type { StateSpace } from './state-space.ts';
 
-/** What a story has used up of the bounds. */
+/** How much of each bound a path has used. */
 type Used = Readonly<
   Record<Exclude<keyof Bounds, 'messages' | 'depth' | 'syncs' | 'symmetry'>, number>
 >;
@@ -26,10 +26,9 @@ const USED_WORDS = Object.fromEntries(
   Object.keys(NOTHING_USED).map((name, at) => [name, at + 1]),
 ) as Used;
 
-/** A message on its way. */
 interface UnderWay {
   readonly fingerprints: Fingerprints;
-  /** The how-many-th of the story, from 0. */
+  /** The message's zero-based position in the order of sending. */
   readonly sequence: number;
   readonly message: SentMessage;
 }
@@ -37,39 +36,45 @@ interface UnderWay {
 const NOTHING: Lanes = { a: 0, b: 0 };
 
 /**
- * A cluster after some story, as the explorer knows it: what was used up of the bounds, what nodes were given, what is on its way,
- * and what is seen of it. The state after a step is made of the one before in two halves: what follows from the step itself,
- * and what it led to.
+ * The explorer's model of a cluster after a path: the bounds used, each node's inputs, the messages
+ * in flight and the latest observation. A successor is built in two phases: `beginStep` applies the
+ * step, and `finishStep` adds its effects.
  */
 export class ClusterState {
   readonly steps: number;
-  /** The node that was given something in the latest step; -1: none. */
+  /** The node that received an input in the latest step, or -1. */
   actor = -1;
-  /** What that was. */
+  /** The hash of that input. */
   #input: Lanes = NOTHING;
-  /** What the latest step led to; null: to nothing. */
+  /** The effects of the latest step, or null if it had none. */
   #effect: StepEffect | null = null;
-  /** Null: nobody has looked. */
+  /** Null until the cluster has been observed in this state. */
   seen: Seen | null = null;
   readonly #space: StateSpace;
   #used: Used;
   #usedLanes: Lanes;
-  /** By client: operations begun so far. */
+  /** The number of operations that each client has started. */
   #begun: readonly number[];
   readonly #given: Given[];
   /**
-   * By node: the hash of what it was given, message by message, and of what it could learn from the monitor each time. Of nothing,
-   * where nobody knows what servers learn.
+   * For each node, a hash of the contents of its inputs and of what it could read from the monitor
+   * at each one. It stays constant if the protocol does not declare what servers read.
    */
   readonly #inputs: Lanes[];
-  /** What clients did, in its order; part of the state because the order of operations is. */
+  /**
+   * A hash of the order of client invocations and responses. It is part of the state, because
+   * consistency depends on that order.
+   */
   #story: Lanes;
-  /** The same, with what each client had been given by then. */
+  /** Like `#clientOrder`, but also covers each client's inputs up to that point. */
   #history: Lanes;
   readonly #underWay: UnderWay[];
   #sent: number;
 
-  /** The state after `before` has taken a step, or that of a cluster that has not started. */
+  /**
+   * Copies `before` as the start of its successor, or creates the state of a cluster that has not
+   * started.
+   */
   private constructor(space: StateSpace, before: ClusterState | null) {
     this.#space = space;
     if (before === null) {
@@ -97,19 +102,22 @@ export class ClusterState {
     this.#sent = before.#sent;
   }
 
-  /** After the nodes have started. */
+  /** Returns the state after the nodes have started. */
   static first(space: StateSpace, effect: StepEffect): ClusterState {
     return new ClusterState(space, null).ends(effect);
   }
 
-  /** What follows from the step itself. `learned`: what servers can learn from the monitor now. */
+  /**
+   * Returns the successor, without the step's effects. `learned` is what servers can currently read
+   * from the monitor.
+   */
   begins(step: Action, learned: number): ClusterState {
     const next = new ClusterState(this.#space, this);
     next.#take(step, learned);
     return next;
   }
 
-  /** Adds what the step led to. */
+  /** Adds the messages and responses that the step produced. */
   ends(effect: StepEffect): this {
     const { sent, answered, isTimed } = effect;
     this.#effect = effect;
@@ -120,7 +128,10 @@ export class ClusterState {
     return this;
   }
 
-  /** Whether the latest step led to as many answers, and to messages of the same types and to the same nodes. */
+  /**
+   * Returns true if the latest step produced the same number of responses, and the same message
+   * types for the same receivers.
+   */
   cameOf({ sent, answered }: StepEffect): boolean {
     const { sent: expected = [], answered: ended = [] } = this.#effect ?? {};
     return (
@@ -190,19 +201,21 @@ export class ClusterState {
     const used = { ...this.#used };
     used[what] += 1;
     this.#used = used;
-    // As a bag: in whatever order they were used.
+    // Use a sum, so that the order in which the bounds were used does not matter.
     const { a, b } = this.#usedLanes;
     const word = USED_WORDS[what];
     this.#usedLanes = { a: (a + bagWordA(word)) | 0, b: (b + bagWordB(word)) | 0 };
   }
 
-  /** The node gets something that is no message. */
+  /** Records an input that is not a message. */
   #give(node: number, word: number, learned: number): void {
     this.#takes(node, word, learned);
     this.#given[node] = this.#space.causality.input(this.#given[node]!, word);
   }
 
-  /** In the event that begins, the node may look at what the monitor knows. */
+  /**
+   * Records an input together with the monitor's data, which the node may read during the event.
+   */
   #takes(node: number, input: SentMessage | number, learned: number): void {
     this.actor = node;
     const { learns, exploration } = this.#space;
@@ -229,7 +242,7 @@ export class ClusterState {
     this.#history = mixLanes(mixWord(this.#history, word), inputs);
   }
 
-  /** The node under the names that all have. */
+  /** Returns the node's input hash under the identity permutation. */
   #givenTo(node: number): Lanes {
     const { fingerprints } = this.#given[node]!;
     return { a: fingerprints[0]!, b: fingerprints[1]! };
@@ -238,25 +251,31 @@ export class ClusterState {
   #placeOf(sequence: number): number {
     for (let place = 0; place < this.#underWay.length; place += 1)
       if (this.#underWay[place]!.sequence === sequence) return place;
-    throw new RangeError(`message ${sequence} is not on its way`);
+    throw new RangeError(`message ${sequence} is not in flight`);
   }
 
   #isServer(node: number): boolean {
     return node < this.#space.servers;
   }
 
-  /** Whoever asks by itself does so when a wait ends: that is no client's patience. */
+  /**
+   * Self-driving nodes send their requests when a wait ends, so their timers do not count as client
+   * timeouts.
+   */
   #timeoutsOf(node: number): 'timeouts' | 'clientTimeouts' {
     const { asksItself = false } = this.#space.scenario.protocol;
     return asksItself || this.#isServer(node) ? 'timeouts' : 'clientTimeouts';
   }
 
-  /** All that decides what the node is. */
+  /** Returns a hash of everything that determines the node's state. */
   inputsOf(node: number): Lanes {
     return this.#inputs[node]!;
   }
 
-  /** All that decides what the latest step leads to, `before` being what was seen before it. */
+  /**
+   * Returns a hash of everything that determines the latest step's effects, given the observation
+   * before the step.
+   */
   causeIn({ nodes, monitor }: Seen): Lanes {
     const decisive = nodes[this.actor]!.told?.decisive ?? null;
     if (decisive !== null) return mixLanes(mixLanes(decisive, this.#input), monitor);
@@ -264,7 +283,7 @@ export class ClusterState {
     return this.#isServer(this.actor) ? cause : mixLanes(cause, this.#history);
   }
 
-  /** The state as one number of 53 bits. */
+  /** Returns a 53-bit hash of the state. */
   key(): number {
     const { isTold, causality, exploration } = this.#space;
     const rest = mixLanes(this.#story, this.#usedLanes);
@@ -277,7 +296,7 @@ export class ClusterState {
       a = mixA(a, lanes.a);
       b = mixB(b, lanes.b);
     }
-    // Equal bags have equal sums.
+    // A sum does not depend on order, so equal multisets have equal hashes.
     let bagA = 0;
     let bagB = 0;
     for (const { message } of this.#underWay) {
@@ -288,12 +307,12 @@ export class ClusterState {
     return keyOf({ a: mixA(a, bagA), b: mixB(b, bagB) });
   }
 
-  /** More messages are on their way than the bound allows. */
+  /** True if more messages are in flight than the bound allows. */
   get crowded(): boolean {
     return this.#underWay.length > this.#space.exploration.bounds.messages;
   }
 
-  /** Every step that the bounds allow next; deliveries first. */
+  /** Lists the steps that the bounds allow next, deliveries first. */
   enabled(): Action[] {
     const { bounds } = this.#space.exploration;
     const used = this.#used;
@@ -308,7 +327,10 @@ export class ClusterState {
     return steps;
   }
 
-  /** On a link in order only the oldest message arrives; what a dead process would get stays on its way. */
+  /**
+   * Lists the deliverable messages. A FIFO link delivers only its oldest one, and a message to a
+   * crashed node stays in flight.
+   */
   #arriving(): UnderWay[] {
     const { nodes } = this.seen!;
     const up = this.#distinct().filter(({ message }) => nodes[message.to]!.isUp);
@@ -319,7 +341,7 @@ export class ClusterState {
     });
   }
 
-  /** Copies of one message need one step, not one each. */
+  /** Removes duplicates, because identical messages lead to the same state. */
   #distinct(): UnderWay[] {
     return this.#underWay.filter(({ fingerprints }, index) => {
       for (let before = 0; before < index; before += 1) {

@@ -4,26 +4,28 @@ import type { Bounds } from './bounds.ts';
 import type { Lanes } from './mix.ts';
 import type { StateHasher } from './state-hasher.ts';
 
-/** Hashes of what a protocol tells of a server. */
+/** Hashes of the server state that a protocol exposes. */
 export interface ToldServer {
   readonly state: Lanes;
-  /** Of all that decides what the server does next; null: only what it was given does. */
+  /**
+   * A hash of everything that determines the server's next actions, or null if only its inputs do.
+   */
   readonly decisive: Lanes | null;
 }
 
-/** What is explored: one scenario under one seed, what its clients will ask, and the bounds. */
+/** The input of an exploration: a scenario, a seed, the client operations and the bounds. */
 export interface Exploration {
   readonly scenario: Scenario;
   readonly seed: string;
   readonly bounds: Bounds;
-  /** By client: its operations in their order. */
+  /** Each client's operations, in order. */
   readonly operations: readonly (readonly OperationRequest[])[];
-  /** Compares states, for protocols that tell them. */
+  /** Hashes the states that a protocol exposes. */
   readonly hasher: StateHasher;
-  /** Compares what decides the next steps of nodes. */
+  /** Hashes the data that determines a node's next actions. */
   readonly decisive: StateHasher;
-  /** Hashes of servers, by what they were given; grows. */
+  /** A cache of server hashes, keyed by the server's input hash. */
   readonly servers: Map<number, ToldServer>;
-  /** Names of timers, in the order in which they were met; grows. */
+  /** The timer names, in the order in which they were first seen. */
   readonly timers: string[];
 }

@@ -1,3 +1,9 @@
+// Overview: Bounded model checking of a small cluster: a breadth-first or depth-first search over
+// every order of deliveries, timeouts and crashes, with visited states deduplicated by hash.
+// `cluster-state.ts` models a state and `explored-cluster.ts` executes steps on the real simulator.
+// `trail.ts` memoizes transitions, `way.ts` moves between paths with snapshots, and `story.ts`
+// writes a counterexample as a scenario.
+
 import type { Action } from './action.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { Exploration } from './exploration.ts';
@@ -9,55 +15,61 @@ export type SearchOrder = 'breadth-first' | 'depth-first';
 
 export interface ExploreOptions {
   readonly order: SearchOrder;
-  /** Stop at the first violation; false: go on elsewhere and find all there are. */
+  /** If false, the search continues after a violation and finds the first one of each property. */
   readonly stopAtFirst: boolean;
-  /** Distinct states after which to give up; null: none. */
+  /** Maximum number of distinct states, or null for no limit. */
   readonly maxStates: number | null;
-  /** Take equal states as one; false for comparison only: every order of steps is a story of its own. */
+  /** Skips states that were already visited. Turn it off only to test the pruning. */
   readonly prune: boolean;
 }
 
-/** A broken property and the steps that lead there. */
+/** A violation and the path that leads to it. */
 export interface ExploredViolation extends FoundViolation {
   readonly path: readonly Action[];
 }
 
-/** How far an exploration has come. */
+/** The progress of an exploration. */
 export interface Exploring {
-  /** Steps taken, those that led to a known state included. */
+  /** Number of steps taken, including those that led to a visited state. */
   readonly transitions: number;
-  /** Different states seen, the first included. */
+  /** Number of distinct states, including the initial one. */
   readonly states: number;
-  /** Longest story looked at. */
+  /** Length of the longest path. */
   readonly depth: number;
-  /** States still to be followed. */
+  /** Number of states that are still to be expanded. */
   readonly frontier: number;
-  /** States in which nothing more can happen within the bounds. */
+  /** Number of states from which the bounds allow no step. */
   readonly ends: number;
-  /** States not followed further because a story is as long, or as many messages are on their way, as the bounds allow. */
+  /**
+   * Number of states that were not expanded because of the depth bound, and of the message bound.
+   */
   readonly cutByDepth: number;
   readonly cutByMessages: number;
-  /** The first of each property, in the order in which they were found. */
+  /** The first violation of each property, in the order found. */
   readonly violations: readonly ExploredViolation[];
-  /** Steps executed again to come back to a state. */
+  /** Number of steps that were executed again to return to a state. */
   readonly replayed: number;
 }
 
-/** `covered`: every state within the bounds was visited. */
+/**
+ * `covered` means that every state within the bounds was visited, and `states` that the state limit
+ * was reached.
+ */
 export type ExploreEnd = 'covered' | 'violated' | 'states';
 
-/** Steps between two reports of progress. */
+/** Maximum number of steps between progress reports. */
 const REPORT_EVERY = 2_048;
 const REPORT_EVERY_MS = 200;
-/** The host's own: a simulation that goes on refuses it. */
+/** Captured early, because a running simulation rejects calls to the host's clock. */
 const hostNowMs = performance.now.bind(performance);
 
 /**
- * Visits every state that a small cluster can reach within the bounds, and stops at one that breaks a property. Yields how
- * far it has come every few thousand steps; the caller may leave at any of these points. Breadth first finds a shortest
- * story; depth first needs less memory.
+ * Visits every state that a small cluster can reach within the bounds, until one violates a
+ * property. It yields its progress every few thousand steps, and the caller may stop at any yield.
+ * Breadth-first search finds a shortest counterexample, and depth-first search uses less memory.
  *
- * States that follow each other are neighbours, so that one cluster goes from one to the next ({@link Trail}).
+ * Consecutive states share most of their path, so one cluster is reused for all of them (see
+ * {@link TransitionCache}).
  */
 export function* explore(
   exploration: Exploration,
@@ -67,7 +79,7 @@ export function* explore(
     return yield* progressOf(new Search(exploration, options, false));
   } catch (error) {
     if (!(error instanceof Diverged)) throw error;
-    // What was looked up cannot be trusted.
+    // A cached transition was wrong, so start again without the cache.
     return yield* progressOf(new Search(exploration, options, true));
   }
 }
@@ -92,10 +104,13 @@ class Search {
   readonly #options: ExploreOptions;
   readonly #seen = new KeySet();
   readonly #violations: ExploredViolation[] = [];
-  /** Every state that was entered, by its number: the state before it, and the step from there. */
+  /** For each state by index, its parent state and the step from that parent. */
   readonly #parents: number[] = [];
   readonly #steps: Action[] = [];
-  /** States to follow: their numbers, and the steps they allow. A queue, or a stack. */
+  /**
+   * The states to expand, with their enabled steps. It is a queue for breadth-first search and a
+   * stack for depth-first search.
+   */
   readonly #frontier: { readonly state: number; readonly enabled: readonly Action[] }[] = [];
   #head = 0;
   readonly #trail: Trail;
@@ -107,7 +122,7 @@ class Search {
   #reportAt = REPORT_EVERY;
   #reportAtMs = hostNowMs() + REPORT_EVERY_MS;
 
-  /** `executes`: every step, also those whose outcome is known. */
+  /** If `bypassCache` is set, every step is executed even if its result is cached. */
   constructor(exploration: Exploration, options: ExploreOptions, executes: boolean) {
     this.#exploration = exploration;
     this.#options = options;
@@ -138,7 +153,9 @@ class Search {
     return this.#frontier.length - this.#head;
   }
 
-  /** After so many transitions, or so much real time: whoever waits may want to stop. */
+  /**
+   * Reports are due by step count or by wall-clock time, so that the caller can stop a slow search.
+   */
   reportDue(): boolean {
     const nowMs = hostNowMs();
     if (this.#transitions < this.#reportAt && nowMs < this.#reportAtMs) return false;
@@ -147,7 +164,7 @@ class Search {
     return true;
   }
 
-  /** Nothing goes on until the next step: the host has its own time again. */
+  /** Restores the host's globals until the next step. */
   rest(): void {
     this.#trail.rest();
   }
@@ -166,7 +183,9 @@ class Search {
     };
   }
 
-  /** Takes every step of the next state (breadth first), or one step of the latest (depth first). */
+  /**
+   * Takes every step of the oldest state (breadth-first), or one step of the newest (depth-first).
+   */
   expandNext(): void {
     if (this.#options.order === 'breadth-first') {
       const { state, enabled } = this.#frontier[this.#head]!;
@@ -191,7 +210,7 @@ class Search {
     this.#head = 0;
   }
 
-  /** `path`: the steps to the state. */
+  /** `path` is the path to `state`. */
   #follow(state: number, path: Action[], step: Action): void {
     this.#transitions += 1;
     path.push(step);

@@ -10,29 +10,34 @@ import { HeldMessages, type SentMessage } from './held-messages.ts';
 import { WorldSnapshots, type WorldSnapshot } from './snapshot/world-snapshots.ts';
 import { learnedFrom, monitorMemoryOf } from './state-space.ts';
 
-/** Virtual time from one step to the next: far below any timeout, far above a sync. */
+/**
+ * Simulated time between steps. It is far shorter than any timeout and far longer than an fsync.
+ */
 export const STEP_US = 20;
-/** How long a sync takes. */
+/** The duration of an fsync. */
 export const SYNC_US = 1;
 
-/** What a step broke. */
+/** A property that a step violated. */
 export interface FoundViolation {
   readonly property: string;
   readonly sentence: string;
 }
 
-/** What a step led to beyond the node that took it. */
+/** The effects of a step outside the node that took it. */
 export interface StepEffect {
-  /** What servers could learn from the monitor when it began. */
+  /** The value that servers could read from the monitor when the step began. */
   readonly learned: number;
   readonly sent: SentMessage[];
-  /** The clients whose operations ended, in that order. */
+  /** The clients whose operations completed, in order. */
   readonly answered: number[];
-  /** Somebody read a wall clock, so that all this may be different at another time; never, where a protocol tells its states. */
+  /**
+   * True if a node read its wall clock, so the effects may depend on the time. It is never set if
+   * the protocol exposes its states.
+   */
   isTimed: boolean;
 }
 
-/** A state to come back to. */
+/** A snapshot of a cluster. */
 export interface SavedCluster {
   readonly world: WorldSnapshot;
   readonly sent: number;
@@ -43,21 +48,21 @@ export interface SavedCluster {
 const STEP_LABEL = 'explored step';
 
 /**
- * One cluster at the end of one story: the world that `run` would build, whose messages, timers, syncs and crashes come when
- * the explorer says so.
+ * The same world that `run` builds, except that the explorer triggers every delivery, timer, fsync
+ * and crash.
  */
 export class ExploredCluster {
-  /** Of the start, and of each step. */
+  /** The effects of startup, followed by those of each step. */
   readonly effects: StepEffect[] = [];
   readonly world: World;
   readonly #exploration: Exploration;
   readonly #messages: HeldMessages;
-  /** By client: operations begun so far. */
+  /** The number of operations that each client has started. */
   readonly #begun: number[];
   readonly #stalls: (DiskTrouble | null)[] = [];
-  /** Steps planned so far. */
+  /** The number of steps scheduled so far. */
   #steps = 0;
-  /** By node: something has happened to it in the latest step. */
+  /** For each node, whether the latest step may have changed it. */
   readonly #touched: boolean[];
   readonly #snapshots: WorldSnapshots | null;
 
@@ -88,7 +93,9 @@ export class ExploredCluster {
     this.#run();
   }
 
-  /** Time stamps order what different nodes do, however short the story. */
+  /**
+   * Detects wall-clock reads, because timestamps make the order of steps on different nodes matter.
+   */
   #watchWallClocks(): void {
     for (const { clock } of this.world.simulation.hosts) {
       const read = clock.wallUs.bind(clock);
@@ -99,7 +106,6 @@ export class ExploredCluster {
     }
   }
 
-  /** Takes one more step. */
   apply(step: Action): void {
     this.#plan(step);
     this.#run();
@@ -113,7 +119,7 @@ export class ExploredCluster {
     return { world, sent, begun: [...this.#begun], stalls: [...this.#stalls] };
   }
 
-  /** Goes back to what was saved of this cluster after so many steps; false: that is not possible any more. */
+  /** Restores a snapshot that was taken after `steps` steps. Returns false if it has expired. */
   restore({ world, sent, begun, stalls }: SavedCluster, steps: number): boolean {
     if (this.#snapshots?.restore(world) !== true) return false;
     while (this.#messages.sent.length > sent) this.#messages.sent.pop();
@@ -126,7 +132,7 @@ export class ExploredCluster {
     return true;
   }
 
-  /** Gives the host its own time and chance back, until the next step. */
+  /** Restores the host's clock and random functions until the next step. */
   rest(): void {
     this.world.simulation.guard.takeDown();
   }
@@ -144,24 +150,23 @@ export class ExploredCluster {
     this.#snapshots?.markChanged(node);
   }
 
-  /** All messages of the story, in the order of sending. */
+  /** All messages on the path, in the order of sending. */
   get sent(): readonly SentMessage[] {
     return this.#messages.sent;
   }
 
-  /** Whether the latest step may have changed the node. */
   touched(node: number): boolean {
     return this.#touched[node]!;
   }
 
-  /** Whether nothing happens within the longest story unless the explorer says so. */
+  /** True if no event would fire on its own before the longest allowed path ends. */
   get isQuiet(): boolean {
     return (
       this.world.simulation.queue.nextTimeUs() > (this.#exploration.bounds.depth + 2) * STEP_US
     );
   }
 
-  /** A broken property, invariants before what clients saw. */
+  /** Returns a violation, checking the invariants and exceptions before the client history. */
   violation(): FoundViolation | null {
     const [violation] = this.world.violations;
     if (violation !== undefined)
@@ -179,7 +184,7 @@ export class ExploredCluster {
     const { scenario } = this.#exploration;
     const model = modelOf(scenario.protocol);
     if (model === null) return null;
-    // A data type of people's own may be judged by code that never was simulated.
+    // A user-defined model is not simulated code, so it may need the host's globals.
     this.rest();
     const question = { model, levels: askedLevels(scenario), quietAfter: null };
     for (const [property, judged] of judgeLevels(this.world.history.build(), question))
@@ -187,7 +192,7 @@ export class ExploredCluster {
     return null;
   }
 
-  /** The hash of all that has happened, as a run has it. */
+  /** The trace hash, computed as in an ordinary run. */
   get traceHash(): string {
     return this.world.simulation.trace.hash();
   }
@@ -211,7 +216,7 @@ export class ExploredCluster {
   #run(): void {
     const { simulation } = this.world;
     simulation.run({ untilUs: (this.#steps + 1) * STEP_US - 1 });
-    // Events that no story comes to would be saved and written back at every step.
+    // Drop events that no path reaches, because every snapshot would have to copy them.
     if (this.#snapshots !== null && this.isQuiet) simulation.queue.replaceBy([], 0, 0);
   }
 

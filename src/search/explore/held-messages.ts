@@ -5,13 +5,13 @@ import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { Lanes } from './mix.ts';
 import type { StateHasher } from './state-hasher.ts';
 
-/** A message that was sent. Nothing of it changes. */
+/** An immutable record of a sent message. */
 export class SentMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly call: number;
   readonly message: Message;
-  /** Null: nobody has asked for it yet. */
+  /** Computed on first use. */
   #content: Lanes | null = null;
   #decisive: Lanes | null = null;
 
@@ -22,12 +22,12 @@ export class SentMessage {
     this.message = message;
   }
 
-  /** The hash of what it says, from whom and to whom. */
+  /** Returns a hash of the contents, the sender and the receiver. */
   contentFor(hasher: StateHasher): Lanes {
     return (this.#content ??= this.#hash(hasher));
   }
 
-  /** The same, with all that may decide what its receiver does. */
+  /** Like {@link contentFor}, but covers every field that can affect the receiver. */
   decisiveFor(hasher: StateHasher): Lanes {
     return (this.#decisive ??= this.#hash(hasher));
   }
@@ -37,11 +37,11 @@ export class SentMessage {
   }
 }
 
-/** A network that delivers nothing by itself: every message waits until it is told to arrive. */
+/** A transport that holds every message until the explorer delivers it. */
 export class HeldMessages implements Transport {
-  /** All of the story, in the order of sending. */
+  /** All messages on the path, in the order of sending. */
   readonly sent: SentMessage[] = [];
-  /** Those of the latest step. */
+  /** The messages sent in the latest step. */
   latest: SentMessage[];
   readonly #simulation: Simulation;
 
@@ -68,7 +68,7 @@ export class HeldMessages implements Transport {
     this.latest.push(sent);
   }
 
-  /** Lets the how-many-th message arrive now, from 0. */
+  /** Delivers the message with this zero-based sequence number now. */
   deliver(sequence: number): void {
     const simulation = this.#simulation;
     const { from, to, call, message } = this.sent[sequence]!;

@@ -1,15 +1,15 @@
 const FIRST_PLACES = 1 << 12;
 
 /**
- * A set of hashes of 53 bits, with open addressing. A `Set` makes an object of each such number, which every collection of garbage
- * has to visit, and holds no more than 2^24.
+ * A set of 53-bit hashes, with open addressing. A `Set` would box each number, which slows down
+ * garbage collection, and holds at most 2^24 entries.
  */
 export class KeySet {
   size = 0;
-  /** Each key plus one; 0: free. Never more than half are taken. */
+  /** Each slot holds a key plus one, or 0 if it is free. At most half of the slots are used. */
   #places = new Float64Array(FIRST_PLACES);
 
-  /** False: it was there. */
+  /** Returns false if the key was already present. */
   add(key: number): boolean {
     if (!put(this.#places, key + 1)) return false;
     this.size += 1;

@@ -2,30 +2,32 @@ import type { StepEffect } from './explored-cluster.ts';
 import type { SeenNode } from './look.ts';
 import { mixWord, type Lanes } from './mix.ts';
 
-/** What a step led to when it was executed, with the hash of what decided that. */
+/** The result of an executed step, with the hash of everything that determined it. */
 export interface KnownStep extends Lanes {
   readonly effect: StepEffect;
-  /** The node that took it, thereafter. */
+  /** The state of the acting node after the step. */
   readonly actor: SeenNode;
   readonly monitor: Lanes;
   readonly learned: number;
 }
 
-/** A small integer, which a map finds faster than a long one. Of two steps in one place the later one is kept. */
+/** Small integers are faster as Map keys. If two steps collide, the later one is kept. */
 const placeOf = ({ a }: Lanes): number => a >> 1;
 
-/** So many are kept at least: those asked for last. */
+/**
+ * The size of each of the cache's two generations. At least this many recently used steps are kept.
+ */
 const KEPT = 250_000;
 
 /**
- * What steps led to, by what decided it: the same message, timer or crash makes the same of a node that was given the same, under
- * invariants that remember the same, whatever the other nodes did meanwhile.
+ * Caches the results of steps by their cause. The same input has the same effect on a node with the
+ * same input history and monitor state, whatever the other nodes did.
  */
 export class KnownSteps {
   #young = new Map<number, KnownStep>();
   #old: ReadonlyMap<number, KnownStep> = new Map();
 
-  /** `steps`: the how-many-th step of its story it is, and so at what time. */
+  /** `steps` is the step's position in its path, which determines its time. */
   find(cause: Lanes, steps: number): KnownStep | null {
     const known = this.#find(cause);
     return known?.effect.isTimed === true ? this.#find(mixWord(cause, steps)) : known;

@@ -6,34 +6,38 @@ import type { ExploredCluster } from './explored-cluster.ts';
 import { keyOf, type Lanes } from './mix.ts';
 import { learnedFrom, type StateSpace } from './state-space.ts';
 
-/** What is seen of a node: what it could do next, and what its protocol tells of it. */
+/**
+ * An observation of a node: the steps that it can take, and the state that its protocol exposes.
+ */
 export interface SeenNode {
   readonly isUp: boolean;
-  /** Some task of it waits for time or a reply. */
+  /** True if one of its tasks is waiting for a timer or a reply. */
   readonly waits: boolean;
-  /** Those that are set, by their place in the exploration's list. */
+  /** The armed timers, as indexes into `Exploration.timers`. */
   readonly timers: readonly number[];
   readonly isSyncing: boolean;
-  /** Of a client: it has nothing to do. */
+  /** True for a client with no operation in progress. */
   readonly isIdle: boolean;
-  /** What its protocol tells of it; null: only what it was given tells what it is. */
+  /**
+   * Hashes of the state that its protocol exposes, or null if the node is identified by its inputs.
+   */
   readonly told: ToldServer | null;
 }
 
-/** What is seen of a cluster between two steps. */
+/** An observation of a cluster between two steps. */
 export interface Seen {
   readonly nodes: readonly SeenNode[];
-  /** The hash of what the invariants remember; of nothing, where nobody tells that. */
+  /** A hash of the invariant monitor's state, or a constant if that state is not available. */
   readonly monitor: Lanes;
-  /** What servers can learn from the monitor now. */
+  /** The value that servers can currently read from the monitor. */
   readonly learned: number;
 }
 
 const NOTHING: Lanes = { a: 0, b: 0 };
 
 /**
- * Looks at a cluster in this state. `before`: what was seen before its latest step, so that only those are looked at whom the
- * step touched; null: nobody looked. `looksUp`: steps from here on may be looked up.
+ * Observes a cluster. If `before` holds the previous observation, only the nodes that the latest
+ * step touched are observed again. `usesCache` is true if later steps may come from the cache.
  */
 export function lookAt(
   cluster: ExploredCluster,
@@ -44,7 +48,7 @@ export function lookAt(
 ): Seen {
   const { simulation, monitor } = cluster.world;
   const { states } = space.scenario.protocol;
-  // Who tells nothing may have doors to other nodes.
+  // If a protocol declares nothing about its state, one node's step may change other nodes.
   const known = states === undefined && !space.learns ? null : before;
   const nodes = simulation.hosts.map((host) =>
     known === null || cluster.touched(host.id)
@@ -68,7 +72,7 @@ function seenNode(
   const isServer = id < space.servers;
   const waits = tasks.waiting;
   const { states } = space.scenario.protocol;
-  // A suspended task tells nobody where it stands.
+  // A suspended task has state that cannot be inspected.
   const isTold = states !== undefined && space.isTold && isServer && !waits;
   return {
     isUp: status === 'up',

@@ -1,4 +1,4 @@
-/** Two independent 32-bit hashes: what is hashed in both lanes has 53 bits in a number. */
+/** Two independent 32-bit hashes, which {@link toKey} combines into a 53-bit number. */
 export interface Lanes {
   readonly a: number;
   readonly b: number;
@@ -24,7 +24,7 @@ export function mixLanes(hash: Lanes, word: Lanes): Lanes {
   return { a: mixA(hash.a, word.a), b: mixB(hash.b, word.b) };
 }
 
-/** What an item adds to the sums of its bag: equal bags have equal sums, in whatever order. */
+/** Mixes an item before it is added to a sum, which hashes a multiset independently of order. */
 export function bagWordA(a: number): number {
   return mixA(0x1b873593, a);
 }
@@ -33,7 +33,7 @@ export function bagWordB(b: number): number {
   return mixB(0x38495ab5, b);
 }
 
-/** Both lanes in the 53 bits that a number holds exactly. */
+/** Combines both hashes into the 53 bits that a number holds exactly. */
 export function keyOf({ a, b }: Lanes): number {
   return (a >>> 0) * 0x20_0000 + (b >>> 11);
 }

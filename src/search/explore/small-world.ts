@@ -15,13 +15,13 @@ import { StateHasher } from './state-hasher.ts';
 import type { Exploration } from './exploration.ts';
 import { SYNC_US } from './explored-cluster.ts';
 
-/** Longer than any explored story, shorter than any message left on its way. */
+/** Longer than any explored path, and shorter than the latency of an undelivered message. */
 const DURATION = '1s';
 const NEVER = '1m';
 
 /**
- * A scenario made small: its protocol, configuration and bug on the nodes of `topology`, without time, chance or faults of its
- * own. What the explorer finds is written on top of this document.
+ * Reduces a scenario to its protocol, configuration and bug on `topology`, without timing,
+ * randomness or faults. A counterexample is written by adding steps to this document.
  */
 function smallDocument(
   document: ScenarioDocument,
@@ -53,15 +53,16 @@ function smallDocument(
   };
 }
 
-/** A scenario as something to explore, and the small document it stands for. */
+/** An exploration and the reduced scenario that it runs. */
 export interface SmallWorld {
   readonly subject: Subject;
   readonly exploration: Exploration;
 }
 
 /**
- * The operations are those that the scenario's script asks for, or else those that its workload would draw first.
- * @throws ScenarioError when the scenario's configuration does not fit so few servers.
+ * Builds the exploration of a scenario. The operations come from its script, or else are the first
+ * ones that its workload generates.
+ * @throws ScenarioError if the configuration needs more servers.
  */
 export function smallWorld(
   subject: Subject,
@@ -93,7 +94,7 @@ export function smallWorld(
   };
 }
 
-/** Nodes that ask by themselves are a whole: nobody but they knows whom they need. */
+/** Self-driving nodes keep their topology, because it is unknown which nodes they depend on. */
 function smallTopology(
   { document, protocols }: Subject,
   { requests }: Bounds,

@@ -12,9 +12,9 @@ interface FieldName extends Lanes {
   readonly isTime: boolean;
 }
 
-/** Some fields of a class. */
+/** A group of a class's fields, and the function that reads them. */
 interface HashedFields {
-  /** The hashes of their names; null: the field is left out. */
+  /** The hashes of the field names. Null marks a field that is ignored. */
   readonly names: readonly (FieldName | null)[];
   readonly read: Read;
 }
@@ -29,43 +29,54 @@ function innerOf(value: object): unknown {
 }
 
 /**
- * How much a hash tells.
- * - `state`: no times (fields named `...Us`), for an exploration knows no durations. Maps and sets count as bags.
- * - `decisive`: also whether there is a time, and whether it is finite; within a short story no more matters.
- * - `whole`: times as they are, the order of maps and sets, and the private fields of classes without an {@link INNER_STATE}.
+ * How much a hash covers.
+ * - `state` ignores times (fields named `...Us`), because an exploration has no durations. Maps and
+ *   sets are unordered.
+ * - `decisive` adds whether a time is set and whether it is finite, which is all that matters
+ *   within a short path.
+ * - `whole` adds exact times, the order of maps and sets, and the private fields of classes without
+ *   an {@link INNER_STATE}.
  */
 export type Detail = 'state' | 'decisive' | 'whole';
 
 /**
- * Hashes states: plain data, and objects by their fields and what they tell as {@link INNER_STATE}. Left out are functions
- * and the ignored fields.
+ * Hashes plain data, and objects by their fields and their {@link INNER_STATE}. Functions and
+ * ignored fields are skipped.
  */
 export class StateHasher {
-  /** It has met an object that may keep more than it shows. */
+  /** True once it has hashed an object of an uninstrumented class, which may have hidden state. */
   hasMetUnknown = false;
   readonly #ignored: ReadonlySet<string>;
   readonly #constants: readonly string[];
   /** The hashes of objects that never change. */
   readonly #known = new WeakMap<object, Lanes>();
   readonly #detail: Detail;
-  /** With `whole`: the objects of classes that were hashed for the present value, to many of which several ways lead. */
+  /**
+   * In `whole` mode, the class instances already hashed for the current value. Many are reachable
+   * by several references.
+   */
   #met: object[] = [];
-  /** Their hashes, two lanes each. */
+  /** The hashes of those instances, two numbers each. */
   readonly #ofMet: number[] = [];
   readonly #strings = new Map<string, Lanes>();
   readonly #names = new Map<string, FieldName | null>();
-  /** By prototype; null: objects without a class, and of classes that tell nothing. */
+  /** Field accessors by prototype. Null marks plain objects and uninstrumented classes. */
   readonly #classes = new Map<object | null, HashedClass | null>();
-  /** Those whose contents are being hashed, the outermost first: never many. */
+  /** The stack of objects being hashed, for cycle detection. It is always short. */
   readonly #open: object[] = [];
-  /** Where the fields of those are laid out, and how far it is used. */
+  /**
+   * A scratch buffer for the field values of the objects on that stack. `#used` is its current
+   * length.
+   */
   readonly #desk: unknown[] = new Array<unknown>(1_024).fill(undefined);
   #used = 0;
-  /** The hash of what was hashed last: an object for each would take longer than the hashing. */
+  /** The latest hash. Returning an object for each value would cost more than the hashing. */
   #a = 0;
   #b = 0;
 
-  /** `constants`: as the protocol names them. */
+  /**
+   * `constants` are the field names that identify immutable objects, as the protocol declares them.
+   */
   constructor(
     ignored: readonly string[],
     constants: readonly string[] = [],
@@ -125,7 +136,7 @@ export class StateHasher {
   }
 
   #hashObject(value: object): void {
-    // Many are empty.
+    // A fast path, because many collections are empty.
     if (Array.isArray(value) && value.length === 0) {
       this.#take(EMPTY_SEQUENCE);
       return;
@@ -134,7 +145,7 @@ export class StateHasher {
       this.#take(EMPTY_BAG);
       return;
     }
-    // Two objects that know each other are a circle: the second meeting adds nothing.
+    // A cyclic reference adds nothing to the hash.
     const open = this.#open;
     for (let at = open.length - 1; at >= 0; at -= 1)
       if (open[at] === value) {
@@ -165,7 +176,7 @@ export class StateHasher {
   }
 
   #hashShared(value: object, told: HashedClass): void {
-    // They are few: a map would take longer to grow than a list to search.
+    // There are few instances, so a linear search is faster than a Map.
     const met = this.#met.indexOf(value);
     if (met >= 0) {
       this.#a = this.#ofMet[2 * met]!;
@@ -186,11 +197,11 @@ export class StateHasher {
     } else this.#take(known);
   }
 
-  /** Null: nobody knows the fields of such objects before looking at them. */
+  /** Returns null if the fields are not known in advance. */
   #classOf(prototype: object | null): HashedClass | null {
     if (prototype === null || prototype === Object.prototype) return null;
     const hasInnerState = INNER_STATE in prototype;
-    // Where a class tells what matters of its private fields, they are not looked at.
+    // If a class exposes its state as `INNER_STATE`, its private fields are skipped.
     const showsPrivate = this.#detail === 'whole' && !hasInnerState;
     const ofField = (name: string): FieldName | null =>
       name.startsWith('#') && !showsPrivate ? null : this.#ofName(name);
@@ -238,7 +249,7 @@ export class StateHasher {
   #hashNamed(value: Fields, inner: unknown): void {
     let a = 0;
     let b = 0;
-    // The one way to walk fields without building a list of their names.
+    // `for...in` allocates no array of keys.
     for (const name in value) {
       const lanes = this.#ofName(name);
       if (lanes === null) continue;
@@ -283,7 +294,7 @@ export class StateHasher {
   #hashSequence(items: readonly unknown[]): void {
     let a = EMPTY_SEQUENCE.a ^ items.length;
     let b = EMPTY_SEQUENCE.b ^ items.length;
-    // By index: arrays may have holes.
+    // Iterate by index, because arrays may have holes.
     for (let index = 0; index < items.length; index += 1) {
       this.#hash(items[index]);
       a = mixA(a, this.#a);
@@ -293,7 +304,7 @@ export class StateHasher {
     this.#b = b;
   }
 
-  /** Null: the field is left out. */
+  /** Returns null if the field is ignored. */
   #ofName(name: string): FieldName | null {
     let lanes = this.#names.get(name);
     if (lanes === undefined) {
@@ -327,7 +338,7 @@ const NULL: Lanes = { a: 0x4e554c4c, b: 0x6e756c6c };
 const TRUE: Lanes = { a: 0x74727565, b: 0x65757274 };
 const FALSE: Lanes = { a: 0x66616c73, b: 0x736c6166 };
 
-/** Whether it is a plain object with a field of one of these names. */
+/** Returns true for a plain object that has a field with one of these names. */
 export function isConstant(object: object, names: readonly string[]): boolean {
   for (let index = 0; index < names.length; index += 1)
     if (names[index]! in object) return Object.getPrototypeOf(object) === Object.prototype;

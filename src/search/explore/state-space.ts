@@ -4,30 +4,35 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { Causality } from './causality.ts';
 import type { Exploration } from './exploration.ts';
 
-/** Undefined: the protocol tells its states, or nobody knows all that its monitor remembers. */
+/**
+ * Returns undefined if the protocol exposes its states, or does not declare its monitor's state.
+ */
 export function monitorMemoryOf({ protocol }: Scenario): ProtocolDefinition['monitorMemory'] {
   return isShipped(protocol) && protocol.states === undefined ? protocol.monitorMemory : undefined;
 }
 
-/** What nodes can learn from the monitor now. */
+/** Returns the value that nodes can currently read from the monitor. */
 export function learnedFrom(monitor: unknown, { protocol }: Scenario): number {
   return monitor === null
     ? 0
     : ((protocol.states ?? protocol.monitorMemory)?.learned?.(monitor) ?? 0);
 }
 
-/** What all states of an exploration have in common. */
+/** The settings that all states of an exploration share. */
 export class StateSpace {
   readonly exploration: Exploration;
   readonly scenario: Scenario;
   readonly servers: number;
   readonly nodes: number;
   readonly causality: Causality;
-  /** States are what the protocol tells; else what nodes were given. */
+  /** True if states are identified by what the protocol exposes, and not by the nodes' inputs. */
   readonly isTold: boolean;
-  /** What a step leads to follows from what its node was given and has learned, and from what the monitor remembers. */
+  /**
+   * True if a step's effects depend only on its node's inputs, the values read from the monitor,
+   * and the monitor's state.
+   */
   readonly learns: boolean;
-  /** What is told of a server decides what it does next. */
+  /** True if a server's exposed state fully determines its next actions. */
   readonly isDecided: boolean;
 
   constructor(exploration: Exploration) {

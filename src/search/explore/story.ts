@@ -6,20 +6,24 @@ import type { Exploration } from './exploration.ts';
 import { ExploredCluster, STEP_US, SYNC_US } from './explored-cluster.ts';
 import type { SentMessage } from './held-messages.ts';
 
-/** What happens to one message in a story. */
+/** The deliveries of one message on a path. */
 interface Journey {
   readonly sequence: number;
   readonly message: SentMessage;
-  /** Among those of its type on its link, from 1: how a scenario file names it. */
+  /**
+   * Its one-based position among the messages of its type on its link, which is how a scenario file
+   * identifies it.
+   */
   readonly nth: number;
   readonly arrivesUs: number[];
-  /** It was lost, or has nothing more to come; otherwise it is on its way for ever. */
+  /** True if the path delivers or drops the message. Otherwise it stays in flight forever. */
   decided: boolean;
 }
 
 /**
- * A path as an ordinary scenario: every arrival, timeout, crash and request at its own virtual time. `run` comes to the
- * same states, because the explorer's steps are the very events of that run.
+ * Converts a path into an ordinary scenario, with an explicit time for every delivery, timeout,
+ * crash and request. `run` reaches the same states, because the explorer's steps are the events of
+ * that run.
  */
 export function storyDocument(
   small: ScenarioDocument,
@@ -45,9 +49,9 @@ class Teller {
   readonly #journeys = new Map<number, Journey>();
   readonly #faults: FaultEntry[] = [];
   readonly #script: StepEntry[] = [];
-  /** By client: operations told so far. */
+  /** The number of operations written for each client so far. */
   readonly #begun: number[];
-  /** By server: when its disk last stopped answering; null: it answers. */
+  /** For each server, the time at which its disk last stalled. */
   readonly #stalledUs = new Map<number, number>();
 
   constructor(exploration: Exploration, path: readonly Action[]) {
@@ -155,7 +159,7 @@ class Teller {
     };
   }
 
-  /** The crash that it ends is the latest of this server. */
+  /** Ends the server's most recent crash. */
   #tellRestart(server: string, until: string): void {
     const index = this.#faults.findLastIndex(
       ({ kind, target }) => target === server && (kind === 'kill' || kind === 'power-loss'),

@@ -7,29 +7,29 @@ import { lookAt, type Seen } from './look.ts';
 import { StateSpace } from './state-space.ts';
 import { Way } from './way.ts';
 
-/** Where a story has led. */
+/** The state at the end of a path. */
 export interface Reached {
   readonly state: ClusterState;
   readonly violation: FoundViolation | null;
 }
 
-/** A step that was looked up has led to something else when it was executed: a duration has decided it. */
+/** A cached step had a different effect when it was executed, because it depended on a duration. */
 export class Diverged extends Error {}
 
 /**
- * Leads from story to story. Steps whose outcome is known are not executed: a cluster is there for the others only. Where a protocol
- * does not say that its servers and invariants are all that decides, a cluster takes every step.
+ * Computes the state at the end of a path. It memoizes transitions and executes only the new ones.
+ * If the protocol does not declare all the state that determines a step, every step is executed.
  */
 export class Trail {
   readonly #space: StateSpace;
   readonly #way: Way;
-  /** Null: every step is executed. */
+  /** Null if every step is executed. */
   #known: KnownSteps | null;
   readonly #path: Action[] = [];
-  /** Where each part of the path has led, beginning with none of it. */
+  /** The state after each prefix of the path, starting with the empty one. */
   readonly #reached: Reached[] = [];
 
-  /** `executes`: every step, also those whose outcome is known. */
+  /** If `bypassCache` is set, every step is executed even if its result is cached. */
   constructor(exploration: Exploration, executes = false) {
     this.#space = new StateSpace(exploration);
     this.#way = new Way(exploration);
@@ -40,21 +40,21 @@ export class Trail {
     this.#arrive(cluster, state, null);
   }
 
-  /** Steps that were executed again. */
+  /** Number of steps that were executed again. */
   get replayed(): number {
     return this.#way.replayed;
   }
 
-  /** Leaves the host its time and chance until the next story. */
+  /** Restores the host's clock and random functions until the next path. */
   rest(): void {
     this.#way.rest();
   }
 
-  /** @throws Diverged */
+  /** @throws CacheMismatchError if a cached step turns out to be wrong. */
   after(path: readonly Action[]): Reached {
     let common = 0;
     while (common < this.#path.length && this.#path[common] === path[common]) common += 1;
-    // To set their lengths takes longer.
+    // Popping is faster than setting the length.
     while (this.#path.length > common) {
       this.#path.pop();
       this.#reached.pop();
@@ -96,16 +96,20 @@ export class Trail {
     known.add(cause, next.steps, { effect, actor: nodes[next.actor]!, monitor, learned });
   }
 
-  /** The cluster after the path, which is one step longer than what was reached. @throws Diverged */
+  /**
+   * Executes the path, whose last step has no known result yet.
+   * @throws CacheMismatchError if a cached step turns out to be wrong.
+   */
   #execute(): ExploredCluster {
     const path = this.#path;
-    // The steps before the last one name messages by their order: each is compared before the next is taken.
+    // Steps refer to messages by sequence number, so each step's effects must be verified before
+    // the next one runs.
     return this.#way.after(path, (steps, effect) => {
       if (steps < path.length && !this.#reached[steps]!.state.cameOf(effect)) throw new Diverged();
     });
   }
 
-  /** Takes the rest of the path in one go. */
+  /** Executes the rest of the path at once. */
   #executeAll(path: readonly Action[]): void {
     const cluster = this.#way.after(path);
     for (let length = this.#path.length + 1; length < path.length; length += 1)
@@ -121,17 +125,19 @@ export class Trail {
     return before.begins(step, effect.learned).ends(effect);
   }
 
-  /** The cluster is in this state now. `before`: what was seen before the latest step. */
+  /**
+   * Records that the cluster is now in `state`. `before` is the observation before the latest step.
+   */
   #arrive(cluster: ExploredCluster, state: ClusterState, before: Seen | null): Reached {
     const reached = { state, violation: cluster.violation() };
     state.seen = lookAt(cluster, state, this.#space, before, this.#known !== null);
     this.#reached.push(reached);
-    // What happens by itself at its own time would be missed.
+    // The cache would miss events that fire on their own, so stop using it.
     if (!cluster.isQuiet || this.#isHidden()) this.#known = null;
     return reached;
   }
 
-  /** Something that decides steps is in no hash. */
+  /** Returns true if some state that affects steps is not covered by any hash. */
   #isHidden(): boolean {
     const { scenario, decisive } = this.#space.exploration;
     return scenario.protocol.states === undefined && decisive.hasMetUnknown;

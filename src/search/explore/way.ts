@@ -3,27 +3,28 @@ import type { Action } from './action.ts';
 import type { Exploration } from './exploration.ts';
 import { ExploredCluster, type SavedCluster, type StepEffect } from './explored-cluster.ts';
 
-/** After so many stories it is looked whether there mostly was a way back. */
+/** The number of paths after which the use of snapshots is reviewed. */
 const TRIED = 64;
-/** So many of them may have needed another cluster: that takes as long as to go back several times. */
+/** Maximum number of rebuilt clusters per review. A rebuild costs as much as several restores. */
 const FEW = 10;
 
 /**
- * Leads one cluster from story to story. Stories that an exploration looks at one after another mostly begin alike: the cluster goes
- * back to the state in which they part, and on from there. Where it cannot go back, another one takes the whole story.
+ * Moves a cluster to the end of a path. It restores the snapshot at the longest prefix shared with
+ * the previous path, and replays the rest. Without a usable snapshot, it builds a new cluster and
+ * replays the whole path.
  */
 export class Way {
-  /** Steps that were executed again. */
+  /** Number of steps that were executed again. */
   replayed = 0;
   readonly #exploration: Exploration;
   #cluster: ExploredCluster;
-  /** The story so far. */
+  /** The current path. */
   #path: Action[] = [];
-  /** The states on the way, by the steps before them; null: there is no way back there. */
+  /** The snapshot after each prefix of the path, or null if none could be taken. */
   #saved: (SavedCluster | null)[] = [];
   #goesBack: boolean;
   #stories = 0;
-  /** How many of the latest stories needed another cluster. */
+  /** The number of clusters rebuilt since the last review. */
   #clusters = 0;
 
   constructor(exploration: Exploration) {
@@ -33,7 +34,10 @@ export class Way {
     this.#cluster = new ExploredCluster(exploration, [], this.#goesBack);
   }
 
-  /** The cluster at the end of this story, until another is asked for. `onStep` hears of steps on the way that are executed one by one. */
+  /**
+   * Returns the cluster at the end of `path`. It is valid until the next call. `onStep` is called
+   * for each step that is executed individually.
+   */
   after(
     path: readonly Action[],
     onStep?: (steps: number, effect: StepEffect) => void,
@@ -48,12 +52,12 @@ export class Way {
       this.#cluster.apply(path[length]!);
       onStep?.(length + 1, this.#cluster.effects.at(-1)!);
     }
-    // The last one is what was asked for.
+    // The last step is new, so it does not count as replayed.
     this.replayed += Math.max(0, path.length - first - 1);
     return this.#cluster;
   }
 
-  /** Leaves the host its time and chance until the next story. */
+  /** Restores the host's clock and random functions until the next path. */
   rest(): void {
     this.#cluster.rest();
   }
@@ -66,7 +70,6 @@ export class Way {
     this.#clusters = 0;
   }
 
-  /** How many steps the story has in common with the one before. */
   #partingFrom(path: readonly Action[]): number {
     let common = 0;
     while (common < this.#path.length && this.#path[common] === path[common]) common += 1;
@@ -83,7 +86,8 @@ export class Way {
     }
     this.#cluster.rest();
     this.#clusters += 1;
-    // In one go where nothing can be saved on the way: to begin a run takes as long as many steps.
+    // Without snapshots, run the whole path in one call, because starting a run costs as much as
+    // many steps.
     this.#path = this.#goesBack ? [] : [...path];
     this.#saved = [];
     this.#cluster = new ExploredCluster(this.#exploration, this.#path, this.#goesBack);

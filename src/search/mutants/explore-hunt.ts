@@ -4,19 +4,19 @@ import { explore, type ExploredViolation } from '../explore/explore.ts';
 import { ladder, smallSize, withSetup, type Rung } from '../explore/ladder.ts';
 import { smallWorld } from '../explore/small-world.ts';
 
-/** How an exhaustive search for a bug went. */
+/** The result of an exhaustive search for a bug. */
 export interface ExploredHunt {
   readonly violation: ExploredViolation | null;
-  /** Different states, all explorations together. */
+  /** Number of distinct states, summed over all stages. */
   readonly states: number;
   readonly steps: number;
-  /** Explorations in which every state within the bounds was visited. */
+  /** Number of stages that visited every state within their bounds. */
   readonly covered: number;
 }
 
 /**
- * Explores a small cluster within ever wider bounds until something breaks, at most `maxStates` states in each. There is no
- * chance in it: a second search would visit the same states.
+ * Explores a small cluster with increasing bounds until it finds a violation. Each stage visits at
+ * most `maxStates` states. The search is not random, so repeating it gives the same result.
  */
 export function exploreHunt(
   subject: Subject,

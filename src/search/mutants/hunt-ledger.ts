@@ -8,14 +8,15 @@ import type { HuntPart, HuntTask } from './hunt.ts';
 import { makeFolder } from '../campaign/make-folder.ts';
 
 interface Line {
-  /** Of the scenarios that were searched over. */
+  /** A hash of the scenarios that were searched. */
   readonly digest: string;
   readonly part: HuntPart;
 }
 
 /**
- * Finished searches, one a line. A comparison of strategies takes long: one that was stopped goes on where the file ends,
- * and a search over other scenarios or with another budget is a search of its own. Half a last line is skipped.
+ * Stores finished searches, one per line, so that a long comparison can be resumed. A result is
+ * reused only for the same scenarios and the same task, including its budget. A partial last line
+ * is skipped.
  */
 export class HuntLedger {
   readonly #path: string | null;
@@ -23,7 +24,7 @@ export class HuntLedger {
   readonly #parts = new Map<string, HuntPart>();
   #isTorn = false;
 
-  /** `path` null: nothing is kept. */
+  /** If `path` is null, nothing is stored. */
   constructor(path: string | null, subjects: readonly Subject[]) {
     this.#path = path;
     const documents = JSON.stringify(subjects.map(({ document }) => document));
@@ -35,11 +36,14 @@ export class HuntLedger {
     return this.#parts.get(JSON.stringify(task));
   }
 
-  /** Keeps a finished search. @throws an Error of node:fs when it cannot be written. */
+  /**
+   * Appends a finished search.
+   * @throws a node:fs error if the file cannot be written.
+   */
   add(part: HuntPart): void {
     if (this.#path === null) return;
     makeFolder(dirname(this.#path));
-    // A killed zoo may have left half a line.
+    // A killed process may have left a partial line.
     const begin = this.#isTorn ? '\n' : '';
     this.#isTorn = false;
     const line: Line = { digest: this.#digest, part };

@@ -21,47 +21,52 @@ import { withLastingRequire } from '../strategies/lasting-require.ts';
 export const HUNT_STRATEGIES = ['random', 'directed', 'pct', 'guided', 'exhaustive'] as const;
 export type HuntStrategy = (typeof HUNT_STRATEGIES)[number];
 
-/** States that each exploration of an exhaustive search may visit, for every seed of the budget. */
+/** Converts a budget in seeds into the state limit for each stage of an exhaustive search. */
 const STATES_PER_SEED = 25;
 
-/** One search for one bug, or (bug null) for false alarms of the correct code. */
+/**
+ * One search for a planted bug. If `bug` is null, it searches the correct code for false alarms.
+ */
 export interface HuntTask {
   readonly kind: 'hunt';
   readonly protocol: string;
   readonly bug: string | null;
   readonly repeat: number;
-  /** Seeds at most. */
+  /** Maximum number of seeds. */
   readonly budget: number;
   readonly strategy: HuntStrategy;
-  /** False: only what clients see may catch it. */
+  /** If false, only the client history is checked, and not the protocol's invariants. */
   readonly invariants: boolean;
-  /** False: the scenarios as they are, without drawn configurations. */
+  /** If false, the scenarios run as written, without random configurations. */
   readonly swarm: boolean;
-  /** Every strategy gets what the bug's entry asks for, as `directed` always does. */
+  /** If true, every strategy uses the bug's setup, as `directed` always does. */
   readonly setups: boolean;
 }
 
-/** How a hunt ended. */
+/** The result of one search. */
 export interface HuntPart {
   readonly task: HuntTask;
   readonly found: boolean;
-  /** What caught it first, and the whole signature. */
+  /** The property that detected the bug first. */
   readonly by: string | null;
   readonly signature: string | null;
   readonly seed: string | null;
-  /** Runs until it was found, the finding one included; otherwise all. Of an exhaustive search: states visited. */
+  /**
+   * Number of runs, up to and including the one that found the bug. For an exhaustive search, the
+   * number of states.
+   */
   readonly seeds: number;
   readonly events: number;
-  /** Processor time. */
+  /** CPU time. */
   readonly milliseconds: number;
-  /** Of the correct code: how many seeds raised an alarm, and the first of each signature. */
+  /** The number of seeds with a violation. `alarmSeeds` has the first seed for each signature. */
   readonly alarms: number;
   readonly alarmSeeds: Readonly<Record<string, string>>;
-  /** Runs that a thrown error ended; they count as runs. */
+  /** Messages of the runs that threw. Those runs count against the budget. */
   readonly errors: readonly string[];
-  /** Abstract states that a guided search saw. */
+  /** Number of abstract states that a guided search covered. */
   readonly coverage: number | null;
-  /** The search did not finish, and `errors` says why. */
+  /** True if the search did not finish. `errors` has the reason. */
   readonly isAborted?: true;
 }
 
@@ -71,7 +76,10 @@ export function makeAbortedHunt(task: HuntTask, reason: string): HuntPart {
   return { task, ...nothingFound, ...counts, errors: [reason], isAborted: true };
 }
 
-/** Searches until the bug is found or the budget is spent; the correct code is always run to the end of the budget. */
+/**
+ * Searches until the bug is found or the budget is spent. The correct code always uses the whole
+ * budget.
+ */
 export function* huntBug(task: HuntTask, subjects: readonly Subject[]): Generator<HuntPart, void> {
   if (task.strategy === 'exhaustive') {
     yield exhaustively(task, subjects);
@@ -135,7 +143,7 @@ export function* huntBug(task: HuntTask, subjects: readonly Subject[]): Generato
   };
 }
 
-/** The smallest of the protocol's scenarios is explored; what it visits does not depend on the repeat. */
+/** Explores the protocol's first scenario. The result is the same for every repeat. */
 function exhaustively(task: HuntTask, subjects: readonly Subject[]): HuntPart {
   const startMs = cpuTimeMs();
   const subject = subjects.find(({ document }) => document.protocol === task.protocol)!;
@@ -165,8 +173,8 @@ function exhaustively(task: HuntTask, subjects: readonly Subject[]): HuntPart {
 }
 
 /**
- * What the bug asks for, when the strategy is told of it; the correct code is run with the setups of all bugs in turn. Empty:
- * the scenario alone says what is drawn.
+ * Returns the bug's setup if the strategy uses setups. The correct code cycles through the setups
+ * of all bugs. An empty list means that the scenario alone determines the runs.
  */
 function setupsFor(
   { bug, protocol, strategy, setups }: HuntTask,
@@ -211,7 +219,7 @@ function tryOne(
   return { result, candidate };
 }
 
-/** What the correct code shows in the very same run, the bug has not caused. */
+/** A violation that the correct code also has in the same run was not caused by the bug. */
 function isFalseAlarm(
   task: HuntTask,
   subject: Subject,
@@ -224,7 +232,7 @@ function isFalseAlarm(
   return violationsOf(result).some((violation) => violation.signature === signature);
 }
 
-/** The document with this bug and nothing declared: whatever is violated counts. */
+/** Plants the bug and removes all expected violations, so that any violation counts. */
 function planted(document: ScenarioDocument, bug: string | null): ScenarioDocument {
   const rest = omit(withLastingRequire(document), 'bug', 'properties');
   return bug === null ? rest : { ...rest, bug };

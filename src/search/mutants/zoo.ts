@@ -1,3 +1,8 @@
+// Overview: Mutation testing of the checkers and search strategies: each protocol has planted bugs,
+// which a search must find, and its correct code must raise no false alarm. This file plans the
+// searches and summarizes them. `hunt.ts` runs one search, `explore-hunt.ts` runs an exhaustive
+// one, and `hunt-ledger.ts` stores results for resuming.
+
 import { runScenarioInTurns } from '../../scenario/run/run.ts';
 import { suggest } from '../../util/nearest.ts';
 import type { BugDefinition } from '../../protocols/kit/protocol.ts';
@@ -12,43 +17,46 @@ import { HuntLedger } from './hunt-ledger.ts';
 
 export interface ZooOptions {
   readonly protocols: Protocols;
-  /** Names of protocols; empty: all that have bugs. */
+  /** The protocols to test. If empty, all protocols with planted bugs are tested. */
   readonly names: readonly string[];
-  /** Ids of bugs; empty: all. */
+  /** The IDs of the bugs to search for. If empty, all bugs are used. */
   readonly bugs: readonly string[];
-  /** Scenarios that seeds are drawn over, and those that plant a bug themselves. */
+  /** The scenarios to search with, and the scripted scenarios that trigger a planted bug. */
   readonly subjects: readonly Subject[];
-  /** Seeds a search may spend. */
+  /** Maximum number of seeds per search. */
   readonly budget: number;
-  /** Searches for each bug, with other seeds; figures are their medians. */
+  /** Number of searches per bug, each with different seeds. Results are their medians. */
   readonly repeats: number;
   readonly strategies: readonly HuntStrategy[];
-  /** Also search with nothing but what clients see. */
+  /** Also runs a search that checks only the client history. */
   readonly blackBox: boolean;
   readonly swarm: boolean;
-  /** Every strategy searches where each bug's entry says that it can show. */
+  /** Gives every strategy the setup that each bug needs. */
   readonly setups?: boolean;
-  /** Worker threads; null: one a core. */
+  /** Number of workers, or null for one per core. */
   readonly workers: number | null;
-  /** Where finished searches are kept, and found again; null: nowhere. */
+  /** The file that stores finished searches for resuming, or null for none. */
   readonly stateFile?: string | null;
   readonly signal?: AbortSignal;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** How one strategy did against one bug. */
+/** The results of one strategy for one bug. */
 export interface HuntSummary {
   readonly strategy: HuntStrategy;
-  /** Searches that found it, of `repeats`. */
+  /** Number of searches, out of `repeats`, that found the bug. */
   readonly foundIn: number;
   readonly repeats: number;
-  /** The property that most searches met first. */
+  /** The property that detected the bug in the most searches. */
   readonly by: string | null;
-  /** Medians; a search that found nothing counts with all it spent. */
+  /**
+   * `seeds`, `events` and `milliseconds` are medians. An unsuccessful search counts with its whole
+   * budget.
+   */
   readonly seeds: number;
   readonly events: number;
   readonly milliseconds: number;
-  /** One run that shows it. */
+  /** A seed that triggers the bug. */
   readonly seed: string | null;
 }
 
@@ -58,7 +66,10 @@ export interface ZooBug {
   readonly definition: BugDefinition;
   readonly hunts: readonly HuntSummary[];
   readonly blackBox: HuntSummary | null;
-  /** The scenario made for it, and what it shows; null: there is none, or the zoo was interrupted before it. */
+  /**
+   * The bug's scripted scenario and the property that it violates. Null if there is none, or it was
+   * not run before an interrupt.
+   */
   readonly scripted: { readonly scenario: string; readonly by: string | null } | null;
 }
 
@@ -71,13 +82,13 @@ export interface ZooResult {
     readonly errors: readonly string[];
   };
   readonly interrupted: boolean;
-  /** Searches that exhausted the heap of a new worker. */
+  /** Number of searches that exhausted the heap of a new worker. */
   readonly abortedSearches: number;
   readonly replacedWorkers: number;
   readonly elapsedMs: number;
 }
 
-/** Searches for every planted bug, and runs the correct code over as many seeds. */
+/** Searches for every planted bug, and runs the correct code with the same number of seeds. */
 export async function runZoo(options: ZooOptions): Promise<ZooResult> {
   const startMs = performance.now();
   const targets = bugsAsked(options);
@@ -106,7 +117,7 @@ export async function runZoo(options: ZooOptions): Promise<ZooResult> {
       options.onProgress?.(parts.length, tasks.length);
     }
   };
-  // Also while one search takes long.
+  // Report progress even while one search takes a long time.
   const ticker = setInterval(() => {
     options.onProgress?.(parts.length, tasks.length);
   }, 1_000);
@@ -131,21 +142,24 @@ export async function runZoo(options: ZooOptions): Promise<ZooResult> {
 }
 
 /**
- * What seeds are drawn over: the protocol's scenarios tagged `campaign`, or else, as they are, those without a planted bug or
- * a declared violation. None: only the scenarios made for its bugs are run. @throws CampaignError when it was asked for.
+ * Selects the scenarios to search with: those without a planted bug or an expected violation,
+ * narrowed to the tag `campaign` if any has it. If there are none, only the bugs' scripted
+ * scenarios run.
+ * @throws CampaignError if there are none and the protocol was requested by name.
  */
 function basesOf(protocol: string, { subjects, names }: ZooOptions): Subject[] {
   const own = subjects.filter(
     ({ document: { protocol: name, bug, properties, tags = [] } }) =>
       name === protocol &&
       bug === undefined &&
-      // Those show that defaults raise no alarm; bugs are searched for where more is switched on.
+      // These scenarios only show that the defaults pass. Bugs need scenarios with more features
+      // enabled.
       !tags.includes('defaults') &&
       !Object.values(properties ?? {}).includes('violated'),
   );
   if (own.length === 0 && names.includes(protocol))
     throw new CampaignError(
-      `${protocol} has no scenario to search over: write one without a planted bug, and tag it "campaign"`,
+      `${protocol} has no scenario to search with: write one without a planted bug, and tag it "campaign"`,
     );
   const tagged = own.filter(isTagged);
   return tagged.length > 0 ? tagged : own;
@@ -164,7 +178,7 @@ function bugsAsked({ protocols, names, bugs }: ZooOptions): Target[] {
   for (const name of names)
     if (protocols[name] === undefined)
       throw new CampaignError(
-        `no protocol is called "${name}": ${suggest(name, Object.keys(protocols))}`,
+        `unknown protocol "${name}": ${suggest(name, Object.keys(protocols))}`,
       );
   const targets = Object.values(protocols)
     .filter(({ name }) => names.length === 0 || names.includes(name))
@@ -172,15 +186,15 @@ function bugsAsked({ protocols, names, bugs }: ZooOptions): Target[] {
   const known = targets.map(({ definition }) => definition.id);
   for (const id of bugs)
     if (!known.includes(id))
-      throw new CampaignError(`no planted bug is called "${id}": ${suggest(id, known)}`);
+      throw new CampaignError(`unknown planted bug "${id}": ${suggest(id, known)}`);
   return bugs.length === 0
     ? targets
     : targets.filter(({ definition }) => bugs.includes(definition.id));
 }
 
 /**
- * Repeats are the outer loop, so that an interrupted zoo has seen every bug about equally often. An exhaustive search has no
- * chance in it: once is enough.
+ * Repeats are the outer loop, so that an interrupted run has searched for every bug about equally
+ * often.
  */
 function plan(
   { strategies, repeats, blackBox, budget, swarm, setups }: ZooOptions,
@@ -219,7 +233,7 @@ function plan(
   return tasks;
 }
 
-/** An exhaustive search has no chance in it, and a directed one needs a direction. */
+/** An exhaustive search is not random, so it runs once. A directed search needs a setup. */
 function isAsked(
   strategy: HuntStrategy,
   repeat: number,
@@ -269,7 +283,7 @@ function summaryOf(strategy: HuntStrategy, parts: readonly HuntPart[]): HuntSumm
   };
 }
 
-/** Null also for what a signal left no time for. */
+/** Runs the bug's scripted scenario. Returns null if there is none or a signal arrived. */
 async function scriptedOf(
   target: Target,
   { subjects, signal }: ZooOptions,

@@ -11,7 +11,10 @@ import {
   type TaskContext,
 } from './tasks.ts';
 
-/** Performs a task to its end, however often the worker runs out of heap. Each run is reported exactly once. */
+/**
+ * Completes a task even if the worker repeatedly runs out of heap. Each run is reported exactly
+ * once.
+ */
 export async function performWithRecovery(
   worker: PoolWorker,
   context: TaskContext,
@@ -31,7 +34,8 @@ export async function performWithRecovery(
     // A worker retires only after a part, so this loop always advances.
     if (end !== 'retired') break;
   }
-  // The worker died in one of these seeds. Running them one by one shows whether that seed is to blame.
+  // The worker died in one of these seeds. Running them one by one shows which seed, if any, is the
+  // cause.
   for (const [offset, seed] of rest.seeds.entries())
     onPart(await performSeed(worker, context, rest.from + offset, seed));
 }
@@ -55,7 +59,7 @@ async function performSeed(
     const what =
       plan.strategy === 'guided'
         ? 'One seed, with the earlier seeds that the guided search repeats for it,'
-        : 'One seed alone';
+        : 'A single seed';
     const message = describeHeapExhaustion(what);
     addOutOfMemory(tally, { scenario: document.name, seed, name: 'out of memory', message });
   }
@@ -67,7 +71,10 @@ async function performHunt(worker: PoolWorker, task: HuntTask, onPart: OnPart): 
   onPart(part ?? makeAbortedHunt(task, describeHeapExhaustion('the search')));
 }
 
-/** Returns the only part of a task, or null if the task exhausts the heap of a new thread. Takes at most two attempts. */
+/**
+ * Returns the only part of a task, or null if the task exhausts the heap of a new thread. Takes at
+ * most two attempts.
+ */
 async function performAlone<Part>(worker: PoolWorker, task: Task): Promise<Part | null> {
   const parts: Part[] = [];
   const end = await worker.run(task, (part) => parts.push(part as Part));

@@ -3,11 +3,17 @@ import { getHeapStatistics } from 'node:v8';
 import { OUT_OF_HEAP_CODE } from '../../services/threads/isolated-worker.ts';
 
 const MB = 1 << 20;
-/** Shares of the room that was free after the first run. They differ so that a collection is not forced after every run. */
+/**
+ * Fractions of the heap space that was free after the first run. They differ so that a collection
+ * is not forced after every run.
+ */
 const COLLECT_AT = 0.6;
 const FULL_AT = 0.4;
 
-/** Returns how much long-lived memory a thread may use. V8's own figure includes the young generation, which cannot hold a leak. */
+/**
+ * Returns how much long-lived memory a thread may use. V8's own limit includes the young
+ * generation, which cannot hold a leak.
+ */
 function getHeapLimitBytes(): number {
   const flags = [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv].join(' ');
   const sizeMb = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1];
@@ -15,7 +21,7 @@ function getHeapLimitBytes(): number {
   return sizeMb === undefined ? limitBytes : Math.min(limitBytes, Number(sizeMb) * MB);
 }
 
-/** Says that `what` does not fit into the heap of a new worker, and how to fix that. */
+/** Returns the message that `what` exhausted the heap of a new worker, with the possible fixes. */
 export function describeHeapExhaustion(what: string): string {
   const limitMb = Math.round(getHeapLimitBytes() / MB);
   return (
@@ -29,19 +35,19 @@ export function isOutOfHeap(error: Error): boolean {
 }
 
 /**
- * Notices that this thread's heap is filling up, while there is still time to stop. Running out is worse: V8 collects
- * garbage for a long time first, and the main thread cannot survive it.
+ * Detects that this thread's heap is filling up, while there is still time to stop. Running out is
+ * worse: V8 first collects garbage for a long time, and the main thread cannot survive it.
  */
 export class HeapWatch {
   readonly #limitBytes = getHeapLimitBytes();
   #baselineBytes: number | null = null;
 
-  /** Cheap, but counts garbage too. Call it after each run. */
+  /** This check is cheap, but counts garbage too. Call it after each run. */
   isHigh(): boolean {
     return this.#measureGrowth() > COLLECT_AT;
   }
 
-  /** Whether the heap is still high after a full garbage collection. */
+  /** Returns true if heap use is still high after a full garbage collection. */
   async isNearlyFull(): Promise<boolean> {
     await collectGarbage();
     return this.#measureGrowth() > FULL_AT;

@@ -36,7 +36,10 @@ export function recordImportedFiles(): void {
     recordPath('content', new URL(url.message as string));
 }
 
-/** Records what the user's module imports and reads while it loads, such as a schema or a configuration file. */
+/**
+ * Records what the user's module imports and reads while it loads, such as a schema or a
+ * configuration file.
+ */
 export async function recordWhileLoading<T>(load: () => Promise<T>): Promise<T> {
   const restores = READERS.map(([owner, name, kind]) => {
     const original = Reflect.get(owner, name) as (...args: unknown[]) => unknown;

@@ -1,30 +1,33 @@
 import { resolve } from 'node:path';
 
-/** `queue.ts`, or `queue.ts:two-workers` for one scenario of several. */
+/** Matches `queue.ts`, or `queue.ts:two-workers` to select one of the module's scenarios. */
 export const CODE_WORD: RegExp = /^(.+\.[cm]?[jt]sx?)(?::(.+))?$/;
 
-/** A module of people's own: the protocols that it adds, and scenarios for them. */
+/** A user's module, with the protocols and scenarios that it defines. */
 export interface OwnModule {
-  /** Its whole path. */
+  /** The absolute path. */
   readonly file: string;
   readonly protocols: readonly string[];
-  /** Texts of scenario files, by the scenarios' names. */
+  /** The text of each scenario, by name. */
   readonly scenarios: ReadonlyMap<string, string>;
-  /** The same simulations with a bug planted, by the bugs' ids: run only when asked for. */
+  /**
+   * Variants of the scenarios with a planted bug, by bug ID. They run only when requested by name.
+   */
   readonly planted: ReadonlyMap<string, string>;
   /** The name of each exported simulation, by the name of its export. */
   readonly exports: ReadonlyMap<string, string>;
 }
 
-// Imported modules belong to the thread, and so do the protocols that they added. Every command asks for them, and few load any.
+// Modules and their protocols are loaded per thread. This registry is separate from the loader,
+// because every command reads it but few load a module.
 const loaded = new Map<string, OwnModule>();
 
-/** What this thread has loaded, for the threads that it starts. */
+/** Lists the modules that this thread has loaded, so that its workers can load them too. */
 export function ownFiles(): string[] {
   return [...loaded.keys()];
 }
 
-/** The module that a file is; undefined: it was not loaded. */
+/** Returns undefined if the file has not been loaded. */
 export function ownModule(file: string): OwnModule | undefined {
   return loaded.get(resolve(file));
 }
@@ -34,14 +37,14 @@ export function addOwnModule(own: OwnModule): void {
 }
 
 /**
- * Resolves the word after the colon in `file:word` to the name of a scenario or a planted bug. Names take precedence over exports, because
- * printed commands and stored runs use them.
+ * Resolves the part after the colon in `file:name` to a scenario or a planted bug. Scenario names
+ * take precedence over exports, because printed commands and stored runs use them.
  */
 export function resolveScenarioName(own: OwnModule, word: string): string | undefined {
   return own.scenarios.has(word) || own.planted.has(word) ? word : own.exports.get(word);
 }
 
-/** The message for a word that {@link resolveScenarioName} does not know. */
+/** Returns the error message for a name that {@link resolveScenarioName} cannot resolve. */
 export function describeUnknownScenario(own: OwnModule, file: string, word: string): string {
   const names = [...own.scenarios.keys(), ...own.planted.keys()];
   const aliases = [...own.exports.keys()].filter((name) => !names.includes(name));

@@ -11,7 +11,10 @@ export type WorkerReply =
   | { readonly isFull: true }
   | { readonly error: string };
 
-/** `retired`: the thread stopped before its heap ran out. `exhausted`: it ran out, and had run nothing before this task. */
+/**
+ * `retired` means that the thread stopped before its heap ran out. `exhausted` means that the heap
+ * ran out during the thread's first task, and `out-of-heap` during a later one.
+ */
 export type TaskEnd = 'done' | 'retired' | 'out-of-heap' | 'exhausted';
 
 interface Job {
@@ -23,7 +26,7 @@ interface Job {
 
 /** One worker of a pool. If its thread has ended, the next task starts a new one. */
 export class PoolWorker {
-  /** How many threads ended for lack of heap. */
+  /** Number of threads that ended because they were out of heap. */
   replaced = 0;
   readonly #workerData: object;
   #thread: WorkerLike | null = null;
@@ -67,7 +70,8 @@ export class PoolWorker {
     thread.on('error', (error: Error) => {
       cause ??= error;
     });
-    // By now all its messages have arrived and its own threads have ended, which stops their database servers.
+    // By now all its messages have arrived and its own threads have ended, which stops their
+    // database servers.
     thread.on('exit', (code: number) => {
       this.#onExit(cause ?? new Error(`a worker thread exited with code ${code} during a run`));
     });

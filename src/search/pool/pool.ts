@@ -1,3 +1,7 @@
+// Overview: The worker pool that runs a campaign's tasks. `tasks.ts` defines the tasks, `worker.ts`
+// is the worker's entry point, and `pool-worker.ts` controls one worker. Workers that fill their
+// heap are replaced without losing results (`heap-watch.ts`, `heap-recovery.ts`).
+
 import { availableParallelism } from 'node:os';
 
 import { PROTOCOLS } from '../../scenario/registry.ts';
@@ -16,25 +20,26 @@ import {
   type TaskContext,
 } from './tasks.ts';
 
-/** Performs tasks, several at once; `size` says how many. */
+/** Performs up to `size` tasks at once. */
 export interface Pool {
   readonly size: number;
-  /** How many workers were replaced because they ran out of heap, or were about to. */
+  /** Number of workers that were replaced because they ran out of heap, or were about to. */
   readonly replacedWorkers: number;
-  /** Resolves when the task is done; every part comes through `onPart` first. */
+  /** Resolves when the task is done, after passing each partial result to `onPart`. */
   perform(task: Task, onPart: OnPart): Promise<void>;
-  /** Ends at once; tasks under way are lost and their promises never settle. */
+  /** Stops immediately. Tasks in progress are lost, and their promises never settle. */
   close(): Promise<void>;
 }
 
-/** One worker a core, at most what was asked for. */
+/** Returns the requested number of workers, which defaults to one per core. */
 export function workerCount(asked: number | null): number {
   return Math.max(1, asked ?? availableParallelism());
 }
 
 /**
- * Worker threads, or this very thread: for one worker asked for as 0, for protocols that only this process knows, and
- * when the sources run untranslated (a worker would need the translator too). `hold` is for what holds this thread.
+ * Creates a pool of workers. Tasks run in this thread instead if `workers` is 0, if only this
+ * process knows the protocols, or if the sources are not built. `hold` wraps blocking work in this
+ * thread.
  */
 export function createPool(context: TaskContext, workers: number, hold: Hold = holdOn): Pool {
   const own = context.subjects.some(({ protocols }) => protocols !== PROTOCOLS);
@@ -44,7 +49,7 @@ export function createPool(context: TaskContext, workers: number, hold: Hold = h
     : new ThreadPool(context, workers);
 }
 
-/** Real time between two turns of the host's event loop: signals and timers get their chance. */
+/** Maximum time between yields to the event loop, so that signal handlers and timers can run. */
 const SLICE_MS = 50;
 
 class InlinePool implements Pool {

@@ -4,8 +4,9 @@ import { IsolatedWorker, type WorkerLike } from '../../services/threads/isolated
 import { ownFiles } from './loaded-modules.ts';
 
 /**
- * Starts a worker and passes it the user's modules as `workerData.modules`. The user's code can allocate anything, so it
- * runs in a child process. The bundled protocols use a plain thread, which starts faster.
+ * Starts a worker and passes it the user's modules as `workerData.modules`. The user's code can
+ * allocate anything, so it runs in a child process. The bundled protocols use a plain thread, which
+ * starts faster.
  */
 export function startWorker(url: URL, data: object = {}): WorkerLike {
   const workerData = { ...data, modules: ownFiles() };

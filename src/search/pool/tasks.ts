@@ -11,13 +11,13 @@ import { PairsSeen } from '../campaign/pairs-seen.ts';
 import { addError, addReport, addUndecided, emptyTally, type Tally } from '../campaign/tally.ts';
 import { HeapWatch } from './heap-watch.ts';
 
-/** A run of seeds: every scenario under each of them, in this order. */
+/** A batch of seeds. Every scenario runs with each seed, in order. */
 export interface SeedsTask {
   readonly kind: 'seeds';
   /** Position of the first seed in the campaign's list. */
   readonly from: number;
   readonly seeds: readonly string[];
-  /** Index of the only scenario to run. Default: all of them. */
+  /** Index of the only scenario to run. Defaults to all scenarios. */
   readonly subject?: number;
 }
 
@@ -25,13 +25,16 @@ export type Task = SeedsTask | HuntTask;
 
 export type OnPart = (part: unknown) => void;
 
-/** What comes next holds the thread, maybe for long. */
+/** Yielded before a step that may block the thread for a long time. */
 export const HOLDS = 'verdicts' satisfies NextStep;
 
-/** Seeds are added up for so long before their sum is handed on: what a killed campaign may lose. */
+/**
+ * Results are accumulated for this long before they are reported, so a killed campaign may lose
+ * this much work.
+ */
 const GATHER_MS = 100;
 
-/** The seeds at positions [from, to) are done, and add up to this. */
+/** The summed results of the seeds at positions [from, to). */
 export interface SeedsPart {
   readonly from: number;
   readonly to: number;
@@ -45,13 +48,13 @@ export function skipSeeds(task: SeedsTask, { to }: SeedsPart): SeedsTask {
   return { ...task, from: to, seeds: task.seeds.slice(to - task.from) };
 }
 
-/** What a worker knows before its first task. */
+/** The data that a worker receives before its first task. */
 export interface TaskContext {
   readonly subjects: readonly Subject[];
   readonly plan: RunPlan;
 }
 
-/** Performs tasks of one campaign; each part is handed on as soon as it is done. */
+/** Performs the tasks of one campaign, and yields each partial result when it is ready. */
 export class TaskPerformer {
   readonly heap: HeapWatch = new HeapWatch();
   readonly #context: TaskContext;
@@ -67,7 +70,10 @@ export class TaskPerformer {
     for (const file of this.#codeFiles) recordInput('content', file);
   }
 
-  /** What is done, part by part; in between {@link HOLDS} or undefined, for who has something else to do. */
+  /**
+   * Yields the partial results. In between it yields {@link BLOCKING_STEP} or undefined, so that
+   * the caller can do other work.
+   */
   *perform(task: Task): Generator<unknown, void> {
     if (task.kind === 'hunt') {
       yield* huntBug(task, this.#context.subjects);
@@ -117,7 +123,10 @@ export class TaskPerformer {
   }
 }
 
-/** Something outside node code threw: a property, the checker, the scenario's world. The other seeds go on. */
+/**
+ * Records an exception from outside the nodes, such as in a property or the checker. The other
+ * seeds continue.
+ */
 function addThrown(tally: Tally, scenario: string, seed: string, error: Error): void {
   const place = (error.stack ?? '').split('\n')[1]?.trim() ?? '';
   if (error instanceof AmbientAccessError) {

@@ -2,9 +2,9 @@ import { runInSteps } from '../../scenario/run/run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 
-/** How often the run still fails when chance is fresh from an event on. */
+/** How often the run still fails if its random streams are reseeded at an event. */
 export interface LikelihoodPoint {
-  /** After this event; 0: from the beginning. */
+  /** The event after which the streams are reseeded, or 0 for the start of the run. */
   readonly event: number;
   readonly failed: number;
   readonly runs: number;
@@ -13,26 +13,30 @@ export interface LikelihoodPoint {
 export interface LikelihoodOptions {
   readonly seed: string;
   readonly schedule: readonly Fault[];
-  /** The property that counts as the failure. */
+  /** The property whose violation counts as a failure. */
   readonly property: string;
-  /** Where it was seen: cuts lie before it. */
+  /** The event at which the violation was detected. All branch points lie before it. */
   readonly untilEvent: number;
-  /** How many places to cut at. */
+  /** Number of branch points. */
   readonly cuts: number;
-  /** How many runs for each. */
+  /** Number of runs from each branch point. */
   readonly runs: number;
 }
 
 export interface Likelihood {
   readonly points: readonly LikelihoodPoint[];
-  /** Between which two neighbouring points the likelihood rises most: what happened there made the failure likely. */
+  /**
+   * The adjacent points between which the failure rate rises most. The events between them made the
+   * failure likely.
+   */
   readonly jump: { readonly before: LikelihoodPoint; readonly after: LikelihoodPoint } | null;
 }
 
 /**
- * Bug likelihood over time (Antithesis' term): the run is repeated up to a cut and goes on with fresh chance, many times for
- * each cut; the schedule stays. Where the share of failures rises, the failure was decided. The largest rise is then cut
- * finer. Deterministic: the fresh seeds come from the run's own.
+ * Measures bug likelihood over time, in Antithesis's sense. The run is replayed up to a branch
+ * point and continued many times with new random choices and the same fault schedule. The interval
+ * with the largest rise in failures is then subdivided. The result is deterministic, because the
+ * new seeds derive from the run's seed.
  */
 export function bugLikelihood(scenario: Scenario, options: LikelihoodOptions): Likelihood {
   const search = likelihoodInSteps(scenario, options);
@@ -42,7 +46,7 @@ export function bugLikelihood(scenario: Scenario, options: LikelihoodOptions): L
   }
 }
 
-/** As {@link bugLikelihood}, in steps of a fraction of a second; each says what is known so far. */
+/** Like {@link bugLikelihood}, but yields the partial result several times per second. */
 export function* likelihoodInSteps(
   scenario: Scenario,
   options: LikelihoodOptions,

@@ -1,4 +1,7 @@
-/** A search that asks of one candidate after another whether it still fails: its runs may be at once, or to be waited for. */
+/**
+ * A search that yields candidates and receives whether each one still fails, so the caller decides
+ * how to run them.
+ */
 export type Search<C, R> = Generator<C, R, boolean>;
 
 export function searchNow<C, R>(search: Search<C, R>, fails: (candidate: C) => boolean): R {
@@ -8,14 +11,15 @@ export function searchNow<C, R>(search: Search<C, R>, fails: (candidate: C) => b
 }
 
 /**
- * The smallest sublist found for which `test` still holds: delta debugging (Zeller & Hildebrandt 2002) by ever smaller
- * chunks, then one by one until no single item can go. `test(items)` itself is taken as true.
+ * Finds a small sublist for which `test` is still true, by delta debugging (Zeller & Hildebrandt
+ * 2002). It removes ever smaller chunks until no single item can be removed. `test(items)` is
+ * assumed to be true.
  */
 export function minimizeList<T>(items: readonly T[], test: (kept: readonly T[]) => boolean): T[] {
   return searchNow(minimizing(items), test);
 }
 
-/** As {@link minimizeList}, for whoever has to wait for the tests. */
+/** The generator form of {@link minimizeList}. */
 function* minimizing<T>(items: readonly T[]): Search<readonly T[], T[]> {
   let kept = [...items];
   for (let size = Math.ceil(kept.length / 2); size >= 1 && kept.length > 0;) {

@@ -5,44 +5,47 @@ import { withFaults } from './passes.ts';
 import { searchNow, type Search } from './minimize-list.ts';
 import { TimeSpent, type Trials } from './trials.ts';
 
-/** Times between which a part of a fault may be moved, everything else as it is, and the failure stays. */
+/** The range over which one of a fault's times can vary while the run still fails. */
 export interface Slack {
   readonly of: 'at' | 'for' | 'after';
   readonly fromUs: number;
   readonly toUs: number;
-  /** The nearest tried times at which it does not fail any more; null: none was found. */
+  /** The nearest tested times at which the run passes, or null if none was found. */
   readonly passesBelowUs: number | null;
   readonly passesAboveUs: number | null;
 }
 
-/** What one fault of a shrunk schedule contributes. */
+/** The contribution of one fault in a shrunk schedule. */
 export interface FaultNecessity {
   readonly id: string;
-  /** Without it this run does not fail. */
+  /** True if the run passes without this fault. */
   readonly needed: boolean;
-  /** Why it is not known whether it is needed: the run without it has another violation, or no verdict. */
+  /**
+   * Set if the run without the fault has a different violation or no verdict, so that nothing is
+   * proven.
+   */
   readonly unproven?: 'different' | 'unknown';
-  /** Of other seeds, with and without it: how many fail. */
+  /** The number of other seeds that fail with this fault, and without it. */
   readonly failWith: number;
   readonly failWithout: number;
   readonly seedsTried: number;
   readonly slack: readonly Slack[];
 }
 
-/** Other seeds to ask: their latencies differ, their faults do not. */
+/** Number of other seeds to try. They have the same faults but different latencies. */
 const OTHER_SEEDS = 20;
-/** Edges are bisected to this. */
+/** The precision of the binary search for the ends of a range. */
 const PRECISION_US = 1_000;
 
-/** What is known of each fault so far, and whether that is all there is to know. */
+/** The findings for each fault, and whether the analysis finished in time. */
 export interface Explained {
   readonly necessity: readonly FaultNecessity[];
   readonly finished: boolean;
 }
 
 /**
- * The most telling question first, of every fault: is it needed? Then what other seeds do, and last how far its times may
- * move. When the time ends, what was answered stands.
+ * Analyses each fault, most useful result first: whether it is required, how other seeds behave,
+ * and how far its times can vary. At the time limit it returns the results so far.
  */
 export function necessityOf(
   document: ScenarioDocument,
@@ -91,7 +94,7 @@ function checkNeed(
   return { needed: false, unproven: outcome === 'unknown' ? outcome : 'different' };
 }
 
-/** Seed by seed, so that what is counted when the time ends was counted of all. */
+/** Iterates by seed, so that all faults have the same number of samples if time runs out. */
 function askOtherSeeds(
   document: ScenarioDocument,
   without: readonly ScenarioDocument[],
@@ -113,7 +116,7 @@ function askOtherSeeds(
   }
 }
 
-/** The document with this time of one fault changed. */
+/** Returns the document with one time of one fault changed. */
 export function withFaultTime(
   document: ScenarioDocument,
   id: string,
@@ -129,8 +132,8 @@ export function withFaultTime(
 }
 
 /**
- * Steps away from the present time, doubling, until it does not fail, and bisects the edge. The failure need not be
- * connected: the interval is what was reached without a gap at the tried points.
+ * Moves one time of a fault in doubling steps until the run passes, and then bisects the boundary.
+ * The run failed at every tested point in the returned range, but may pass between them.
  */
 function slackOf(
   document: ScenarioDocument,
@@ -147,7 +150,7 @@ function slackOf(
   return searchNow(slackAround(key, nowUs, endUs), fails);
 }
 
-/** Steps away from the present time, both ways; the candidates are times. */
+/** Searches in both directions from the current time, and yields the times to test. */
 function* slackAround(of: Slack['of'], nowUs: number, endUs: number): Search<number, Slack> {
   const down = yield* edge(nowUs, 0, -1);
   const up = yield* edge(nowUs, of === 'at' ? endUs - 1 : endUs, 1);

@@ -5,8 +5,8 @@ import type { Pass } from './passes.ts';
 const MOMENTS = 24;
 
 /**
- * Operations may be needed for nothing but the chance that they shift: then none of them can go alone, and with the faults at
- * another moment all can. For a document of which nothing else can go.
+ * Some operations matter only because they shift the timing. None can be removed alone, but all can
+ * if the faults start at another time. Use this pass after the others make no more progress.
  */
 export const withoutOperationsAtOtherMoments: Pass = (document, trials) => {
   const { faults = [], script = [] } = document;
@@ -14,7 +14,7 @@ export const withoutOperationsAtOtherMoments: Pass = (document, trials) => {
     ...faults.flatMap(({ at }) => (at === undefined ? [] : [parseDurationUs(at)])),
   );
   if (script.length < 2 || firstUs === Infinity) return document;
-  // The run was cut short behind the failure: a fault that begins later needs as long again.
+  // The run was already trimmed to end at the failure, so later faults need a longer duration.
   const endUs = 2 * parseDurationUs(document.duration);
   for (let moment = 0; moment < MOMENTS; moment += 1) {
     const byUs = Math.floor((endUs * moment) / MOMENTS / 1_000) * 1_000 - firstUs;

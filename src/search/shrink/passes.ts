@@ -6,12 +6,13 @@ import { minimizeList } from './minimize-list.ts';
 import { withoutNode } from './remove-node.ts';
 import type { Trials } from './trials.ts';
 
-/** Makes a failing document smaller in one respect, or returns it as it is. */
+/** Shrinks one aspect of a failing document, or returns it unchanged. */
 export type Pass = (document: ScenarioDocument, trials: Trials) => ScenarioDocument;
 
 /**
- * Of services: a trial of theirs takes long, and many a race needs no fault at all. What is quick to try keeps its faults for now: a
- * story with one fault may be shorter than the one without.
+ * Tries services without any fault first, because their runs are slow and many races need no fault.
+ * Protocols keep their faults for now, because a counterexample with one fault may be shorter than
+ * one without.
  */
 export const withoutAnyFault: Pass = (document, trials) => {
   const { faults = [] } = document;
@@ -37,7 +38,10 @@ export const shrinkOperations: Pass = (document, trials) => {
   return withSteps(minimizeList(script, (some) => trials.fails(withSteps(some))));
 };
 
-/** When operations cannot be scripted: fewer of them, of fewer kinds, on fewer keys. */
+/**
+ * Reduces the number of operations, kinds and keys, for a workload that could not be turned into a
+ * script.
+ */
 export const shrinkWorkload: Pass = (document, trials) => {
   let current = document;
   const attempt = (change: Partial<NonNullable<ScenarioDocument['workload']>>): void => {
@@ -53,7 +57,7 @@ export const shrinkWorkload: Pass = (document, trials) => {
   return current;
 };
 
-/** Clients without a step first, then each with its steps; servers one by one. */
+/** Removes each client with its operations, and then each server. */
 export const shrinkNodes: Pass = (document, trials) => {
   let current = document;
   const names = [
@@ -68,7 +72,10 @@ export const shrinkNodes: Pass = (document, trials) => {
   return current;
 };
 
-/** Ends the fault phase soon after the failure, and asks for liveness only when that is what fails. */
+/**
+ * Ends the fault phase soon after the failure, and drops the liveness check unless the failure
+ * needs it.
+ */
 export const shrinkDuration: Pass = (document, trials) => {
   let current = document;
   const trial = trials.run(document);
@@ -95,7 +102,7 @@ export const shrinkDuration: Pass = (document, trials) => {
     current = shorter;
     break;
   }
-  // What only the whole run shows may not need most of it.
+  // A failure that is detected only at the end may still need just a short run.
   for (let us = parseDurationUs(current.duration) >> 1; us >= 1_000; us >>= 1) {
     const gridUs = us >= 100_000 ? 100_000 : us >= 10_000 ? 10_000 : 1_000;
     const shorter = endingAt(current, Math.ceil(us / gridUs) * gridUs);
@@ -105,7 +112,7 @@ export const shrinkDuration: Pass = (document, trials) => {
   return current;
 };
 
-/** Without what would happen after the end. */
+/** Shortens the run, and removes the faults and operations after its new end. */
 function endingAt(document: ScenarioDocument, endUs: number): ScenarioDocument {
   const happens = ({ at }: { at?: string | undefined }): boolean =>
     at === undefined || parseDurationUs(at) < endUs;
@@ -118,8 +125,9 @@ function endingAt(document: ScenarioDocument, endUs: number): ScenarioDocument {
 }
 
 /**
- * Without chance in network and disks a fault that stays is needed for what it does, not for the luck it changes. Tried
- * once, before anything else is removed: it is a change, not a removal.
+ * Makes network and disk latencies constant, so that a remaining fault is needed for its effect and
+ * not for the timing that it shifts. This pass changes the run without shrinking it, so it is tried
+ * only once, at the start.
  */
 export const calmNetwork: Pass = (document, trials) => {
   const { latency, ...chances } = document.network ?? {};
@@ -133,7 +141,10 @@ export const calmNetwork: Pass = (document, trials) => {
 
 const CALM_DISK = { sync: '1ms' };
 
-/** Features, links, disks and clocks back to the defaults, one by one. What is constant is simpler than a default range. */
+/**
+ * Resets features, links, disks and clocks to their defaults one at a time. A constant latency is
+ * kept, because it is simpler than the default range.
+ */
 export const shrinkConfiguration: Pass = (document, trials) => {
   let current = document;
   const attempt = (smaller: ScenarioDocument): void => {

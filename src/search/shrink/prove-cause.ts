@@ -4,27 +4,38 @@ import type { Fault } from '../../sim/faults/fault.ts';
 import { violationsOf } from '../campaign/signature.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
-/** The result of rerunning a violation without single faults. */
+/** The result of rerunning a failing seed without one fault at a time. */
 export interface CauseProof {
-  /** The faults without which the violation does not occur. Empty: none was proven. */
+  /** The faults without which the violation does not occur. It is empty if none was proven. */
   readonly faults: readonly string[];
-  /** The proof needed a reduced schedule, because the other faults violate the property in another way. */
+  /**
+   * True if the proof needed a reduced schedule, because the other faults violate the property in
+   * another way.
+   */
   readonly isReduced: boolean;
   readonly occursWithoutFaults: boolean;
-  /** How many faults began before the violation, and how many of those were left out in a rerun. */
+  /**
+   * The number of faults that began before the violation. `checked` is how many of them were
+   * omitted in a rerun.
+   */
   readonly candidates: number;
   readonly checked: number;
 }
 
 export interface RerunLimits {
   readonly maxRuns: number;
-  /** Real time. No rerun starts that would end later, if it takes as long as the original run. */
+  /**
+   * Wall-clock limit. A rerun starts only if it would finish in time at the speed of the original
+   * run.
+   */
   readonly maxMs: number;
 }
 
 const DEFAULT_LIMITS: RerunLimits = { maxRuns: 64, maxMs: 15_000 };
 
-/** Reruns the seed without one fault at a time. Returns null if no fault began before the violation. */
+/**
+ * Reruns the seed without one fault at a time. Returns null if no fault began before the violation.
+ */
 export function proveCause(
   result: RunResult,
   violation: PropertyResult,
@@ -44,7 +55,8 @@ export function proveCause(
   const proof = { ...unproven, checked: outcomes.size, faults: having('gone') };
   const suspects = having('different');
   if (proof.faults.length > 0 || suspects.length === 0) return proof;
-  // Another fault may trigger the same bug elsewhere. Drop those that do not matter, and try the suspects again.
+  // Another fault may trigger the same bug elsewhere. Drop those that do not matter, and try the
+  // suspects again.
   const reduced = result.schedule.filter(
     ({ id }) => candidates.includes(id) && outcomes.get(id) !== 'same',
   );
@@ -107,7 +119,8 @@ class Reruns {
     try {
       return runScenario(scenario, { seed, schedule, judgeBug: false });
     } catch {
-      // A changed schedule can reach another bug, such as an endless event. That proves nothing about this one.
+      // A changed schedule can reach another bug, such as an endless event. That proves nothing
+      // about this one.
       return null;
     }
   }

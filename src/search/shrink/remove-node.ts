@@ -1,7 +1,10 @@
 import type { FaultEntry, TriggerEntry } from '../../scenario/spec/schema.ts';
 import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 
-/** The document without one server or client, and without everything that is about this node alone. */
+/**
+ * Removes a server or client from the document, along with every setting that concerns only that
+ * node.
+ */
 export function withoutNode(document: ScenarioDocument, name: string): ScenarioDocument {
   const servers = nodeNames(document.topology.servers, 'n');
   const clients = nodeNames(document.topology.clients, 'c');
@@ -49,7 +52,7 @@ function livenessWithout(
   return { liveness: { ...liveness, heal, left } };
 }
 
-/** `[n1, n2, n3]` is written 3. */
+/** Writes `[n1, n2, n3]` as 3. */
 function asEntry(names: readonly string[], prefix: string): number | string[] {
   return names.every((name, index) => name === `${prefix}${index + 1}`) ? names.length : [...names];
 }

@@ -2,8 +2,9 @@ import { AS_TOLD } from '../../scenario/checks/property-names.ts';
 import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
 
 /**
- * The fate of a violation in a changed run. Only `gone` shows that the change matters: a different violation of the
- * property may hide the original one, and a run that ended early or was not checked says nothing about it.
+ * The outcome of a violation in a changed run. Only `gone` shows that the change matters. A
+ * different violation may hide the original one, and a run that ended early or was not checked
+ * proves nothing.
  */
 export type RerunOutcome = 'same' | 'gone' | 'different' | 'unknown';
 

@@ -2,7 +2,10 @@ import type { ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 import type { Pass } from './passes.ts';
 
-/** A failing run may need no server left broken, or fewer of them: what is left for good is an item like any other. */
+/**
+ * Shrinks the set of servers that stay broken during the liveness phase, because the failure may
+ * need fewer or none.
+ */
 export const shrinkCore: Pass = (document, trials) => {
   const { liveness } = document;
   if (typeof liveness !== 'object') return document;

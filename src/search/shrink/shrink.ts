@@ -1,3 +1,8 @@
+// Overview: Shrinks a failing run to a small scenario with the same failure signature. The passes
+// in `passes.ts` and `simplify.ts` remove or simplify parts by delta debugging, and `trials.ts`
+// reruns each candidate. `necessity.ts` and `twin.ts` then explain the result: which faults are
+// required, and where the nearest passing run diverges.
+
 import { propertyNamed } from '../../scenario/checks/property-names.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import { isFailure, type RunResult } from '../../scenario/run/run-result.ts';
@@ -40,22 +45,25 @@ import { nearestTwin, type PassingTwin } from './twin.ts';
 export interface ShrinkOptions {
   readonly subject: Subject;
   readonly seed: string;
-  /** The recorded schedule; null: what the scenario says and its nemesis draws. */
+  /** The recorded fault schedule, or null to use the scenario's faults and nemesis. */
   readonly schedule?: readonly Fault[] | null;
-  /** Which failure; null: the one to blame first, and a declared violation only where there is no other. */
+  /**
+   * The failure to shrink, by signature or property. Defaults to the first unexpected violation, or
+   * else the first expected one.
+   */
   readonly signature?: string | null;
-  /** `explainMs` is as long as `maxMs` when nobody says. */
+  /** `explainMs` defaults to `maxMs`. */
   readonly limits?: Partial<TrialLimits>;
-  /** Also find the necessity and slack of each fault and the nearest passing twin. Default true. */
+  /** Also analyses each remaining fault and finds the nearest passing run. Defaults to true. */
   readonly explain?: boolean;
   readonly onStep?: (size: ShrinkSize, runs: number) => void;
-  /** Called with what is known so far whenever it is more: for whoever may end the search in the middle. */
+  /** Called with each improved result, so that the caller can abort the search and keep it. */
   readonly onFound?: (found: ShrinkFindings) => void;
 }
 
 interface ShrinkSize {
   readonly faults: number;
-  /** Operations before the heal. */
+  /** Number of operations before the faults heal. */
   readonly operations: number;
   readonly clients: number;
   readonly servers: number;
@@ -63,16 +71,19 @@ interface ShrinkSize {
   readonly events: number;
 }
 
-/** What shrinking found, as plain data. */
+/** The result of shrinking, as serializable data. */
 export interface ShrinkFindings {
   readonly seed: string;
   readonly failure: Failure;
   readonly document: ScenarioDocument;
-  /** Of the shrunk run. */
+  /** The trace hash of the shrunk run. */
   readonly hash: string;
   readonly before: ShrinkSize;
   readonly after: ShrinkSize;
-  /** No single fault, operation, client or server can go; false: the budget was spent before that was shown. */
+  /**
+   * True if no single fault, operation, client or server can be removed. False if the budget ran
+   * out before that was shown.
+   */
   readonly minimal: boolean;
   readonly runs: number;
   readonly elapsedMs: number;
@@ -80,11 +91,11 @@ export interface ShrinkFindings {
   /** The targets and effects of each fault in the shrunk run. */
   readonly reports?: RunResult['faults'];
   readonly twin: PassingTwin | null;
-  /** False: the time ended before all was explained, or no explanation was asked for. */
+  /** False if the explanation was not requested or did not finish in time. */
   readonly explained: boolean;
 }
 
-/** What was found, and of what. */
+/** The result of shrinking, with the original scenario. */
 export interface ShrunkRun extends ShrinkFindings {
   readonly subject: Subject;
 }
@@ -97,7 +108,7 @@ export interface ShrinkResult extends ShrunkRun {
 const DEFAULT_LIMITS = { maxRuns: 4_000, maxMs: 45_000 };
 const MAX_ROUNDS = 8;
 
-/** Coarse to fine: what makes runs short comes first, what makes them readable last. */
+/** Passes that shorten runs come first, and those that only improve readability come last. */
 const PASSES: readonly Pass[] = [
   withoutAnyFault,
   untangle,
@@ -114,8 +125,9 @@ const PASSES: readonly Pass[] = [
 ];
 
 /**
- * The smallest scenario found in which the same failure (the same signature) comes back under the same seed, with its
- * schedule and operations written out. @throws CampaignError when the run does not fail.
+ * Finds the smallest scenario that fails with the same signature and seed. Its faults and
+ * operations are explicit.
+ * @throws CampaignError if the run does not fail.
  */
 export function shrink(options: ShrinkOptions): ShrinkResult {
   const { subject, seed } = options;
@@ -131,7 +143,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   if (failure === undefined)
     throw new CampaignError(
       violations.length === 0
-        ? `${subject.document.name} seed ${seed} violates nothing: there is nothing to shrink`
+        ? `${subject.document.name} seed ${seed} has no violation, so there is nothing to shrink`
         : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => signature).join(', ')}`,
     );
   const maxMs = options.limits?.maxMs ?? DEFAULT_LIMITS.maxMs;
@@ -165,7 +177,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       options.onStep?.(sizeOf(document, null), trials.runs);
     }
     if (JSON.stringify(document) !== earlier) continue;
-    // A whole round without a change has tried to remove every single item.
+    // A round without a change has tried to remove every single item.
     document = withoutOperationsAtOtherMoments(document, trials);
     minimal = JSON.stringify(document) === earlier && !trials.exhausted;
   }
@@ -200,7 +212,7 @@ function explain(
   return { necessity, twin, explained: finished && !trials.isTimeUp };
 }
 
-/** The smallest document in its final form; as it was found when there is no time to run that. */
+/** Runs the final form of the document. If no time is left, returns the best trial so far. */
 function finalTrial(document: ScenarioDocument, trials: Trials): Trial {
   const last = trials.run(document);
   if (last === null) return trials.best;
@@ -225,13 +237,14 @@ function foundBy(
   };
 }
 
-/** Schedule and operations written out, as far as the failure survives that. */
+/** Makes the faults and operations explicit, as far as the failure still occurs. */
 function explicitStart(
   document: ScenarioDocument,
   first: RunResult,
   trials: Trials,
 ): ScenarioDocument {
-  // A schedule that nothing of reproduces it (some draw goes by the nemesis itself) is left to the nemesis.
+  // If no explicit schedule reproduces the failure, it depends on the nemesis's own random draws,
+  // so keep the nemesis.
   const start =
     [withBitingFaults(document, first), withExplicitFaults(document, first.schedule)].find((one) =>
       trials.fails(one),
@@ -240,7 +253,9 @@ function explicitStart(
   return trials.fails(scripted) ? scripted : start;
 }
 
-/** Without declared violations that the smallest run does not show any more: each would be a failure of its own. */
+/**
+ * Removes expected violations that no longer occur, because each would fail the shrunk scenario.
+ */
 function withSeenDeclarations(
   document: ScenarioDocument,
   { properties }: RunResult,
@@ -257,7 +272,7 @@ function withSeenDeclarations(
   return tidied({ ...document, properties: Object.fromEntries(kept) });
 }
 
-/** Without sections that say nothing. */
+/** Removes empty sections. */
 function tidied(document: ScenarioDocument): ScenarioDocument {
   const entries = Object.entries(document as Record<string, unknown>).filter(
     ([, value]) =>
@@ -269,7 +284,7 @@ function tidied(document: ScenarioDocument): ScenarioDocument {
 function sizeOf(document: ScenarioDocument, result: RunResult | null): ShrinkSize {
   const { topology, script, faults = [], nemesis, duration } = document;
   return {
-    // Where the nemesis was left to draw them, the run knows how many there were.
+    // If the nemesis still generates the faults, only the run knows their number.
     faults: nemesis === undefined ? faults.length : (result?.schedule ?? faults).length,
     operations: (script ?? []).length,
     clients: nodeNames(topology.clients, 'c').length,

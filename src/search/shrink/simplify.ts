@@ -5,16 +5,19 @@ import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { withFaults, type Pass } from './passes.ts';
 import type { Trials } from './trials.ts';
 
-/** Times are tried on these grids, the coarsest first: `300ms` reads better than `287654us`. */
+/**
+ * Times are rounded to these multiples, coarsest first, because `300ms` is easier to read than
+ * `287654us`.
+ */
 const GRIDS_US: readonly number[] = [100_000, 10_000, 1_000];
 
-/** Drawn targets become the nodes that they meant, chances become certainties. */
+/** Replaces random targets with the nodes that they selected, and probabilities with 100%. */
 export const nameTargets: Pass = (document, trials) => {
   const trial = trials.run(document);
   if (trial === null) return document;
   const reports = new Map(trial.result.faults.map((report) => [report.id, report]));
   const servers = nodeNames(document.topology.servers, 'n');
-  // Of nodes that know no leader it is the busiest.
+  // If the nodes have no leader role, `leader` selects the busiest node, so it is replaced too.
   const drawn =
     trial.result.world.roles?.areSaid === false
       ? /^(?:random \d+|minority|majority|leader)$/
@@ -52,7 +55,7 @@ function simplerFaults(
   return simpler;
 }
 
-/** Faults shorter, all times on the coarsest grid on which it still fails. */
+/** Shortens the faults, and rounds every time as coarsely as the failure allows. */
 export const roundTimes: Pass = (document, trials) => {
   const faultsRounded = simplifyFaults(document, trials, (fault, attempt) => {
     let current = fault;
@@ -87,7 +90,10 @@ export const roundTimes: Pass = (document, trials) => {
   return current;
 };
 
-/** The time on ever finer grids, below and above; none when it is on the coarsest already. */
+/**
+ * Returns the time rounded down and up to each multiple, stopping at the first multiple that it
+ * already fits.
+ */
 function roundedTexts(text: string): string[] {
   const us = parseDurationUs(text);
   const texts: string[] = [];
@@ -101,7 +107,10 @@ function roundedTexts(text: string): string[] {
 
 type Attempt = (changed: FaultEntry) => boolean;
 
-/** Lets `simplify` try changes of each fault in turn; those under which it still fails stay. */
+/**
+ * Lets `simplify` try changes to each fault in turn, and keeps those with which the run still
+ * fails.
+ */
 function simplifyFaults(
   document: ScenarioDocument,
   trials: Trials,

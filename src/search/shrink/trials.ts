@@ -13,7 +13,7 @@ import { SearchRuns } from '../campaign/search-runs.ts';
 import { violationsOf, type Failure } from '../campaign/signature.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
-/** A document that was run, and the failure looked for in it: null when it is not there. */
+/** A document that was run. `failure` is null if the target failure did not occur. */
 export interface Trial {
   readonly document: ScenarioDocument;
   readonly failure: Failure | null;
@@ -22,25 +22,25 @@ export interface Trial {
 
 export interface TrialLimits {
   readonly maxRuns: number;
-  /** Real time for making it smaller. */
+  /** Wall-clock limit for shrinking. */
   readonly maxMs: number;
-  /** Real time for explaining what is left. */
+  /** Wall-clock limit for explaining the shrunk run. */
   readonly explainMs: number;
 }
 
-/** The time for explaining has ended: what is known by then stands. */
+/** Thrown when the time for explaining runs out. The results so far remain valid. */
 export class TimeSpent extends Error {}
 
 /**
- * Runs changed documents under one seed and says whether the failure of the same signature is still there. A run that is
- * under way when the time ends is left as it is.
+ * Runs candidate documents with one seed, and checks whether the failure's signature still occurs.
+ * A run in progress at the time limit is abandoned.
  */
 export class Trials {
   readonly seed: string;
   readonly signature: string;
   readonly protocol: ProtocolDefinition;
   runs = 0;
-  /** The last document that failed: passes keep what fails, so it is the smallest found. */
+  /** The latest failing trial. Passes keep only failing documents, so it is the smallest so far. */
   best: Trial;
   readonly #subject: Subject;
   readonly #limits: TrialLimits;
@@ -49,7 +49,7 @@ export class Trials {
   readonly #known = new Map<string, boolean>();
   readonly #runs = new SearchRuns();
   readonly #onBest: (trials: Trials) => void;
-  /** No change may cost more than this. */
+  /** Limits each candidate's run, so that no change makes it much longer than the original. */
   readonly #maxEvents: number;
 
   constructor(
@@ -74,12 +74,12 @@ export class Trials {
     return this.runs >= this.#limits.maxRuns || this.isTimeUp;
   }
 
-  /** Of the phase that is on: making it smaller, or explaining it. */
+  /** Refers to the current phase: shrinking or explaining. */
   get isTimeUp(): boolean {
     return this.isDeadlinePast();
   }
 
-  /** A method, since its answer changes while one function runs. */
+  /** This is a method so that TypeScript does not narrow its result, which changes over time. */
   isDeadlinePast(): boolean {
     return performance.now() >= this.#deadlineMs;
   }
@@ -88,12 +88,15 @@ export class Trials {
     return performance.now() - this.#startMs;
   }
 
-  /** From now on the time for explaining runs. */
+  /** Starts the time limit for explaining. */
   beginExplaining(): void {
     this.#deadlineMs = performance.now() + this.#limits.explainMs;
   }
 
-  /** Whether the failure is still there; false also for a document that does not compile, and when the budget is spent. */
+  /**
+   * Returns true if the failure still occurs. Returns false if the document is invalid or the
+   * budget is spent.
+   */
   fails(document: ScenarioDocument): boolean {
     const key = JSON.stringify(document);
     const known = this.#known.get(key);
@@ -109,7 +112,7 @@ export class Trials {
     return fails;
   }
 
-  /** Null when it does not compile, when its run throws, and when the time ends first. */
+  /** Returns null if the document is invalid, the run throws, or time runs out. */
   run(document: ScenarioDocument, seed: string = this.seed): Trial | null {
     const scenario = this.compile(document);
     if (scenario === null) return null;
@@ -120,29 +123,35 @@ export class Trials {
     return { document, failure: failure ?? null, result };
   }
 
-  /** As {@link run}, for who explains: whether it fails. @throws TimeSpent instead of an answer that nobody knows. */
+  /**
+   * Returns true if the failure still occurs.
+   * @throws TimeLimitError if time runs out first.
+   */
   stillFails(document: ScenarioDocument, seed: string = this.seed): boolean {
     const trial = this.runInTime(document, seed);
     return trial !== null && trial.failure !== null;
   }
 
-  /** Returns what a run without the failure shows about it, compared with the smallest failing run. */
+  /** Classifies a run without the failure by comparing it with the smallest failing run. */
   classify(result: RunResult | null): RerunOutcome {
     const { result: failing, failure } = this.best;
     const violation = failing.properties.find(({ name }) => name === failure?.property)!;
     return classifyRerun(failing, violation, result);
   }
 
-  /** Like {@link run}. @throws TimeSpent if the time ends first. */
+  /**
+   * Like {@link run}.
+   * @throws TimeLimitError if time runs out first.
+   */
   runInTime(document: ScenarioDocument, seed: string = this.seed): Trial | null {
     if (this.isTimeUp) throw new TimeSpent();
     const trial = this.run(document, seed);
-    // The run itself takes time.
+    // The deadline may have passed during the run.
     if (trial === null && this.isDeadlinePast()) throw new TimeSpent();
     return trial;
   }
 
-  /** Null when the change made it a scenario that cannot be. */
+  /** Returns null if the change made the scenario invalid. */
   compile(document: ScenarioDocument): Scenario | null {
     try {
       return compileDocument(withDocument(this.#subject, document));
@@ -152,7 +161,7 @@ export class Trials {
     }
   }
 
-  /** Null when the run throws, or is not wanted any more. */
+  /** Returns null if the run throws or time runs out. */
   execute(scenario: Scenario, options: RunOptions): RunResult | null {
     try {
       const isFound = (run: RunResult): boolean =>
@@ -164,7 +173,8 @@ export class Trials {
         if (this.isTimeUp) return null;
       }
     } catch {
-      // A change may bring out another bug, in a property or in the checker: it is not the one looked for.
+      // A change can trigger another bug, in a property or the checker. That is not the failure
+      // being shrunk.
       return null;
     }
   }

@@ -10,29 +10,32 @@ import { withFaultTime, type FaultNecessity, type Slack } from './necessity.ts';
 import { withFaults } from './passes.ts';
 import type { Trials } from './trials.ts';
 
-/** The nearest run that passes, and where the failing one parts from it. */
+/** The nearest passing run, and the point at which the failing run diverges from it. */
 export interface PassingTwin {
-  /** `f1 begins 3 ms later`. */
+  /** The change that makes the run pass, such as `f1 begins 3 ms later`. */
   readonly difference: string;
   readonly event: number;
-  /** What the failing run does there, and what the twin does. */
+  /** Descriptions of the first differing event in each run. */
   readonly failing: string;
   readonly passing: string;
-  /** The line of node code that acted at the divergence in the failing run: `core/reads.ts:88`; null: no node did. */
+  /**
+   * The source line of the node code that ran at the divergence in the failing run, such as
+   * `core/reads.ts:88`. Null if no node code ran.
+   */
   readonly source: string | null;
 }
 
-/** A change of one fault under which the run passes. */
+/** A change to one fault that makes the run pass. */
 interface Neighbour {
   readonly id: string;
-  /** `f1 begins 3 ms later`. */
+  /** The change that makes the run pass, such as `f1 begins 3 ms later`. */
   readonly difference: string;
-  /** Which of its times is changed, and to what; null: the fault is left out. */
+  /** The changed time and its new value, or null if the fault is removed. */
   readonly moved: { readonly of: Slack['of']; readonly us: number } | null;
   readonly distanceUs: number;
 }
 
-/** Null when no change of one fault makes it pass (there is no fault, or none matters), and when the time ends first. */
+/** Returns null if no change to a single fault makes the run pass, or time runs out. */
 export function nearestTwin(
   document: ScenarioDocument,
   necessity: readonly FaultNecessity[],
@@ -60,7 +63,7 @@ export function nearestTwin(
   return null;
 }
 
-/** The passing runs that the search for necessity and slack came upon, the nearest first. */
+/** Lists the passing changes that the necessity analysis found, smallest first. */
 function neighboursOf(
   necessity: readonly FaultNecessity[],
   currentUs: (id: string, of: Slack['of']) => number,
@@ -108,10 +111,13 @@ function traced(scenario: Scenario, trials: Trials): RunResult | null {
   return trials.execute(scenario, { seed: trials.seed, trace: 'events' });
 }
 
-/** Where two runs part as far as nodes go. */
+/** The first difference between two runs that involves a node. */
 type FirstAct = Omit<Divergence, 'row'>;
 
-/** The first thing that a node does otherwise; that the changed fault itself differs is known already. */
+/**
+ * Finds the first differing event of a node. Other events are skipped, because the changed fault is
+ * known to differ.
+ */
 function firstActing(left: Trace, right: Trace): FirstAct | null {
   const [a, b] = [new Acts(left), new Acts(right)];
   for (;;) {
@@ -126,7 +132,7 @@ function firstActing(left: Trace, right: Trace): FirstAct | null {
   }
 }
 
-/** The rows of a trace in which a node takes part, in order. */
+/** Iterates over the trace rows that involve a node. */
 class Acts {
   readonly #trace: Trace;
   #index = 0;
@@ -155,7 +161,7 @@ function isSameAct(a: TraceRow, b: TraceRow): boolean {
   );
 }
 
-/** Runs up to the divergence and asks who records that row. */
+/** Reruns up to the divergence and captures the stack of the code that records that row. */
 function sourceLine(scenario: Scenario, trials: Trials, { left }: FirstAct): string | null {
   if (left === null || left.node < 0) return null;
   let source: string | null = null;
@@ -182,7 +188,7 @@ function sourceLine(scenario: Scenario, trials: Trials, { left }: FirstAct): str
 
 const FRAME_POSITION = /^\s*at (?:.*? \()?(.+):(\d+):(\d+)\)?$/gm;
 
-/** The innermost frame in a protocol's code. */
+/** Returns the innermost stack frame in a protocol's code. */
 function protocolFrame(stack: string): string | null {
   for (const [, file, line, column] of stack.matchAll(FRAME_POSITION)) {
     const found = findNodeSourceLine(file!, Number(line), Number(column));

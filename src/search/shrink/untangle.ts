@@ -7,8 +7,9 @@ import { omit } from '../documents/omit.ts';
 import type { Pass } from './passes.ts';
 
 /**
- * What waits for another fault or operation gets the time at which it happened: as long as one waits for the other,
- * neither can go alone. Waiting for events of the protocol stays; it survives changes of the code better than times.
+ * Replaces each trigger on another fault or operation with the time at which it fired, so that the
+ * two can be removed separately. Triggers on protocol events stay, because they survive code
+ * changes better than times.
  */
 export const untangle: Pass = (document, trials) => {
   const trial = trials.run(document);
@@ -35,7 +36,10 @@ function waitsForAnother({ when }: MomentEntry): boolean {
   return when !== undefined && ('fault' in when || 'operation' in when);
 }
 
-/** When a step was asked: the first operation like it that no earlier step of the file accounts for. */
+/**
+ * Returns when a scripted step was invoked. The n-th of several identical steps maps to the n-th
+ * matching operation.
+ */
 function invokedAtUs(document: ScenarioDocument, index: number, result: RunResult): number | null {
   const { clients } = result.scenario;
   const like = (step: NonNullable<ScenarioDocument['script']>[number]): string =>

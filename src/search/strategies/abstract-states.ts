@@ -1,16 +1,17 @@
 import type { World } from '../../scenario/run/world.ts';
 import { compareText } from '../../util/text/compare.ts';
 
-/** Events between two looks at the cluster, beside those at marks, crashes and faults. */
+/** Number of events between samples. Marks and crashes also trigger a sample. */
 const LOOK_EVERY = 64;
 
 /**
- * The abstract states that a run passes through: what every server says of itself, with numbers replaced by their rank
- * among the servers and the faults under way. Two runs in equal abstract states tell the same story with other numbers.
+ * Collects the abstract states of a run, as its coverage. An abstract state is each server's
+ * description, with numbers replaced by their rank among the servers, plus the number of active
+ * faults. Runs that differ only in concrete numbers have the same abstract states.
  */
 export class AbstractStates {
   readonly seen = new Set<number>();
-  /** Which near misses of the protocol were there at once, with the roles of the servers. */
+  /** The combinations of near misses and server roles that occurred together. */
   readonly nearMisses = new Set<number>();
   readonly #world: World;
 
@@ -42,7 +43,7 @@ export class AbstractStates {
       return scenario.protocol.view.describe(host.program);
     });
     this.#lookForNearMisses();
-    // Servers are interchangeable: which of them is where makes no other state.
+    // Servers are interchangeable, so their descriptions are sorted.
     this.seen.add(
       hashOf([...ranked(texts).sort(compareText), `faults ${faults.active}`].join('|')),
     );
@@ -60,7 +61,7 @@ export class AbstractStates {
   }
 }
 
-/** Every n-th number of a text becomes its rank among the n-th numbers of all texts. */
+/** Replaces the n-th number in each text with its rank among the n-th numbers of all texts. */
 function ranked(texts: readonly string[]): string[] {
   const numbers = texts.map((text) => (text.match(/\d+/g) ?? []).map(Number));
   const longest = Math.max(0, ...numbers.map((row) => row.length));

@@ -8,8 +8,8 @@ import { lastingLiveness, patientLiveness } from './swarm-liveness.ts';
 import { swarmDocument } from './swarm.ts';
 
 /**
- * The scenario as a bug's setup asks for it: its servers, configuration and faults, on links, disks and a workload that
- * half of the seeds draw anew, as a swarm does. What has a setup may be searched for where it can show.
+ * Generates a scenario with the servers, configuration and faults that a bug's setup specifies.
+ * Half of the seeds also randomize the links, disks and workload, as a swarm does.
  */
 export function directedDocument(
   subject: Subject,
@@ -21,7 +21,7 @@ export function directedDocument(
   const asWritten = stream.chance(500_000);
   const drawn = asWritten ? document : swarmDocument(subject, seed);
   const { servers, serverNames, config, faults, unsynced } = setup;
-  // Servers of other names have a configuration of their own, and none of the document's faults may name them.
+  // Renamed servers need their own configuration, and the document's faults cannot refer to them.
   const own = serverNames !== undefined;
   const renamed = own || servers !== undefined;
   const nemesis = setup.nemesis ?? (own && drawn.nemesis === undefined ? 'default' : undefined);
@@ -30,20 +30,21 @@ export function directedDocument(
     withLastingRequire(drawn),
     'liveness',
     ...(chosen === undefined ? [] : ['nemesis' as const]),
-    // Clocks and links name nodes, and of those that the setup brings along nobody has heard.
+    // Clocks and links refer to nodes by name, which the setup may have changed.
     ...(renamed ? ['clocks' as const] : []),
   );
   const directed: ScenarioDocument = {
     ...rest,
-    // Whether a quorum core can be relied on depends on the configuration: one drawn for another may be impossible here.
+    // Use the original liveness settings. A quorum core chosen for another configuration may be
+    // impossible in this one.
     ...lastingLiveness(document),
     topology: {
-      // Faults that are written out may name clients, who are there in the document as it is.
+      // Explicit faults may name clients, so keep the original document's clients.
       ...(chosen === undefined ? drawn : document).topology,
       servers:
         serverNames === undefined ? (servers ?? document.topology.servers) : [...serverNames],
     },
-    // The features are the setup's alone: others that a swarm draws may exclude them.
+    // Random features are not used, because they may conflict with the setup's features.
     config: {
       ...(own ? {} : document.config),
       ...(asWritten ? impatience(stream, subject) : {}),
@@ -59,7 +60,10 @@ export function directedDocument(
   return { ...fitted, ...patientLiveness(fitted, protocol) };
 }
 
-/** Clients that ask again soon put more pressure on whatever answers twice; only on links that let them be served so soon. */
+/**
+ * A short timeout causes more retries, which exposes duplicate handling. Use it only with the
+ * original links, which are fast enough for it.
+ */
 function impatience(
   stream: RandomStream,
   { document, protocols }: Subject,

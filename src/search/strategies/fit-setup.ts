@@ -3,8 +3,8 @@ import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 
 /**
- * A document on which a setup's configuration was laid, without what does not go with it: options of the document's own
- * that the setup switches off, and operations that clients cannot do under it; they do others in their place.
+ * Resolves conflicts between a document and a bug's setup. It drops the document's options that the
+ * setup rules out, and replaces operations that the setup does not support.
  */
 export function fitSetup(
   document: ScenarioDocument,
@@ -31,7 +31,10 @@ export function fitSetup(
   };
 }
 
-/** @throws ConfigError about what the setup itself says, or about something that is not there. */
+/**
+ * Drops the options that the protocol rejects.
+ * @throws ConfigError if the error concerns an option of the setup, or a missing one.
+ */
 function withoutRefused(
   written: Readonly<Record<string, unknown>>,
   setup: Readonly<Record<string, unknown>>,

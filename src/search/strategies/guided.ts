@@ -18,23 +18,26 @@ export interface Candidate {
 }
 
 interface Entry extends Candidate {
-  /** New abstract states it showed when it was run; it is chosen in proportion. */
+  /**
+   * The number of new abstract states that its run covered. Entries are chosen in proportion to it.
+   */
   readonly novelty: number;
 }
 
-/** One in so many runs is drawn afresh, the others change a run that showed something new. */
+/** The probability of generating a fresh run instead of mutating one from the pool. */
 const FRESH_PPM = 350_000;
 const POOL_SIZE = 64;
-/** A new near miss counts as much as so many new abstract states. */
+/** The weight of a new near miss, relative to a new abstract state. */
 const NEAR_MISS_NOVELTY = 8;
 
-/** What a run showed, as far as it guides the search. */
+/** The coverage of one run. */
 export type Shown = Pick<AbstractStates, 'seen' | 'nearMisses'>;
 
 /**
- * Coverage-guided mutation of schedules: runs that reach new abstract states, or come near trouble in a new way, are kept
- * with their explicit faults, and the next runs are small changes of them (a fault moved, stretched, repeated, taken over
- * from another run, tied to an event of the protocol, removed; another seed for the rest). Sequential: each choice depends on what the runs before it showed.
+ * Coverage-guided fuzzing of fault schedules. A run that reaches a new abstract state or near miss
+ * joins the pool with its faults made explicit. Later runs mutate it: they move, stretch, repeat or
+ * remove a fault, copy one from another run, add one at a protocol event, or change the seed. The
+ * search is sequential, because each choice depends on the earlier runs.
  */
 export class GuidedSearch {
   readonly #subject: Subject;
@@ -46,7 +49,7 @@ export class GuidedSearch {
   #pool: Entry[] = [];
   #runs = 0;
 
-  /** `draw` gives the document of a fresh run. */
+  /** `generate` returns the document for a fresh run. */
   constructor(subject: Subject, seed: string, draw: (seed: string) => ScenarioDocument) {
     this.#subject = subject;
     this.#draw = draw;
@@ -54,12 +57,14 @@ export class GuidedSearch {
     this.#stream = new RandomStream(seed, 'campaign/guided/choices');
   }
 
-  /** Abstract states seen so far. */
+  /** The number of abstract states covered so far. */
   get coverage(): number {
     return this.#states.size;
   }
 
-  /** `ownSeed`: the run must have this seed; else it may keep the one of the run it is a change of. */
+  /**
+   * If `fixedSeed` is given, the run uses it. Otherwise a mutated run may keep its parent's seed.
+   */
   next(ownSeed: string | null = null): Candidate {
     this.#runs += 1;
     const seed = ownSeed ?? `${this.#name}-${this.#runs}`;
@@ -71,7 +76,7 @@ export class GuidedSearch {
     return { document, seed: keeps ? parent.seed : seed };
   }
 
-  /** Tells what the candidate showed. */
+  /** Records the coverage of a candidate's run. */
   learn({ document, seed }: Candidate, result: RunResult, { seen, nearMisses }: Shown): void {
     const novelty =
       addNew(this.#states, seen) + NEAR_MISS_NOVELTY * addNew(this.#nearMisses, nearMisses);
@@ -81,7 +86,10 @@ export class GuidedSearch {
       this.#pool = this.#pool.sort((a, b) => b.novelty - a.novelty).slice(0, POOL_SIZE >> 1);
   }
 
-  /** A fault keyed on a phase of the protocol: right after an election, at the n-th message of a type. */
+  /**
+   * Generates a fault that is triggered by a protocol event, such as an election or the n-th
+   * message of a type.
+   */
   #tiedToEvent(): FaultEntry[] {
     const { document, protocols } = this.#subject;
     const { marks = [], messageTypes = [] } = protocols[document.protocol] ?? {};
@@ -106,7 +114,7 @@ export class GuidedSearch {
     const stream = this.#stream;
     const durationUs = parseDurationUs(duration);
     const donor = stream.pick(this.#pool).document;
-    // A fault may name servers, or need so many of them.
+    // A fault may depend on the names or the number of servers, so the topologies must match.
     const donors = isDeepStrictEqual(donor.topology, topology) ? (donor.faults ?? []) : [];
     const at = faults.length === 0 ? 0 : stream.below(faults.length);
     const fault = faults[at];
@@ -139,7 +147,7 @@ export class GuidedSearch {
   }
 }
 
-/** Adds what is not there yet, and says how much that was. */
+/** Adds the items to the set and returns how many were new. */
 function addNew(known: Set<number>, shown: ReadonlySet<number>): number {
   const before = known.size;
   for (const one of shown) known.add(one);
@@ -160,7 +168,10 @@ function shifted(fault: FaultEntry, stream: RandomStream, durationUs: number): F
   return { ...fault, at: writeDuration(Math.max(0, Math.min(durationUs - 1, us))) };
 }
 
-/** Ids must differ; triggers on other faults' ids are not drawn, so that any names do. */
+/**
+ * Makes the IDs unique. Renaming is safe, because generated triggers never refer to another fault's
+ * ID.
+ */
 function renumbered(faults: readonly FaultEntry[]): FaultEntry[] {
   return faults.map((fault, index) => ({ ...fault, id: `g${index + 1}` }));
 }

@@ -11,19 +11,19 @@ import { AbstractStates } from './abstract-states.ts';
 import { GuidedSearch, type Candidate } from './guided.ts';
 import { drawnDocument } from './swarm.ts';
 
-/** Seeds that learn from each other: 1..64 are one search, 65..128 the next. */
+/** The number of seeds in one guided search: 1..64 form the first lineage, and 65..128 the next. */
 const LINEAGE_SEEDS = 64;
 
 interface Place {
   readonly name: string;
-  /** Runs of the lineage before this one. */
+  /** The number of earlier runs in the lineage. */
   readonly step: number;
 }
 
 /**
- * Guided search for campaigns: seeds are cut into lineages, and each run learns from those before it in its own. So what a
- * seed stands for depends on the seed alone, and not on which worker has it or what was interrupted. To get one run of a
- * lineage those before it are run again.
+ * Guided search for campaigns. Seeds are divided into lineages, and each run learns only from the
+ * earlier runs of its lineage. A seed's scenario therefore does not depend on workers or
+ * interruptions, but reproducing it means rerunning those earlier seeds.
  */
 export class Lineages {
   readonly #subject: Subject;
@@ -39,13 +39,13 @@ export class Lineages {
     this.#invariants = invariants;
   }
 
-  /** The document that a seed stands for. */
+  /** Returns the scenario for a seed. */
   documentOf(seed: string): ScenarioDocument {
     if (this.#given?.seed !== seed) this.#given = { seed, candidate: this.#reach(seed) };
     return this.#given.candidate.document;
   }
 
-  /** Tells what the run of this seed showed. */
+  /** Records the coverage of this seed's run. */
   learn(seed: string, result: RunResult, states: AbstractStates): void {
     if (this.#given?.seed !== seed) return;
     this.#search!.learn(this.#given.candidate, result, states);
@@ -65,7 +65,7 @@ export class Lineages {
     return this.#search.next(seed);
   }
 
-  /** A run of the lineage that was made before, by whomever. */
+  /** Reruns an earlier seed of the lineage to rebuild the search's state. */
   #repeat(search: GuidedSearch): void {
     const { name, step } = this.#at;
     const candidate = search.next(String(Number(name) + step));
@@ -82,19 +82,19 @@ export class Lineages {
       });
       for (const states of looks) search.learn(candidate, result, states);
     } catch {
-      // Whoever ran it first has told of it; nothing is learned from it.
+      // The error was reported when this seed first ran. It adds no coverage.
     }
   }
 }
 
-/** A lineage is called by its first seed; one that is no number is a lineage of its own. */
+/** A lineage is named after its first seed. A non-numeric seed forms a lineage of its own. */
 function placeOf(seed: string): Place {
   if (!/^[1-9]\d{0,14}$/.test(seed)) return { name: seed, step: 0 };
   const step = (Number(seed) - 1) % LINEAGE_SEEDS;
   return { name: String(Number(seed) - step), step };
 }
 
-/** How many seeds from this one on belong to its lineage. */
+/** Returns the number of seeds from this one to the end of its lineage. */
 export function leftOfLineage(seed: string): number {
   return LINEAGE_SEEDS - placeOf(seed).step;
 }

@@ -6,17 +6,21 @@ import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 import { withLastingRequire } from './lasting-require.ts';
 
-/** How many priority change points a run has: bugs of this depth plus one are in reach. */
+/**
+ * The number of priority change points per run. PCT targets bugs whose depth is at most this plus
+ * one.
+ */
 const CHANGE_POINTS = 3;
-/** What the messages of a server wait for, by its priority; the last is beyond an election timeout. */
+/** The delay of a server's messages, by priority rank. The last one exceeds an election timeout. */
 const DELAYS_MS = [0, 5, 20, 70, 200, 400, 600];
-/** Delays come from the priorities alone; what remains of the nemesis is what no order of messages can do. */
+/** Priorities control the order of messages, so these fault kinds are removed from the nemesis. */
 const ORDERING_KINDS: readonly NemesisKind[] = ['drop', 'delay', 'duplicate', 'reorder', 'clog'];
 
 /**
- * Priority-based schedules after PCT (Burckhardt et al. 2010), for a world in which time orders events: each server has a
- * priority, the messages of a lower one wait longer, and at a few drawn moments one server's priority changes. PCT's proof
- * of its probability does not carry over; its bias towards few, long-lasting order decisions does.
+ * Priority-based scheduling, adapted from PCT (Burckhardt et al. 2010) to a simulator that orders
+ * events by time. Messages from a lower-priority server are delayed longer, and one server's
+ * priority drops at each of a few random times. PCT's probability bound does not carry over, but
+ * its bias towards a few long-lasting ordering decisions does.
  */
 export function priorityDocument(document: ScenarioDocument, seed: string): ScenarioDocument {
   const stream = new RandomStream(seed, 'campaign/pct/priorities');
@@ -44,7 +48,7 @@ export function priorityDocument(document: ScenarioDocument, seed: string): Scen
           mayMiss: true,
         });
       }
-    // One server falls to the lowest priority.
+    // One server drops to the lowest priority.
     const falling = stream.pick(order);
     order = [...order.filter((server) => server !== falling), falling];
   }

@@ -7,7 +7,10 @@ import { omit } from '../documents/omit.ts';
 import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 
-/** What a document asks for that can be asked under any configuration: the bound of `duringFaults` is one of its own. */
+/**
+ * Keeps the liveness settings that apply to any configuration. The `duringFaults` bound depends on
+ * the original one.
+ */
 export function lastingLiveness({
   liveness,
 }: Pick<ScenarioDocument, 'liveness'>): Pick<ScenarioDocument, 'liveness'> {
@@ -16,8 +19,8 @@ export function lastingLiveness({
 }
 
 /**
- * Half of the runs heal a quorum core alone, where the protocol has one under this configuration: what a swarm draws must
- * never need an excuse.
+ * In half of the runs, heals only a quorum core. This is skipped if the configuration would exempt
+ * the protocol from that check.
  */
 export function swarmLiveness(
   { liveness, topology }: ScenarioDocument,
@@ -37,8 +40,8 @@ export function swarmLiveness(
 }
 
 /**
- * The bound that a file states is meant for its own links. On drawn ones it is what the protocol needs there; and where
- * servers as a rule answer later than their clients wait, nothing can be asked.
+ * Adjusts the liveness bound, which was written for the original links, to the generated ones. If
+ * responses usually take longer than the clients' timeout, liveness is not checked.
  */
 export function patientLiveness(
   document: ScenarioDocument,
@@ -60,7 +63,7 @@ export function patientLiveness(
   return { liveness: typeof liveness === 'object' ? { ...liveness, within } : within };
 }
 
-/** Null: the protocol says nothing of it. */
+/** Returns null if the protocol declares no recovery time. */
 function recoveryUs(
   document: ScenarioDocument,
   protocol: ProtocolDefinition,
@@ -71,7 +74,7 @@ function recoveryUs(
   const clients = nodeNames(topology.clients ?? 0, 'c');
   if (protocol.recovery === undefined) {
     const stallUs = protocol.campaign?.stallUs?.(config);
-    // Everybody may be held up once for each key, one after another.
+    // In the worst case, every client stalls once per key, one after another.
     return stallUs === undefined ? null : stallUs * (clients.length + 1) * (workload?.keys ?? 1);
   }
   const syncLatency = compileLatency(disk?.sync ?? '3ms');
@@ -80,7 +83,10 @@ function recoveryUs(
   return recoveryBound(protocol, config, around).boundUs;
 }
 
-/** There and back, with a sync behind one that has begun: what most answers need at most. */
+/**
+ * Estimates an upper bound for most response times: a round trip, plus an fsync that waits for
+ * another one.
+ */
 function usualAnswerUs({ network, disk }: ScenarioDocument): number {
   return 2 * usualLatencyUs(network?.latency) + 2 * usualLatencyUs(disk?.sync);
 }

@@ -1,3 +1,8 @@
+// Overview: Strategies that generate a scenario from a seed. This file randomizes the configuration
+// (swarm testing), `priorities.ts` delays messages by server priority (PCT), `guided.ts` mutates
+// schedules for coverage, and `directed.ts` applies the setup that a planted bug needs. Each
+// returns an ordinary scenario document, which can be replayed and shrunk.
+
 import type { CampaignHints, ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import { survived } from '../../scenario/compile/nemesis.ts';
 import type { FaultEntry, TriggerEntry } from '../../scenario/spec/schema.ts';
@@ -15,9 +20,10 @@ import { patientLiveness, swarmLiveness } from './swarm-liveness.ts';
 type Weights = Partial<Record<NemesisKind, number>>;
 
 /**
- * Swarm configuration (Groce et al. 2012; TigerBeetle's VOPR): the scenario with topology, links, disks, workload, features
- * and the mix of faults drawn anew from the seed, a random half of the fault kinds switched off. Half of the runs aim at one
- * intersection that the protocol names; half get faults triggered by events. The result is an ordinary document.
+ * Swarm testing (Groce et al. 2012; TigerBeetle's VOPR). Randomizes the topology, links, disks,
+ * workload, features and fault mix, and disables a random half of the fault kinds. Half of the runs
+ * focus on one combination of features and faults that the protocol suggests, and half get faults
+ * triggered by events.
  */
 export function swarmDocument({ document, protocols }: Subject, seed: string): ScenarioDocument {
   const streams = (purpose: string): RandomStream =>
@@ -62,7 +68,7 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   return { ...drawn, ...patientLiveness(drawn, protocol) };
 }
 
-/** What a seed draws: a configuration of its own, or with `swarm` false the scenario as it is. */
+/** Returns the swarm configuration for a seed, or the unchanged scenario if `swarm` is false. */
 export function drawnDocument(subject: Subject, seed: string, swarm: boolean): ScenarioDocument {
   return swarm ? swarmDocument(subject, seed) : subject.document;
 }
@@ -84,7 +90,7 @@ function drawVariants(
   return config;
 }
 
-/** Names are left as they are where anything else of the file speaks of them. */
+/** Randomizes the number of nodes, unless another part of the scenario refers to nodes by name. */
 function swarmTopology(
   document: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
@@ -115,7 +121,7 @@ function swarmNetwork(
   document: ScenarioDocument,
   stream: RandomStream,
 ): ScenarioDocument['network'] {
-  // An idle phase is only for networks that disturb nobody by themselves.
+  // An idle phase requires a network without random faults, so keep the original one.
   if (document.idle !== undefined) return document.network;
   const latencies = [
     ['1ms', '10ms'],
@@ -131,7 +137,7 @@ function swarmNetwork(
     duplicate: stream.pick(['0%', '0%', '2%', '10%']),
     reorder: stream.pick(['0%', '0%', '5%']),
   };
-  // Links that keep their order are connections: what is sent on one arrives once, in turn, or it breaks.
+  // FIFO links model connections, which never duplicate or reorder messages.
   return document.network?.fifo === true ? { ...network, duplicate: '0%', reorder: '0%' } : network;
 }
 
@@ -154,7 +160,10 @@ function swarmWorkload(
   };
 }
 
-/** What the scenario's configuration does not survive by nature; nothing, when it says itself what is drawn. */
+/**
+ * Returns the fault kinds that the configuration is not designed to tolerate. It is empty if the
+ * scenario sets its own fault weights.
+ */
 function fatalKinds(
   { nemesis, config = {}, topology }: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
@@ -194,7 +203,7 @@ function swarmNemesis(
   };
 }
 
-/** Up to three short faults at an event of the protocol: right after an election, at the n-th message of a type. */
+/** Generates up to three short faults that are triggered by protocol events. */
 function triggeredFaults(
   document: ScenarioDocument,
   marks: readonly string[],
@@ -212,7 +221,10 @@ function triggeredFaults(
   });
 }
 
-/** A short fault at an event of the protocol: a mark, or the n-th message of a type; one of the lists is not empty. */
+/**
+ * Generates a short fault at a mark or at the n-th message of a type. At least one of the two lists
+ * must be non-empty.
+ */
 export function triggeredFault(
   { topology }: ScenarioDocument,
   marks: readonly string[],

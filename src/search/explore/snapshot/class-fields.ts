@@ -1,4 +1,6 @@
-/** Copies values of `object` into `into`, starting at `at`. Returns the index after the last one. */
+/**
+ * Copies values of `object` into `into`, starting at `at`. Returns the index after the last one.
+ */
 export type Read = (object: object, into: unknown[], at: number) => number;
 
 /** Access to the fields that one class declares. tools/build/snapshot-fields.mjs generates it. */

@@ -5,7 +5,7 @@ import { findClassFields, type Read } from './class-fields.ts';
 
 /** Reads and restores the contents of one kind of object. */
 export interface Layout {
-  /** Reads the references that never change. The objects behind them may. */
+  /** Reads the references that never change. The objects that they point to may still change. */
   readonly readConstants?: Read;
   /** Reads the values that can change. It is null if there are none. */
   readonly read: Read | null;

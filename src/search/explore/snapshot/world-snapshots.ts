@@ -1,7 +1,8 @@
-// Snapshots of a world, so that `explore` can return to a state without replaying the path to it.
+// Overview: snapshots of a world, so that `explore` can return to a state without replaying the
+// path to it. `region.ts` copies an object graph, with the accessors in `layout.ts`.
 //
 // A snapshot copies what is reachable through fields and collections. It cannot see into a closure
-// or a generator. Therefore:
+// or a generator, which has three consequences:
 // - A closure must not assign to a captured variable (the lint rule `no-closure-state`), or change
 //   an object that no field leads to (test/search/explore/snapshot/closures.test.ts).
 // - A snapshot of a node with a suspended generator expires at that node's next event.
@@ -21,7 +22,7 @@ import { HeldMessages, SentMessage } from '../held-messages.ts';
 import { skipClasses } from './layout.ts';
 import { Region, type RegionSnapshot } from './region.ts';
 
-// A cache, and state of the host.
+// These hold only a cache and the host's state.
 skipClasses(Digester, RunGuard);
 // An explored world has no faults, clock changes, links or requirements.
 skipClasses(FaultEngine, TriggerHub, NodeClock, Network, RequirementWatch);
@@ -33,7 +34,7 @@ export interface WorldSnapshot {
   readonly nodes: readonly RegionSnapshot[];
   /** The history and the client drivers. */
   readonly history: RegionSnapshot;
-  /** Everything else: the engine and the monitor. */
+  /** The remaining objects: the engine and the monitor. */
   readonly shared: RegionSnapshot;
   /** For each node with a suspended generator, its event count; otherwise null. */
   readonly validAtEventCount: readonly (number | null)[];
@@ -72,11 +73,13 @@ export class WorldSnapshots {
   readonly #nodes: readonly CachedRegion[];
   readonly #history: CachedRegion;
   readonly #shared: Region;
-  /** Objects that the shared region refers to, but that never change or belong to another region. */
+  /**
+   * Objects that the shared region refers to, but that never change or belong to another region.
+   */
   #excluded: ReadonlySet<object> = new Set();
   /** The program of each node when `#excluded` was computed. */
   #programs: readonly (NodeProgram | null)[] | null = null;
-  /** For each node. A restore does not reset them. */
+  /** The number of events at each node. A restore does not reset them. */
   readonly #eventCounts: number[];
 
   /** `world` must not have run an event yet. */
