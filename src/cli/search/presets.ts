@@ -53,7 +53,7 @@ export const PRESET_GROUPS: readonly PresetGroup[] = [
   },
   {
     title: 'Caches',
-    where: `cache: { like: spring }` in `protocol: tiers`,
+    where: '`cache: { like: spring }` in `protocol: tiers`',
     presets: noted(CACHE_NOTES),
   },
   {
