@@ -1,6 +1,7 @@
-// BullMQ 6.7.12, a queue of jobs in Redis, as it is installed. A worker keeps the lock of its job only while its event loop turns: where
-// a handler blocks that for longer than `lockDuration`, another worker runs the same job.
-// Reported as https://github.com/taskforcesh/bullmq/issues/3183, and explained in its documentation under "Stalled jobs".
+// Runs unmodified BullMQ 6.7.12, a Redis-backed job queue. A worker renews a job's lock only while
+// its event loop is running. If a handler blocks the loop for longer than `lockDuration`, another
+// worker runs the same job. Reported as https://github.com/taskforcesh/bullmq/issues/3183, and
+// explained under "Stalled jobs" in BullMQ's documentation.
 import { simulation } from 'splitbrain';
 import { http, redis } from 'splitbrain/services';
 
@@ -36,7 +37,7 @@ function mailsWith(name, lockMs) {
     always: () => {
       sent.length = 0;
       return {
-        'nobody gets a mail twice': () => {
+        'no mail is sent twice': () => {
           const twice = sent.find((to, index) => sent.indexOf(to) !== index);
           return twice === undefined || `${twice} got the mail twice`;
         },
@@ -45,6 +46,6 @@ function mailsWith(name, lockMs) {
   });
 }
 
-/** The handler takes 1.5 s. */
+/** The handler blocks for 1.5 s, which exceeds this lock duration. */
 export const bullmq = mailsWith('bullmq', 1_000);
 export const longer = mailsWith('bullmq-longer-lock', 30_000);

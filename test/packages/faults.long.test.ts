@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 
 import { splitbrain } from '../examples/splitbrain.ts';
 
-/** Programs of others, as they are installed: what is wrong in each, and that the cure beside it helps. */
+/** Known bugs in unmodified third-party packages. The next test checks their workarounds. */
 test.each([
-  // Killed between the archive and the list of versions.
+  // The registry is killed after writing the tarball and before updating the version list.
   [
     'verdaccio.sim.js:verdaccio',
     '21',
-    'is not there, and is refused: this package is already present',
+    'is not listed, but publishing it is rejected: this package is already present',
   ],
   ['bullmq.sim.js:bullmq', '1', '"ann" got the mail twice'],
 ])('%s fails with seed %s', (scenario, seed, sentence) => {

@@ -18,10 +18,10 @@ const fuzz = (name: string): string =>
     '0',
   );
 
-it('who holds a lock longer than its lease undoes what the next holder wrote', () => {
-  expect(fuzz('lock')).toContain('a worker wrote over version');
+it("a holder that outlives its lease overwrites the next holder's write", () => {
+  expect(fuzz('lock')).toContain('a worker overwrote version');
 });
 
-it('a resource that checks what a write was made of loses none', () => {
+it('a resource that checks the version of each write loses none', () => {
   expect(fuzz('lock-fenced')).toContain(`${SEEDS} passed, 0 failed, 0 inconclusive`);
 });

@@ -2,10 +2,10 @@ import { simulation } from 'splitbrain';
 import { http, redis } from 'splitbrain/services';
 
 /**
- * A lock ends with its lease, and its holder may not know: it was paused, or cut off. What it then writes undoes what the next holder
- * wrote. Asked in https://github.com/go-redsync/redsync/issues/6, explained in
- * https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html
- * Mended at the account, which takes no write that was made of an old version.
+ * A lock expires with its lease, but a paused or partitioned holder may not notice. Its late write
+ * then overwrites the next holder's. Raised in https://github.com/go-redsync/redsync/issues/6 and
+ * explained in https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html. In the
+ * fixed variant, the account rejects writes that are based on an old version.
  */
 const accountUnder = (name, env) => {
   const account = { version: 0, lost: null };
@@ -47,7 +47,7 @@ const accountUnder = (name, env) => {
       return {
         'no write is lost': () =>
           account.lost === null ||
-          `a worker wrote over version ${account.version - 1} what it had made of version ${account.lost}`,
+          `a worker overwrote version ${account.version - 1} with a value based on version ${account.lost}`,
       };
     },
   });

@@ -25,14 +25,14 @@ function worldWith(program: string, concern = {}): ServiceWorld {
 const linesOf = ({ log }: ServiceWorld): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));
 
-test('the driver gets the answers of a real server', async () => {
+test('the driver gets the same responses as from a real server', async () => {
   const world = worldWith('mongodb-tour.cjs');
   await world.simulation.runAsync({ untilUs: 20_000_000 });
   const real = readFileSync(join(project, 'programs/mongodb-tour.txt'), 'utf8');
   expect(linesOf(world)).toEqual(real.trimEnd().split('\n'));
 });
 
-test('mongoose finds what it is used for', async () => {
+test('common mongoose operations work', async () => {
   const world = worldWith('mongodb-mongoose.cjs');
   await world.simulation.runAsync({ untilUs: 20_000_000 });
   expect(linesOf(world)).toEqual([
@@ -43,7 +43,7 @@ test('mongoose finds what it is used for', async () => {
   ]);
 });
 
-test('a fault can wait for its commands', async () => {
+test('a fault can be triggered by a MongoDB command', async () => {
   const { simulation } = worldWith('mongodb-jobs.mjs');
   await simulation.runAsync({ untilUs: 1_000_000 });
   const { trace } = simulation;
@@ -55,7 +55,7 @@ test('a fault can wait for its commands', async () => {
     expect(requests).toContain(request);
 });
 
-test('agenda does each job once, also when its server was killed meanwhile', async () => {
+test('agenda runs each job once, even if the database is killed in between', async () => {
   const world = worldWith('mongodb-jobs.mjs');
   const { simulation, hosts } = world;
   simulation.control(3_000_000, 'kill', () => {
@@ -75,7 +75,10 @@ interface Tally {
   readonly counted: number;
 }
 
-/** A server that is killed and then loses its power, each time while it is counted on it. The same run twice. */
+/**
+ * Increments a counter while the server is killed and later loses power. Also checks that the run
+ * is deterministic.
+ */
 async function counted(concern: object): Promise<Tally> {
   const runs: (readonly [hash: string, last: string])[] = [];
   for (let run = 0; run < 2; run += 1) {
@@ -96,13 +99,13 @@ async function counted(concern: object): Promise<Tally> {
   return JSON.parse(runs[0]![1]) as Tally;
 }
 
-test('what a majority has acknowledged is kept, and what the driver repeats is done once', async () => {
+test('majority-acknowledged writes survive, and retried writes are applied once', async () => {
   const { done, unknown, counted: count } = await counted({});
   expect(count).toBeGreaterThanOrEqual(done);
   expect(count).toBeLessThanOrEqual(done + unknown);
 });
 
-test('with `w: 1` and no journal the last moments are lost', async () => {
+test('with `w: 1` and no journaling, the most recent writes are lost', async () => {
   const { done, counted: count } = await counted({ w: 1 });
   expect(count).toBeLessThan(done);
 });

@@ -13,7 +13,7 @@ import { ofNode, rows, type Row } from './rows.ts';
 
 const folder = import.meta.dirname;
 
-/** Asks the service, kills it, and asks again when it is back. */
+/** Sends a request, kills the service, and sends another request after its restart. */
 async function askTwice({ entry, argv = [], env = {}, beside = {}, path = '/', body }: Row) {
   const answers: unknown[] = [];
   const { scenario, protocol } = simulation({
@@ -45,7 +45,7 @@ async function askTwice({ entry, argv = [], env = {}, beside = {}, path = '/', b
 }
 
 it.each(Object.entries({ ...rows, ...ofNode }))(
-  '%s answers before it is killed and after, and one seed is one run',
+  '%s responds before and after a kill, deterministically',
   async (_, row) => {
     const home = process.cwd();
     process.chdir(folder);
@@ -63,7 +63,7 @@ it.each(Object.entries({ ...rows, ...ofNode }))(
   },
 );
 
-it('the docs promise what runs here, in these versions', () => {
+it('the docs list exactly the tested packages and versions', () => {
   const { dependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
     dependencies: Record<string, string>;
   };

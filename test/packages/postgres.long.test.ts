@@ -17,7 +17,7 @@ test.each([
   ['sequelize', ['max']],
   ['typeorm', ['max 2']],
   ['postgres', ['ann bob cid']],
-])('%s works with PostgreSQL as it does elsewhere, and repeats', async (name, said) => {
+])('%s works with PostgreSQL, deterministically', async (name, said) => {
   const hashes = new Set<string>();
   for (let run = 0; run < 2; run += 1) {
     const { simulation, log } = serviceWorld({
@@ -43,19 +43,22 @@ const WITHOUT_FILES = ['--no-state', '--no-files', '--no-shrink', '-j', '0'];
 const fuzz = (file: string, seeds: number): string =>
   splitbrain('fuzz', file, '--seeds', String(seeds), ...WITHOUT_FILES);
 
-test('saving what was read loses visits, adding in the database does not', () => {
+test('read-modify-write loses increments, and an atomic increment does not', () => {
   const visits = 'test/packages/visits.sim.js';
   expect(fuzz(`${visits}:visits`, 8)).toContain('Lost increment');
   expect(fuzz(`${visits}:visits-mended`, 5)).toContain('5 passed, 0 failed');
 });
 
-/** The example needs the packages that are installed here. Tests that run meanwhile assert that all but `.splitbrain` is unchanged. */
+/**
+ * The example needs the packages that are installed here. It is copied into `.splitbrain`, because
+ * concurrent tests assert that everything else is unchanged.
+ */
 const copy = join(project, '.splitbrain/example');
 afterAll(() => {
   rmSync(copy, { recursive: true, force: true });
 });
 
-test('two replicas sell a seat twice, unless one statement looks and takes', () => {
+test('two replicas sell a seat twice, unless one statement checks and reserves it', () => {
   for (const name of ['tickets', 'tickets.sim.js'])
     cpSync(join(project, '../../examples', name), join(copy, name), { recursive: true });
   expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets', 3)).toContain(

@@ -3,17 +3,17 @@ import { expect } from 'vitest';
 import type { ServiceOptions } from '../../src/scenario/spec/services.ts';
 import { postgres } from '../../src/api/services.ts';
 
-/** A service that nobody here wrote, or a few lines around a library. */
+/** A third-party service, or a minimal service built on a library. */
 export interface Row {
-  /** Below `services`, or a package's own command. */
+  /** A file in `services`, or the package's CLI. */
   readonly entry: string;
   readonly argv?: readonly string[];
   readonly path?: string;
   readonly body?: unknown;
   readonly env?: Readonly<Record<string, string>>;
-  /** Servers that it needs. */
+  /** The backing servers that the service needs. */
   readonly beside?: ServiceOptions['services'];
-  /** What it answers, before it is killed and after. */
+  /** The expected response body, both before and after the kill. */
   readonly answer: unknown;
 }
 
@@ -29,7 +29,7 @@ const onPostgres: Partial<Row> = {
   beside: { db: postgres() },
 };
 
-/** By package. `docs/guides/services.md` promises them. */
+/** Test cases by package name. `docs/guides/services.md` lists these packages as supported. */
 export const rows: Readonly<Record<string, Row>> = {
   express: own('express.cjs', { id: '7' }, { path: '/7' }),
   koa: own('koa.cjs', { path: '/' }),
@@ -99,7 +99,7 @@ export const rows: Readonly<Record<string, Row>> = {
   'prom-client': own('prom-client.cjs', 'asked 1'),
 };
 
-/** What Node itself has for such services. */
+/** Test cases for the clients that are built into Node.js. */
 export const ofNode: Readonly<Record<string, Row>> = {
   WebSocket: own('websocket.cjs', 'echo hello'),
   fetch: own('fetch.mjs', 'got inner'),

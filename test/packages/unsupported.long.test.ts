@@ -48,7 +48,7 @@ describe('a feature that only the real server has', () => {
     ['http-tls', 'HTTPS (port 443)'],
     ['postgres-tls', 'TLS'],
     ['postgres-beside-transaction', 'concurrent sessions in PGlite'],
-  ])('is named although the service swallows the error: %s', async (use, feature) => {
+  ])('is reported even if the service swallows the error: %s', async (use, feature) => {
     expect(await run(use, 'swallow')).toMatchObject({
       outcome: 'inconclusive',
       features: [feature],
@@ -75,7 +75,7 @@ test.each([
   ['redis-script-typo', "nonexistent global variable 'strcut'"],
   ['mongodb-typo', 'unknown operator: $gtt'],
   ['rabbitmq-typo', 'Channel ended'],
-])('a request that the real server rejects too is a bug of the service: %s', async (use, text) => {
+])('a request that the real server also rejects is a bug in the service: %s', async (use, text) => {
   expect(await run(use, 'crash')).toMatchObject({
     outcome: 'failed',
     features: [],
@@ -84,7 +84,7 @@ test.each([
 });
 
 test.each(['redis-handshake', 'postgres-tls-preferred'])(
-  'a routine probe of a client library is no limit: %s',
+  "a client library's routine probe is not reported as unsupported: %s",
   async (use) => {
     expect(await run(use, 'swallow')).toMatchObject({ outcome: 'passed', features: [] });
   },

@@ -1,10 +1,11 @@
-// verdaccio 6.8.0, a registry of npm packages, as it is installed. Killed while it takes a new version, it has the archive and does not
-// list it: that version can never be published again. Reported as https://github.com/verdaccio/verdaccio/issues/1768 and 1964.
+// Runs unmodified verdaccio 6.8.0, an npm registry. If it is killed during a publish, it keeps the
+// tarball without listing the version, which can then never be published again. Reported as
+// https://github.com/verdaccio/verdaccio/issues/1768 and 1964.
 import { simulation } from 'splitbrain';
 
 const archiveOf = (version) => `hello-${version}.tgz`;
 
-/** What `npm publish` sends. */
+/** The request body that `npm publish` sends. */
 const publication = (version) => ({
   _id: 'hello',
   name: 'hello',
@@ -39,7 +40,7 @@ const registryWith = (name, entry) =>
         ],
       },
     },
-    /** Publishes one version after the other, each until it is there. */
+    /** Publishes successive versions, retrying each until the registry lists it. */
     async client({ http, wait }) {
       for (let patch = 0; ; patch += 1) {
         const version = `1.0.${patch}`;
@@ -54,7 +55,7 @@ const registryWith = (name, entry) =>
           if (version in (listed.body.versions ?? {})) break;
           refusals += 1;
           if (refusals === 3)
-            throw new Error(`${version} is not there, and is refused: ${answer.body.error}`);
+            throw new Error(`${version} is not listed, but publishing it is rejected: ${answer.body.error}`);
         }
         await wait('100ms');
       }

@@ -6,7 +6,7 @@ const schema = `
   insert into counters values (1, 0);
 `;
 
-/** Two replicas count their visitors in one row. */
+/** Two replicas count visits in the same database row. */
 const visitsOf = (name, server) =>
   simulation({
     name,
@@ -34,7 +34,7 @@ const visitsOf = (name, server) =>
       }
       await wait('3s');
       const reading = record('read', 'visits');
-      // Connections that broke while nobody used them are found out one by one.
+      // Idle pooled connections may be broken, and each one fails a request before it is replaced.
       let answer = await http.get('web', '/visits');
       while (answer.status !== 200) answer = await http.get('web', '/visits');
       reading.ok(answer.body);
@@ -45,4 +45,4 @@ const visitsOf = (name, server) =>
   });
 
 export const visits = visitsOf('visits', './visits/server.js');
-export const mended = visitsOf('visits-mended', './visits/mended.js');
+export const mended = visitsOf('visits-mended', './visits/fixed.js');

@@ -4,7 +4,7 @@ import { RedisStore } from '../../src/redis/store.ts';
 
 const WRONG_TYPE = { error: 'WRONGTYPE Operation against a key holding the wrong kind of value' };
 
-/** A store at a clock that the test sets, and commands as on a command line. */
+/** Creates a store with a manual clock that takes commands in redis-cli syntax. */
 function server() {
   const store = new RedisStore();
   let nowMs = 1_000_000;
@@ -17,7 +17,7 @@ function server() {
 }
 
 describe('a list', () => {
-  it('goes with its last element, and its time to live with it', () => {
+  it('is deleted with its last element, along with its TTL', () => {
     const { run } = server();
     run('RPUSH q a b');
     run('PEXPIRE q 100');
@@ -26,7 +26,7 @@ describe('a list', () => {
     expect(run('PTTL q')).toBe(-1);
   });
 
-  it('keeps its time to live when it changes, and is gone for every command when it is over', () => {
+  it('keeps its TTL when it changes, and is missing for every command once it expires', () => {
     const { at, run } = server();
     run('RPUSH q a');
     run('PEXPIRE q 100');
@@ -36,14 +36,14 @@ describe('a list', () => {
     expect([run('LLEN q'), run('LRANGE q 0 -1'), run('LPOP q')]).toEqual([0, [], null]);
   });
 
-  it('loses equal elements from the front, from the end, or all', () => {
+  it('supports LREM from the head, from the tail, and of all matches', () => {
     const { run } = server();
     run('RPUSH q a b a b a');
     expect([run('LREM q 1 a'), run('LREM q -1 b'), run('LREM q 0 a')]).toEqual([1, 1, 2]);
     expect(run('LRANGE q 0 -1')).toEqual(['b']);
   });
 
-  it('gives several from either end, and none for a count of 0', () => {
+  it('pops several elements from either end, and none for a count of 0', () => {
     const { run } = server();
     run('RPUSH q a b c d e');
     expect([run('LPOP q 2'), run('RPOP q 2'), run('LPOP q 0')]).toEqual([
@@ -58,7 +58,7 @@ describe('a list', () => {
       });
   });
 
-  it('is refused by commands of other types, and SET replaces it', () => {
+  it('causes WRONGTYPE for commands of other types, but SET replaces it', () => {
     const { run } = server();
     run('RPUSH q a');
     for (const line of ['GET q', 'INCR q', 'SET q x GET', 'ZADD q 1 a', 'ZSCORE q a'])
@@ -77,7 +77,7 @@ describe('a sorted set', () => {
     expect(run('ZRANGE z 1 2 WITHSCORES')).toEqual(['b', '0.5', 'c', '1']);
   });
 
-  it('writes scores as C does with 17 digits', () => {
+  it('formats scores like C with 17 significant digits', () => {
     const { run } = server();
     run('ZADD z 0.1 a 1e20 b 1700000000123 c 0.00001 d');
     expect(['a', 'b', 'c', 'd'].map((member) => run(`ZSCORE z ${member}`))).toEqual([
@@ -88,7 +88,7 @@ describe('a sorted set', () => {
     ]);
   });
 
-  it('takes nothing when one score is no number, and goes with its last member', () => {
+  it('adds nothing if one score is invalid, and is deleted with its last member', () => {
     const { run } = server();
     expect(run('ZADD z 1 a x b')).toEqual({ error: 'ERR value is not a valid float' });
     expect(run('EXISTS z')).toBe(0);
@@ -108,7 +108,7 @@ describe('ZADD with options', () => {
     ['INCR 2 a', '3', '3'],
     ['LT INCR 2 a', null, '1'],
     ['NX INCR 2 a', null, '1'],
-  ])('after a has 1, ZADD s %s answers %s, and a has %s', (words, reply, score) => {
+  ])('if a has score 1, ZADD s %s returns %s and leaves a at %s', (words, reply, score) => {
     const { run } = server();
     run('ZADD s 1 a');
     expect([run(`ZADD s ${words}`), run('ZSCORE s a')]).toEqual([reply, score]);
@@ -119,24 +119,24 @@ describe('ZADD with options', () => {
     ['GT NX 1 a', 'ERR GT, LT, and/or NX options at the same time are not compatible'],
     ['INCR 1 a 2 b', 'ERR INCR option supports a single increment-element pair'],
     ['NX CH', 'ERR syntax error'],
-  ])('%s is refused', (words, error) => {
+  ])('%s is rejected', (words, error) => {
     expect(server().run(`ZADD s ${words}`)).toEqual({ error });
   });
 
-  it('keeps a negative zero as 0, though ZINCRBY tells it', () => {
+  it('stores -0 as 0, although ZINCRBY returns -0', () => {
     const { run } = server();
     expect([run('ZINCRBY s -0 a'), run('ZSCORE s a')]).toEqual(['-0', '0']);
   });
 
-  it('orders members of one score by their bytes, not by UTF-16', () => {
+  it('orders members with equal scores by UTF-8 bytes, not by UTF-16', () => {
     const { run } = server();
     run('ZADD s 1 \u{1F600} 1 ～ 1 é 1 z');
     expect(run('ZRANGE s 0 -1')).toEqual(['z', 'é', '～', '\u{1F600}']);
   });
 });
 
-describe('the scripts of the fair lock', () => {
-  /** Waiters with a lease of 1 s and a wait of 2 s. */
+describe('the fair lock scripts', () => {
+  /** Creates a queue whose waiters use a lease of 1 s and a wait time of 2 s. */
   function queue() {
     const { at, run } = server();
     return {
@@ -149,7 +149,7 @@ describe('the scripts of the fair lock', () => {
     };
   }
 
-  it('give the places of a queue, and the lock to its first one', () => {
+  it('return queue positions, and grant the lock to the first waiter', () => {
     const { ask, release, order } = queue();
     expect(['a', 'b', 'c', 'b', 'a'].map(ask)).toEqual([0, 1, 2, 1, 0]);
     release('a');
@@ -157,7 +157,7 @@ describe('the scripts of the fair lock', () => {
     expect(order()).toEqual(['c']);
   });
 
-  it('set the timeouts one wait apart, from the time at which the lock is free at the latest', () => {
+  it('space the timeouts one wait time apart, starting when the lock expires', () => {
     const { at, ask, release, timeouts } = queue();
     ['a', 'b', 'c'].forEach(ask);
     expect(timeouts()).toEqual(['b', '1003000', 'c', '1005000']);
@@ -168,7 +168,7 @@ describe('the scripts of the fair lock', () => {
     expect(timeouts()).toEqual(['c', '1003500']);
   });
 
-  it('drop the first one when its time is over, whoever asks', () => {
+  it("drop a timed-out first waiter on any waiter's poll", () => {
     const { at, ask, order } = queue();
     ['a', 'b', 'c', 'd'].forEach(ask);
     at(2_999);
@@ -178,7 +178,7 @@ describe('the scripts of the fair lock', () => {
     expect(order()).toEqual(['d']);
   });
 
-  it('let a waiter leave, and give the next one its whole time', () => {
+  it('let a waiter leave, and give the next one its full wait time', () => {
     const { at, ask, release, timeouts } = queue();
     ['a', 'b', 'c'].forEach(ask);
     at(2_900);
@@ -186,7 +186,7 @@ describe('the scripts of the fair lock', () => {
     expect(timeouts()).toEqual(['c', '1004900']);
   });
 
-  it('move the timeouts with a lock that is extended', () => {
+  it('shift the timeouts when the lock is extended', () => {
     const { at, ask, extend, timeouts } = queue();
     ['a', 'b'].forEach(ask);
     at(900);
@@ -194,7 +194,7 @@ describe('the scripts of the fair lock', () => {
     expect(timeouts()).toEqual(['b', '1003900']);
   });
 
-  it('end at a command that fails, and answer with its error', () => {
+  it('abort at a failing command and return its error', () => {
     const { run } = server();
     run('RPUSH x a');
     expect(run('EVAL fair-acquire 3 x q t a 1000 2000')).toEqual(WRONG_TYPE);

@@ -14,7 +14,7 @@ function afterCrash(aof: AofMode, how: 'kill' | 'powerLoss', waitMs: number): un
   return redis.send('GET k');
 }
 
-describe('what a restarted server has kept', () => {
+describe('data that survives a restart', () => {
   it.each([
     ['off', 'kill', 3_000, null],
     ['no', 'kill', 0, 'v'],
@@ -30,8 +30,11 @@ describe('what a restarted server has kept', () => {
   });
 });
 
-describe('with everysec, while a sync is under way', () => {
-  /** What is kept of one key that a sync is about, and of another that was written at once after it. */
+describe('with everysec, while an fsync is in progress', () => {
+  /**
+   * Returns which keys survive: one that the fsync covers, and one that was written just after it
+   * started.
+   */
   function keptOf(syncMs: number, waitMs: number, how: 'kill' | 'powerLoss'): readonly unknown[] {
     const redis = new OneRedis({ aof: 'everysec' }, 'none', syncMs);
     redis.wait(1_000);
@@ -43,34 +46,37 @@ describe('with everysec, while a sync is under way', () => {
     return ['synced', 'meanwhile'].filter((key) => redis.send(['EXISTS', key]) === 1);
   }
 
-  it('an answered write waits in memory, where a kill takes it', () => {
+  it('an acknowledged write is buffered in memory and lost in a kill', () => {
     expect(keptOf(500, 0, 'kill')).toEqual(['synced']);
   });
 
-  it('it reaches the page cache at the next round after the sync', () => {
+  it('a buffered write reaches the page cache at the first flush after the fsync', () => {
     expect(keptOf(500, 700, 'kill')).toEqual(['synced', 'meanwhile']);
   });
 
-  it('it waits for two seconds of the clock and no longer', () => {
+  it('a write is buffered for at most two seconds', () => {
     expect(keptOf(60_000, 1_500, 'kill')).toEqual(['synced']);
     expect(keptOf(60_000, 2_100, 'kill')).toEqual(['synced', 'meanwhile']);
   });
 
-  it('the first write of a second is forced at once, the next a second later', () => {
+  it('the first write in a second is fsynced immediately, and the next one a second later', () => {
     expect(keptOf(2, 150, 'powerLoss')).toEqual(['synced']);
     expect(keptOf(2, 1_100, 'powerLoss')).toEqual(['synced', 'meanwhile']);
   });
 
-  it('what was written meanwhile is forced as soon as the sync has ended, when a second has passed', () => {
+  it('buffered writes are fsynced as soon as a slow fsync ends, if a second has passed', () => {
     expect(keptOf(3_200, 6_300, 'powerLoss')).toEqual(['synced']);
     expect(keptOf(3_200, 6_700, 'powerLoss')).toEqual(['synced', 'meanwhile']);
   });
 });
 
-describe('with everysec, after a sync that failed', () => {
+describe('with everysec, after a failed fsync', () => {
   const REFUSED = { error: 'MISCONF Errors writing to the AOF file: Input/output error' };
 
-  /** It holds two locks; the sync that the second was about has failed, and the disk is well again. */
+  /**
+   * Returns a server with two keys. The fsync for the second has failed, and the disk has since
+   * recovered.
+   */
   function refusing(): OneRedis {
     const redis = new OneRedis({ aof: 'everysec' });
     redis.send('SET lasting v');
@@ -82,7 +88,7 @@ describe('with everysec, after a sync that failed', () => {
     return redis;
   }
 
-  it('writes and PING are refused, reads are answered', () => {
+  it('writes and PING are rejected, and reads succeed', () => {
     const redis = refusing();
     expect(redis.send('SET other v')).toEqual(REFUSED);
     expect(redis.send('EVAL release 1 lock v')).toEqual(REFUSED);
@@ -90,7 +96,7 @@ describe('with everysec, after a sync that failed', () => {
     expect(redis.send('GET lock')).toBe('v');
   });
 
-  it('an expiry makes it try its disk again, and it accepts writes', () => {
+  it('a key expiry triggers a new fsync, after which writes are accepted', () => {
     const redis = refusing();
     redis.wait(1_900);
     expect(redis.send('SET other v')).toEqual(REFUSED);
@@ -98,7 +104,7 @@ describe('with everysec, after a sync that failed', () => {
     expect(redis.send('SET other v')).toEqual(OK);
   });
 
-  it('what the sync was about is lost with the power, however late, and what was synced before is not', () => {
+  it('a later power loss loses the data of the failed fsync, but not earlier data', () => {
     const redis = refusing();
     redis.wait(1_000);
     redis.powerLoss();
@@ -115,7 +121,7 @@ describe('with everysec, after a sync that failed', () => {
   });
 });
 
-it('with always a sync that failed ends the process, and the command is not answered', () => {
+it('with always, a failed fsync terminates the process without a reply', () => {
   const redis = new OneRedis({ aof: 'always' });
   redis.failSyncs();
   const answers = redis.start('SET k v');
@@ -125,7 +131,7 @@ it('with always a sync that failed ends the process, and the command is not answ
 });
 
 describe('time to live', () => {
-  it('goes on running while the server is down', () => {
+  it('keeps elapsing while the server is down', () => {
     const redis = new OneRedis();
     redis.send('SET k v PX 1000');
     redis.kill();
@@ -138,21 +144,21 @@ describe('time to live', () => {
     expect(redis.send('GET k')).toBeNull();
   });
 
-  it('is judged on the wall clock: a step of the clock ends it', () => {
+  it('uses the wall clock, so a clock jump expires the key', () => {
     const redis = new OneRedis();
     redis.send('SET k v PX 10000');
     redis.stepClock(10_001);
     expect(redis.send('GET k')).toBeNull();
   });
 
-  it('is not moved by a step with the monotonic clock that Redis does not have', () => {
+  it('is unaffected by a clock jump with the monotonic expiry clock', () => {
     const redis = new OneRedis({ expiryClock: 'monotonic' });
     redis.send('SET k v PX 10000');
     redis.stepClock(10_001);
     expect(redis.send('GET k')).toBe('v');
   });
 
-  it('that is over hides a key at once, and frees its memory within a round of the active cycle', () => {
+  it('hides an expired key immediately, and frees it in the next active expiry cycle', () => {
     const redis = new OneRedis();
     redis.send('SET k v PX 150');
     redis.wait(155);
@@ -162,7 +168,7 @@ describe('time to live', () => {
   });
 });
 
-it('a power loss takes all that a script has changed, or nothing of it', () => {
+it("a power loss keeps all of a script's changes or none", () => {
   const ask = (waiter: string): string => `EVAL fair-acquire 3 x q t ${waiter} 60000 60000`;
   const redis = new OneRedis({ aof: 'always' }, 'prefix');
   redis.send(ask('holder'));
@@ -175,7 +181,7 @@ it('a power loss takes all that a script has changed, or nothing of it', () => {
   }
 });
 
-it('a restart delay keeps the server silent, and then it answers', () => {
+it('a restarted server serves requests only after the restart delay', () => {
   const redis = new OneRedis({ aof: 'off', restartDelayUs: 5_000_000 });
   redis.kill();
   redis.restart();
@@ -185,7 +191,7 @@ it('a restart delay keeps the server silent, and then it answers', () => {
   expect(redis.send('PING')).toEqual({ simple: 'PONG' });
 });
 
-it('a restarted server knows no scripts', () => {
+it('a restart clears the script cache', () => {
   const redis = new OneRedis();
   redis.send('SCRIPT LOAD release');
   expect(redis.send('EVALSHA release 1 k v')).toBe(0);
@@ -196,7 +202,7 @@ it('a restarted server knows no scripts', () => {
   });
 });
 
-it('with aof always no answer leaves before the disk has it', () => {
+it('with aof always, no reply is sent before the write is durable', () => {
   const redis = new OneRedis({ aof: 'always' });
   const before = redis.world.simulation.nowUs;
   redis.send('SET k v');

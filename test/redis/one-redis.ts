@@ -6,10 +6,13 @@ import { buildWorld, handingOut, type BuiltWorld } from '../sim/support/build-wo
 
 const SILENT_US = 20_000_000;
 
-/** One simulated Redis server and a client of it, driven step by step from a test; a message takes 1 ms. */
+/**
+ * A simulated Redis server and one client, which a test drives step by step. Each message takes 1
+ * ms.
+ */
 export class OneRedis {
   readonly world: BuiltWorld;
-  /** What the client was told on the channels it listens to. */
+  /** The pub/sub messages that the client has received. */
   readonly heard: Published[] = [];
   #client!: NodeEnv;
 
@@ -61,14 +64,14 @@ export class OneRedis {
     simulation.run({ untilUs });
   }
 
-  /** The reply, or undefined when the server stays silent. */
+  /** Returns the reply, or undefined if the server does not respond. */
   send(line: string | readonly string[]): unknown {
     const answers = this.start(line);
     while (answers.length === 0) this.wait(1);
     return answers[0];
   }
 
-  /** Sends without waiting; the array gets the reply. */
+  /** Sends a command without waiting. The reply is appended to the returned array. */
   start(line: string | readonly string[]): readonly unknown[] {
     const command = typeof line === 'string' ? line.split(' ') : line;
     const { simulation } = this.world;
@@ -93,7 +96,7 @@ export class OneRedis {
     this.world.hosts[0]!.crash('process-kill');
   }
 
-  /** SIGTERM. */
+  /** Sends SIGTERM. */
   stop(): void {
     this.world.hosts[0]!.askToStop();
   }
@@ -107,7 +110,7 @@ export class OneRedis {
     this.wait(1);
   }
 
-  /** Until the returned function is called every sync fails. */
+  /** Makes every fsync fail until the returned function is called. */
   failSyncs(): () => void {
     const { disks } = this.world;
     const effect = { count: 0 };

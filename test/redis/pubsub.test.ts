@@ -4,8 +4,8 @@ import { OneRedis } from './one-redis.ts';
 
 const texts = (redis: OneRedis): readonly string[] => redis.heard.map(({ text }) => text);
 
-describe('a Redis server that tells', () => {
-  it('counts its listeners, and tells each message once', () => {
+describe('Redis pub/sub', () => {
+  it('counts subscribers and delivers each message once', () => {
     const redis = new OneRedis();
     expect(redis.send('PUBLISH news early')).toBe(0);
     expect(redis.send('SUBSCRIBE news')).toEqual(['subscribe', 'news', 1]);
@@ -19,7 +19,7 @@ describe('a Redis server that tells', () => {
     expect(texts(redis)).toEqual(['one']);
   });
 
-  it('forgets who listens when it restarts, whatever its file keeps', () => {
+  it('forgets subscribers on restart, even with an append-only file', () => {
     const redis = new OneRedis({ aof: 'always' });
     redis.send('SUBSCRIBE news');
     redis.send('SET k v');
@@ -29,12 +29,12 @@ describe('a Redis server that tells', () => {
     expect(redis.send('PUBLISH news lost')).toBe(0);
   });
 
-  it('with appendfsync always tells of a release no sooner than it is durable', () => {
+  it('with appendfsync always, publishes a release only once it is durable', () => {
     const redis = new OneRedis({ aof: 'always' });
     redis.send('SUBSCRIBE news');
     redis.send('SET lock mine');
     redis.start('EVAL release-and-tell 1 lock mine news');
-    // It arrives after 1 ms; the sync takes 2 ms.
+    // The command arrives after 1 ms, and the fsync takes 2 ms.
     redis.wait(2.5);
     redis.powerLoss();
     redis.restart();
@@ -43,7 +43,7 @@ describe('a Redis server that tells', () => {
     expect(redis.send('GET lock')).toBe('mine');
   });
 
-  it('tells of a release only when there was one', () => {
+  it('publishes a release only if the lock was released', () => {
     const redis = new OneRedis();
     redis.send('SUBSCRIBE news');
     redis.send('SET lock mine');
@@ -55,7 +55,7 @@ describe('a Redis server that tells', () => {
     expect(texts(redis)).toEqual(['released']);
   });
 
-  it('answers a refused attempt with the time that the lock has to live', () => {
+  it("returns the lock's remaining TTL for a failed acquire", () => {
     const redis = new OneRedis();
     expect(redis.send('EVAL try-acquire 1 lock mine 500')).toEqual({ simple: 'OK' });
     const leftMs = redis.send('EVAL try-acquire 1 lock other 500') as number;

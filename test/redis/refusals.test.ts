@@ -11,14 +11,14 @@ function reply(...command: readonly string[]): unknown {
   return new RedisStore().execute(command, 1_000_000);
 }
 
-describe('what a real server does and this one does not', () => {
+describe('features that only real Redis has', () => {
   it.each([
     ['GEOADD k 1 2 a', 'GEOADD'],
     ['multi', 'MULTI'],
     ['SCRIPT exists a', 'SCRIPT EXISTS'],
-    ['SCRIPT LOAD toString', 'Lua on a server that knows scripts by their name'],
-    ['EVAL __proto__ 0', 'Lua on a server that knows scripts by their name'],
-  ])('%s is called not modelled', (line, what) => {
+    ['SCRIPT LOAD toString', 'Lua source on a server that runs only built-in named scripts'],
+    ['EVAL __proto__ 0', 'Lua source on a server that runs only built-in named scripts'],
+  ])('%s is reported as not simulated', (line, what) => {
     expect(reply(...line.split(' '))).toEqual(notModelled(what));
   });
 
@@ -26,27 +26,27 @@ describe('what a real server does and this one does not', () => {
     ['SUBSCRIBE a b', 'SUBSCRIBE with more than one channel'],
     ['UNSUBSCRIBE a b', 'UNSUBSCRIBE with more than one channel'],
     ['UNSUBSCRIBE', 'UNSUBSCRIBE from all channels'],
-  ])('%s is too', (line, what) => {
+  ])('%s is reported as not simulated by the node', (line, what) => {
     expect(new OneRedis().send(line)).toEqual(notModelled(what));
   });
 });
 
-describe('what a real server refuses too', () => {
+describe('requests that real Redis also rejects', () => {
   it.each(['constructor', '__proto__', 'toString', 'hasOwnProperty'])(
-    '%s is no command, though every object has it',
+    '%s is an unknown command, although every object has that property',
     (word) => {
       const error = `ERR unknown command '${word}', with args beginning with: `;
       expect(reply(word)).toEqual({ error });
     },
   );
 
-  it('repeats 128 bytes of a name, and as many of the arguments', () => {
+  it('echoes at most 128 bytes of the name and of the arguments', () => {
     expect(reply('é'.repeat(100), 'a'.repeat(100), 'b'.repeat(100), 'c')).toEqual({
       error: `ERR unknown command '${'é'.repeat(64)}', with args beginning with: '${'a'.repeat(100)}' '${'b'.repeat(25)}' `,
     });
   });
 
-  it('puts no line break into an error, and ends a word where C does', () => {
+  it('replaces line breaks in an error, and truncates arguments at NUL', () => {
     expect(reply('a\r\nb', 'c\0d')).toEqual({
       error: "ERR unknown command 'a  b', with args beginning with: 'c' ",
     });
@@ -61,7 +61,7 @@ describe('what a real server refuses too', () => {
     expect(reply('EVAL', 'release', count, 'k', 'v')).toEqual({ error });
   });
 
-  it.each(['PING a b', 'TIME x', 'LPOP k 1 2', 'GETDEL', 'SCRIPT'])('%s has its arity', (line) => {
+  it.each(['PING a b', 'TIME x', 'LPOP k 1 2', 'GETDEL', 'SCRIPT'])('%s fails the arity check', (line) => {
     const [verb] = line.toLowerCase().split(' ');
     const error = `ERR wrong number of arguments for '${verb}' command`;
     expect(reply(...line.split(' '))).toEqual({ error });
@@ -71,7 +71,7 @@ describe('what a real server refuses too', () => {
     ['release 0', 'ERR Lua redis lib command arguments must be strings or integers'],
     ['acquire-all 0 v 100', 'ERR Wrong number of args calling Redis command from script'],
     ['fence 1 f abc', "ERR user_script:1: bad argument #2 to 'max' (number expected, got nil)"],
-  ])('EVAL %s fails within the script', (line, error) => {
+  ])('EVAL %s fails inside the script', (line, error) => {
     const store = new RedisStore();
     expect(store.execute(['EVAL', ...line.split(' ')], 1_000_000)).toEqual({ error });
     expect(store.entries()).toEqual([]);

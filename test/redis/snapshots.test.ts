@@ -8,13 +8,16 @@ const REFUSED = {
   error: expect.stringMatching(/^MISCONF Redis is configured to save RDB/) as string,
 };
 
-/** Without an append-only file; a snapshot a second after a change, unless the points say something else. */
+/**
+ * Creates a server without an append-only file. By default it takes a snapshot one second after a
+ * change.
+ */
 function snapshotting(points = [{ afterS: 1, changes: 1 }]): OneRedis {
   return new OneRedis({ aof: 'off', snapshots: { points, writeUs: 500_000 } });
 }
 
 describe('a server without an append-only file', () => {
-  it('has after a power loss what its last snapshot had', () => {
+  it('recovers its last snapshot after a power loss', () => {
     const redis = snapshotting();
     redis.send('SET early v');
     redis.wait(3_000);
@@ -24,7 +27,7 @@ describe('a server without an append-only file', () => {
     expect([redis.send('GET early'), redis.send('GET late')]).toEqual(['v', null]);
   });
 
-  it('saves no sooner than enough has changed', () => {
+  it('saves only after enough changes', () => {
     const redis = snapshotting([{ afterS: 1, changes: 3 }]);
     redis.send('SET a v');
     redis.send('SET a w');
@@ -44,27 +47,27 @@ describe('a server without an append-only file', () => {
     redis.send('SET a old');
     redis.wait(3_000);
     redis.send('SET a new');
-    // The round that begins the next one, and half of the time that it takes.
+    // Wait until the next snapshot has started and is half written.
     redis.wait(1_200);
     redis.kill();
     redis.restart();
     expect(redis.send('GET a')).toBe('old');
   });
 
-  it('refuses writes after a snapshot that failed, until one succeeds', () => {
+  it('rejects writes after a failed snapshot, until one succeeds', () => {
     const redis = snapshotting();
     const heal = redis.failSyncs();
     expect(redis.send('SET a v')).toEqual(OK);
     redis.wait(3_000);
     expect([redis.send('SET b v'), redis.send('GET a')]).toEqual([REFUSED, 'v']);
     heal();
-    // It tries again after five seconds.
+    // The server retries after five seconds.
     redis.wait(7_000);
     expect(redis.send('SET b v')).toEqual(OK);
   });
 });
 
-describe('a planned stop', () => {
+describe('a graceful shutdown', () => {
   it.each<AofMode>(['off', 'no', 'everysec', 'always'])('with aof %s loses nothing', (aof) => {
     const redis = new OneRedis({ aof });
     redis.send('SET lock v PX 60000');
@@ -76,7 +79,7 @@ describe('a planned stop', () => {
     expect(redis.send('GET lock')).toBe('v');
   });
 
-  it('of a server that never saves loses everything, at once', () => {
+  it('is immediate and loses everything if persistence is off', () => {
     const redis = snapshotting([]);
     redis.send('SET lock v');
     redis.stop();
@@ -85,7 +88,7 @@ describe('a planned stop', () => {
     expect(redis.send('GET lock')).toBeNull();
   });
 
-  it('of a server that cannot save fails: it goes on, and refuses writes', () => {
+  it('fails if the server cannot save, which then keeps running and rejects writes', () => {
     const redis = snapshotting();
     redis.send('SET lock v');
     redis.failSyncs();

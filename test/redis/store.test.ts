@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { RedisStore } from '../../src/redis/store.ts';
 import type { Effect } from '../../src/redis/store.ts';
 
-/** A store with a clock that stands where it is put, and commands written as on a command line. */
+/** Creates a store with a manual clock that takes commands in redis-cli syntax. */
 function server(): {
   at: (nowMs: number) => void;
   run: (line: string) => unknown;
@@ -23,21 +23,21 @@ function server(): {
 const OK = { simple: 'OK' };
 
 describe('SET', () => {
-  it('with NX sets a free key and answers nil on a held one', () => {
+  it('with NX sets a missing key and returns nil for an existing one', () => {
     const { run } = server();
     expect(run('SET k a NX PX 100')).toEqual(OK);
     expect(run('SET k b NX PX 100')).toBeNull();
     expect(run('GET k')).toBe('a');
   });
 
-  it('with XX sets only a key that is there', () => {
+  it('with XX sets only an existing key', () => {
     const { run } = server();
     expect(run('SET k a XX')).toBeNull();
     run('SET k a');
     expect(run('SET k b XX')).toEqual(OK);
   });
 
-  it('without PX takes the time to live away, unless KEEPTTL says otherwise', () => {
+  it('without PX clears the TTL, unless KEEPTTL is given', () => {
     const { run } = server();
     run('SET k a PX 100');
     run('SET k b KEEPTTL');
@@ -46,27 +46,27 @@ describe('SET', () => {
     expect(run('PTTL k')).toBe(-1);
   });
 
-  it('with GET answers the old value, whether or not it set', () => {
+  it('with GET returns the old value, whether or not it sets the key', () => {
     const { run } = server();
     expect(run('SET k a GET')).toBeNull();
     expect(run('SET k b NX GET')).toBe('a');
     expect(run('GET k')).toBe('a');
   });
 
-  it.each(['0', '-5'])('refuses PX %s', (ttl) => {
+  it.each(['0', '-5'])('rejects PX %s', (ttl) => {
     expect(server().run(`SET k a PX ${ttl}`)).toEqual({
       error: "ERR invalid expire time in 'set' command",
     });
   });
 
   it.each(['SET k a NX XX', 'SET k a PX', 'SET k a PX 10 KEEPTTL', 'SET k a WHAT'])(
-    'calls %s a syntax error',
+    'rejects %s as a syntax error',
     (line) => {
       expect(server().run(line)).toEqual({ error: 'ERR syntax error' });
     },
   );
 
-  it('wants a whole number of milliseconds', () => {
+  it('requires an integer number of milliseconds', () => {
     expect(server().run('SET k a PX 1.5')).toEqual({
       error: 'ERR value is not an integer or out of range',
     });
@@ -86,7 +86,7 @@ describe('expiry', () => {
     expect(run('DEL k')).toBe(0);
   });
 
-  it('that is noticed is logged as a removal, so that a restart does not bring the key back', () => {
+  it('is logged as a deletion, so that a restart does not restore the key', () => {
     const { at, run, effects } = server();
     run('SET k a PX 100');
     at(150);
@@ -94,7 +94,7 @@ describe('expiry', () => {
     expect(effects.at(-1)).toEqual({ op: 'del', key: 'k', why: 'expired' });
   });
 
-  it('moves with PEXPIRE, which never creates a key and deletes with a time of 0', () => {
+  it('is changed by PEXPIRE, which never creates a key and deletes it for a TTL of 0', () => {
     const { run } = server();
     expect(run('PEXPIRE k 100')).toBe(0);
     run('SET k a');
@@ -106,7 +106,7 @@ describe('expiry', () => {
 });
 
 describe('the scripts', () => {
-  it('release deletes only what holds the value', () => {
+  it('release deletes the key only if it holds the value', () => {
     const { run } = server();
     run('SET k a PX 100');
     expect(run('EVAL release 1 k b')).toBe(0);
@@ -114,7 +114,7 @@ describe('the scripts', () => {
     expect(run('EXISTS k')).toBe(0);
   });
 
-  it('extend renews only what holds the value, and creates nothing', () => {
+  it('extend renews the key only if it holds the value, and never creates it', () => {
     const { run } = server();
     expect(run('EVAL extend 1 k a 100')).toBe(0);
     run('SET k a PX 100');
@@ -130,7 +130,7 @@ describe('the scripts', () => {
     expect(run('EVAL fence 1 f 3')).toBe(7);
   });
 
-  it('are unknown to EVALSHA until they have been seen once', () => {
+  it('are unknown to EVALSHA until they have been loaded', () => {
     const { run } = server();
     expect(run('EVALSHA release 1 k a')).toEqual({
       error: 'NOSCRIPT No matching script. Please use EVAL.',
@@ -141,7 +141,7 @@ describe('the scripts', () => {
 });
 
 describe('INCR', () => {
-  it('counts from 0, keeps the time to live, and refuses what is no 64-bit integer', () => {
+  it('counts from 0, keeps the TTL, and rejects values that are not 64-bit integers', () => {
     const { run } = server();
     expect(run('INCR n')).toBe(1);
     run('PEXPIRE n 100');
@@ -154,7 +154,7 @@ describe('INCR', () => {
   });
 });
 
-it('an unknown command is refused as Redis does', () => {
+it('an unknown command gets the same error as in Redis', () => {
   expect(server().run('WHAT a b')).toEqual({
     error: "ERR unknown command 'WHAT', with args beginning with: 'a' 'b' ",
   });

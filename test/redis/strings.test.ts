@@ -13,7 +13,7 @@ function server(): (line: string) => unknown {
 }
 
 describe('a counter', () => {
-  test.prop([int64, int64])('counts exactly up to 64 bits, and no further', (value, by) => {
+  test.prop([int64, int64])('is exact up to 64 bits, and fails on overflow', (value, by) => {
     const run = server();
     run(`SET n ${value}`);
     const sum = value + by;
@@ -22,14 +22,14 @@ describe('a counter', () => {
     expect(run('GET n')).toBe(String(fits ? sum : value));
   });
 
-  it('tells by its digits what a number would round', () => {
+  it('is returned as digits beyond the safe integer range', () => {
     const run = server();
     run('SET n 9007199254740992');
     expect(run('INCR n')).toEqual({ integer: '9007199254740993' });
     expect(run('DECRBY n 3')).toBe(9_007_199_254_740_990);
   });
 
-  it('refuses a decrement that has no opposite', () => {
+  it('rejects a decrement whose negation overflows', () => {
     expect(server()('DECRBY n -9223372036854775808')).toEqual({
       error: 'ERR decrement would overflow',
     });
@@ -37,18 +37,18 @@ describe('a counter', () => {
 });
 
 describe('a string', () => {
-  it('grows in bytes, and keeps its time to live', () => {
+  it('has its length measured in bytes, and keeps its TTL on APPEND', () => {
     const run = server();
     run('SETEX k 5 é');
     expect([run('APPEND k ～'), run('STRLEN k'), run('TTL k')]).toEqual([5, 5, 5]);
   });
 
-  it('is set by SETNX only where nothing is', () => {
+  it('is set by SETNX only if the key is missing', () => {
     const run = server();
     expect([run('SETNX k a'), run('SETNX k b'), run('GET k')]).toEqual([1, 0, 'a']);
   });
 
-  it('goes with everything else at FLUSHALL', () => {
+  it('is deleted with all other keys by FLUSHALL', () => {
     const run = server();
     run('SET k v');
     run('RPUSH q a');

@@ -9,12 +9,12 @@ import { byteLength, compareBytes, firstBytes } from '../../src/util/utf8.ts';
 const text = fc.string({ unit: 'binary' });
 const double = fc.double({ noNaN: true });
 
-describe('bytes', () => {
-  test.prop([text, text])('order texts as their UTF-8 does', (a, b) => {
+describe('byte helpers', () => {
+  test.prop([text, text])('compare strings in UTF-8 order', (a, b) => {
     expect(Math.sign(compareBytes(a, b))).toBe(Buffer.compare(Buffer.from(a), Buffer.from(b)));
   });
 
-  test.prop([text, fc.nat(20)])('are counted and cut as Buffer does', (word, most) => {
+  test.prop([text, fc.nat(20)])('count and truncate bytes as Buffer does', (word, most) => {
     const bytes = Buffer.from(word);
     expect(byteLength(word)).toBe(bytes.length);
     expect(firstBytes(word, most)).toBe(
@@ -25,17 +25,17 @@ describe('bytes', () => {
 
 describe('integers', () => {
   test.prop([fc.bigInt({ min: -(2n ** 65n), max: 2n ** 65n })])(
-    'are read up to 64 bits',
+    'are parsed up to 64 bits',
     (value) => {
       expect(integerOf(String(value))).toBe(BigInt.asIntN(64, value) === value ? value : null);
     },
   );
 
-  it.each(['', '-', '+1', '01', '-0', ' 1', '1 ', '1.0', '1e3', '0x1'])('are not %j', (word) => {
+  it.each(['', '-', '+1', '01', '-0', ' 1', '1 ', '1.0', '1e3', '0x1'])('are not parsed from %j', (word) => {
     expect(integerOf(word)).toBeNull();
   });
 
-  it('are told exactly, by their digits where a number would round', () => {
+  it('are returned as digits beyond the safe integer range', () => {
     expect(integerReply(2n ** 53n - 1n)).toBe(Number.MAX_SAFE_INTEGER);
     expect(integerReply(2n ** 53n)).toEqual({ integer: '9007199254740992' });
     expect(integerReply(-(2n ** 63n))).toEqual({ integer: '-9223372036854775808' });
@@ -43,7 +43,7 @@ describe('integers', () => {
 });
 
 describe('scores', () => {
-  test.prop([double])('are read back as they are written', (score) => {
+  test.prop([double])('round-trip through formatting and parsing', (score) => {
     expect(floatOf(floatText(score))).toBe(score);
   });
 
@@ -57,12 +57,12 @@ describe('scores', () => {
     ['1e-310', 1e-310],
     ['0e-400', 0],
     ['+Infinity', Infinity],
-  ])('%s is %d', (word, score) => {
+  ])('%s parses as %d', (word, score) => {
     expect(floatOf(word)).toBe(score);
   });
 
   it.each(['1e400', '1e-400', '0x1p2000', '0x1p-1100', '0x', '0xg', '.', '1e', ' 1', '', 'nan'])(
-    '%j is none',
+    '%j is not a valid score',
     (word) => {
       expect(floatOf(word)).toBeNull();
     },
@@ -70,7 +70,7 @@ describe('scores', () => {
 });
 
 describe('numbers in a script', () => {
-  it('are read with space around them, and without the limits of a score', () => {
+  it('may have surrounding whitespace, and may overflow to infinity', () => {
     expect([' 7 ', '\t8\n', '0x10', '1e400', 'x', '', undefined].map(luaNumber)).toEqual([
       7,
       8,
@@ -83,7 +83,7 @@ describe('numbers in a script', () => {
     expect(strtod('nan')).toBeNaN();
   });
 
-  it('are doubles inside, and cut to 64 bits on the way out', () => {
+  it('are doubles in the script, and are truncated to 64-bit integers in the reply', () => {
     expect(toLua({ integer: '9007199254740993' })).toBe(9_007_199_254_740_992);
     expect(fromLua(toLua({ integer: '9007199254740993' }))).toEqual({
       integer: '9007199254740992',

@@ -1,4 +1,4 @@
-// Puts mails into the queue.
+// Adds a mail job to the queue for each request.
 const { createServer } = require('node:http');
 const { text } = require('node:stream/consumers');
 const { Queue } = require('bullmq');

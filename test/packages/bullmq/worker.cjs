@@ -1,4 +1,4 @@
-// Sends the mails of the queue. To write one blocks its event loop for a while, as a template engine does.
+// Sends the queued mails. Rendering one blocks the event loop, as a template engine would.
 const { Worker } = require('bullmq');
 
 const handle = async ({ data }) => {

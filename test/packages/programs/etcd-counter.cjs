@@ -1,4 +1,4 @@
-// Counts up with a comparison, whatever befalls the members.
+// Increments a counter with compare-and-swap, retrying through member failures.
 const { Etcd3 } = require('etcd3');
 
 const client = new Etcd3({ hosts: process.env.ETCD.split(',') });

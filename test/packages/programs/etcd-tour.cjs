@@ -1,4 +1,4 @@
-// What etcd3 is used for, on a cluster.
+// Exercises the common operations of etcd3 against a cluster.
 const { Etcd3 } = require('etcd3');
 
 const client = new Etcd3({ hosts: process.env.ETCD.split(',') });

@@ -1,4 +1,4 @@
-// Takes orders over gRPC, and numbers them.
+// Accepts orders over gRPC and numbers them.
 const grpc = require('@grpc/grpc-js');
 const { loadSync } = require('@grpc/proto-loader');
 

@@ -1,4 +1,4 @@
-// Reads orders as one of a group.
+// Consumes orders as a member of a consumer group.
 const { Kafka, logLevel } = require('kafkajs');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,4 +1,4 @@
-// Sends a hundred orders, each until it is acknowledged.
+// Sends 100 orders, retrying each until it is acknowledged.
 const { Kafka, logLevel } = require('kafkajs');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,4 +1,4 @@
-// What kafkajs is used for, on one broker.
+// Exercises the common operations of KafkaJS against one broker.
 const { Kafka, logLevel } = require('kafkajs');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));

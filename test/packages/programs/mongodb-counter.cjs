@@ -1,4 +1,4 @@
-// Counts up and keeps a line for each time, whatever befalls the server; CONCERN: when a write counts as done.
+// Increments a counter through server failures. CONCERN holds the write concern.
 const { MongoClient } = require('mongodb');
 
 const writeConcern = JSON.parse(process.env.CONCERN);

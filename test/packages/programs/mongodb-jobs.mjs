@@ -1,4 +1,4 @@
-// Jobs that a database keeps.
+// Schedules two jobs with agenda, which stores them in MongoDB.
 import { MongoBackend } from '@agendajs/mongo-backend';
 import { Agenda } from 'agenda';
 

@@ -1,4 +1,4 @@
-// Books and their authors.
+// Exercises mongoose models, population and transactions.
 const mongoose = require('mongoose');
 
 const { Schema } = mongoose;

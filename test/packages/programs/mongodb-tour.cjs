@@ -1,4 +1,4 @@
-// What the driver finds on a MongoDB server: the test holds the simulated one to the answers of a real one.
+// Exercises the MongoDB driver. The test compares the output with that from a real server.
 const { MongoClient, ObjectId, Long, Decimal128, BSON } = require('mongodb');
 
 const client = new MongoClient(process.env.MONGODB_URL);

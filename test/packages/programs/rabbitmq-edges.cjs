@@ -1,4 +1,4 @@
-// Questions at the edges of AMQP, each on a channel of its own.
+// Exercises AMQP edge cases, each on a separate channel.
 const amqp = require('amqplib');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -12,7 +12,7 @@ async function main() {
   for (const connection of [one, other])
     connection.on('error', ({ message }) => say('lost', message));
 
-  /** On a channel of its own, which may be closed by it. */
+  /** Runs one case on a new channel, because an error closes the channel. */
   async function ask(name, body, connection = one) {
     const channel = await connection.createConfirmChannel();
     const closed = new Promise((resolve) => {
@@ -77,7 +77,7 @@ async function main() {
     return told;
   });
 
-  // Exclusive queues, and those that go by themselves.
+  // Exclusive and auto-delete queues.
   await ask('mine', (channel) => channel.assertQueue('mine', { exclusive: true }));
   await ask('not yours', (channel) => channel.checkQueue('mine'), other);
   await ask('goes', async (channel) => {
@@ -87,7 +87,7 @@ async function main() {
     return channel.checkQueue('goes');
   });
 
-  // Order of what comes back, and the longest queue.
+  // Order of requeued messages, and the queue length limit.
   await ask('order', async (channel) => {
     await channel.assertQueue('order', { maxLength: 4 });
     await send(channel, 'order', '1', '2', '3', '4', '5');
@@ -122,7 +122,7 @@ async function main() {
     return [before, got.length];
   });
 
-  // What dead letters tell.
+  // Headers of dead-lettered messages.
   await ask('deaths', async (channel) => {
     await channel.assertExchange('dlx', 'fanout');
     await channel.assertQueue('graves');

@@ -1,4 +1,4 @@
-// Publishes a hundred jobs, each until it is confirmed.
+// Publishes 100 jobs, retrying each until it is confirmed.
 const amqp = require('amqplib');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,4 +1,4 @@
-// What amqplib is used for, on one server.
+// Exercises the common operations of amqplib against one server.
 const amqp = require('amqplib');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -33,7 +33,7 @@ async function main() {
       });
   await channel.waitForConfirms();
 
-  // Acknowledgements: two at a time, one comes back, one goes to the dead letters.
+  // With a prefetch of two, one message is requeued and one is dead-lettered.
   await channel.assertQueue('dead');
   const deadLetters = { deadLetterExchange: '', deadLetterRoutingKey: 'dead' };
   await channel.assertQueue('jobs', deadLetters);
@@ -55,7 +55,7 @@ async function main() {
   say('dead', dead.content, count, reason, (await channel.checkQueue('jobs')).messageCount);
   channel.ack(dead);
 
-  // Messages that wait a while.
+  // Delayed messages, using a TTL and dead-lettering.
   await channel.assertQueue('later', { ...deadLetters, messageTtl: 500 });
   channel.sendToQueue('later', Buffer.from('late'));
   await wait(400);
@@ -63,7 +63,7 @@ async function main() {
   await wait(200);
   say('late', (await channel.get('dead')).content);
 
-  // What is refused.
+  // Requests that the server rejects.
   for (const ask of [
     (other) => other.checkQueue('none'),
     (other) => other.assertQueue('jobs', { durable: false, ...deadLetters }),

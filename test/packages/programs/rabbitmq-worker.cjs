@@ -1,4 +1,4 @@
-// Does jobs, five at a time, and acknowledges those that are done.
+// Processes up to five jobs concurrently and acknowledges each when it is done.
 const amqp = require('amqplib');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -18,7 +18,7 @@ async function main() {
         try {
           channel.ack(job);
         } catch {
-          // The channel is gone; somebody gets the job again.
+          // The channel has closed, so the job will be redelivered.
         }
       });
       await lost;

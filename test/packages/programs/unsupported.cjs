@@ -1,4 +1,4 @@
-// Uses the server `db` as argv[2] says, and swallows every error unless argv[3] is `crash`.
+// Runs the case named by argv[2] against `db`. Errors are swallowed unless argv[3] is `crash`.
 const redis = () => new (require('ioredis'))('redis://db').on('error', () => {});
 const mongo = async (query = '') =>
   (await require('mongodb').MongoClient.connect(`mongodb://db/shop${query}`)).db();

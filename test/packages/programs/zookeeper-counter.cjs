@@ -1,4 +1,4 @@
-// Counts to thirty beside others, each step once, and says who is here.
+// Increments a shared counter exactly 30 times, and then prints the live members.
 const { hostname } = require('node:os');
 const { promisify } = require('node:util');
 const zookeeper = require('node-zookeeper-client');
@@ -11,7 +11,7 @@ const client = zookeeper.createClient(process.env.ZOOKEEPER, {
 });
 client.on('expired', () => console.log('expired'));
 
-/** Until an answer comes; an error that is one is the answer. */
+/** Retries on connection loss. Any other error is returned by name. */
 async function ask(name, ...args) {
   for (;;) {
     try {

@@ -1,4 +1,4 @@
-// What node-zookeeper-client is used for, on an ensemble.
+// Exercises the common operations of node-zookeeper-client against an ensemble.
 const { promisify } = require('node:util');
 const zookeeper = require('node-zookeeper-client');
 

@@ -1,4 +1,4 @@
-// Adds to an account that somebody else keeps: reads it, and writes it back, under a lock of five Redis servers.
+// Updates a remote account with read-modify-write, under a Redlock on five Redis servers.
 const { createServer } = require('node:http');
 const { Redis } = require('ioredis');
 const Redlock = require('redlock');

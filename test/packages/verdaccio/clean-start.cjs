@@ -1,4 +1,4 @@
-// Starts verdaccio after what a killed one left half done is gone: archives of versions that it does not list, and locks.
+// Removes the unlisted tarballs and stale locks that a crash left behind, and starts verdaccio.
 const { existsSync, readdirSync, readFileSync, rmSync } = require('node:fs');
 const { join } = require('node:path');
 

@@ -1,4 +1,4 @@
-// Counts visits as https://github.com/sequelize/sequelize/issues/191 tells of it: reads a row, changes it, saves it.
+// Counts visits with read-modify-write, as in https://github.com/sequelize/sequelize/issues/191.
 import express from 'express';
 
 import { Counter } from './model.js';

@@ -26,7 +26,7 @@ async function asked(lines: AskingLines | null) {
   return { hash: trace.hash(), sent };
 }
 
-test('a request names the line of the service that asked, through agents, fetch, timers and promises', async () => {
+test('a request is attributed to its source line, across agents, fetch, timers and promises', async () => {
   const { sent, hash } = await asked(new AskingLines());
   const requests = sent.flatMap((segment) => {
     const words = requestIn(segment);

@@ -18,11 +18,11 @@ function blocked(way: string) {
   });
 }
 
-/** Whole lines, without the time: in the order in which they were printed. */
+/** Returns the log lines in order, without their timestamps. */
 const said = (log: readonly string[]): string[] => log.map((line) => line.replace(/^\S+ /, ''));
 
 test.each(['loop', 'wait', 'sync'])(
-  'while a process blocks its event loop (%s) it answers nobody, and all others go on',
+  'a process that blocks its event loop (%s) does not respond, while other processes keep running',
   async (way) => {
     const { simulation, log } = blocked(way);
     await simulation.runAsync({ untilUs: 3_900_000 });
@@ -32,7 +32,7 @@ test.each(['loop', 'wait', 'sync'])(
       'asker tick',
       'asker tick',
       'asker tick',
-      // Its own timer comes late, and once.
+      // The blocked process's timer fires late, and only once.
       'busy has ended',
       'busy tick',
       `asker /${way} done`,
@@ -41,7 +41,7 @@ test.each(['loop', 'wait', 'sync'])(
   },
 );
 
-test('a process that is killed while it computes never gets to the end', async () => {
+test('a process that is killed during a busy loop never finishes it', async () => {
   const { simulation, hosts, log } = blocked('loop');
   simulation.control(1_500_000, 'kill', () => {
     hosts[0]!.crash('process-kill');
@@ -53,7 +53,7 @@ test('a process that is killed while it computes never gets to the end', async (
   expect(said(log).filter((line) => line === 'busy tick')).toHaveLength(2);
 });
 
-test('one that is paused while it computes comes to the end when it goes on', async () => {
+test('a process that is paused during a busy loop finishes it when it resumes', async () => {
   const { simulation, hosts, log } = blocked('loop');
   simulation.control(1_500_000, 'pause', () => {
     hosts[0]!.pause();
@@ -67,7 +67,7 @@ test('one that is paused while it computes comes to the end when it goes on', as
   expect(said(log)).toContain('asker /quick done');
 });
 
-test('a busy loop that looks at the clock for ever is told by the name of its process', async () => {
+test('an infinite loop that polls the clock fails with the name of its process', async () => {
   const { simulation } = blocked('forever');
   await simulation.runAsync({ untilUs: 1_000_000 });
   expect(simulation.failures.map(({ error }) => error.message)).toEqual([

@@ -8,7 +8,7 @@ import { serviceWorld } from './service-world.ts';
 const project = join(import.meta.dirname, 'programs');
 const entry = join(project, 'channels.mjs');
 
-test('messages through channels come as in Node, and the process ends when they are closed', async () => {
+test('message channels behave as in Node.js, and the process exits when they are closed', async () => {
   const world = serviceWorld({ project, services: { api: { entry } } });
   await world.simulation.runAsync({ untilUs: 1_000_000 });
   expect(world.simulation.failures).toEqual([]);

@@ -24,7 +24,7 @@ let folder: string;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'splitbrain-endless-'));
-  // The first process of a thread takes long to start: that must not count.
+  // Warm up, so that the slow start of a thread's first process does not count towards the limit.
   const { document, file, protocols } = await subjectOf('warm-up', '');
   const scenario = compileScenario(stringify(document), file, protocols);
   await inHostTurn(() => runScenario(scenario, { seed: '1' }));
@@ -56,7 +56,7 @@ async function subjectOf(name: string, code: string) {
 }
 
 it.each(Object.entries(LOOPS))(
-  '%s without an end ends the run, and nothing else',
+  'endless execution (%s) aborts only the run',
   async (kind, loop) => {
     const name = `endless-${kind.replace(' ', '-')}`;
     const { document, file, protocols } = await subjectOf(
@@ -68,13 +68,13 @@ it.each(Object.entries(LOOPS))(
     await expect(run).rejects.toThrow(
       matchMessage(/^web /, /0\.1\d\d s/, '0.5 s', 'SPLITBRAIN_EVENT_SECONDS=2', 'seed 7'),
     );
-    // What the run had taken from the host is back, and none of its ticks is left.
+    // The host's globals are restored, and none of the run's ticks is still pending.
     await new Promise((resolve) => setTimeout(resolve, 1));
     expect(Math.random()).toBeLessThan(1);
   },
 );
 
-it('a loop at the start is one, too, and the other seeds go on', async () => {
+it('an infinite loop at startup aborts its run, and the other seeds continue', async () => {
   const subject = await subjectOf('endless-start', 'if (Math.random() < 0.5) for (;;);');
   const performer = new TaskPerformer({ subjects: [subject], plan: DEFAULT_PLAN });
   const tally = emptyTally();
@@ -90,7 +90,7 @@ it('a loop at the start is one, too, and the other seeds go on', async () => {
   expect(tally.undecided[0]!.message).toEqual(matchMessage(/^web /, '0.000 s'));
 });
 
-it('fails a simTest with the same sentence', async () => {
+it('an infinite loop fails a simTest with the same message', async () => {
   const entry = join(folder, 'tested.js');
   writeFileSync(entry, LOOPS['a loop']);
   const bodies: (() => Promise<void>)[] = [];

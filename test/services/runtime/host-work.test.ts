@@ -9,10 +9,10 @@ import { expect, test } from 'vitest';
 import { matchMessage } from '../../message.ts';
 import { serviceWorld } from './service-world.ts';
 
-/** What Node calls the handles of real sockets, and real questions for names. */
+/** The async resource types of real sockets and DNS lookups. */
 const SOCKETS = /^(?:TCP|UDP|PIPE|TLS|GETADDRINFO|GETNAMEINFO|QUERY)/;
 
-test('http, fetch, net, dns and WebSocket of a service open no real socket', async () => {
+test("a service's http, fetch, net, dns and WebSocket calls open no real socket", async () => {
   const project = join(import.meta.dirname, 'programs');
   const opened: string[] = [];
   const hook = createHook({
@@ -41,7 +41,7 @@ test('http, fetch, net, dns and WebSocket of a service open no real socket', asy
   expect(opened).toEqual([]);
 });
 
-test('a native add-on that works in threads is refused with the service, the package and a way out', async () => {
+test('a native add-on that uses threads is rejected, naming the service, the package and an alternative', async () => {
   const project = mkdtempSync(join(tmpdir(), 'native-'));
   const folder = join(project, 'node_modules', 'bcrypt');
   mkdirSync(folder, { recursive: true });

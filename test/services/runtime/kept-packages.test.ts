@@ -15,14 +15,14 @@ import { KeptPackages } from '../../../src/scenario/run/kept-packages.ts';
 import { servicesReady } from '../../../src/scenario/spec/services.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 
-/** A package that does to its process what packages do while they are loaded. */
+/** A package with the typical load-time side effects: globals, a listener and a random number. */
 const TIDY = `
   globalThis.loads = (globalThis.loads ?? 0) + 1;
   globalThis.tidy = () => 'tidied';
   process.on('SIGTERM', () => process.exit(0));
   exports.token = Math.random();
   exports.loads = () => globalThis.loads;`;
-/** One that remembers how many processes it has served. */
+/** A package that keeps state across the processes that use it. */
 const COUNTER = `let served = 0; exports.next = () => (served += 1);`;
 
 const server = (answer: string): string => `
@@ -60,7 +60,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Two clients ask the service three times; a kill makes it start twice in each run. */
+/** Each of two clients sends three requests. A kill restarts the service during the run. */
 async function scenarioWith(entry: string): Promise<Scenario> {
   const own = simulation({
     name: `kept-${entry}`,
@@ -89,7 +89,7 @@ async function scenarioWith(entry: string): Promise<Scenario> {
 
 const seeds = Array.from({ length: 12 }, (_, seed) => String(seed));
 
-/** As a campaign runs them. */
+/** Runs a scenario the way that a fuzz run does. */
 function search(runs: SearchRuns, scenario: Scenario, options: RunOptions): Promise<RunResult> {
   return inHostTurn(() => {
     const steps = runs.run(scenario, options, () => false);
@@ -101,7 +101,7 @@ function search(runs: SearchRuns, scenario: Scenario, options: RunOptions): Prom
 }
 
 test.each(['tidy', 'counter'])(
-  'runs of a search are those of fresh processes, whatever a package keeps: %s',
+  'pooled runs equal runs with fresh processes, even if a package keeps state: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);
     const runs = new SearchRuns();
@@ -114,7 +114,7 @@ test.each(['tidy', 'counter'])(
   },
 );
 
-test('packages stay loaded from the first run on, until a comparison fails', async () => {
+test('packages stay loaded after the first run, until a comparison with a fresh run fails', async () => {
   const scenario = await scenarioWith('tidy');
   const packages = new KeptPackages();
   const usedIn = (seed: string): Promise<boolean> =>
@@ -131,7 +131,7 @@ test('packages stay loaded from the first run on, until a comparison fails', asy
 });
 
 test.each(['patching', 'subscribing'])(
-  'a process is not reused if its next start would see the last one: %s',
+  'a process is not reused if its state would leak into the next run: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);
     const { prepare } = new KeptPackages();

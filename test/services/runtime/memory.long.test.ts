@@ -10,7 +10,7 @@ const project = join(import.meta.dirname, 'programs');
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
 
-/** Leaves both programs in the middle of their connection. */
+/** Stops the run while the two programs still have an open connection. */
 async function run(): Promise<void> {
   const { simulation } = serviceWorld({
     project,
@@ -34,7 +34,7 @@ async function heapAfter(runs: number): Promise<number> {
   return process.memoryUsage().heapUsed;
 }
 
-test('worlds that are left in the middle of a run do not stay in memory', async () => {
+test('simulations that are abandoned mid-run are garbage collected', async () => {
   await heapAfter(10);
   const before = await heapAfter(5);
   const after = await heapAfter(30);

@@ -57,7 +57,7 @@ test.each([
   expect(await run(world, 10_000)).toEqual([`ETIMEDOUT ${seconds}`]);
 });
 
-test('seconds of setImmediate() take few events, and requests are answered meanwhile', async () => {
+test('seconds of setImmediate() take few events, and requests are served in the meantime', async () => {
   const world = createWorld({
     server: `require('net').createServer((socket) => setImmediate(() => socket.end('answer'))).listen(80);
       const spin = () => process.uptime() < 2 ? setImmediate(spin) : console.log('done');
@@ -96,7 +96,7 @@ test('ECDH keys, UUIDs and file dates follow the seed and the simulated clock', 
   expect(await run(createWorld({ app }))).toEqual(lines);
 });
 
-test('a time zone other than UTC is reported, whether it is given or assigned', async () => {
+test('a time zone other than UTC is reported, whether it is set in env or assigned', async () => {
   const worlds = [
     createWorld({ app: '' }, { TZ: 'Asia/Tokyo' }),
     createWorld({ app: `process.env.TZ = 'Europe/Paris';` }),

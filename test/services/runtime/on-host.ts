@@ -10,8 +10,8 @@ export interface HostStage {
 }
 
 /**
- * Milliseconds in each of which sockets and files had their turn, however busy the machine is:
- * with plain timers, those of a story would all be due before its first byte has arrived.
+ * A clock whose every millisecond gives sockets and files a chance to run. With plain timers on a
+ * busy machine, all of a case's timers could fire before its first byte arrives.
  */
 class PatientClock {
   readonly #due = new Map<number, (() => void)[]>();
@@ -34,7 +34,7 @@ class PatientClock {
   }
 }
 
-/** Plays all stories at once on the real modules, and returns the log of each. */
+/** Runs all cases concurrently on the real modules, and returns the log of each. */
 async function playOnHost<Modules extends object>(
   stories: Readonly<Record<string, (stage: HostStage & Modules) => void>>,
   modules: Modules,
@@ -62,9 +62,9 @@ async function playOnHost<Modules extends object>(
 }
 
 /**
- * Plays all stories on real sockets, and returns a function that gives the result of one. A busy
- * machine can fire a socket's timeout out of order, so that function plays a story again while its
- * result differs from the simulated one. A real difference remains in every attempt.
+ * Runs all cases on real sockets, and returns a function that gives the result of one. A busy
+ * machine can fire a socket's timeout out of order, so that function reruns a case while its result
+ * differs from the simulated one. A real difference persists in every attempt.
  */
 export async function observeOnHost<Modules extends object>(
   stories: Readonly<Record<string, (stage: HostStage & Modules) => void>>,
@@ -80,7 +80,7 @@ export async function observeOnHost<Modules extends object>(
   };
 }
 
-/** What each end saw: how the ends interleave is a matter of latency. */
+/** Groups a log by connection end, because the interleaving of the ends depends on latency. */
 export const endsOf = (log: readonly string[]): Record<string, string[]> =>
   Object.fromEntries(
     [...new Set(log.map((line) => line.split(' ')[0]!))]

@@ -12,14 +12,14 @@ const env = {
 it.each([
   ['10.0.0.5', 'DATABASE_URL', 'such as postgres('],
   ['api.stripe.com', 'PAYMENTS', 'such as http('],
-  ['queue.internal', 'QUEUE_HOST', 'splitbrain/services beside it, and'],
-])('says which variable led to %s, and what can stand there', (host, variable, server) => {
+  ['queue.internal', 'QUEUE_HOST', 'splitbrain/services, and'],
+])('names the variable that points to %s, and suggests a simulated server', (host, variable, server) => {
   const advice = adviceOnOutside('shop', host, env);
   expect(advice).toEqual(matchMessage('shop', host, variable));
   expect(advice).toContain(server);
   expect(advice).not.toContain('secret');
 });
 
-it('says nothing of a name that no variable has', () => {
+it('gives no advice for a host that no variable mentions', () => {
   expect(adviceOnOutside('shop', 'stripe.com', env)).toBeNull();
 });

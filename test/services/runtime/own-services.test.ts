@@ -32,11 +32,11 @@ async function run(options: ServiceOptions, seed = '1'): Promise<RunResult> {
 const sold = ({ history }: RunResult): number =>
   history.operations().filter(({ status }) => status === 'ok').length;
 
-it('an unmodified service is asked by clients, and its history shows what it did wrong', async () => {
+it('clients call an unmodified service, and the history shows its bug', async () => {
   expect(sold(await run(office))).toBe(2);
 });
 
-it('reports speak of requests, and of what the service prints', async () => {
+it("the trace describes requests and the service's log lines", async () => {
   const { trace, scenario } = await run(office);
   const names = [...scenario.servers, ...scenario.clients];
   const words = Array.from({ length: trace.keptRows() }, (_, index) =>
@@ -47,7 +47,7 @@ it('reports speak of requests, and of what the service prints', async () => {
   expect(words).toContain('client2 gets :3000 201 Created from office');
 });
 
-it('packed answers are no work of the host’s', async () => {
+it('compressed responses are decoded inside the simulation', async () => {
   const answers: unknown[] = [];
   await run({
     services: { web: { entry: new URL('./programs/packed.cjs', import.meta.url) } },
@@ -59,7 +59,7 @@ it('packed answers are no work of the host’s', async () => {
   expect(answers).toEqual(['/a /a /a ']);
 });
 
-it('a client that catches nothing is told what it asked for, and where', async () => {
+it('an uncaught client error names the request and its source line', async () => {
   const { properties } = await run({
     ...office,
     clients: 1,
@@ -77,13 +77,13 @@ it('a client that catches nothing is told what it asked for, and where', async (
   ]);
 });
 
-it('an entry file that does not exist is told with its path', async () => {
+it('a missing entry file is reported with its path', async () => {
   const { failures } = await run({ services: { api: { entry: './missing.js' } } });
   expect(failures.map(({ error }) => error.message)).toEqual([matchMessage('missing.js')]);
 });
 
 simTest(
-  'simTest runs services beside its nodes',
+  'simTest runs services alongside its nodes',
   { ...office, clients: 1, seeds: 2 },
   async (sim) => {
     await sim.run('1s');

@@ -51,7 +51,7 @@ function logOf({ trace }: RunResult): unknown[] {
   return rows.filter(({ kind }) => kind === PRINT).map(({ payload }) => payload);
 }
 
-it('the hash ignores what a service logs, and the trace still has the lines', async () => {
+it("the hash ignores a service's log lines, but the trace still contains them", async () => {
   const source = "for (const part of __dirname.split('/')) console.log(part, __filename);";
   const short = await run(writeProject('log', source));
   const long = await run(writeProject('a much/longer path', source));
@@ -80,7 +80,7 @@ it('a stack in a response is the same in any directory and at any trace level', 
   expect((await run(changed)).hash).not.toBe(first.hash);
 });
 
-it('code that finds its own file in a stack still can, and errors of Node.js keep their code', async () => {
+it('code can still find its own file in a stack, and Node.js errors keep their code', async () => {
   const source = `console.log(new Error().stack.includes(__filename));
     try { Buffer.alloc('1'); } catch (error) { console.log(error.stack.split(':')[0]); }`;
   expect(logOf(await run(writeProject('locate', source)))).toEqual([

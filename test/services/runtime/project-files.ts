@@ -4,10 +4,10 @@ import { join } from 'node:path';
 
 import { expect, onTestFinished } from 'vitest';
 
-/** Installed packages are too many to read, and `.splitbrain` is the command line's own output. */
+/** Installed packages are too many to read, and `.splitbrain` holds the CLI's own output. */
 const SKIPPED: readonly string[] = ['node_modules', '.splitbrain'];
 
-/** Every entry below a directory, with the hash of each file. */
+/** Returns every entry under a directory, with the hash of each file. */
 export function hashProject(directory: string): Record<string, string> {
   const hashes: Record<string, string> = {};
   for (const entry of readdirSync(directory, { withFileTypes: true })) {

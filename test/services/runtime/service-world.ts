@@ -15,24 +15,24 @@ import { expectUnchangedAfterTest } from './project-files.ts';
 
 export interface ServiceWorldOptions extends Omit<WorldOptions, 'nodes'> {
   readonly services: Readonly<Record<string, ServiceStart>>;
-  /** Servers beside them. */
+  /** Simulated servers that the services can connect to. */
   readonly servers?: Readonly<Record<string, Server>>;
-  /** Of the host, to be read by the services. */
+  /** A host directory that the services can read. */
   readonly project: string;
-  /** More directories of the host that the services can read. */
+  /** Additional host directories that the services can read. */
   readonly readable?: readonly string[];
-  /** Which lines of the services ask for what. */
+  /** Attributes the services' I/O to source lines. */
   readonly lines?: AskingLines | null;
-  /** A process is about to start. */
+  /** Called just before a process starts. */
   readonly onProcess?: (name: string, process: ServiceProcess) => void;
 }
 
 export interface ServiceWorld extends BuiltWorld {
-  /** `<ms> <node> <line>` */
+  /** Log lines in the format `<ms> <node> <line>`. */
   readonly log: readonly string[];
 }
 
-/** A world of unmodified programs of Node's. */
+/** Creates a world that runs unmodified Node.js programs. */
 export function serviceWorld({
   services,
   servers = {},

@@ -17,7 +17,7 @@ function greeting() {
   });
 }
 
-test('two programs of Node’s talk over http in simulated time', async () => {
+test('two Node.js programs communicate over HTTP in simulated time', async () => {
   const { simulation, log } = greeting();
   await simulation.runAsync({ untilUs: 10_000_000 });
   expect(simulation.failures).toEqual([]);
@@ -29,7 +29,7 @@ test('two programs of Node’s talk over http in simulated time', async () => {
   ]);
 });
 
-test('a killed program refuses, and has forgotten its memory when it is back', async () => {
+test('a killed program refuses connections, and restarts without its in-memory state', async () => {
   const { simulation, hosts, log } = greeting();
   simulation.control(900_000, 'kill', () => {
     hosts[0]!.crash('process-kill');
@@ -43,7 +43,7 @@ test('a killed program refuses, and has forgotten its memory when it is back', a
   ]);
 });
 
-test('the same seed is the same run', async () => {
+test('the same seed produces the same run', async () => {
   const hashes = [];
   for (let run = 0; run < 3; run += 1) {
     const { simulation } = greeting();
@@ -53,7 +53,7 @@ test('the same seed is the same run', async () => {
   expect(new Set(hashes).size).toBe(1);
 });
 
-test('who reaches past its globals to the host’s is answered by its own', async () => {
+test("code that reaches the host's globals gets the process's simulated ones", async () => {
   const { simulation, log } = serviceWorld({
     project,
     services: { seeker: { entry: join(project, 'seeker.cjs') } },
@@ -66,7 +66,7 @@ test('who reaches past its globals to the host’s is answered by its own', asyn
   ]);
 });
 
-test('what is not simulated is refused with the node, the line and a way out', async () => {
+test('an unsupported API is rejected, naming the node, the line and an alternative', async () => {
   const { simulation, log } = serviceWorld({
     project,
     services: { api: { entry: join(project, 'refused.cjs') } },
@@ -91,7 +91,7 @@ test('what is not simulated is refused with the node, the line and a way out', a
   ]);
 });
 
-test('what a program adds to the language is gone with its process', async () => {
+test("a program's additions to built-in objects disappear with its process", async () => {
   const { simulation, hosts, log } = serviceWorld({
     project,
     services: { api: { entry: join(project, 'additions.cjs') } },
@@ -105,7 +105,7 @@ test('what a program adds to the language is gone with its process', async () =>
   expect(Object.keys(Promise)).toEqual([]);
 });
 
-test('a service may fetch more often than the host remembers', async () => {
+test("a service can call fetch more often than the host's resource timing buffer allows", async () => {
   const { simulation, log } = serviceWorld({
     project,
     services: { one: { entry: `${project}/many-fetches.mjs` } },
@@ -114,7 +114,7 @@ test('a service may fetch more often than the host remembers', async () => {
   expect(log.at(-1)).toMatch(/ one 300 answers$/);
 });
 
-test('what is assigned to the global object is seen by its bare name, and by no other process', async () => {
+test('an assigned global is visible as a bare identifier, and only in that process', async () => {
   const { simulation, log } = serviceWorld({
     project,
     services: {
@@ -130,7 +130,7 @@ test('what is assigned to the global object is seen by its bare name, and by no 
   expect('ofOne' in Array.prototype).toBe(false);
 });
 
-test('what built-in modules give is of the types that a program knows', async () => {
+test("values from built-in modules pass the program's instanceof checks", async () => {
   const { simulation, log } = serviceWorld({
     project,
     services: { types: { entry: join(project, 'types.cjs') } },

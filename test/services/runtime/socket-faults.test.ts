@@ -8,7 +8,10 @@ import { servicesReady } from '../../../src/scenario/spec/services.ts';
 import { http } from '../../../src/api/services.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 
-/** What a client hears that asks each 100 ms a service which takes 60 ms, under one fault from 200 ms to 500 ms. */
+/**
+ * Returns the outcomes of requests sent about every 100 ms to a service that takes 60 ms, with one
+ * fault active from 200 ms to 500 ms.
+ */
 async function heardUnder(fault: object) {
   const heard: string[] = [];
   const own = simulation({
@@ -41,13 +44,13 @@ async function heardUnder(fault: object) {
   return { heard, effect: faults[0]!.effect };
 }
 
-test('connections are reset in the middle of an answer, and new ones work', async () => {
+test('reset-connections aborts a pending response, and new connections work', async () => {
   const { heard, effect } = await heardUnder({ kind: 'reset-connections', target: 'web' });
   expect(heard.filter((one) => one !== 'answered')).toEqual(['ECONNRESET']);
   expect(effect).toBe(1);
 });
 
-test('nobody is found by name while the name server does not answer', async () => {
+test('DNS lookups fail with EAI_AGAIN during a DNS failure', async () => {
   const { heard, effect } = await heardUnder({ kind: 'failing-names', target: 'client1' });
   expect(new Set(heard)).toEqual(new Set(['answered', 'EAI_AGAIN']));
   expect(heard.at(-1)).toBe('answered');

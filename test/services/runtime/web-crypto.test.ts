@@ -17,7 +17,7 @@ async function run(seed: string) {
   return { hash: simulation.trace.hash(), log };
 }
 
-test('crypto.subtle answers as Node’s, with keys of the seed', async () => {
+test('crypto.subtle behaves as in Node.js, with keys derived from the seed', async () => {
   const { hash, log } = await run('one');
   const key = expect.stringMatching(/ true true [\w-]{43,}$/) as string;
   expect(log).toEqual([
@@ -26,7 +26,7 @@ test('crypto.subtle answers as Node’s, with keys of the seed', async () => {
     key,
     key,
     key,
-    // Node 20 has a name of its own for it.
+    // Node.js 20 uses a different name for this error.
     expect.stringContaining('DOMException InvalidAccess'),
     '0 signer DOMException NotSupportedError 9',
     '0 signer DOMException SyntaxError 12',
@@ -36,7 +36,7 @@ test('crypto.subtle answers as Node’s, with keys of the seed', async () => {
   expect((await run('another')).log).not.toEqual(log);
 });
 
-test('keys of node:crypto are of the seed, and work in threads is told in events', async () => {
+test('node:crypto derives keys from the seed, and completes thread pool work in later events', async () => {
   const start = async () => {
     const { simulation, log } = serviceWorld({
       project,

@@ -5,7 +5,10 @@ import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
 const project = join(import.meta.dirname, '../../packages');
 
-/** Programs of `test/packages/programs` on a cluster, whose places they find in their environment. */
+/**
+ * Runs programs from `test/packages/programs` against a cluster, whose addresses they get from
+ * `env`.
+ */
 export function clusterWorld(
   members: readonly string[],
   member: Server,
@@ -25,6 +28,6 @@ export function clusterWorld(
   });
 }
 
-/** What they printed, without time and name. */
+/** Returns the log lines without their time and node. */
 export const linesOf = ({ log }: ServiceWorld): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));

@@ -12,7 +12,7 @@ const ENV = { ETCD: MEMBERS.map((name) => `http://${name}:2379`).join(',') };
 const clusterWith = (programs: readonly string[]): ServiceWorld =>
   clusterWorld(MEMBERS, etcd({ members: MEMBERS.length }), ENV, programs);
 
-test('etcd3 finds what it is used for', async () => {
+test('common etcd3 operations work', async () => {
   const world = clusterWith(['etcd-tour.cjs']);
   await world.simulation.runAsync({ untilUs: 20_000_000 });
   expect(linesOf(world)).toEqual([
@@ -33,7 +33,7 @@ test('etcd3 finds what it is used for', async () => {
   ]);
 });
 
-test('no count is lost or doubled while each member is killed in turn, or loses its power', async () => {
+test('no increment is lost or duplicated while each member in turn is killed or loses power', async () => {
   const hashes = new Set<string>();
   for (let run = 0; run < 2; run += 1) {
     const world = clusterWith(['etcd-counter.cjs', 'etcd-counter.cjs']);

@@ -7,14 +7,14 @@ import { matchMessage } from '../../message.ts';
 const run = (name: string): string =>
   splitbrain('run', `examples/black-hole.sim.js:${name}`, '--no-files');
 
-it('a gateway sends most requests to the replica that fails at once', () => {
+it('a gateway sends most requests to the replica that fails fast', () => {
   expect(run('black-hole')).toContain('of 200 requests failed');
 });
 
-it('it leaves out who fails, as nginx does', () => {
+it('outlier ejection removes the failing replica, as in nginx', () => {
   expect(run('black-hole-ejected')).toContain('1 passed, 0 failed, 0 inconclusive');
 });
 
-it('a gateway must be told where it leads', () => {
+it('a gateway rejects an upstream that is not a URL with a port', () => {
   expect(() => gateway({ to: 'api' })).toThrow(matchMessage('"api"', 'http://api:3000'));
 });

@@ -41,7 +41,7 @@ async function sells(
   return { payments, log, hash: simulation.trace.hash() };
 }
 
-/** How often each order was charged. */
+/** Counts the charges of each order. */
 function chargesOf(payments: HttpService): Readonly<Record<string, number>> {
   const counts: Record<string, number> = {};
   for (const { headers } of payments.done(CHARGE)) {
@@ -51,13 +51,13 @@ function chargesOf(payments: HttpService): Readonly<Record<string, number>> {
   return counts;
 }
 
-test('a service answers what it is told to answer', async () => {
+test('a stub returns its configured response', async () => {
   const { payments, log } = await sells({ latencyMs: 10 });
   expect(log[0]).toMatch(/201 {"paid":100}$/);
   expect(Object.values(chargesOf(payments))).toEqual([1, 1, 1, 1, 1]);
 });
 
-test('a refused request has done nothing, and one whose answer is lost is done twice by who asks again', async () => {
+test('a 503 has no side effect, but a retry after a lost response duplicates the side effect', async () => {
   const refusing = await sells({ errorRate: 0.5 });
   expect(refusing.payments.requests.length).toBeGreaterThan(5);
   expect(Object.values(chargesOf(refusing.payments))).toEqual([1, 1, 1, 1, 1]);
@@ -65,7 +65,7 @@ test('a refused request has done nothing, and one whose answer is lost is done t
   expect(Math.max(...Object.values(chargesOf(losing.payments)))).toBeGreaterThan(1);
 });
 
-test('the seed draws what fails', async () => {
+test('the seed determines which requests fail', async () => {
   const options = { errorRate: 0.3, lostAnswerRate: 0.3 };
   const [first, again, other] = [
     await sells(options),

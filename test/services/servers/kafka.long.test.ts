@@ -34,7 +34,7 @@ async function runUntil({ simulation }: ServiceWorld, isDone: () => boolean): Pr
   await simulation.runAsync({ untilUs: untilUs + SECOND_US });
 }
 
-test('kafkajs finds what it is used for', async () => {
+test('common KafkaJS operations work', async () => {
   const world = worldWith(['tour']);
   await runUntil(world, () => linesOf(world).includes('refused Closed connection'));
   expect(linesOf(world)).toEqual([
@@ -58,13 +58,13 @@ test('kafkajs finds what it is used for', async () => {
   ]);
 });
 
-/** Orders by what was said of them. */
+/** Returns the orders in the log lines that start with `prefix`. */
 function ordersIn(world: ServiceWorld, word: string): ReadonlySet<string> {
   const lines = linesOf(world).filter((line) => line.startsWith(word));
   return new Set(lines.map((line) => line.split(' ').at(-1)!));
 }
 
-test('every acknowledged record is read, whoever is killed, where the log is flushed', async () => {
+test('with flush: always, every acknowledged record is consumed despite kills and power loss', async () => {
   const hashes = new Set<string>();
   for (let run = 0; run < 2; run += 1) {
     const world = worldWith(['producer', 'consumer', 'consumer'], { flush: 'always' });
@@ -91,10 +91,10 @@ test('every acknowledged record is read, whoever is killed, where the log is flu
   expect(hashes.size).toBe(1);
 });
 
-test('as Kafka is installed, a power loss takes acknowledged records', async () => {
+test("with Kafka's default flush policy, a power loss loses acknowledged records", async () => {
   const world = worldWith(['producer', 'consumer']);
   const { simulation, hosts, disks } = world;
-  // The consumer comes when all is over.
+  // The consumer starts only after the power loss.
   simulation.control(SECOND_US / 2, 'end', () => {
     hosts[2]!.crash('process-kill');
   });

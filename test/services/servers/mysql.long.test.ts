@@ -6,7 +6,7 @@ import { mysql } from '../../../src/services/servers/mysql/index.ts';
 import { IS_FULL_RUN } from '../../support/full-run.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
-/** Here is mysql2. */
+/** The project in which mysql2 is installed. */
 const project = join(import.meta.dirname, '../../conformance');
 const schema = `
   create table account (id int auto_increment primary key, amount int not null);
@@ -24,7 +24,7 @@ function world(program: string, names: readonly string[], seed = '1'): ServiceWo
   });
 }
 
-test('time and chance in MariaDB are those of the run', async () => {
+test("MariaDB uses the run's clock and seed", async () => {
   const run = async (): Promise<readonly string[]> => {
     const { simulation, log } = world('mysql-facts.cjs', ['app']);
     await simulation.runAsync({ untilUs: 5_000_000 });
@@ -38,7 +38,7 @@ test('time and chance in MariaDB are those of the run', async () => {
   expect(others).toEqual(['2 2', '14', 'ER_BAD_FIELD_ERROR', 'ER_BAD_DB_ERROR']);
 });
 
-/** A replica is killed within its transactions, and then the database. */
+/** Kills a replica in the middle of its transactions, and then kills the database. */
 async function transfers(seed: string): Promise<readonly string[]> {
   const { simulation, hosts, log } = world('mysql-transfers.cjs', ['app1', 'app2'], seed);
   for (const [node, atUs] of [
@@ -55,7 +55,7 @@ async function transfers(seed: string): Promise<readonly string[]> {
   return [simulation.trace.hash(), ...log];
 }
 
-test('transactions of two replicas wait, deadlock and are killed in the same way each time', async () => {
+test("lock waits, deadlocks and kills in two replicas' transactions are deterministic", async () => {
   const said: string[] = [];
   const seeds = IS_FULL_RUN ? 10 : 4;
   for (let seed = 1; seed <= seeds; seed += 1) {

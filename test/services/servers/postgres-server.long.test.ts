@@ -10,11 +10,11 @@ const schema = 'create table seat (id serial primary key, holder integer)';
 
 interface Told {
   readonly hash: string;
-  /** Without their times and nodes. */
+  /** The log lines without their time and node. */
   readonly words: readonly string[];
 }
 
-/** With the PostgreSQL server that is installed. */
+/** Runs a program against the installed PostgreSQL server. */
 async function run(program: string): Promise<Told> {
   const { simulation, log } = serviceWorld({
     project,
@@ -36,18 +36,18 @@ async function twice(program: string): Promise<readonly string[]> {
   return first.words;
 }
 
-test('time and chance in a real server are those of the run', async () => {
+test("a real server uses the run's clock and seed", async () => {
   const [now, , ...others] = await twice('postgres-facts.cjs');
   expect(now).toMatch(/^2026-01-01 00:00:00/);
   expect(others.slice(0, 2)).toEqual(['1|7', '22012']);
 });
 
-test('transactions in a real server lose what another has written meanwhile', async () => {
+test('concurrent transactions on a real server can lose updates', async () => {
   const words = await twice('postgres-transactions.cjs');
   expect(words.at(-1)).toBe('1');
 });
 
-test('transactions in a real server end in a deadlock, always the same one', async () => {
+test('transactions on a real server deadlock deterministically', async () => {
   const words = await twice('postgres-locks.cjs');
   expect(new Set(words)).toEqual(new Set(['a done', 'b 40P01']));
 });

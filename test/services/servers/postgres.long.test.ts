@@ -19,11 +19,11 @@ function worldWith(program: string, seed = 'a'): ServiceWorld {
   });
 }
 
-/** Without its time and node. */
+/** Returns the log lines without their time and node. */
 const wordsOf = (log: readonly string[]): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));
 
-test('time and chance in PostgreSQL are those of the run, whatever ran before', async () => {
+test("PGlite uses the run's clock and seed, regardless of earlier runs", async () => {
   const runs: { hash: string; words: string[] }[] = [];
   for (const seed of ['a', 'b', 'a']) {
     const { simulation, log } = worldWith('postgres-facts.cjs', seed);
@@ -39,7 +39,7 @@ test('time and chance in PostgreSQL are those of the run, whatever ran before', 
   expect(again).toEqual(first);
 });
 
-test('after a crash what was committed is there, and nothing else', async () => {
+test('only committed data survives a crash', async () => {
   const { simulation, hosts, log } = worldWith('postgres-crash.cjs');
   simulation.control(500_000, 'kill', () => {
     hosts[0]!.crash('process-kill');
@@ -49,7 +49,7 @@ test('after a crash what was committed is there, and nothing else', async () => 
   expect(wordsOf(log)).toEqual(['closed', '1']);
 });
 
-test('transactions wait for each other, and the run says so', async () => {
+test('transactions wait for each other, and the wait is logged', async () => {
   const { simulation, log } = worldWith('postgres-transactions.cjs');
   await simulation.runAsync({ untilUs: 5_000_000 });
   const words = wordsOf(log);

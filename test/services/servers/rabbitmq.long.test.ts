@@ -27,7 +27,7 @@ function worldWith(programs: readonly string[]): ServiceWorld {
 const linesOf = ({ log }: ServiceWorld): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));
 
-test('amqplib finds what it is used for', async () => {
+test('common amqplib operations work', async () => {
   const world = worldWith(['tour']);
   await world.simulation.runAsync({ untilUs: 10 * SECOND_US });
   expect(linesOf(world)).toEqual([
@@ -53,16 +53,16 @@ test('amqplib finds what it is used for', async () => {
   ]);
 });
 
-/** What RabbitMQ 3.10.8 has answered: `AMQP=amqp://127.0.0.1 node rabbitmq-edges.cjs` prints it. */
+/** Output against RabbitMQ 3.10.8, from `AMQP=amqp://127.0.0.1 node rabbitmq-edges.cjs`. */
 const answers = readFileSync(join(import.meta.dirname, '../../golden/rabbitmq-3.10.8.txt'), 'utf8');
 
-test('the edges are those of a real RabbitMQ', async () => {
+test('edge cases behave as on a real RabbitMQ server', async () => {
   const world = worldWith(['edges']);
   await world.simulation.runAsync({ untilUs: 20 * SECOND_US });
   expect(linesOf(world)).toEqual(answers.trimEnd().split('\n'));
 });
 
-test('what was confirmed is done, whoever is killed and whatever loses its power', async () => {
+test('every confirmed job is processed despite kills and power loss', async () => {
   const hashes = new Set<string>();
   for (let run = 0; run < 2; run += 1) {
     const world = worldWith(['publisher', 'worker', 'worker']);

@@ -18,7 +18,7 @@ function lockWorld(): ServiceWorld {
   });
 }
 
-test('a lock on most of five servers has one holder at a time, also while two of them are down', async () => {
+test('a quorum lock on five servers has one holder at a time, even while two servers are down', async () => {
   const { simulation, hosts, log } = lockWorld();
   for (const host of hosts.slice(0, 2))
     simulation.control(50_000, 'kill', () => {
@@ -35,7 +35,7 @@ test('a lock on most of five servers has one holder at a time, also while two of
   );
 });
 
-test('the same seed is the same run', async () => {
+test('the same seed produces the same run', async () => {
   const hashes = new Set<string>();
   for (let run = 0; run < 3; run += 1) {
     const { simulation } = lockWorld();
@@ -45,7 +45,7 @@ test('the same seed is the same run', async () => {
   expect(hashes.size).toBe(1);
 });
 
-test('its clock is that of the services', async () => {
+test("the server's clock agrees with the services' clocks", async () => {
   const { simulation, log } = serviceWorld({
     project,
     guard: false,
@@ -56,7 +56,7 @@ test('its clock is that of the services', async () => {
   expect(log.map((line) => line.split(' ').slice(2).join(' '))).toEqual(['there', 'gone']);
 });
 
-/** What a counter is told before and after its server dies and starts again. */
+/** Returns a counter's value just before the server fails and just after it restarts. */
 async function around(
   persistence: Persistence,
   cause: 'process-kill' | 'power-loss',
@@ -94,7 +94,7 @@ test.each([
   { persistence: 'everysec', cause: 'process-kill', keeps: 'all' },
   { persistence: 'everysec', cause: 'power-loss', keeps: 'all but a second' },
   { persistence: 'always', cause: 'power-loss', keeps: 'all' },
-] as const)('after a $cause a server with persistence $persistence has $keeps', async (row) => {
+] as const)('after a $cause, a server with persistence $persistence keeps $keeps', async (row) => {
   const [before, after] = await around(row.persistence, row.cause);
   expect(before).toBeGreaterThan(40);
   if (row.keeps === 'nothing') expect(after).toBe(1);

@@ -12,7 +12,7 @@ const ENV = { ZOOKEEPER: MEMBERS.map((name) => `${name}:2181`).join(',') };
 const ensembleWith = (programs: readonly string[]): ServiceWorld =>
   clusterWorld(MEMBERS, zookeeper({ members: MEMBERS.length }), ENV, programs);
 
-test('node-zookeeper-client finds what it is used for', async () => {
+test('common node-zookeeper-client operations work', async () => {
   const world = ensembleWith(['zookeeper-tour.cjs']);
   await world.simulation.runAsync({ untilUs: 20_000_000 });
   expect(linesOf(world)).toEqual([
@@ -35,7 +35,7 @@ test('node-zookeeper-client finds what it is used for', async () => {
   ]);
 });
 
-test('counts and sessions outlive each member, killed in turn or without power; a service that is gone leaves no ephemeral node', async () => {
+test("counters and sessions survive the failure of each member, and a dead service's ephemeral node is removed", async () => {
   const hashes = new Set<string>();
   for (let run = 0; run < 2; run += 1) {
     const world = ensembleWith(['zookeeper-counter.cjs', 'zookeeper-counter.cjs']);

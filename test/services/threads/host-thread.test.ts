@@ -2,7 +2,7 @@ import { afterAll, expect, it, vi } from 'vitest';
 
 import { packageUrl, workerUrl } from '../../../src/util/package-paths.ts';
 
-// What an answer's notification does that comes only when the next call already waits.
+// Simulates a response's notification that arrives only when the next call is already waiting.
 const { wait } = Atomics;
 let tooEarly = 3;
 const spy = vi
@@ -15,7 +15,7 @@ afterAll(() => {
   spy.mockRestore();
 });
 
-it('a call waits for its own answer, also when it is woken before that has come', () => {
+it('a call waits for its own response, even if it is woken early', () => {
   const thread = new HostThread(workerUrl('web-crypto'));
   for (const method of ['first', 'second']) {
     const { failure } = thread.call<{ failure: { message: string } }>({ method, given: [] });

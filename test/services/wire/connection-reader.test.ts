@@ -21,7 +21,7 @@ const DECOY = 'HTTP/1.1 200 OK\r\n\r\nGET /decoy HTTP/1.1\r\n\r\n';
 const SIZED = `Content-Length: ${DECOY.length}\r\n\r\n${DECOY}`;
 const CHUNKED = `Transfer-Encoding: chunked\r\n\r\n${DECOY.length.toString(16)}\r\n${DECOY}\r\n0\r\nx: y\r\n\r\n`;
 
-it.each([1, 7, Infinity])('pairs requests with responses in pieces of %d bytes', (pieceBytes) => {
+it.each([1, 7, Infinity])('pairs requests with responses that arrive in chunks of %d bytes', (pieceBytes) => {
   const sent = [
     `POST /a HTTP/1.1\r\n${SIZED}`,
     'HEAD /b HTTP/1.1\r\n\r\n',
@@ -52,7 +52,7 @@ it('waits for the rest of a body, but not on an upgraded connection', () => {
   });
 });
 
-it.each([1, Infinity])('skips TLS handshake records in pieces of %d bytes', (pieceBytes) => {
+it.each([1, Infinity])('skips TLS handshake records that arrive in chunks of %d bytes', (pieceBytes) => {
   const record = '\x16\x03\x03\x00\x02{}';
   const [request, response] = ['GET / HTTP/1.1\r\n\r\n', 'HTTP/1.1 503 Busy\r\n\r\n'];
   expect(read(record + record + request, record + response, pieceBytes).seen).toEqual([
@@ -60,7 +60,7 @@ it.each([1, Infinity])('skips TLS handshake records in pieces of %d bytes', (pie
   ]);
 });
 
-it('tells other protocols from HTTP and from a connection without data', () => {
+it('distinguishes other protocols from HTTP and from a connection without data', () => {
   expect(read('GET key\r\n', '$1\r\nx\r\n')).toMatchObject({ seen: [], isOtherProtocol: true });
   expect(read('', 'the server speaks first').isOtherProtocol).toBe(true);
   expect(read('\x16\x03\x03\x00\x02{}', '\x16\x03\x03\x00\x02{}').isOtherProtocol).toBe(false);

@@ -15,7 +15,7 @@ const REQUESTS: readonly (readonly [sent: string, more: readonly Header[]])[] = 
   ['828785bf408825a849e95ba97d7f8925a849e95bb8e8b4bf', [['custom-key', 'custom-value']]],
 ];
 
-test('headers are those of the standard in both directions', () => {
+test('HPACK encodes and decodes the examples of RFC 7541', () => {
   const encoder = new HeaderEncoder();
   const decoder = new HeaderDecoder();
   for (const [at, [sent, more]] of REQUESTS.entries()) {
@@ -32,10 +32,10 @@ test('headers are those of the standard in both directions', () => {
   }
 });
 
-test('any byte can be in a text', () => {
+test('Huffman coding round-trips every byte', () => {
   const bytes = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
   expect(huffmanDecode(huffmanEncode(bytes))).toEqual(bytes);
-  // Eight ones are no padding.
+  // Eight one-bits are not valid padding.
   expect(huffmanDecode(Buffer.from([0xff]))).toBeNull();
 });
 
@@ -62,7 +62,7 @@ function end(isServer: boolean, log: string[]): Http2Connection {
   return new Http2Connection(isServer, events);
 }
 
-test('a connection survives any cut of its bytes, and ends on headers that make no sense', () => {
+test('a connection accepts input split at any byte, and closes on an invalid header block', () => {
   const heard: string[] = [];
   const client = end(false, []);
   const server = end(true, heard);

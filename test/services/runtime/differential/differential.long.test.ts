@@ -1,5 +1,6 @@
-// Each program must print the same lines under this Node.js and as a service. To cover a behaviour, add
-// a file to programs/ that uses only loopback and its own folder, and prints no times or port numbers.
+// Each program must print the same lines under this Node.js and as a service. To cover a behaviour,
+// add a file to programs/ that uses only loopback and its own folder, and prints no times or port
+// numbers.
 
 import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

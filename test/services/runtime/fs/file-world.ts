@@ -11,7 +11,7 @@ import {
 } from '../../../sim/support/build-world.ts';
 
 export interface FileWorldOptions extends Omit<WorldOptions, 'nodes'> {
-  /** What the one process does at each boot. */
+  /** The body of the process, which runs at each boot. */
   readonly service: (fs: NodeFs, env: NodeEnv) => void;
   readonly files?: Partial<FileSystemOptions>;
   readonly fs?: FsOptions;
@@ -21,7 +21,7 @@ export interface FileWorld extends BuiltWorld {
   readonly files: MachineFiles;
 }
 
-/** A machine on which a process uses Node's `fs`. */
+/** Creates a world with one machine whose process uses the simulated `fs`. */
 export function fileWorld({ service, files, fs, ...options }: FileWorldOptions): FileWorld {
   const made: { files?: SimulatedFiles } = {};
   const node = starting((env) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { fileWorld } from './file-world.ts';
 
-test('what a killed process wrote is there for the next', async () => {
+test('files that a killed process wrote survive its restart', async () => {
   const found: (string | null)[] = [];
   const { simulation, hosts } = fileWorld({
     service: (fs) => {
@@ -19,7 +19,7 @@ test('what a killed process wrote is there for the next', async () => {
   expect(found).toEqual([null, '1']);
 });
 
-test('callbacks and promises are events of the simulation', async () => {
+test('fs callbacks and promises complete in simulation events', async () => {
   const log: string[] = [];
   const { simulation } = fileWorld({
     service: (fs) => {
@@ -35,7 +35,7 @@ test('callbacks and promises are events of the simulation', async () => {
   expect(simulation.nowUs).toBeGreaterThan(0);
 });
 
-test('a process may be killed between any two changes of its files', async () => {
+test('a process can be killed between any two file changes', async () => {
   const left = new Set<string>();
   for (let call = 1; call <= 6; call += 1) {
     const { simulation, files, disks, hosts } = fileWorld({
@@ -57,7 +57,7 @@ test('a process may be killed between any two changes of its files', async () =>
   expect([...left]).toEqual(['', 'a:0', 'a:3', 'a:3,a.tmp:0', 'a:3,a.tmp:3']);
 });
 
-test('a sync takes the time of the disk, and fails when the disk does', async () => {
+test("fsync takes the disk's latency, and fails when the disk does", async () => {
   const log: unknown[] = [];
   const { simulation, disks } = fileWorld({
     disk: { syncLatency: { kind: 'constant', us: 5000 } },
@@ -74,7 +74,7 @@ test('a sync takes the time of the disk, and fails when the disk does', async ()
   expect(log).toEqual([10_000, 'EIO: i/o error, fsync']);
 });
 
-test('the same seed makes the same run', async () => {
+test('the same seed produces the same run', async () => {
   const run = async (seed: string): Promise<unknown> => {
     const { simulation } = fileWorld({
       seed,
@@ -89,7 +89,7 @@ test('the same seed makes the same run', async () => {
   expect(await run('1')).not.toEqual(await run('2'));
 });
 
-test('faults of the disk reach its files', async () => {
+test('disk faults affect the files', async () => {
   const boots: string[] = [];
   const { simulation, disks } = fileWorld({
     service: (fs) => {

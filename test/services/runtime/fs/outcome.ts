@@ -2,7 +2,10 @@ import type { BigIntStats, Dirent, Stats } from 'node:fs';
 
 type Told = Readonly<Record<string, unknown>>;
 
-/** What a call came to, in plain data that may be compared between the real `fs` and the simulated one. */
+/**
+ * Returns a call's result or error as plain data, for comparing the real `fs` with the simulated
+ * one.
+ */
 export function outcomeOf(call: () => unknown): unknown {
   try {
     return { value: plain(call()) };
@@ -11,7 +14,9 @@ export function outcomeOf(call: () => unknown): unknown {
   }
 }
 
-/** Without what differs between two disks: numbers of inodes and devices, owners, moments, and how full they are. */
+/**
+ * Omits what differs between disks: inode and device numbers, owners, timestamps and block counts.
+ */
 export function plain(value: unknown): unknown {
   if (value instanceof Error) {
     const { name, message } = value;

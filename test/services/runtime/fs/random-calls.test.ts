@@ -22,7 +22,7 @@ const text = fc.constantFrom('', 'x', 'hello', '0123456789'.repeat(500), 'žluť
 const size = fc.constantFrom(0, 1, 7, 5000);
 const mode = fc.constantFrom(0o600, 0o644, 0o755);
 const flag = fc.constantFrom('r', 'r+', 'w', 'wx', 'w+', 'a', 'a+', 'ax');
-// No link leads out of the folder, nor to the one that it is in.
+// No symlink points outside the root or to its own directory.
 const target = fc.constantFrom('a', 'b', 'a/b', 'missing', `${root}/a`, `${root}/b/a`);
 const recursive = fc.boolean().map((yes) => ({ recursive: yes }));
 const types = fc.boolean().map((yes) => ({ withFileTypes: yes }));
@@ -48,7 +48,9 @@ const call: fc.Arbitrary<Call> = fc.oneof(
   fc.tuple(fc.constant('chmodSync'), path, mode),
 );
 
-/** Not `readdir` with `recursive`: it follows links, and links in circles never end. */
+/**
+ * Recursive `readdir` is not used because it follows symlinks and would loop forever on a cycle.
+ */
 function treeOf(fs: NodeFs, folder: string): unknown[] {
   return fs.readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
@@ -56,7 +58,7 @@ function treeOf(fs: NodeFs, folder: string): unknown[] {
   });
 }
 
-test('any sequence of calls ends as on the real file system', async () => {
+test('any sequence of calls has the same results as on the real file system', async () => {
   const made: { fs?: NodeFs } = {};
   const { simulation } = fileWorld({
     service: (fs) => {

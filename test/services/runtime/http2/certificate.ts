@@ -1,4 +1,4 @@
-/** Made out to `localhost` and `web`, by itself; for tests alone. */
+/** A self-signed test certificate for `localhost` and `web`. */
 export const CERTIFICATE = `-----BEGIN CERTIFICATE-----
 MIIBmzCCAUCgAwIBAgIUYShmcVAWiKrl8G7hCXQFB95iW/4wCgYIKoZIzj0EAwIw
 FDESMBAGA1UEAwwJbG9jYWxob3N0MCAXDTI2MTIyMzE1NTMwMVoYDzIxMjYxMTI5

@@ -11,7 +11,7 @@ import { stories } from './stories.ts';
 
 const UNTIL_MS = 700;
 
-// Before any simulation: one that computes would hold up the real timers.
+// Run these before any simulation, whose computation would delay the real timers.
 let onHost: Awaited<ReturnType<typeof observeOnHost>>;
 beforeAll(async () => {
   onHost = await observeOnHost(stories, { http2, https, net }, UNTIL_MS);
@@ -22,14 +22,14 @@ async function playSimulated(name: string): Promise<{ log: string[]; hash: strin
   const { simulation, log } = serviceWorld({
     project,
     guard: false,
-    services: { one: { entry: join(project, 'play-story.ts'), argv: [name] } },
+    services: { one: { entry: join(project, 'run-case.ts'), argv: [name] } },
   });
   await simulation.runAsync({ untilUs: UNTIL_MS * 1000 });
   expect(simulation.failures).toEqual([]);
   return { log: log.map((line) => line.replace(/^\S+ one /, '')), hash: simulation.trace.hash() };
 }
 
-test.each(Object.keys(stories))('as on real sockets: %s', async (name) => {
+test.each(Object.keys(stories))('behaves as on real sockets: %s', async (name) => {
   const played = await playSimulated(name);
   const real = await onHost(name, endsOf(played.log));
   expect(Object.keys(real)).not.toEqual([]);

@@ -27,7 +27,7 @@ async function play(): Promise<{ lines: string[]; hash: string }> {
   };
 }
 
-test('services speak gRPC, with deadlines and streams, and find a server again that was killed', async () => {
+test('gRPC works with deadlines and streams, and the client reconnects after the server is killed', async () => {
   const { lines, hash } = await play();
   expect(lines.slice(0, 8)).toEqual([
     '2 apples for me 1 one',
@@ -41,7 +41,7 @@ test('services speak gRPC, with deadlines and streams, and find a server again t
   ]);
   const after = lines.slice(8);
   expect(after).toContain('UNAVAILABLE');
-  // It has forgotten what it had sold.
+  // The restarted server has lost its order counter.
   expect(after.slice(after.lastIndexOf('UNAVAILABLE') + 1)).toContain('1 pears for me 1 one');
   expect((await play()).hash).toBe(hash);
 });

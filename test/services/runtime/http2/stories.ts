@@ -6,14 +6,14 @@ import type { AddressInfo } from 'node:net';
 
 import { CERTIFICATE, KEY } from './certificate.ts';
 
-/** What a story is played on, and where it notes what each end sees: `<end> <event>`. */
+/** The modules that a test case runs on, and its log of `<end> <event>` lines. */
 export interface Stage {
   readonly http2: typeof nodeHttp2;
   readonly https: typeof nodeHttps;
   readonly net: typeof nodeNet;
   readonly log: (line: string) => void;
   readonly later: (delayMs: number, action: () => void) => void;
-  /** Whoever plays the story closes it. */
+  /** Registers a resource for the test runner to close. */
   readonly opened: (what: { close(): void } | { destroy(): void }) => void;
 }
 
@@ -32,14 +32,17 @@ function watchSession(stage: Stage, end: string, session: Http2Session): void {
   session.on('error', (error) => {
     stage.log(`${end} session error ${wordsOf(error)}`);
   });
-  // Whether a server that has closed still hears the client's last word, is a matter of time.
+  // Whether a closed server still receives the client's GOAWAY depends on timing.
   if (end !== 'server')
     session.on('goaway', (code, last) => {
       stage.log(`${end} session goaway ${code} ${last}`);
     });
 }
 
-/** What one end sees of a stream; data by its length alone, since its pieces are a matter of the network. */
+/**
+ * Logs a stream's events. Data is logged only by total length, because chunking depends on the
+ * network.
+ */
 function watchStream(stage: Stage, end: string, stream: nodeHttp2.Http2Stream): void {
   const seen = { bytes: 0 };
   for (const event of ['aborted', 'finish', 'close'])
@@ -99,7 +102,7 @@ function between(stage: Stage, { options = {}, server: serve, client }: Roles): 
   });
 }
 
-/** Answers each request with its path. */
+/** Responds to each request with its path. */
 const answering = (server: Http2Server): void => {
   server.on('stream', (stream, headers) => {
     stream.respond({ ':status': 200, 'x-path': headers[':path'] });
@@ -108,7 +111,7 @@ const answering = (server: Http2Server): void => {
 };
 
 export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
-  'a request and its answer, with trailers on both sides': (stage) => {
+  'a request and its response, with trailers on both sides': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream, headers) => {
@@ -138,7 +141,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'the way of http': (stage) => {
+  'the HTTP/1 compatibility API': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('request', (request, response) => {
@@ -163,7 +166,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'much more than the windows hold': (stage) => {
+  'bodies larger than the flow control windows': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream) => {
@@ -182,7 +185,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'the client gives up': (stage) => {
+  'the client cancels a stream': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream) => {
@@ -205,7 +208,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'the server breaks a stream off, and answers another': (stage) => {
+  'the server resets one stream and responds on another': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream, headers) => {
@@ -277,7 +280,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'the server closes while it works on a request': (stage) => {
+  'the server closes the session while it handles a request': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream) => {
@@ -295,7 +298,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'the server ends the session at once': (stage) => {
+  'the server destroys the session': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream) => {
@@ -308,7 +311,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'news before the answer': (stage) => {
+  'an informational response before the final one': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream) => {
@@ -321,7 +324,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'an answer that nobody asked for': (stage) => {
+  'a server push': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream) => {
@@ -343,7 +346,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'a part of a file': (stage) => {
+  'respondWithFile with a range or a missing file': (stage) => {
     between(stage, {
       server: (server) => {
         server.on('stream', (stream, headers) => {
@@ -364,12 +367,12 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'nobody is there': (stage) => {
+  'the connection is refused': (stage) => {
     const session = stage.http2.connect(`http://${HOST}:1`);
     watchSession(stage, 'client', session);
     watchStream(stage, 'client', session.request());
   },
-  'the other one speaks HTTP/1': (stage) => {
+  'the server speaks HTTP/1': (stage) => {
     const server = stage.net.createServer((socket) => {
       socket
         .on('error', () => undefined)
@@ -385,7 +388,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       watchStream(stage, 'client', session.request());
     });
   },
-  'one port for both versions, by TLS': (stage) => {
+  'HTTP/1 and HTTP/2 on one TLS port': (stage) => {
     const server = stage.http2.createSecureServer(
       { cert: CERTIFICATE, key: KEY, allowHTTP1: true },
       (request, response) => {

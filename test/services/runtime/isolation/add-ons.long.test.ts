@@ -6,7 +6,7 @@ import { runProject } from './run-project.ts';
 import { skipUnless } from '../../../support/skip.ts';
 
 const packages = join(import.meta.dirname, '../../../packages/node_modules');
-/** better-sqlite3 13 needs it. */
+/** better-sqlite3 13 requires Node.js 22. */
 const hasNode22 = Number.parseInt(process.versions.node) >= 22;
 
 async function expectRejection(feature: string, advice: string, source: string): Promise<void> {
@@ -46,7 +46,7 @@ test('a driver is rejected by name even if its add-on does not load', async () =
   expect(rejected).toEqual(['sqlite3']);
 });
 
-test('process.dlopen is no way around the rejection', async () => {
+test('process.dlopen is rejected in the same way', async () => {
   const { rejected } = await runProject({ app: `process.dlopen({}, 'lmdb.node');` });
   expect(rejected).toEqual(['lmdb']);
 });
@@ -100,7 +100,7 @@ describe('better-sqlite3', skipUnless(hasNode22, 'needs Node.js 22 or later'), (
   });
 });
 
-test('any other add-on is named as running outside the simulation', async () => {
+test('any other add-on is reported as running outside the simulation', async () => {
   const { notes, rejected } = await runProject(
     { app: `require('msgpackr-extract');` },
     { packages },

@@ -35,7 +35,7 @@ function writeProject(server: string, replicas = 1): void {
 const LISTEN = `require('http').createServer((_, response) => response.end('ok')).listen(3000);`;
 const FUZZ = ['fuzz', 'scenario.yaml', '--workers', '1', '--no-shrink', '--json'];
 
-test('a polyfill that refuses a second installation passes every seed', () => {
+test('a polyfill that throws when installed twice passes every seed', () => {
   writeProject(
     `if ('lastItem' in []) throw new Error('installed twice');
     Object.defineProperty(Array.prototype, 'lastItem', { value() { return this.at(-1); } });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { matchMessage } from '../../../message.ts';
 import { runProject } from './run-project.ts';
 
-/** Each prints `true` where OpenSSL accepts a result, then the result itself. */
+/** Each program prints `true` if OpenSSL accepts a result, followed by the result. */
 const OPERATIONS: Readonly<Record<string, string>> = {
   'ECDSA signatures': `
     for (const namedCurve of ['P-256', 'P-384', 'P-521']) {
@@ -54,7 +54,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
     print(data.equals(Buffer.from(await subtle.decrypt('RSA-OAEP', keys.privateKey, secret))), secret);`,
 };
 
-test.each(Object.entries(OPERATIONS))('%s: valid results that follow the seed', async (_, body) => {
+test.each(Object.entries(OPERATIONS))('%s: results are valid and determined by the seed', async (_, body) => {
   const app = `
     const crypto = require('crypto');
     const data = Buffer.from('data');
@@ -68,7 +68,7 @@ test.each(Object.entries(OPERATIONS))('%s: valid results that follow the seed', 
   expect(other.lines.filter((line) => lines.includes(line))).toEqual([]);
 });
 
-test('randomness that cannot follow the seed is named', async () => {
+test('randomness that cannot be seeded is reported', async () => {
   const { notes } = await runProject({ app: `require('crypto').generateKeyPairSync('ed448');` });
   expect(notes).toEqual([matchMessage('app', 'ed448')]);
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { matchMessage } from '../../../message.ts';
 import { restartBy, runProject } from './run-project.ts';
 
-/** An expression that changes shared state, and one that tells whether it has been changed. */
+/** An expression that changes shared state, and one that detects the change. */
 const CHANGES: Readonly<Record<string, readonly [change: string, isChanged: string]>> = {
   'a new prototype method': ['Array.prototype.last = () => 1', "'last' in []"],
   'a replaced method': ['String.prototype.bold = () => 1', "''.bold() === 1"],
@@ -57,9 +57,9 @@ const CHANGES: Readonly<Record<string, readonly [change: string, isChanged: stri
 describe.each([
   ['while it loads', (code: string) => code],
   ['in a later event', (code: string) => `setTimeout(() => { ${code} }, 50);`],
-])('what a process changes %s', (_, when) => {
+])('a change that a process makes %s', (_, when) => {
   test.each(Object.entries(CHANGES))(
-    'reaches no other process, restart or run: %s',
+    'affects no other process, restart or run: %s',
     async (_, [change, isChanged]) => {
       const report = `for (const ms of [100, 200]) setTimeout(() => console.log(${isChanged}), ms);
         setInterval(() => {}, 70);`;
@@ -82,7 +82,7 @@ describe.each([
   );
 });
 
-test('a run leaves the host as it was', async () => {
+test("a run leaves the host's globals unchanged", async () => {
   const describeHost = (): unknown[] =>
     [Object, Reflect, Error, Array.prototype, Date, Date.prototype].flatMap((object) =>
       Object.entries(Object.getOwnPropertyDescriptors(object)).map(([key, property]) => ({
@@ -150,7 +150,7 @@ test('AsyncLocalStorage keeps its value while other processes run', async () => 
   expect(lines).toEqual(['a a1', 'b b1', 'a a2', 'b b2']);
 });
 
-test('an error that a domain would have handled is a limit, not a crash', async () => {
+test('an error that a domain would have handled is reported as unsupported, not as a crash', async () => {
   const { rejected } = await runProject({
     app: `require('domain').create().on('error', () => {}).run(() => setTimeout(() => { throw new Error('late'); }, 1));`,
   });
@@ -161,7 +161,7 @@ describe('a dead process', () => {
   const PEER = `require('net').createServer((socket) => socket.on('error', () => {}).on('data', (data) => console.log(String(data)))).listen(7000);`;
 
   test.each(['power-loss', 'process-kill'] as const)(
-    'hears nothing of its sockets after a %s',
+    'receives no socket events after a %s',
     async (cause) => {
       const { lines, crashes } = await runProject(
         {

@@ -8,7 +8,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-/** Ways to evaluate the string `code`. */
+/** Expressions that evaluate the string `code`. */
 const IN_THIS_CONTEXT = {
   Function: 'Function(`return ${code}`)()',
   'the constructor of a function': '(() => {}).constructor(`return ${code}`)()',
@@ -97,7 +97,7 @@ describe('evaluated code', () => {
     expect('second' in globalThis).toBe(false);
   });
 
-  test('leaves the sandbox as the caller made it', async () => {
+  test("leaves the caller's sandbox object unchanged", async () => {
     const { lines } = await runProject({
       app: `
         const sandbox = { Date: 'mine', count: 1 };
@@ -108,7 +108,7 @@ describe('evaluated code', () => {
     ]);
   });
 
-  test('is not blamed for an import() that cannot be simulated', async () => {
+  test('reports import() as unsupported instead of crashing', async () => {
     const { rejected } = await runProject({ app: `Function('return import("node:fs")')();` });
     expect(rejected).toEqual([matchMessage('import()')]);
   });

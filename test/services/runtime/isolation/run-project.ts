@@ -9,7 +9,7 @@ import { hashProject } from '../project-files.ts';
 import { serviceWorld } from '../service-world.ts';
 
 export interface ProjectOptions {
-  /** More files of the project, by path. */
+  /** Additional project files, by path. */
   readonly files?: Readonly<Record<string, string>>;
   /** Linked as the project's `node_modules`. */
   readonly packages?: string;

@@ -1,4 +1,4 @@
-// What AsyncLocalStorage keeps follows all that is asked for within it.
+// An AsyncLocalStorage value propagates to all asynchronous work that is started within it.
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { readFile, readFileSync, promises as fs } from 'node:fs';
@@ -36,7 +36,7 @@ context.run('name', () => lookup('localhost', tell('lookup')));
 await step();
 
 const server = listen((socket) => {
-  // Who hears of it first is a matter of chance.
+  // Delay the log, because the order of the server's and the client's events is not fixed.
   const store = context.getStore();
   setTimeout(() => console.log(`connection: ${store}`), 5);
   socket.on('data', tell('server reads')).pipe(socket);

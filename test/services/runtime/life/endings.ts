@@ -1,6 +1,6 @@
-/** Programs, by how they come to their end. */
+/** Test programs, by the way in which they exit. */
 export const endings: Readonly<Record<string, string>> = {
-  'nothing is left to do': `
+  'an empty event loop': `
     process.on('exit', (code) => console.log('exit', code, process.exitCode));
     let more = 2;
     process.on('beforeExit', (code) => {
@@ -9,7 +9,7 @@ export const endings: Readonly<Record<string, string>> = {
     });
     setTimeout(() => console.log('never'), 50).unref();
     setInterval(() => {}, 5).unref();`,
-  'a server that nobody refers to': `
+  'an unreferenced server': `
     const server = require('net').createServer().listen(0, () => {
       console.log('listening');
       server.unref();
@@ -20,32 +20,32 @@ export const endings: Readonly<Record<string, string>> = {
     process.on('exit', () => console.log('exit'));`,
   'a file is still being read': `
     require('fs').promises.readFile(__filename).then(() => console.log('read'));`,
-  'the code is set before': `
+  'process.exitCode is set': `
     process.exitCode = 3;
     process.on('exit', (code) => console.log('exit', code));`,
-  'the code is no number': `
+  'the exit code is not an integer': `
     try { process.exitCode = 'x'; } catch (error) { console.log(error.code); }
     try { process.exit(1.5); } catch (error) { console.log(error.code); }
     process.exitCode = '3';`,
-  'process.exit in the middle': `
+  'process.exit in synchronous code': `
     process.on('exit', (code) => { console.log('exit', code); process.exitCode = 9; setTimeout(() => console.log('no'), 1); });
     process.nextTick(() => console.log('no'));
     try { process.exit(4); } catch { console.log('no'); } finally { console.log('no'); }`,
   'process.exit within process.exit': `
     process.on('exit', () => { console.log('exit'); process.exit(5); });
     process.exit(4);`,
-  'an exception that nobody catches': `
+  'an uncaught exception': `
     process.on('exit', (code) => console.log('exit', code));
     setTimeout(() => console.log('no'), 10);
     setTimeout(() => { throw new Error('oh'); }, 5);`,
   'an exception at load': `
     process.on('exit', (code) => console.log('exit', code));
     missing();`,
-  'a rejection that nobody handles': `
+  'an unhandled rejection': `
     process.on('exit', (code) => console.log('exit', code));
     setTimeout(() => console.log('no'), 10);
     Promise.reject(new Error('oh'));`,
-  'exceptions that somebody listens for': `
+  'exceptions with an uncaughtException listener': `
     process.on('uncaughtExceptionMonitor', (error, origin) => console.log('monitor', error.message, origin));
     process.on('uncaughtException', (error, origin) => console.log('caught', error.message, origin));
     process.nextTick(() => { throw new Error('tick'); });
@@ -65,11 +65,11 @@ export const endings: Readonly<Record<string, string>> = {
     process.on('exit', (code) => console.log('exit', code));
     process.on('unhandledRejection', () => console.log('no'));
     (async () => { await null; process.exit(7); })().catch(() => console.log('no')).finally(() => console.log('no'));`,
-  'a listener that fails': `
+  'an uncaughtException listener that throws': `
     process.on('exit', (code) => console.log('exit', code));
     process.on('uncaughtException', () => { throw new Error('again'); });
     setTimeout(() => { throw new Error('timer'); }, 5);`,
-  'rejections that somebody listens for': `
+  'rejections with an unhandledRejection listener': `
     process.on('unhandledRejection', (reason, promise) => {
       console.log('rejected', reason, promise === rejected, promise instanceof Promise);
     });
@@ -81,11 +81,11 @@ export const endings: Readonly<Record<string, string>> = {
     process.kill(process.pid, 'SIGTERM');
     console.log('asked');
     process.nextTick(() => console.log('tick'));`,
-  'a signal without one': `
+  'a signal without a listener': `
     process.on('exit', () => console.log('no'));
     setTimeout(() => console.log('no'), 5);
     process.kill(process.pid, 'SIGTERM');`,
-  'a signal that is 0': `
+  'signal 0 and an unknown signal': `
     console.log(process.kill(process.pid, 0));
     try { process.kill(process.pid, 'SIGNONE'); } catch (error) { console.log(error.code, error.message); }`,
 };

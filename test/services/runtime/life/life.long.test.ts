@@ -29,10 +29,13 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** In a real process short timers race with jobs and files: on a busy machine one more try may be needed to see the usual order. */
+/**
+ * In a real process, short timers race with promise jobs and file I/O. A busy machine may need
+ * several attempts to show the usual order.
+ */
 const MOST_TRIES = 20;
 
-test.each(names)('as in a real process: %s', async (name) => {
+test.each(names)('behaves as in a real process: %s', async (name) => {
   const { result } = await runSimulated(fileOf(name), folder, false);
   expect(result).toEqual(await runRealUntilEqual(fileOf(name), result, MOST_TRIES));
 });

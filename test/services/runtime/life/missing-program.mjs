@@ -1,4 +1,4 @@
-// On a machine that does not have the program.
+// Spawns a program that is not installed.
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 

@@ -1,4 +1,4 @@
-// Ticks, promise jobs, immediates, timers and answers of the disk, as they come.
+// Prints the order of ticks, promise jobs, immediates, timers and file callbacks.
 const fs = require('node:fs');
 const { setTimeout: wait } = require('node:timers/promises');
 

@@ -1,4 +1,4 @@
-// In an ES module the file itself is a promise job: others come before ticks.
+// An ES module runs inside a promise job, so other promise jobs run before ticks.
 import { setTimeout as wait } from 'node:timers/promises';
 
 const tell = (what) => () => console.log(what);

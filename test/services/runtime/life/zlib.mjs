@@ -1,4 +1,4 @@
-// What a real process compresses in threads.
+// Exercises the zlib calls that a real process runs in its thread pool.
 import { Readable, Transform, Writable } from 'node:stream';
 import { finished, pipeline } from 'node:stream/promises';
 import { buffer, text } from 'node:stream/consumers';

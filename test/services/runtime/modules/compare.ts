@@ -8,10 +8,13 @@ import { runInThisContext } from 'node:vm';
 
 import { ModuleGraph } from '../../../../src/services/runtime/modules/module-graph.ts';
 
-/** Files that say what they do by `log(…)`, a global of theirs. The first one is the entry. */
+/**
+ * The files of a test case, which report what they do with the global `log(…)`. The first file is
+ * the entry.
+ */
 export type Story = Readonly<Record<string, string>>;
 
-/** What every process shares that runs a story: words for values and errors. */
+/** Formatting helpers that are shared by real Node.js and the module graph. */
 const WORDS = `
   const word = (value) => typeof value === 'string' ? value : typeof value === 'function' ? 'function ' + value.name
     : typeof value === 'symbol' ? String(value) : JSON.stringify(value) ?? 'undefined';
@@ -41,8 +44,8 @@ const RUNNER = `
 `;
 
 /**
- * Runs stories in real Node (one process for all) and each in a graph of its own; returns what each of them said.
- * `settleMs`: what a story may still take that does not await all it started.
+ * Runs all cases in one real Node.js process and each in its own module graph, and returns their
+ * logs. `settleMs` is the time to wait for work that a case started without awaiting it.
  */
 export async function playBoth(
   stories: readonly Story[],
@@ -83,7 +86,7 @@ async function playInGraph(entry: string, settleMs: number): Promise<string[]> {
   return lines;
 }
 
-/** A graph on the host's own built-ins. */
+/** Creates a module graph that uses the host's built-in modules. */
 export function graphWith(globals: Readonly<Record<string, unknown>>): ModuleGraph {
   const require = createRequire(import.meta.url);
   return new ModuleGraph({ globals, builtin: (name) => require(`node:${name}`) as unknown });

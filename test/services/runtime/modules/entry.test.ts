@@ -29,7 +29,7 @@ describe('the entry of a process', () => {
     ]);
   });
 
-  it('may be TypeScript that a compiler would make CommonJS of', () => {
+  it('can be TypeScript that compiles to CommonJS', () => {
     file(
       'shop/node_modules/compiled/index.js',
       `exports.__esModule = true; exports.default = 'd';`,
@@ -50,14 +50,14 @@ describe('the entry of a process', () => {
     expect(exported).toMatchObject({ said: ['d', 1, 3, 'string', true], row: { id: 1 } });
   });
 
-  it('gives a promise where it awaits at top level', async () => {
+  it('returns a promise if it uses top-level await', async () => {
     const entry = file('waits.mts', `export const x: number = await Promise.resolve(1);`);
     const started = graphWith({}).start(entry);
     expect(started).toBeInstanceOf(Promise);
     expect(await started).toMatchObject({ x: 1 });
   });
 
-  it('names the file and the line of what is wrong, and what to do', () => {
+  it('reports the file and line of an error, and how to fix it', () => {
     const failure = (entry: string): { code?: string; stack: string } => {
       try {
         graphWith({}).start(entry);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { type Story, playBoth } from './compare.ts';
 
-/** Each runs in real Node and in the graph, and must say the same. */
+/** Each case must log the same lines in real Node.js and in the module graph. */
 const STORIES: Readonly<Record<string, Story>> = {
   'live bindings, also through re-exports and `export *`': {
     'main.mjs': `
@@ -23,7 +23,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     'twice.mjs': `export default (x) => 2 * x`,
     'counter.mjs': `export let count = 0\nexport function up() { count += 1 }`,
   },
-  'own exports win over `export *`, and two stars that differ give none': {
+  'local exports override `export *`, and conflicting star exports are omitted': {
     'main.mjs': `
       import * as all from './all.mjs';
       log(Object.keys(all), all.a, all.same);
@@ -34,7 +34,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     'two.mjs': `export const a = 2; export const b = 2; export { same } from './same.mjs'`,
     'same.mjs': `export const same = 'same';`,
   },
-  'cycles of ES modules: functions are there at once, variables are not': {
+  'ES module cycles: functions are hoisted, variables are not': {
     'a.mjs': `import { fromB } from './b.mjs'; log('a', fromB()); export function early() { return 'early'; } export const late = 1; export default function () { return 'd'; }`,
     'b.mjs': `import d, { early, late } from './a.mjs'; log('b', early(), d(), d.name); try { log(late); } catch (error) { log(error.name, error.message); } export const fromB = () => late;`,
   },
@@ -54,7 +54,7 @@ const STORIES: Readonly<Record<string, Story>> = {
       await import('./b.mjs')
       log('went')`,
   },
-  'a failed wait fails who imports it': {
+  'a failed top-level await fails its importers': {
     'main.mjs': `
       for (const file of ['./uses.mjs', './fails.mjs', './uses.mjs', './throws.mjs', './throws.mjs'])
         await import(file).catch((error) => log(file, error.message));`,
@@ -62,7 +62,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     'fails.mjs': `await null; throw new Error('at last')`,
     'throws.mjs': `log('once'); throw new Error('at once')`,
   },
-  'CommonJS from ES modules, with the names that Node finds': {
+  'CommonJS imported from ES modules, with detected named exports': {
     'main.mjs': `
       import whole, { a, b } from './common.cjs';
       import * as all from './common.cjs';
@@ -87,7 +87,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     'chosen.mjs': `export default 1; export { x as 'module.exports' }; const x = 'chosen';`,
     'waits.mjs': `await 1;`,
   },
-  'CommonJS: cycles, caches, and what `module` knows': {
+  'CommonJS: cycles, caches and the `module` object': {
     'main.cjs': `
       const a = require('./a'); const path = require('path');
       log(a.done, a.b, module.children.map((m) => path.basename(m.filename)), require.cache[require.resolve('./a')].loaded);
@@ -145,7 +145,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     'node_modules/old/lib/x.js': `module.exports = 'old x';`,
     'node_modules/@scope/pack/index.js': `module.exports = 'scoped';`,
   },
-  'what a file is written in: by its name, its package, and its text': {
+  'module format detection by extension, package type and syntax': {
     'main.mjs': `
       for (const file of ['./esm-text.js', './common-text.js', './typed/esm.js', './typed/common.cjs', './typed/looks-common.js', './bom.mjs', './bang.cjs', './both.js', './await-only.js'])
         await import(file).then((all) => log(file, Object.keys(all), all.default), (error) => log(file, error.name));`,
@@ -160,7 +160,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     'both.js': `import './esm-text.js'; module.exports = 1`,
     'await-only.js': `const x = await 5; log(x)`,
   },
-  'uses of imported names, wherever they stand': {
+  'imported names in every syntactic position': {
     'main.mjs': `
       import call, { f, Class, value as v, tag, '0 odd' as odd } from './names.mjs'
       const out = []
@@ -201,7 +201,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     'f.mjs': `export default function f() {} export const set = () => { f = 'set' }`,
     'g.mjs': `export default class Named { static x = 1 } export const x = 1; if (x) log('g')`,
   },
-  'syntax errors and names that are not there': {
+  'syntax errors and missing exports': {
     'main.mjs': `
       for (const file of ['./broken.mjs', './broken.cjs', './no-name.mjs', './cjs-declares.cjs', './undeclared.mjs', './esm-in-common.cjs'])
         await import(file).then(() => log('loaded', file), (error) => log(file, error.name, error.constructor === SyntaxError));
@@ -216,7 +216,7 @@ const STORIES: Readonly<Record<string, Story>> = {
   },
 };
 
-it('does with modules what Node does', { timeout: 60_000 }, async () => {
+it('loads modules as Node.js does', { timeout: 60_000 }, async () => {
   const { node, graph } = await playBoth(Object.values(STORIES));
   const named = (said: string[][]): object =>
     Object.fromEntries(Object.keys(STORIES).map((name, index) => [name, said[index]]));

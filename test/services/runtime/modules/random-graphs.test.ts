@@ -4,14 +4,17 @@ import { type Story, playBoth } from './compare.ts';
 
 const GRAPHS = 80;
 
-/** Small modules that import, re-export and wait for each other at random, in rings too. */
+/**
+ * Generates small modules that randomly import, re-export and await each other, including in
+ * cycles.
+ */
 function randomGraph(seed: number): Story {
   let state = seed * 2654435761;
   const below = (limit: number): number => {
     state = (Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) + 0x9e3779b9) | 0;
     return ((state >>> 8) ^ (state >>> 20)) % limit;
   };
-  // Never both in one graph: Node itself may crash when a ring of modules waits and fails.
+  // A graph either awaits or throws, because Node.js itself can crash on a cycle that does both.
   const waits = seed % 2 === 0;
   const count = 3 + below(5);
   const names = Array.from({ length: count }, (_, index) =>
@@ -40,7 +43,8 @@ function randomGraph(seed: number): Story {
         else if (kind === 1) lines.push(`export { v${other} as r${own}_${other} } ${from}`);
         else if (kind === 2)
           lines.push(`import * as n ${from} log(${own}, Reflect.ownKeys(n).map(String));`);
-        // Names declared twice do not link, and Node itself stumbles over what a failed link leaves behind.
+        // Duplicate declarations fail to link, and Node.js mishandles the state that a failed link
+        // leaves behind.
         else if (other !== own)
           lines.push(
             `import { v${other}, f${other} } ${from}`,
@@ -63,7 +67,7 @@ function randomGraph(seed: number): Story {
   return { 'main.mjs': visits.join('\n'), ...files };
 }
 
-it('runs random graphs of modules in the order of Node', { timeout: 60_000 }, async () => {
+it('evaluates random module graphs in the same order as Node.js', { timeout: 60_000 }, async () => {
   const stories = Array.from({ length: GRAPHS }, (_, seed) => randomGraph(seed + 1));
   const { node, graph } = await playBoth(stories, 0);
   const differing = stories.flatMap((story, index) =>

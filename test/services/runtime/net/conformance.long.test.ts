@@ -18,20 +18,20 @@ async function playSimulated(
     ...options,
     project,
     guard: false,
-    services: { one: { entry: join(project, 'play-story.ts'), argv: [name] } },
+    services: { one: { entry: join(project, 'run-case.ts'), argv: [name] } },
   });
   await simulation.runAsync({ untilUs: UNTIL_MS * 1000 });
   expect(simulation.failures).toEqual([]);
   return log.map((line) => line.replace(/^\S+ one /, ''));
 }
 
-// Before any simulation: one that computes would hold up the real timers.
+// Run these before any simulation, whose computation would delay the real timers.
 let onHost: Awaited<ReturnType<typeof observeOnHost>>;
 beforeAll(async () => {
   onHost = await observeOnHost(stories, { net }, UNTIL_MS);
 });
 
-test.each(Object.keys(stories))('as on real sockets: %s', async (name) => {
+test.each(Object.keys(stories))('behaves as on real sockets: %s', async (name) => {
   const simulated = endsOf(await playSimulated(name, {}));
   const real = await onHost(name, simulated);
   expect(Object.keys(real)).not.toEqual([]);

@@ -9,7 +9,7 @@ import { netWorld, type Later } from './net-world.ts';
 const EFFECT = { count: 0 };
 const SECOND_US = 1_000_000;
 
-/** Notes `<ms> <event>` of what one end sees. */
+/** Logs a socket's events as `<ms> <event>`. */
 function noting(log: string[], simulation: () => Simulation) {
   return (socket: Socket): Socket => {
     const note = (what: string): void => {
@@ -35,7 +35,7 @@ interface Pair extends BuiltWorld {
   readonly cut: (isCut: boolean) => void;
 }
 
-/** `client` connects to `web`, and notes what it sees. */
+/** Connects `client` to `web` and logs the client's events. */
 function pair(
   serve: (socket: Socket) => void,
   use: (socket: Socket, later: Later) => void,
@@ -77,7 +77,7 @@ const echo = (socket: Socket): void => {
   socket.on('data', (data) => socket.write(data)).on('error', () => undefined);
 };
 
-test('a connection costs a round trip, and so does an answer', async () => {
+test('a connection takes one round trip, and so does a response', async () => {
   const { simulation, log } = pair(echo, (socket) => socket.write('hello'));
   await simulation.runAsync({ untilUs: SECOND_US });
   expect(log).toEqual(['2 connect', '4 data hello']);
@@ -103,7 +103,7 @@ test('a partition delays bytes and loses none', async () => {
   expect(Number(late[0]![1])).toBeGreaterThan(2000);
 });
 
-test('whoever is asked through a partition is given up after 127 s', async () => {
+test('connecting across a partition times out after 127 s', async () => {
   const { simulation, log, cut } = pair(echo, () => undefined);
   cut(true);
   await simulation.runAsync({ untilUs: 200 * SECOND_US });
@@ -113,7 +113,7 @@ test('whoever is asked through a partition is given up after 127 s', async () =>
   ]);
 });
 
-test('bytes that nobody acknowledges end the connection after a quarter of an hour', async () => {
+test('unacknowledged data times out the connection after about 15 minutes', async () => {
   const { simulation, log, at, cut } = pair(echo, (socket, later) => {
     later(20, () => {
       socket.write('x');
@@ -130,7 +130,7 @@ test('bytes that nobody acknowledges end the connection after a quarter of an ho
   expect(parseInt(log[1]!)).toBeGreaterThan(800_000);
 });
 
-test('a silent peer is found by keep-alive', async () => {
+test('keep-alive detects an unreachable peer', async () => {
   const { simulation, log, at, cut } = pair(echo, (socket) => socket.setKeepAlive(true, 5000));
   at(10, () => {
     cut(true);
@@ -139,7 +139,7 @@ test('a silent peer is found by keep-alive', async () => {
   expect(log).toEqual(['2 connect', '15002 read ETIMEDOUT', '15002 close']);
 });
 
-test('a killed process has its connections closed by its kernel', async () => {
+test('the kernel closes the connections of a killed process', async () => {
   const { simulation, log, at } = pair(echo, () => undefined);
   at(10, ({ hosts }) => {
     hosts[0]!.crash('process-kill');
@@ -148,7 +148,7 @@ test('a killed process has its connections closed by its kernel', async () => {
   expect(log).toEqual(['2 connect', '11 end', '11 close']);
 });
 
-test('a killed process that had not read everything resets', async () => {
+test('killing a process with unread data resets the connection', async () => {
   const { simulation, log, at } = pair(
     (socket) => socket.pause(),
     (socket) => socket.write(Buffer.alloc(100_000)),
@@ -160,7 +160,7 @@ test('a killed process that had not read everything resets', async () => {
   expect(log).toEqual(['2 connect', '11 read ECONNRESET', '11 close']);
 });
 
-test('a machine without power is silent, and resets when it is back and written to', async () => {
+test('a machine without power is silent, and resets the old connection after it reboots', async () => {
   const { simulation, log, at } = pair(echo, (socket, later) => {
     later(20, () => {
       socket.write('x');
@@ -181,7 +181,7 @@ test('a machine without power is silent, and resets when it is back and written 
   expect(parseInt(log[1]!)).toBeGreaterThan(3000);
 });
 
-test('the kernel of a paused process takes connections and bytes, until its buffers are full', async () => {
+test('the kernel of a paused process accepts connections and data until its buffers are full', async () => {
   const read: number[] = [];
   const { simulation, log, at } = pair(
     (socket) =>
@@ -207,7 +207,7 @@ test('the kernel of a paused process takes connections and bytes, until its buff
   expect(read.reduce((sum, length) => sum + length, 0)).toBe(1_000_000);
 });
 
-test('who finds the backlog full asks again', async () => {
+test('a client retries its SYN when the backlog is full', async () => {
   const connected: number[] = [];
   const world: BuiltWorld = netWorld({
     services: {
@@ -235,7 +235,7 @@ test('who finds the backlog full asks again', async () => {
   expect(connected).toEqual([12, 12, 1012]);
 });
 
-test('an error of a socket that nobody listens to is the crash of its node', async () => {
+test('an unhandled socket error crashes the node', async () => {
   const world = netWorld({
     services: {
       web: () => undefined,
@@ -250,7 +250,7 @@ test('an error of a socket that nobody listens to is the crash of its node', asy
   ]);
 });
 
-test('all bytes arrive in order over a bad link, and one seed is one run', async () => {
+test('all bytes arrive in order over a lossy link, deterministically', async () => {
   const text = Array.from({ length: 60_000 }, (_, index) => index.toString(36)).join(' ');
   const play = async (seed: string): Promise<string> => {
     let received = '';

@@ -7,7 +7,7 @@ import { netWorld } from './net-world.ts';
 
 const EFFECT = { count: 0 };
 
-/** `client` asks `web` for two pages on one connection, and notes `<ms> <answer>`. */
+/** `client` requests two pages from `web` on one connection, and logs `<ms> <response>`. */
 function shop(options: nodeHttp.RequestOptions, log: string[]): BuiltWorld {
   const world: BuiltWorld = netWorld({
     services: {
@@ -44,7 +44,7 @@ function shop(options: nodeHttp.RequestOptions, log: string[]): BuiltWorld {
     },
   });
   const { simulation, network } = world;
-  // The second request has left, and its answer has not.
+  // The partition starts after the second request was sent and before its response is.
   simulation.control(100_500, 'partition', () => {
     network.cut(0, 1, EFFECT);
   });
@@ -54,7 +54,7 @@ function shop(options: nodeHttp.RequestOptions, log: string[]): BuiltWorld {
   return world;
 }
 
-test("Node's own http answers, and an answer held up by a partition comes after it", async () => {
+test('node:http works, and a response delayed by a partition arrives after it heals', async () => {
   const log: string[] = [];
   const { simulation } = shop({}, log);
   await simulation.runAsync({ untilUs: 10_000_000 });
@@ -65,7 +65,7 @@ test("Node's own http answers, and an answer held up by a partition comes after 
   ]);
 });
 
-test('a request gives up when its own timeout is over', async () => {
+test('a request is aborted when its timeout expires', async () => {
   const log: string[] = [];
   const { simulation } = shop({ timeout: 500 }, log);
   await simulation.runAsync({ untilUs: 10_000_000 });

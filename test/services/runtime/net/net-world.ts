@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { ServiceStart } from '../../../../src/services/runtime/service-process.ts';
 import { serviceWorld, type ServiceWorld, type ServiceWorldOptions } from '../service-world.ts';
 
-/** What a process has of Node's built-in modules. */
+/** Loads a built-in module of the process. */
 type Require = <T>(name: string) => T;
 export type Later = (delayMs: number, action: () => void) => void;
 
-/** What a process does at each start. */
+/** The body of a process, which runs at each start. */
 type Service = (net: typeof nodeNet, later: Later, require: Require) => void;
 
 export interface NetWorldOptions extends Omit<ServiceWorldOptions, 'services' | 'project'> {
@@ -17,11 +17,13 @@ export interface NetWorldOptions extends Omit<ServiceWorldOptions, 'services' | 
 
 const programs = join(import.meta.dirname, '../programs');
 
-/** A world whose processes are functions of a test; without other wishes each segment takes exactly 1 ms. */
+/**
+ * Creates a world whose processes are test functions. By default each segment takes exactly 1 ms.
+ */
 export function netWorld({ services, ...options }: NetWorldOptions): ServiceWorld {
   const start: ServiceStart = { entry: join(programs, 'hand-over.cjs') };
   return serviceWorld({
-    // The guard takes the parsers of `http` for work of the host.
+    // The guard would mistake the parsers of `http` for real I/O.
     guard: false,
     ...options,
     project: programs,

@@ -1,19 +1,19 @@
 import type * as nodeNet from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 
-/** What a story is played on, and where it notes what each end sees: `<end> <event>`. */
+/** The modules that a test case runs on, and its log of `<end> <event>` lines. */
 export interface Stage {
   readonly net: typeof nodeNet;
   readonly log: (line: string) => void;
   readonly later: (delayMs: number, action: () => void) => void;
-  /** Whoever plays the story closes it. */
+  /** Registers a resource for the test runner to close. */
   readonly opened: (what: Server | Socket) => void;
 }
 
 const HOST = '127.0.0.1';
 const EVENTS = ['connect', 'ready', 'end', 'finish', 'timeout', 'drain', 'close'];
 
-/** Ports are drawn, and differ. */
+/** Masks the port number, which differs between runs. */
 const wordsOf = ({ name, message, ...rest }: Error & { code?: string; syscall?: string }): string =>
   `${name} ${rest.code ?? ''} ${rest.syscall ?? ''} "${message.replace(/(?<=127\.0\.0\.1:)\d+/, 'PORT')}"`;
 
@@ -37,7 +37,7 @@ interface Roles {
   readonly halfOpen?: boolean;
 }
 
-/** A server whose sockets are watched, and a client that connects once it listens. */
+/** Starts a server and connects a client to it, logging the events of both sockets. */
 function between(stage: Stage, { server: serve, client, halfOpen = false }: Roles): void {
   const server = stage.net.createServer({ allowHalfOpen: halfOpen }, (socket) => {
     serve(watch(stage, 'server', socket), server);
@@ -57,7 +57,7 @@ function between(stage: Stage, { server: serve, client, halfOpen = false }: Role
 }
 
 export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
-  'the client asks, reads the answer and ends': (stage) => {
+  'the client sends a request, reads the response and closes': (stage) => {
     between(stage, {
       server: (socket) =>
         socket.on('data', (data) => {
@@ -74,7 +74,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'the server says goodbye at once': (stage) => {
+  'the server closes immediately': (stage) => {
     between(stage, {
       server: (socket) => socket.resume().end('bye'),
       client: (connect) =>
@@ -83,7 +83,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
         }),
     });
   },
-  'an answer after the other end has ended': (stage) => {
+  'a response on a half-closed connection': (stage) => {
     between(stage, {
       halfOpen: true,
       server: (socket) =>
@@ -98,7 +98,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
           .end('x'),
     });
   },
-  'nobody listens': (stage) => {
+  'the connection is refused': (stage) => {
     between(stage, {
       server: () => undefined,
       client: (connect, server) => {
@@ -121,7 +121,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       client: (connect) => connect().resume().write('x'),
     });
   },
-  'writes to whom has closed': (stage) => {
+  'writes to a peer that has closed': (stage) => {
     between(stage, {
       halfOpen: true,
       server: (socket) => socket.destroy(),
@@ -142,7 +142,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'writes after the other end has ended': (stage) => {
+  'a write after the socket has closed': (stage) => {
     between(stage, {
       server: (socket) => socket.resume().end(),
       client: (connect) => {
@@ -154,7 +154,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'reset in the middle of an answer': (stage) => {
+  'a reset in the middle of a response': (stage) => {
     between(stage, {
       server: (socket) =>
         socket.once('data', () => {
@@ -170,7 +170,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'closed without reading everything': (stage) => {
+  'closed with unread data': (stage) => {
     between(stage, {
       server: (socket) => {
         socket.pause();
@@ -179,7 +179,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       client: (connect) => connect().resume().write(Buffer.alloc(100_000)),
     });
   },
-  'idle for too long': (stage) => {
+  'an idle timeout': (stage) => {
     between(stage, {
       server: (socket) => socket.resume(),
       client: (connect) => {
@@ -188,7 +188,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'kept awake by writing, then idle': (stage) => {
+  'writes that postpone the idle timeout': (stage) => {
     between(stage, {
       server: (socket) => socket.resume(),
       client: (connect) => {
@@ -197,7 +197,8 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
         const write = (left: number): void => {
           stage.log('client writes');
           socket.write('x');
-          // By the clock that the socket's own timeout has, however busy the machine is.
+          // Use the same timers as the socket's timeout, so that a busy machine delays both
+          // equally.
           if (left > 0)
             setTimeout(() => {
               write(left - 1);
@@ -265,7 +266,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'a long write waits for who reads slowly': (stage) => {
+  'backpressure from a slow reader': (stage) => {
     const lengthBytes = 10_000_000;
     between(stage, {
       server: (socket) => {
@@ -373,7 +374,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'a socket that connects again after its end': (stage) => {
+  'a socket that reconnects after closing': (stage) => {
     between(stage, {
       server: (socket) => socket.resume(),
       client: (connect, server) => {
@@ -388,7 +389,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       },
     });
   },
-  'connections that wait for a server to accept them paused': (stage) => {
+  'a server with pauseOnConnect': (stage) => {
     const server = stage.net.createServer({ pauseOnConnect: true }, (socket) => {
       watch(stage, 'server', socket).on('data', (data) => {
         stage.log(`server reads ${data.toString()}`);
@@ -403,7 +404,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       watch(stage, 'client', stage.net.connect(portOf(server), HOST)).end('x');
     });
   },
-  'ports that are none': (stage) => {
+  'invalid ports': (stage) => {
     for (const port of [-1, 65_536, 'x']) {
       try {
         stage.net.connect({ port: port as number, host: HOST });
@@ -417,7 +418,7 @@ export const stories: Readonly<Record<string, (stage: Stage) => void>> = {
       stage.log(`client ${wordsOf(error as Error)}`);
     }
   },
-  'written to without a connection': (stage) => {
+  'a write before connecting': (stage) => {
     const socket = watch(stage, 'client', new stage.net.Socket());
     stage.log(`client pending ${socket.pending} ${socket.readyState}`);
     stage.log(`client write ${socket.write('x')}`);

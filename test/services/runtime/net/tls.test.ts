@@ -9,7 +9,7 @@ import { ConnectionReader } from '../../../../src/services/wire/exchanges/connec
 import type { Exchange } from '../../../../src/services/wire/exchanges/exchange.ts';
 import { netWorld } from './net-world.ts';
 
-/** Made out to `web`, by itself. */
+/** A self-signed certificate for `web`. */
 const CERTIFICATE = `-----BEGIN CERTIFICATE-----
 MIIBgzCCASmgAwIBAgIUI4xbl7XoxtzKvJUMpx0/+lN1IMkwCgYIKoZIzj0EAwIw
 DjEMMAoGA1UEAwwDd2ViMCAXDTI2MTIyMzEzNTc1NFoYDzIxMjYxMTI5MTM1NzU0
@@ -42,11 +42,11 @@ async function ask(options: nodeHttps.RequestOptions): Promise<string[]> {
   return log;
 }
 
-test('https costs a round trip more than http', async () => {
+test('https takes one more round trip than http', async () => {
   expect(await ask({ ca: CERTIFICATE })).toEqual(['6 hello']);
 });
 
-test('certificates are checked as users know it', async () => {
+test("certificate verification fails with Node's error codes", async () => {
   expect(await ask({})).toEqual(['DEPTH_ZERO_SELF_SIGNED_CERT']);
   expect(await ask({ rejectUnauthorized: false })).toEqual(['6 hello']);
   expect(await ask({ ca: CERTIFICATE, servername: 'other' })).toEqual([
@@ -54,7 +54,7 @@ test('certificates are checked as users know it', async () => {
   ]);
 });
 
-test('the requests and responses behind the handshake are recognized as HTTP', async () => {
+test('requests and responses after the handshake are recognized as HTTP', async () => {
   const exchanges: Exchange[] = [];
   const { simulation, hosts } = netWorld({
     services: {
@@ -74,7 +74,7 @@ test('the requests and responses behind the handshake are recognized as HTTP', a
   expect(exchanges).toMatchObject([{ method: 'GET', status: 200 }]);
 });
 
-test('it goes through any stream, as through a proxy', async () => {
+test('TLS works over any duplex stream, as with a proxy', async () => {
   const log: string[] = [];
   const { simulation } = netWorld({
     services: {

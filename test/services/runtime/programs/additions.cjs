@@ -1,4 +1,4 @@
-// Adds to the language what it misses, as libraries do.
+// Adds a method to a built-in class, as polyfills do.
 Promise.later ??= (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
 void Promise.later(100).then(() => console.log('later'));

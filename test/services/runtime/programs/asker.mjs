@@ -1,4 +1,4 @@
-// Asks for what blocks the other, and half a second later for what does not.
+// Sends a request that blocks the server, and half a second later one that does not.
 const { WAY } = process.env;
 const ask = async (path) => {
   try {

@@ -1,4 +1,4 @@
-// Asks the greeter in the ways in which services ask.
+// Calls the greeter through an agent, through fetch and from a timer.
 import { Agent, get } from 'node:http';
 
 const agent = new Agent({ keepAlive: true });

@@ -1,4 +1,4 @@
-// A worker that blocks its event loop, in the ways there are.
+// A server that blocks its event loop in several ways.
 const { fsyncSync, openSync, writeSync } = require('node:fs');
 const { createServer } = require('node:http');
 

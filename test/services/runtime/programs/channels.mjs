@@ -3,7 +3,7 @@ import { receiveMessageOnPort, MessagePort as NamedPort } from 'node:worker_thre
 const { port1, port2 } = new MessageChannel();
 console.log(port1 instanceof MessagePort, MessagePort === NamedPort);
 
-// As React's scheduler does.
+// React's scheduler uses `onmessage` in this way.
 port1.onmessage = ({ data, target }) => {
   console.log('port1', data, target === port1);
   Promise.resolve().then(() => console.log('a job between messages'));

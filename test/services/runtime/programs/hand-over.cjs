@@ -1,2 +1,2 @@
-// Whoever started this process acts as its program.
+// Passes `require` to the test that started this process, which then acts as its program.
 process.emit('started', require);

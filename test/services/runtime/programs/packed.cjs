@@ -1,4 +1,4 @@
-// Answers packed, as the browsers ask for it.
+// Responds with a gzip-compressed body.
 const { createServer } = require('node:http');
 const { createGzip } = require('node:zlib');
 

@@ -1,4 +1,4 @@
-// Sells a seat twice: it looks whether the seat is free, and takes it a while later.
+// Sells a seat twice, because it checks that the seat is free and reserves it only later.
 const { createServer } = require('node:http');
 
 const holders = new Map();

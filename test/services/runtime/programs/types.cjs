@@ -1,4 +1,4 @@
-// Prints which values of Node's own modules are not of the types that this file has under their names. A second realm has others.
+// Prints the values from Node.js modules that fail `instanceof`, as they would in a second realm.
 const fs = require('node:fs');
 const { Readable } = require('node:stream');
 const util = require('node:util');

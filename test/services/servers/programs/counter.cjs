@@ -1,7 +1,7 @@
 const { setTimeout: pause } = require('node:timers/promises');
 const { connect } = require('./redis-client.cjs');
 
-/** Counts every 100 ms, and connects anew when it must. */
+/** Increments a counter every 100 ms, and reconnects after an error. */
 async function main() {
   let client = connect('cache');
   for (;;) {

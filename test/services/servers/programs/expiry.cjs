@@ -1,7 +1,7 @@
 const { setTimeout: pause } = require('node:timers/promises');
 const { connect } = require('./redis-client.cjs');
 
-/** A key with a deadline by the service's own clock. */
+/** Sets a key whose absolute deadline comes from the service's clock. */
 async function main() {
   const { send } = connect('cache');
   await send('SET', 'key', 'value', 'PXAT', Date.now() + 1_000);

@@ -1,7 +1,7 @@
-// A client of PostgreSQL that knows simple queries only.
+// A minimal PostgreSQL client that supports only simple queries.
 const { connect } = require('node:net');
 
-/** Rows as `a|b`, errors as their codes. */
+/** Returns rows as `a|b` and errors as their SQLSTATE codes. */
 function answersIn(bytes) {
   const found = [];
   for (let at = 0; at < bytes.length; at += 1 + bytes.readInt32BE(at + 1)) {
@@ -25,14 +25,14 @@ const framed = (body) => {
   return bytes;
 };
 
-/** `ask(sql)` resolves to the answer; `closed` to the code of what ended the connection. */
+/** `ask(sql)` resolves to the response, and `closed` to the reason why the connection ended. */
 exports.postgresClient = (host) => {
   const socket = connect(5432, host);
   let bytes = Buffer.alloc(0);
   const waiting = [];
   socket.on('data', (chunk) => {
     bytes = Buffer.concat([bytes, chunk]);
-    // ReadyForQuery ends every answer.
+    // Every response ends with ReadyForQuery.
     if (bytes.at(-6) !== 90 || bytes.readInt32BE(bytes.length - 5) !== 5) return;
     const answers = answersIn(bytes);
     bytes = Buffer.alloc(0);

@@ -2,7 +2,7 @@ const { postgresClient } = require('./postgres-client.cjs');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Two rows, one after the other, in one transaction. */
+/** Updates two rows in sequence, in one transaction. */
 async function take(name, first, second) {
   const { ask } = postgresClient('db');
   await ask('begin');

@@ -2,7 +2,7 @@ const { postgresClient } = require('./postgres-client.cjs');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Adds one to what it has read, in a transaction that takes a while. */
+/** Increments a value with read-modify-write, in a slow transaction. */
 async function count(name) {
   const { ask } = postgresClient('db');
   await ask('begin');

@@ -9,7 +9,7 @@ const everywhere = async (...words) => {
   return replies.map(({ value }) => value);
 };
 
-/** Takes the lock on most of five servers, three times. */
+/** Acquires the lock on a majority of five servers, three times. */
 async function main() {
   const [name] = process.argv.slice(2);
   for (let hold = 1; hold <= 3; hold += 1) {

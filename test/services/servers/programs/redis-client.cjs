@@ -1,10 +1,10 @@
 const net = require('node:net');
 
-/** The words of one command as RESP. */
+/** Encodes a command as RESP. */
 const encoded = (words) =>
   `*${words.length}\r\n${words.map((word) => `$${Buffer.byteLength(String(word))}\r\n${word}\r\n`).join('')}`;
 
-/** A client of a few lines: `send(...words)` answers the reply's lines, for replies of one value. */
+/** A minimal Redis client. `send` resolves to the reply, which must be a single value. */
 exports.connect = (host) => {
   const socket = net.connect(6379, host);
   const waiting = [];

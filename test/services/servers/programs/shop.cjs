@@ -1,4 +1,4 @@
-/** Charges five orders, and asks again until it hears that it is done. */
+/** Charges five orders, retrying each until it gets a successful response. */
 async function main() {
   for (let order = 1; order <= 5; order += 1)
     for (let isPaid = false; !isPaid;)

@@ -11,7 +11,7 @@ export async function listen(server, options = { host: '127.0.0.1' }) {
   return server.address().port;
 }
 
-/** The value of `work`, or the code or name of what it throws. */
+/** Returns the result of `work`, or the code or name of the error that it throws. */
 export async function attempt(work) {
   try {
     return await work();

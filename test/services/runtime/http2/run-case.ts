@@ -1,4 +1,4 @@
-// A program of its own: one story on Node's `http2`, told on the standard output.
+// Runs one `http2` test case as a standalone program, and logs its events to stdout.
 import * as http2 from 'node:http2';
 import * as https from 'node:https';
 import * as net from 'node:net';

@@ -1,4 +1,4 @@
-// A program of its own: one story on Node's `net`, told on the standard output.
+// Runs one `net` test case as a standalone program, and logs its events to stdout.
 import * as net from 'node:net';
 
 import { stories } from './stories.ts';

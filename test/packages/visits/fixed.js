@@ -1,4 +1,4 @@
-// The same, where the database adds.
+// The fixed server, in which the database increments the counter atomically.
 import express from 'express';
 
 import { Counter } from './model.js';
