@@ -155,7 +155,7 @@ export default defineConfig(
     files: [
       'src/services/servers/{catalogue,gateway/program}.ts',
       'src/services/servers/**/steps/*.ts',
-      'src/services/servers/postgres/pglite/{start,surroundings,thread}.ts',
+      'src/services/servers/postgres/pglite/{start,simulated-globals,thread}.ts',
     ],
     rules: {
       'no-restricted-globals': 'off',

@@ -46,7 +46,7 @@ const fuzz = (file: string, seeds: number): string =>
 test('read-modify-write loses increments, and an atomic increment does not', () => {
   const visits = 'test/packages/visits.sim.js';
   expect(fuzz(`${visits}:visits`, 8)).toContain('Lost increment');
-  expect(fuzz(`${visits}:visits-mended`, 5)).toContain('5 passed, 0 failed');
+  expect(fuzz(`${visits}:visits-fixed`, 5)).toContain('5 passed, 0 failed');
 });
 
 /**
@@ -64,7 +64,7 @@ test('two replicas sell a seat twice, unless one statement checks and reserves i
   expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets', 3)).toContain(
     'Lost update',
   );
-  expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets-mended', 5)).toContain(
+  expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets-fixed', 5)).toContain(
     '5 passed, 0 failed',
   );
 });

@@ -45,4 +45,7 @@ const visitsOf = (name, server) =>
   });
 
 export const visits = visitsOf('visits', './visits/server.js');
-export const mended = visitsOf('visits-mended', './visits/fixed.js');
+export const fixed = visitsOf('visits-fixed', './visits/fixed.js');
+
+// The former names of the fixed variant.
+export { fixed as mended, fixed as 'visits-mended' };

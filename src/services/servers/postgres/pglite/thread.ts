@@ -8,7 +8,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { EPOCH_MS } from '../../../../sim/engine/clock.ts';
 import { serveThread } from '../../../threads/serve-thread.ts';
 import { PgliteImage, type Emscripten } from './image.ts';
-import { Surroundings } from './surroundings.ts';
+import { Surroundings } from './simulated-globals.ts';
 
 export type PgliteCall =
   /**
