@@ -20,9 +20,9 @@ import {
 import type { StepBook } from './step-book.ts';
 
 interface StepGhost extends Step {
-  /** What it moves when it is done. */
+  /** Net money and goods that the step moves. */
   readonly moves: Readonly<Sums>;
-  /** As its service's fence says; null: not done yet. */
+  /** State in the service's fence table, or null if the step has not run. */
   state: StepState | null;
 }
 
@@ -30,18 +30,20 @@ interface Ghost {
   readonly gid: string;
   readonly steps: readonly StepGhost[];
   outcome: SagaOutcome | null;
-  /** Accounts that somebody read while the saga was half done. */
+  /** Number of reads that saw this saga's intermediate state. */
   reads: number;
 }
 
 interface Books {
   readonly node: NodeId;
   book: StepBook;
-  /** How far all accounts together are from what they began with. */
+  /** Difference between the current and initial totals of this service's accounts. */
   readonly drift: Sums;
 }
 
-/** The steps of which a service has written a record, for the kinds that may be written once. */
+/**
+ * Keys of the steps that a service has logged, for each record kind that may be written only once.
+ */
 type Written = Record<Exclude<StepState, 'refused'>, Set<string>>;
 
 export const METRICS = {
@@ -49,29 +51,29 @@ export const METRICS = {
   'forced-writes': FORCED_WRITES,
   'open-reads': {
     unit: 'count',
-    description: 'reads of an account that a saga under way had changed',
+    description: 'reads of an account that an open saga had changed',
   },
   'reads-of-compensated': {
     unit: 'count',
-    description: 'such reads whose saga was taken back later: they saw what never was',
+    description: 'reads that saw a change that was later compensated (dirty reads)',
   },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
 
-/** Judges the invariants at every event, from what the nodes say and do. */
+/** Checks the invariants after every event, using the nodes' messages and disk logs. */
 export class SagaMonitor implements SagaObserver {
   readonly #coordinator: NodeId;
   readonly #globalLocks: boolean;
   readonly #judge: Judge;
   readonly #audits: AuditWatch;
   readonly #ghosts = new Map<string, Ghost>();
-  /** Those that have not ended. */
+  /** Sagas that have not ended. */
   readonly #open = new Map<string, Ghost>();
-  /** Of all sagas, by {@link stepKey}. */
+  /** The steps of all sagas, by {@link stepKey}. */
   readonly #steps = new Map<string, StepGhost>();
   readonly #books: Books[] = [];
-  /** What the steps that stand as done have moved. */
+  /** Net amounts moved by the steps that have run and are not compensated. */
   readonly #moved: Sums = { money: 0, goods: 0 };
   readonly #logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
   readonly #records = new Map<NodeId, Written>();
@@ -117,7 +119,7 @@ export class SagaMonitor implements SagaObserver {
           this.#judge.violated(
             'idempotence',
             [node],
-            fact`step ${key} was ${kind} a second time at ${this.#judge.name(node)}.`,
+            fact`${this.#judge.name(node)} recorded step ${key} as ${kind} a second time.`,
           );
         written[kind].add(key);
       },
@@ -131,7 +133,7 @@ export class SagaMonitor implements SagaObserver {
     return log;
   }
 
-  /** AT mode: nobody writes a row of a transaction that has not ended. */
+  /** Checks that, in AT mode, no step writes a row of another open transaction. */
   #written(node: NodeId, { key, images }: ServiceRecord): void {
     const own = this.#steps.get(key);
     for (const { account } of images)
@@ -142,7 +144,7 @@ export class SagaMonitor implements SagaObserver {
           this.#judge.violated(
             'no-dirty-write',
             [node],
-            fact`${key} writes ${account}, which step ${open + 1} of ${gid} has written, and ${gid} has not ended.`,
+            fact`Dirty write: ${key} wrote ${account}, which step ${open + 1} of the open transaction ${gid} had written.`,
           );
       }
   }
@@ -151,7 +153,7 @@ export class SagaMonitor implements SagaObserver {
     this.#judge.violated(
       'undo-finds-its-image',
       [node],
-      fact`${key} is to be taken back, and ${account} is not as it left it.`,
+      fact`${key} cannot be undone, because ${account} no longer matches its after image.`,
     );
   }
 
@@ -175,7 +177,7 @@ export class SagaMonitor implements SagaObserver {
       this.#judge.violated(
         'one-outcome',
         [this.#coordinator],
-        fact`${gid} ended as ${ghost.outcome} and now as ${outcome}.`,
+        fact`${gid} ended as ${ghost.outcome} and then again as ${outcome}.`,
       );
     ghost.outcome = outcome;
     this.#open.delete(gid);
@@ -187,7 +189,7 @@ export class SagaMonitor implements SagaObserver {
       this.#judge.violated(
         'one-outcome',
         [this.#coordinator, ghost.steps[wrong]!.node],
-        fact`${gid} is held for ${outcome}, and its step ${wrong + 1} is ${ghost.steps[wrong]!.state ?? 'not done'}.`,
+        fact`${gid} ended as ${outcome}, but the state of its step ${wrong + 1} is "${ghost.steps[wrong]!.state ?? 'not run'}".`,
       );
     if (outcome === 'compensated') this.#compensatedReads += ghost.reads;
   }
@@ -217,11 +219,14 @@ export class SagaMonitor implements SagaObserver {
       this.#judge.violated(
         invariant,
         [from],
-        fact`${this.#judge.name(from)} sends ${type} of ${gid}, and ${kinds.map((kind) => `${kind}:${key}`).join(' or ')} is not on its disk.`,
+        fact`${this.#judge.name(from)} sent ${type} for ${gid} before syncing ${kinds.map((kind) => `${kind}:${key}`).join(' or ')} to disk.`,
       );
   }
 
-  /** A later step that has acted, or may still act, is taken back first. */
+  /**
+   * Checks that a step is compensated only after its outcome is known and all later steps are
+   * compensated.
+   */
   #inOrder(gid: string, step: number): void {
     const ghost = this.#ghosts.get(gid);
     if (ghost === undefined) return;
@@ -232,8 +237,8 @@ export class SagaMonitor implements SagaObserver {
         'compensation-order',
         [this.#coordinator, ghost.steps[open ? step : later]!.node],
         open
-          ? fact`step ${step + 1} of ${gid} is taken back, and nobody knows yet whether it was done.`
-          : fact`step ${step + 1} of ${gid} is taken back before step ${later + 1}, which came after it.`,
+          ? fact`Step ${step + 1} of ${gid} is being compensated while its outcome is still unknown.`
+          : fact`Step ${step + 1} of ${gid} is being compensated before the later step ${later + 1}.`,
       );
   }
 
@@ -253,7 +258,7 @@ export class SagaMonitor implements SagaObserver {
     this.#weigh(node);
   }
 
-  /** `row`: what its service's fence has of the step now. */
+  /** Updates the ghost state of a step from its row in the service's fence table. */
   #follow(step: StepGhost, row: ServiceRecord | undefined): void {
     const state = row?.kind ?? null;
     if (state === step.state) return;
@@ -267,7 +272,10 @@ export class SagaMonitor implements SagaObserver {
     step.state = state;
   }
 
-  /** Money and goods are constant, with what open sagas have done so far; only at `node` has anything changed. */
+  /**
+   * Checks conservation of money and goods, allowing for the steps that have run. Only `node` has
+   * changed.
+   */
   #weigh(node: NodeId): void {
     const { book, drift } = this.#books.find((entry) => entry.node === node)!;
     drift.money = 0;
@@ -275,7 +283,11 @@ export class SagaMonitor implements SagaObserver {
     book.amounts.forEach((amount, account) => {
       addTo(drift, account, amount - book.initial(account));
       if (amount < 0)
-        this.#judge.violated('conservation', [node], fact`${account} is overdrawn: ${amount}.`);
+        this.#judge.violated(
+          'conservation',
+          [node],
+          fact`${account} is overdrawn: its balance is ${amount}.`,
+        );
     });
     let money = 0;
     let goods = 0;
@@ -291,7 +303,7 @@ export class SagaMonitor implements SagaObserver {
     this.#judge.violated(
       'conservation',
       this.#books.map(({ node }) => node),
-      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}, seen at ${this.#judge.name(seenAt)}.`,
+      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#judge.name(seenAt)}).`,
     );
   }
 
@@ -307,7 +319,7 @@ export class SagaMonitor implements SagaObserver {
     this.#audits.audited(amounts);
   }
 
-  /** Sagas that have begun and not ended. */
+  /** Returns a violation if a saga has run a step and has not ended. */
   unfinished(): readonly InvariantViolation[] {
     for (const { gid, steps } of this.#open.values())
       if (steps.some(({ state }) => state === 'acted'))
@@ -315,7 +327,7 @@ export class SagaMonitor implements SagaObserver {
           broken(
             'every-saga-ends',
             [this.#coordinator],
-            fact`${gid} is half done: neither committed nor taken back.`,
+            fact`${gid} is incomplete: it was neither committed nor compensated.`,
           ),
         ];
     return [];
@@ -333,13 +345,13 @@ export class SagaMonitor implements SagaObserver {
   }
 }
 
-/** One of these is on disk before the answer leaves. */
+/** Returns the record kinds, one of which must be durable before this reply is sent. */
 function recordsBehind(message: ActionReply | CompensateReply): readonly StepState[] {
   if (message.type === 'CompensateReply') return ['compensated', 'refused'];
   return message.ok ? ['acted'] : ['refused', 'compensated'];
 }
 
-/** Whether the step stands as done, and has written this account of the service. */
+/** Returns true if the step has run, is not compensated, and wrote this account on this service. */
 function hasChanged({ node, state, changes }: StepGhost, at: NodeId, account: string): boolean {
   return node === at && state === 'acted' && changes.some((change) => change.account === account);
 }

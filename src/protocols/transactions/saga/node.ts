@@ -7,7 +7,7 @@ import { SagaService } from './service.ts';
 
 export interface ServerClasses {
   readonly coordinator: typeof SagaCoordinator;
-  /** With `undo: image`. */
+  /** Used with `undo: image`. */
   readonly atCoordinator: typeof AtCoordinator;
   readonly service: typeof SagaService;
 }
@@ -18,7 +18,9 @@ export const CORRECT: ServerClasses = {
   service: SagaService,
 };
 
-/** The first server of the topology coordinates; the others are services with accounts. */
+/**
+ * The first server of the topology is the coordinator, and the others are services with accounts.
+ */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<SagaConfig, SagaMonitor>,
   classes: ServerClasses,

@@ -4,20 +4,20 @@ import type { SagaMessage } from './messages.ts';
 import type { CoordinatorRecord, ServiceRecord, Step } from './records.ts';
 import type { StepBook } from './step-book.ts';
 
-/** What the nodes tell a monitor, at the moment it happens. */
+/** Callbacks that the nodes invoke synchronously, so that the monitor can check the invariants. */
 export interface SagaObserver {
   coordinatorLog(node: NodeId): LogObserver<CoordinatorRecord>;
   serviceLog(node: NodeId): LogObserver<ServiceRecord>;
   sending(from: NodeId, to: NodeId, message: SagaMessage): void;
   began(gid: string, request: string, steps: readonly Step[]): void;
-  /** A step cannot be taken back: its row is not as the step left it. */
+  /** Called when a step cannot be undone because a row no longer matches its after image. */
   dirty(node: NodeId, key: string, account: string): void;
-  /** A local transaction of a service is complete: the step `key` has another state. */
+  /** Called when a service's local transaction changes the state of the step `key`. */
   stepped(node: NodeId, key: string): void;
-  /** A service has rebuilt its state from its log. */
+  /** Called when a service has rebuilt its state from its log. */
   recovered(node: NodeId, book: StepBook): void;
-  /** A service tells a reader what an account holds now. */
+  /** Called when a service serves a read of an account. */
   read(node: NodeId, account: string): void;
-  /** A client has read several accounts one after the other. */
+  /** Called with the amounts that a client has read one account at a time. */
   audited(amounts: Readonly<Record<string, number>>): void;
 }

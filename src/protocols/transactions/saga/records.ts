@@ -3,7 +3,7 @@ import type { Change } from '../common/bank.ts';
 
 export type SagaOutcome = 'committed' | 'compensated';
 
-/** One local transaction of a saga, and where. */
+/** One local transaction of a saga and the service that runs it. */
 export interface Step {
   readonly node: NodeId;
   readonly changes: readonly Change[];
@@ -11,28 +11,28 @@ export interface Step {
 
 export type CoordinatorRecord =
   | {
-      /** The whole saga, before its first action leaves. */
+      /** Describes the whole saga. It is written before the first action is sent. */
       readonly kind: 'began';
       readonly gid: string;
       readonly request: string;
       readonly steps: readonly Step[];
     }
-  /** A step could not be done: from here on backwards; the steps before `failed` are to be taken back. */
+  /** Step `failed` was rejected, so the steps before it must be compensated. */
   | { readonly kind: 'failed'; readonly gid: string; readonly failed: number }
-  /** AT mode: the rows of a step are locked globally. */
+  /** In AT mode, the rows of a step hold global locks. */
   | { readonly kind: 'locked'; readonly gid: string; readonly step: number }
   | { readonly kind: SagaOutcome; readonly gid: string };
 
-/** One local transaction of a service: the fence row of a step and its effect. */
+/** A service's local transaction, which contains the step's fence row and its effect. */
 export interface ServiceRecord {
   readonly kind: StepState;
   readonly key: string;
   readonly changes: readonly Change[];
-  /** AT mode: the undo log; else empty. */
+  /** The undo log in AT mode, otherwise empty. */
   readonly images: readonly Image[];
 }
 
-/** What a row was before and after a step. */
+/** A row's amount before and after a step. */
 export interface Image {
   readonly account: string;
   readonly before: number;
@@ -41,7 +41,7 @@ export interface Image {
 
 export type StepState = 'acted' | 'refused' | 'compensated';
 
-/** A step's name in fences and logs. */
+/** Returns the key that identifies a step in fence tables and logs. */
 export function stepKey(gid: string, step: number): string {
   return `${gid}#${step}`;
 }

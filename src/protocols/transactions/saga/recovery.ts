@@ -2,10 +2,10 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { repetitions, wait } from '../../kit/waits.ts';
 import type { SagaConfig } from './config.ts';
 
-/** The actions of a transfer or an order, each of which may have to be taken back. */
+/** Number of actions in a transfer or an order, each of which may need compensation. */
 const STEPS = 3;
 
-/** One step after the other is repeated until it is answered, forwards and then backwards. */
+/** Each step is retried in turn until it gets a response, first forward and then backward. */
 export function recovery(config: SagaConfig, around: Surroundings): readonly Wait[] {
   const { globalLocks, lockRetryUs, lockRetries } = config;
   return [

@@ -8,7 +8,10 @@ import type { SagaObserver } from './observer.ts';
 import { type Image, type ServiceRecord, stepKey, type StepState } from './records.ts';
 import { StepBook } from './step-book.ts';
 
-/** A service with accounts: every action and compensation is one local transaction, answered when it is on disk. */
+/**
+ * A service with accounts. Each action and compensation is one local transaction, acknowledged once
+ * it is durable.
+ */
 export class SagaService extends LoggedNode<ServiceRecord> {
   protected readonly config: SagaConfig;
   protected readonly observer: SagaObserver | null;
@@ -77,7 +80,7 @@ export class SagaService extends LoggedNode<ServiceRecord> {
     const key = stepKey(gid, step);
     const dirty = book instanceof ImageBook ? book.dirty(key) : null;
     if (dirty !== null) {
-      // Nobody but a person can say which of the two writes counts.
+      // Only an operator can decide which of the two conflicting writes should win.
       this.observer?.dirty(this.env.id, key, dirty);
       this.env.mark('alert', { gid, reason: `${dirty} was written by others` });
       return;
@@ -94,7 +97,7 @@ export class SagaService extends LoggedNode<ServiceRecord> {
     this.env.log(() => `no timer ${purpose} here`);
   }
 
-  /** One local transaction. */
+  /** Commits one local transaction. */
   #write(record: ServiceRecord): void {
     this.book.redo(record);
     this.log.append(record);

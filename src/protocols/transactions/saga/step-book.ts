@@ -2,9 +2,9 @@ import { type Change, initialAmount } from '../common/bank.ts';
 import type { ServiceRecord, StepState } from './records.ts';
 
 /**
- * A service's accounts and the fence of its steps, in memory and without time. An action is carried out at once and
- * visible at once; the fence makes actions and compensations idempotent, and shuts the door to an action that was refused
- * or taken back.
+ * A service's in-memory accounts and fence table. An action takes effect and is visible
+ * immediately. The fence table makes actions and compensations idempotent, and blocks an action
+ * that was already rejected or compensated.
  */
 export class StepBook {
   readonly amounts = new Map<string, number>();
@@ -21,19 +21,22 @@ export class StepBook {
     return this.amounts.get(account) ?? this.initial(account);
   }
 
-  /** What an account began with. */
+  /** Returns an account's initial amount. */
   initial(account: string): number {
     return initialAmount(account, this.#balance, this.#stock);
   }
 
-  /** What an action does: the row to write, or null when it is known already. */
+  /** Returns the fence state that an action must write, or null if it is a duplicate. */
   act(key: string, changes: readonly Change[]): StepState | null {
     const known = this.fence.get(key)?.kind;
     if (known !== undefined && this.fencesRepeats()) return null;
     return this.covered(changes) ? 'acted' : 'refused';
   }
 
-  /** What a compensation does. A step that never acted is refused from now on. */
+  /**
+   * Returns the fence state that a compensation must write, or null. A step that never ran is
+   * marked as rejected.
+   */
   compensate(key: string): StepState | null {
     const known = this.fence.get(key)?.kind;
     if (known === 'acted' || !this.fencesRepeats()) return 'compensated';
@@ -48,13 +51,13 @@ export class StepBook {
     return changes.every(({ account, delta }) => delta >= 0 || this.amount(account) + delta >= 0);
   }
 
-  /** Does what a record says. */
+  /** Applies a log record. */
   redo(record: ServiceRecord): void {
     this.fence.set(record.key, record);
     if (record.kind !== 'refused') this.change(record);
   }
 
-  /** The business part of a step, or of taking it back. */
+  /** Applies a step's changes to the accounts, or reverses them. */
   protected change({ kind, changes }: ServiceRecord): void {
     const sign = kind === 'acted' ? 1 : -1;
     for (const { account, delta } of changes)

@@ -3,7 +3,10 @@ import { tellPrograms, told } from '../../kit/program-view.ts';
 import { SagaCoordinator } from './coordinator.ts';
 import { SagaService } from './service.ts';
 
-/** The coordinator with its open sagas and their direction, services with their accounts and the fence of steps. */
+/**
+ * Displays the coordinator's open sagas and their direction, and each service's accounts and fence
+ * table.
+ */
 export const { view, lane } = tellPrograms([
   told(SagaCoordinator, {
     role: 'coordinator',
@@ -12,7 +15,7 @@ export const { view, lane } = tellPrograms([
   }),
   told(SagaService, {
     role: 'service',
-    line: ({ book }) => `service with ${book.fence.size} steps in its fence`,
+    line: ({ book }) => `service with ${book.fence.size} steps in its fence table`,
     lane: serviceLane,
   }),
 ]);

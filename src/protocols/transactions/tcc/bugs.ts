@@ -4,7 +4,7 @@ import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
 import { serviceBugs } from './bugs/service-bugs.ts';
 import type { ServerClasses } from './node.ts';
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<ServerClasses>[] = [
   ...bookBugs,
   ...serviceBugs,

@@ -3,7 +3,7 @@ import type { ClientContext } from '../../kit/protocol.ts';
 import type { TccConfig } from './config.ts';
 import type { TccObserver } from './observer.ts';
 
-/** A client of the bank, to which `confirm` means done. */
+/** Bank client that treats the outcome `confirm` as success. */
 export class TccClient extends BankClient {
   constructor(context: ClientContext<TccConfig, TccObserver>) {
     super(context, 'confirm');

@@ -8,36 +8,36 @@ export const configTable = {
   ...bankRows,
   tryTimeout: delay(
     '200ms',
-    'How long the coordinator waits for all Try answers before it cancels.',
+    'Time that the coordinator waits for all Try responses before it cancels.',
   ),
   ...serviceRows,
   fenceRetention: duration(
     '60m',
-    'How long a service keeps the fence row of a branch that has ended: it refuses a Try that comes late.',
+    'Time for which a service keeps the fence row of a completed branch, which rejects a late Try.',
   ),
-  messageLifetime: duration(
-    '60s',
-    'Assumed: no message is delivered later than this after it was sent.',
-  ),
+  messageLifetime: duration('60s', 'Assumed maximum delay of a message.'),
   statementErrorPercent: count(
     0,
-    'Share of local transactions that fail with a database error, in percent: they are rolled back, and the request is not answered.',
+    'Percentage of local transactions that fail with a database error and get no response.',
     [0, 99],
   ),
   ...clientRows,
 };
 
-/** Durations in µs of the node's monotonic clock. */
+/** Resolved configuration. Durations are in microseconds of the node's monotonic clock. */
 export type TccConfig = ConfigOf<typeof configTable>;
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if there is no service or `fenceRetention` is too short.
+ */
 export function resolveConfig(config: TccConfig, { serverCount }: ConfigContext): TccConfig {
   refuseUnworkableServices(config, serverCount);
   if (config.fenceRetentionUs <= config.messageLifetimeUs + config.tryTimeoutUs)
     throw new ConfigError(
       'fenceRetention',
-      'a Try may arrive when the row that refuses it is gone: fenceRetention is not longer than messageLifetime and tryTimeout together',
-      `write more than ${(config.messageLifetimeUs + config.tryTimeoutUs) / 1_000}ms, or state a shorter messageLifetime`,
+      'it is not longer than messageLifetime plus tryTimeout, so a late Try could arrive after its fence row is deleted',
+      `set it to more than ${(config.messageLifetimeUs + config.tryTimeoutUs) / 1_000}ms, or lower messageLifetime`,
     );
   return config;
 }

@@ -8,16 +8,16 @@ import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, TccOutcome } from './records.ts';
 
-/** A global transaction that is not done. */
+/** A global transaction in progress. */
 export interface Global {
   readonly gid: string;
   readonly request: string;
   readonly work: ReadonlyMap<NodeId, Share['changes']>;
   /** The keys of `work`. */
   readonly services: readonly NodeId[];
-  /** Leaves `trying` once, by {@link TccCoordinator.decide}. */
+  /** Changes from `trying` to an outcome exactly once, in {@link TccCoordinator.decide}. */
   status: 'registering' | 'trying' | TccOutcome;
-  /** The decision is on disk. */
+  /** True once the decision is durable. */
   settled: boolean;
   readonly tried: NodeId[];
   pending: NodeId[];
@@ -28,8 +28,8 @@ export interface Global {
 }
 
 /**
- * The TCC coordinator: branches are registered on disk before the first Try, the durable status leaves `trying` once, and
- * the second phase is repeated for ever.
+ * TCC coordinator. It persists the branches before the first Try, makes exactly one durable
+ * decision, and retries the second phase until it succeeds.
  */
 export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   protected readonly config: TccConfig;
@@ -101,7 +101,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
       else this.recoverTrying(global);
   }
 
-  /** Nobody can say any more what the tries came to. */
+  /** The Try results were lost in the restart, so the coordinator cancels. */
   protected recoverTrying(global: Global): void {
     this.decide(global, 'cancel', 'the coordinator restarted');
   }
@@ -152,14 +152,17 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     this.env.setTimer(global.tryTimer, this.config.tryTimeoutUs);
   }
 
-  /** A branch that a crash makes us forget could never be cancelled. */
+  /**
+   * The branches must be durable before any Try, or a crash could leave one that is never
+   * cancelled.
+   */
   protected afterRegistration(then: () => void): void {
     this.log.force(then);
   }
 
   #tried(from: NodeId, { gid, ok }: TryReply): void {
     const global = this.globals.get(gid);
-    // Who was never registered has no say.
+    // Ignore replies from services that are not part of the transaction.
     if (global?.status !== 'trying' || !global.work.has(from)) return;
     if (!ok) {
       this.decide(global, 'cancel', `${this.env.nameOf(from)} could not reserve`);
@@ -169,12 +172,12 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     if (global.tried.length === global.services.length) this.decide(global, 'confirm', '');
   }
 
-  /** Silence may mean anything; a cancel is right in every case. */
+  /** A timed-out Try may or may not have reserved. Cancelling is safe in both cases. */
   protected triesOverdue(global: Global): void {
     this.decide(global, 'cancel', 'a try is overdue');
   }
 
-  /** The one compare-and-set on the status: whoever comes second finds it decided. */
+  /** Compare-and-set on the status, so that only the first decision takes effect. */
   protected decide(global: Global, outcome: TccOutcome, reason: string): void {
     if (global.status !== 'trying') return;
     this.settle(global, outcome, reason);
@@ -195,7 +198,10 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     });
   }
 
-  /** Every registered branch, in reverse order: one whose answer was lost may have reserved. */
+  /**
+   * Cancels every registered branch, in reverse order, because one whose reply was lost may have
+   * reserved.
+   */
   protected toCancel(global: Global): NodeId[] {
     return global.services.toReversed();
   }
@@ -216,7 +222,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     global.retryUs = Math.min(2 * global.retryUs, this.config.retryMaxUs);
   }
 
-  /** The second phase never gives up. */
+  /** The second phase is retried indefinitely. */
   protected goesOn({ attempts }: Global): boolean {
     return attempts < Infinity;
   }

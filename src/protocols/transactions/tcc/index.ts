@@ -1,3 +1,8 @@
+// Overview: Try-Confirm-Cancel (TCC; Pardon & Pautasso 2014), as implemented by Seata and dtm.
+// coordinator.ts reserves resources at every service (Try) and then confirms or cancels all
+// reservations. service.ts runs each call as one local transaction on reservation-book.ts, whose
+// fence table handles duplicates, empty rollbacks and late Try calls.
+
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
@@ -11,7 +16,6 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Try-Confirm-Cancel with a fence table (Pardon & Pautasso 2014; Seata, dtm). */
 export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
   name: 'tcc',
   config: { options: configTable, resolve: resolveConfig },

@@ -1,20 +1,23 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
-/** What `monitor.ts` judges at every event; the last two are asked when the time after the heal is up. */
+/**
+ * Invariants that `monitor.ts` checks after every event. The last two are checked at the end of the
+ * recovery period.
+ */
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'one-outcome',
-    statement: 'No transaction takes effect by Confirm at one branch and by Cancel at another.',
+    statement: 'No transaction is confirmed at one branch and cancelled at another.',
     source: 'Pardon & Pautasso 2014',
   },
   {
     name: 'idempotence',
-    statement: 'Try, Confirm and Cancel of a branch each change amounts at most once.',
+    statement: "A branch's Try, Confirm and Cancel each take effect at most once.",
     source: 'Seata TCC fence',
   },
   {
     name: 'no-suspension',
-    statement: 'After a Cancel, even an empty one, no Try of that branch reserves.',
+    statement: 'No Try reserves after its branch was cancelled, even by an empty rollback.',
     source: 'Seata TCC fence',
   },
   {
@@ -25,35 +28,35 @@ export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'conservation',
     statement:
-      'Available and reserved amounts, with what confirmed transactions still have to move, are constant; nothing is overdrawn.',
+      'Money and goods are conserved, counting reservations and pending confirms, and no account is overdrawn.',
     source: 'bank transfer invariant',
   },
   {
     name: 'decision-once',
-    statement:
-      'The durable status leaves Trying once, to Confirm only when every branch has reserved.',
+    statement: 'A transaction is decided once, and is confirmed only if every branch has reserved.',
     source: 'apache/incubator-seata#5404',
   },
   {
     name: 'registered-first',
-    statement: 'No Try leaves before its branch is registered on disk.',
+    statement: 'No Try is sent before its branch registration is synced to disk.',
     source: 'dtm, Seata',
   },
   {
     name: 'durable-before-talk',
-    statement: 'Decisions and answers leave only when what they say is on disk.',
+    statement: 'Decisions and responses are sent only after they are synced to disk.',
     source: 'Gray 1978, §5.8.3.3',
   },
   {
     name: 'every-transaction-ends',
     from: 'healed',
-    statement: 'When all is healed, every transaction is confirmed or cancelled at every branch.',
+    statement:
+      'After the faults are healed, every transaction is confirmed or cancelled at every branch.',
     source: 'Pardon & Pautasso 2014',
   },
   {
     name: 'no-lost-reservation',
     from: 'healed',
-    statement: 'When all is healed, nothing stays reserved.',
+    statement: 'After the faults are healed, no reservation remains.',
     source: 'Pardon & Pautasso 2014',
   },
 ];

@@ -5,7 +5,7 @@ import type { Begin, BeginReply as BankReply, Read, ReadReply } from '../common/
 export type { Begin, Read } from '../common/bank-messages.ts';
 type BeginReply = BankReply<'confirm' | 'cancel'>;
 
-/** Check and reserve. */
+/** First phase: checks and reserves the resources. */
 export interface Try extends Message {
   readonly type: 'Try';
   readonly gid: string;
@@ -16,7 +16,9 @@ export interface TryReply extends Message {
   readonly gid: string;
   readonly ok: boolean;
 }
-/** Second phase; it carries the changes, so that what was never tried can be told from what was. */
+/**
+ * Second phase. It carries the changes, so the service can handle a branch whose Try never arrived.
+ */
 export interface Second extends Message {
   readonly type: 'Confirm' | 'Cancel';
   readonly gid: string;

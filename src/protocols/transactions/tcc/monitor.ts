@@ -14,19 +14,19 @@ import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, FenceState, ServiceRecord, TccOutcome } from './records.ts';
 import type { Effect, ReservationBook } from './reservation-book.ts';
 
-/** How often each effect has happened at one service. */
+/** Counts how often each effect has happened in one branch. */
 interface BranchGhost extends Record<Effect, number> {
   readonly node: NodeId;
-  /** A cancel has been carried out, with or without effect. */
+  /** True once a Cancel has run, even as an empty rollback. */
   cancelled: boolean;
-  /** The name of its reservation's span. */
+  /** Key of the span that measures the reservation's duration. */
   readonly span: string;
 }
 
-/** What a service was asked to do. */
+/** One service's part of a transaction. */
 interface Work {
   readonly node: NodeId;
-  /** What its Confirm moves. */
+  /** Net money and goods that the branch moves when it is confirmed. */
   readonly moves: Readonly<Sums>;
 }
 
@@ -34,7 +34,7 @@ interface Ghost {
   readonly gid: string;
   readonly work: readonly Work[];
   decision: TccOutcome | null;
-  /** Who has said that it has reserved. */
+  /** Services that have reported a successful Try. */
   readonly tried: NodeId[];
   readonly branches: BranchGhost[];
 }
@@ -42,7 +42,10 @@ interface Ghost {
 interface Books {
   readonly node: NodeId;
   book: ReservationBook;
-  /** What it held more than at the beginning, when it was last looked at; null: it has changed since. */
+  /**
+   * Cached difference between the service's current and initial totals, or null if it must be
+   * recomputed.
+   */
   drift: Readonly<Sums> | null;
 }
 
@@ -56,13 +59,13 @@ const EFFECT_OF: Readonly<Record<FenceState, Effect | null>> = {
 export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  'reserved-mean': { unit: 'us', description: 'how long an amount was reserved, on average' },
-  'reserved-max': { unit: 'us', description: 'how long an amount was reserved at most' },
+  'reserved-mean': { unit: 'us', description: 'mean duration of a reservation' },
+  'reserved-max': { unit: 'us', description: 'longest duration of a reservation' },
   audits: AUDITS,
   'torn-audits': TORN_AUDITS,
 } as const;
 
-/** Judges the invariants at every event, from what the nodes say and do. */
+/** Checks the invariants after every event, using the nodes' messages and disk logs. */
 export class TccMonitor implements TccObserver {
   readonly messages = new Map<string, number>();
   readonly logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
@@ -70,12 +73,12 @@ export class TccMonitor implements TccObserver {
   readonly #judge: Judge;
   readonly #nowUs: () => number;
   readonly #audits: AuditWatch;
-  /** From a branch's reservation until it is spent or given back. */
+  /** Spans from a branch's reservation until it is confirmed or released. */
   readonly #reserved = new Spans();
   readonly #ghosts = new Map<string, Ghost>();
-  /** Those that are not done. */
+  /** Transactions that have not completed. */
   readonly #open = new Set<Ghost>();
-  /** Of these, the confirmed ones. */
+  /** Open transactions whose decision is Confirm. */
   readonly #confirming: Ghost[] = [];
   readonly #books: Books[] = [];
 
@@ -124,7 +127,7 @@ export class TccMonitor implements TccObserver {
     return log;
   }
 
-  /** What a crash has undone has not happened. */
+  /** Recounts a service's effects from its recovered log, because a crash may have undone some. */
   #recount(node: NodeId, records: readonly ServiceRecord[]): void {
     for (const { branches } of this.#ghosts.values())
       removeItem(
@@ -166,7 +169,7 @@ export class TccMonitor implements TccObserver {
       this.#judge.violated(
         'decision-once',
         [this.#coordinator],
-        fact`${gid} was decided ${ghost.decision} and is now decided ${outcome}.`,
+        fact`${gid} was decided as ${ghost.decision} and then as ${outcome}.`,
       );
     if (outcome === 'confirm' && !ghost.work.every(({ node }) => ghost.tried.includes(node)))
       this.#confirmedEarly(ghost);
@@ -180,7 +183,7 @@ export class TccMonitor implements TccObserver {
     this.#judge.violated(
       'decision-once',
       [this.#coordinator, ...missing],
-      fact`${gid} is confirmed, and ${missing.map((node) => this.#judge.name(node)).join(', ')} never said that it had reserved.`,
+      fact`${gid} was confirmed without a successful Try from ${missing.map((node) => this.#judge.name(node)).join(', ')}.`,
     );
   }
 
@@ -192,7 +195,7 @@ export class TccMonitor implements TccObserver {
       this.#judge.violated(
         type === 'Try' ? 'registered-first' : 'durable-before-talk',
         [from],
-        fact`${this.#judge.name(from)} sends ${type} of ${(message as Try).gid}, and ${missing} is not on its disk.`,
+        fact`${this.#judge.name(from)} sent ${type} for ${(message as Try).gid} before syncing ${missing} to disk.`,
       );
     if (type === 'TryReply' && message.ok) this.#tried(from, message.gid);
   }
@@ -219,7 +222,7 @@ export class TccMonitor implements TccObserver {
         this.#judge.violated(
           'no-suspension',
           [node],
-          fact`${this.#where(node, gid)}: a late Try reserved after the Cancel; nobody will release it.`,
+          fact`${this.#where(node, gid)}: a late Try reserved after the Cancel, so the reservation will never be released.`,
         );
       return;
     }
@@ -228,7 +231,7 @@ export class TccMonitor implements TccObserver {
       this.#judge.violated(
         'no-empty-effect',
         [node],
-        fact`${this.#where(node, gid)}: ${effect} without a reservation.`,
+        fact`${this.#where(node, gid)}: ${effect} took effect without a reservation.`,
       );
     if (ghost !== undefined) this.#oneOutcome(ghost, node, effect);
   }
@@ -244,7 +247,7 @@ export class TccMonitor implements TccObserver {
       this.#judge.violated(
         'one-outcome',
         [node, branch.node],
-        fact`${gid}: ${effect} at ${this.#judge.name(node)}, and ${other} at ${this.#judge.name(branch.node)}.`,
+        fact`${gid} had mixed outcomes: ${effect} at ${this.#judge.name(node)} but ${other} at ${this.#judge.name(branch.node)}.`,
       );
   }
 
@@ -262,7 +265,10 @@ export class TccMonitor implements TccObserver {
     this.#weigh(node);
   }
 
-  /** Available and reserved, with what confirmed transactions have still to move, are constant. */
+  /**
+   * Checks that available and reserved amounts, plus the pending moves of confirmed transactions,
+   * are conserved.
+   */
   #weigh(seenAt: NodeId): void {
     let money = 0;
     let goods = 0;
@@ -285,14 +291,18 @@ export class TccMonitor implements TccObserver {
     this.#judge.violated(
       'conservation',
       [],
-      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}, seen at ${this.#judge.name(seenAt)}.`,
+      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#judge.name(seenAt)}).`,
     );
   }
 
   #driftOf(book: ReservationBook): Sums {
     book.available.forEach((amount, account) => {
       if (amount < 0)
-        this.#judge.violated('conservation', [], fact`${account} is overdrawn: ${amount}.`);
+        this.#judge.violated(
+          'conservation',
+          [],
+          fact`${account} is overdrawn: its balance is ${amount}.`,
+        );
     });
     return book.drift();
   }
@@ -317,7 +327,7 @@ export class TccMonitor implements TccObserver {
     };
   }
 
-  /** Transactions that have not ended, and amounts still reserved. */
+  /** Returns violations for transactions that have not ended and reservations that remain. */
   unfinished(): readonly InvariantViolation[] {
     const found: InvariantViolation[] = [];
     for (const ghost of this.#open)
@@ -334,7 +344,7 @@ export class TccMonitor implements TccObserver {
     return broken(
       'every-transaction-ends',
       [this.#coordinator],
-      fact`${gid} has not ended: ${decision === null ? 'never decided' : `decided ${decision}, not carried out everywhere`}.`,
+      fact`${gid} has not ended: ${decision === null ? 'it was never decided' : `the ${decision} decision has not reached every branch`}.`,
     );
   }
 
@@ -342,17 +352,20 @@ export class TccMonitor implements TccObserver {
     return broken(
       'no-lost-reservation',
       [node],
-      fact`${this.#judge.name(node)} still keeps what ${[...book.frozen.keys()].join(', ')} reserved.`,
+      fact`${this.#judge.name(node)} still holds reservations for ${[...book.frozen.keys()].join(', ')}.`,
     );
   }
 }
 
-/** Nobody asks whether a transaction is done on disk. */
+/** `done` records need no name, because no check depends on their durability. */
 function nameOfRecord({ kind, gid }: CoordinatorRecord | ServiceRecord): RecordName | null {
   return kind === 'done' ? null : [kind, gid];
 }
 
-/** Of a transaction that never began, nothing is kept. */
+/**
+ * Returns the branch's ghost state. For an unknown transaction it returns a fresh one that is not
+ * stored.
+ */
 function branchOf(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGhost {
   const known = ghost && ghost.branches.find((entry) => entry.node === node);
   if (known !== undefined) return known;
@@ -362,7 +375,7 @@ function branchOf(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGh
   return branch;
 }
 
-/** What must be on the sender's disk before this message leaves, and is not; null: nothing. */
+/** Names the record that must be durable before this message is sent, or returns null if it is. */
 function missingFor(
   message: TccMessage,
   log: Pick<ShadowLog<unknown>, 'isDurable'>,

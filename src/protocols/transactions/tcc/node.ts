@@ -11,7 +11,9 @@ export interface ServerClasses {
 
 export const CORRECT: ServerClasses = { coordinator: TccCoordinator, service: Service };
 
-/** The first server of the topology coordinates; the others are services with accounts. */
+/**
+ * The first server of the topology is the coordinator, and the others are services with accounts.
+ */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<TccConfig, TccMonitor>,
   classes: ServerClasses,

@@ -5,18 +5,18 @@ import type { TccMessage } from './messages.ts';
 import type { CoordinatorRecord, ServiceRecord } from './records.ts';
 import type { Effect, ReservationBook } from './reservation-book.ts';
 
-/** What the nodes tell a monitor, at the moment it happens. */
+/** Callbacks that the nodes invoke synchronously, so that the monitor can check the invariants. */
 export interface TccObserver {
   coordinatorLog(node: NodeId): LogObserver<CoordinatorRecord>;
   serviceLog(node: NodeId): LogObserver<ServiceRecord>;
   sending(from: NodeId, to: NodeId, message: TccMessage): void;
   began(gid: string, request: string, work: readonly Share[]): void;
-  /** Amounts of a branch changed. */
+  /** Called when a branch reserves, confirms or releases its amounts. */
   effect(node: NodeId, gid: string, effect: Effect): void;
-  /** A local transaction is complete: fence and amounts are in step. */
+  /** Called after a local transaction, when the fence table and the amounts are consistent. */
   stepped(node: NodeId): void;
-  /** A client has read several accounts, one after the other. */
+  /** Called with the amounts that a client has read one account at a time. */
   audited(amounts: Readonly<Record<string, number>>): void;
-  /** A service has rebuilt its state from its log. */
+  /** Called when a service has rebuilt its state from its log. */
   recovered(node: NodeId, book: ReservationBook): void;
 }

@@ -5,7 +5,7 @@ export type TccOutcome = 'confirm' | 'cancel';
 
 export type CoordinatorRecord =
   | {
-      /** All branches, before the first Try leaves. */
+      /** Lists all branches. It is written before the first Try is sent. */
       readonly kind: 'registered';
       readonly gid: string;
       readonly request: string;
@@ -14,12 +14,18 @@ export type CoordinatorRecord =
   | { readonly kind: TccOutcome; readonly gid: string }
   | { readonly kind: 'done'; readonly gid: string };
 
-/** One local transaction of a service: the fence row and its business effect, in one record. */
+/**
+ * A service's local transaction, which contains the fence row and its business effect in one
+ * record.
+ */
 export interface ServiceRecord {
   readonly kind: FenceState;
   readonly gid: string;
   readonly changes: readonly Change[];
 }
 
-/** A row of the fence table; `suspended`: cancelled before it was tried. */
+/**
+ * State of a row in the fence table. `suspended` means that the branch was cancelled before its
+ * Try.
+ */
 export type FenceState = 'tried' | 'confirmed' | 'cancelled' | 'suspended';

@@ -2,10 +2,13 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { repetitions, wait } from '../../kit/waits.ts';
 import type { TccConfig } from './config.ts';
 
-/** A chance that is not counted with. */
+/** Probabilities below this value are ignored. */
 const RARE = 1e-6;
 
-/** Work that was cut off is cancelled, and the second phase is repeated until every service has answered it. */
+/**
+ * Interrupted transactions are cancelled, and the second phase is retried until every service has
+ * responded.
+ */
 export function recovery(config: TccConfig, around: Surroundings): readonly Wait[] {
   const failures = statementFailures(config.statementErrorPercent);
   return [
@@ -15,7 +18,7 @@ export function recovery(config: TccConfig, around: Surroundings): readonly Wait
   ];
 }
 
-/** How often in a row a statement may fail by chance. */
+/** Returns the longest run of random statement failures that has a non-negligible probability. */
 function statementFailures(percent: number): number {
   let failures = 0;
   for (let chance = 1; percent > 0 && chance > RARE; chance *= percent / 100) failures += 1;

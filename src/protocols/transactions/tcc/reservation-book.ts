@@ -1,26 +1,27 @@
 import { addTo, type Change, initialAmount, type Sums } from '../common/bank.ts';
 import type { FenceState } from './records.ts';
 
-/** What a call did: a new local transaction to be written, or an answer without effect. */
+/** Result of a call: whether it succeeded, and the fence state to persist. */
 export interface Step {
   readonly ok: boolean;
-  /** The row to write; null when nothing changed. */
+  /** The fence state to write, or null if nothing changed. */
   readonly write: FenceState | null;
 }
 
-/** Which business effects happened, for monitors. */
+/** A business effect, as reported to the monitor. */
 export type Effect = 'reserve' | 'confirm' | 'release';
 
 const DONE: Step = { ok: true, write: null };
 const REFUSED: Step = { ok: false, write: null };
 
 /**
- * A TCC service's accounts and its fence table, in memory and without time. The fence makes the second phase idempotent,
- * an empty rollback (a cancel without a try) harmless, and suspension (a try after its cancel) impossible; the rule
- * table is Seata's `tcc_fence_log`. Debits are reserved by Try and spent by Confirm; credits appear with Confirm.
+ * A TCC service's in-memory accounts and fence table, which follows Seata's `tcc_fence_log`. The
+ * fence makes the second phase idempotent, makes an empty rollback (Cancel without Try) harmless,
+ * and prevents suspension (Try after Cancel). Try reserves the debits, and Confirm spends them and
+ * adds the credits.
  */
 export class ReservationBook {
-  /** What may be spent, where it differs from the initial amount. */
+  /** Available amounts of the accounts that have changed. */
   readonly available = new Map<string, number>();
   /** Reserved amounts by transaction. */
   readonly frozen = new Map<string, readonly Change[]>();
@@ -29,7 +30,7 @@ export class ReservationBook {
   readonly #stock: number;
   readonly #onEffect: (gid: string, effect: Effect) => void;
 
-  /** `onEffect` is told of every change of an amount. */
+  /** `onEffect` is called for every reservation, confirmation and release. */
   constructor(
     balance: number,
     stock: number,
@@ -44,7 +45,7 @@ export class ReservationBook {
     return this.available.get(account) ?? initialAmount(account, this.#balance, this.#stock);
   }
 
-  /** What is available and reserved, minus what there was at the beginning, of all accounts together. */
+  /** Returns the available plus reserved totals of all accounts, minus their initial totals. */
   drift(): Sums {
     const sums: Sums = { money: 0, goods: 0 };
     this.available.forEach((amount, account) => {
@@ -86,7 +87,7 @@ export class ReservationBook {
     return { ok: true, write: 'cancelled' };
   }
 
-  /** Cancel came, Try did not: success without effect, and the door is shut for a late Try. */
+  /** A Cancel without a Try succeeds without effect and blocks any later Try. */
   protected emptyRollback(gid: string): Step {
     this.fence.set(gid, 'suspended');
     return { ok: true, write: 'suspended' };
@@ -100,7 +101,7 @@ export class ReservationBook {
     return true;
   }
 
-  /** Exactly what was reserved, whatever has changed since. */
+  /** Returns exactly what was reserved, regardless of later changes. */
   protected releasable(gid: string): readonly Change[] {
     return this.frozen.get(gid) ?? [];
   }
@@ -127,7 +128,7 @@ export class ReservationBook {
     this.available.set(account, this.amount(account) + delta);
   }
 
-  /** Does what a record of the log says. */
+  /** Applies a log record. */
   redo(kind: FenceState, gid: string, changes: readonly Change[]): void {
     this.fence.set(gid, kind);
     if (kind === 'tried') this.reserve(gid, changes);

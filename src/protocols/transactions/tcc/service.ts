@@ -17,12 +17,15 @@ import { type Effect, ReservationBook, type Step } from './reservation-book.ts';
 
 const CLEAN_EVERY_US = 1_000_000;
 
-/** A service with accounts: every call is one local transaction, answered when it is on disk. */
+/** A service with accounts. Each call is one local transaction, acknowledged once it is durable. */
 export class Service extends LoggedNode<ServiceRecord> {
   protected readonly config: TccConfig;
   protected readonly observer: TccObserver | null;
   book: ReservationBook;
-  /** When branches ended, to clean the fence; rows found on disk count from the restart. */
+  /**
+   * End times of the branches, for fence cleanup. Rows recovered from disk are aged from the
+   * restart.
+   */
   readonly #ended = new RowAges();
 
   constructor(env: NodeEnv, config: TccConfig, observer: TccObserver | null) {
@@ -97,12 +100,12 @@ export class Service extends LoggedNode<ServiceRecord> {
     } else if (purpose === 'expire') this.expire(gid);
   }
 
-  /** A reservation is the coordinator's to end. */
+  /** A reservation never expires, because only the coordinator may end it. */
   protected expire(gid: string): void {
     this.env.log(() => `the reservation of ${gid} is old; it stays`);
   }
 
-  /** The database may fail the first statement of a local transaction. */
+  /** Randomly fails the first statement of a local transaction. */
   protected statementFails(): boolean {
     const { statementErrorPercent } = this.config;
     return (
@@ -110,14 +113,17 @@ export class Service extends LoggedNode<ServiceRecord> {
     );
   }
 
-  /** An error says nothing about the row: all is rolled back, nothing is answered, and who called calls again. */
+  /**
+   * An error does not reveal whether the row exists, so the service rolls back, sends no reply and
+   * lets the caller retry.
+   */
   protected statementFailed(from: NodeId, { type, gid }: Try | Second): void {
     this.env.log(
       () => `${type} of ${gid} for ${this.env.nameOf(from)}: the database failed a statement`,
     );
   }
 
-  /** Writes what the call did, and answers with a message of this `type`. */
+  /** Persists the call's result and sends a reply of the given `type`. */
   protected run(
     from: NodeId,
     type: (TryReply | SecondReply)['type'],
@@ -128,12 +134,12 @@ export class Service extends LoggedNode<ServiceRecord> {
     const answer = (): void => {
       this.transmit(from, { type, gid, ok });
     };
-    // Also a repeated answer waits for the disk: what it repeats may not be there yet.
+    // A duplicate also waits for the fsync, because the original record may not be durable yet.
     if (ok) this.beforeAnswer(answer);
     else answer();
   }
 
-  /** One local transaction. */
+  /** Commits one local transaction. */
   protected write(record: ServiceRecord): void {
     this.log.append(record);
     if (record.kind !== 'tried') this.#ended.written(record.gid, this.env.monotonicUs());
@@ -144,7 +150,7 @@ export class Service extends LoggedNode<ServiceRecord> {
     this.log.force(then);
   }
 
-  /** Longer than any message may be under way. */
+  /** The retention must exceed the longest message delay. */
   protected retentionUs(): number {
     return this.config.fenceRetentionUs;
   }

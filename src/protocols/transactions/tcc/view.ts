@@ -2,7 +2,7 @@ import { tellPrograms, told } from '../../kit/program-view.ts';
 import { TccCoordinator } from './coordinator.ts';
 import { Service } from './service.ts';
 
-/** The coordinator with its open transactions, services with what they have reserved. */
+/** Displays the coordinator's open transactions and each service's reservations. */
 export const { view, lane } = tellPrograms([
   told(TccCoordinator, {
     role: 'coordinator',

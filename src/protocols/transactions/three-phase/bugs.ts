@@ -13,7 +13,8 @@ class SkipsPreCommit extends ThreePhaseCoordinator {
 
 class OldCoordinatorAborts extends ThreePhaseCoordinator {
   protected override resume(): void {
-    // Two-phase commit's rule: what has no decision record is aborted.
+    // Bug: this applies the two-phase commit rule that a transaction without a decision record
+    // aborts.
     for (const transaction of [...this.transactions.values()])
       if (transaction.logged) this.announce(transaction);
       else this.decide(transaction, 'abort', 'there is no decision record');
@@ -38,11 +39,11 @@ class RecoveredDecides extends ThreePhaseParticipant {
   }
 }
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'skips-pre-commit',
-    mutation: 'The coordinator commits when all have voted; nobody is pre-committed.',
+    mutation: 'The coordinator commits right after the votes, skipping the pre-commit phase.',
     source: 'Skeen 1981',
     caughtBy: ['agreement'],
     needs: ['coordinator crash'],
@@ -52,7 +53,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'old-coordinator-aborts',
     mutation:
-      'A restarted coordinator aborts what it has no decision for, though the others have committed.',
+      'A restarted coordinator aborts an undecided transaction that the participants have committed.',
     source: 'classic',
     caughtBy: ['agreement'],
     needs: ['coordinator crash after a pre-commit, and recovery'],
@@ -61,28 +62,29 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'pre-commit-not-forced',
-    mutation: 'A participant acknowledges the pre-commit before it is on disk.',
+    mutation: 'A participant acknowledges the pre-commit before it is synced to disk.',
     source: 'Skeen 1981',
     caughtBy: ['durable-before-talk'],
-    needs: ['nothing; a crash makes it visible'],
+    needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { participant: PreCommitNotForced },
   },
   {
     id: 'decides-by-own-state',
-    mutation: 'Who times out commits if it is pre-committed, aborts if not, and asks nobody.',
+    mutation:
+      'On a timeout, a participant commits or aborts based on its own state, without polling the others.',
     source: 'timeout transitions alone; Skeen & Stonebraker 1983',
     caughtBy: ['agreement'],
-    needs: ['coordinator crash amid its pre-commits'],
+    needs: ['a coordinator crash while it sends pre-commits'],
     rarity: 'medium',
     classes: { participant: DecidesByOwnState },
   },
   {
     id: 'recovered-decides',
-    mutation: 'A participant that was dead decides as if it had been there.',
+    mutation: 'A restarted participant runs the termination protocol as if it had never been down.',
     source: 'Bernstein, Hadzilacos & Goodman 1987, §7.5',
     caughtBy: ['agreement'],
-    needs: ['total failure, and recovery one by one'],
+    needs: ['a total failure, then recovery one server at a time'],
     rarity: 'hard',
     classes: { participant: RecoveredDecides },
   },

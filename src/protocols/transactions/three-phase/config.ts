@@ -11,15 +11,15 @@ import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 const ownRows = {
   terminationTimeout: delay(
     '800ms',
-    'Silence after which a participant holds the coordinator for dead, and ends the transaction with the other participants.',
+    'Time after which a participant presumes that the coordinator has crashed and runs the termination protocol.',
   ),
   pollTimeout: delay(
     '50ms',
-    'Time after which a participant that does not answer another one is held for dead.',
+    'Time after which the termination protocol presumes that an unresponsive participant has crashed.',
   ),
 };
 
-/** Nobody asks for a decision that does not come: the participants come to one themselves. */
+/** `inquiryTimeout` is omitted, because participants reach a missing decision themselves. */
 export const configTable = {
   ...ownRows,
   ...withoutKeys(commitTable, [...onlyHere, 'inquiryTimeout']),
@@ -27,15 +27,21 @@ export const configTable = {
 
 const allRows = { ...ownRows, ...commitTable };
 
-/** As in two-phase commit, with a third phase. Durations in µs of the node's monotonic clock. */
+/**
+ * The two-phase commit configuration plus the termination timeouts. Durations are in microseconds
+ * of the node's monotonic clock.
+ */
 export type ThreePhaseConfig = ConfigOf<typeof allRows>;
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if there is no resource manager or the timeouts are inconsistent.
+ */
 export function resolveConfig(
   _values: unknown,
   { input, serverCount }: ConfigContext,
 ): ThreePhaseConfig {
-  // Read again with the keys of two-phase commit that are fixed at their defaults here.
+  // Parse again to include the two-phase commit keys that are fixed at their defaults here.
   const config = {
     ...readRows(allRows, input, serverCount),
     presume: 'nothing',
@@ -47,8 +53,8 @@ export function resolveConfig(
   if (terminationTimeoutUs <= voteTimeoutUs + 2 * pollTimeoutUs)
     throw new ConfigError(
       'terminationTimeout',
-      'a participant holds the coordinator for dead while that still waits for votes: terminationTimeout is not longer than voteTimeout and two pollTimeouts',
-      `write more than ${(voteTimeoutUs + 2 * pollTimeoutUs) / 1_000}ms, or lower voteTimeout`,
+      'it is not longer than voteTimeout plus twice pollTimeout, so a participant could presume a crash while the coordinator still waits for votes',
+      `set it to more than ${(voteTimeoutUs + 2 * pollTimeoutUs) / 1_000}ms, or lower voteTimeout`,
     );
   return config;
 }

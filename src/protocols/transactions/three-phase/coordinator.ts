@@ -13,12 +13,13 @@ import type { ThreePhaseMessage, ToCoordinator } from './messages.ts';
 import { Poll, type Standing } from './termination.ts';
 
 /**
- * The coordinator of three-phase commit (Skeen 1981): between the votes and the commit everyone learns that all have voted
- * yes. Once it was dead it decides nothing by itself: the others may have gone on without it.
+ * Coordinator of three-phase commit (Skeen 1981). A pre-commit phase informs every participant that
+ * all voted yes. After a restart it never decides on its own, because the participants may have
+ * terminated the transaction.
  */
 export class ThreePhaseCoordinator extends Coordinator {
   readonly #pollUs: number;
-  /** Who has said that it is pre-committed. */
+  /** Participants that have acknowledged the pre-commit, by transaction. */
   readonly #acked = new Map<string, NodeId[]>();
   readonly #polls = new Map<string, Poll>();
 
@@ -69,12 +70,15 @@ export class ThreePhaseCoordinator extends Coordinator {
     else super.timeout(purpose, gid);
   }
 
-  /** After a crash it must know whom it had asked: they may have decided. */
+  /**
+   * The participants are logged first, because after a crash the coordinator must ask them for the
+   * outcome.
+   */
   protected override collectFirst(): boolean {
     return true;
   }
 
-  /** All have voted: that is not the decision yet. */
+  /** Unanimous yes votes start the pre-commit phase instead of deciding the transaction. */
   protected override allVoted(transaction: Transaction): void {
     const { gid, votes } = transaction;
     if (transaction.countOf('yes') === 0) {
@@ -98,7 +102,10 @@ export class ThreePhaseCoordinator extends Coordinator {
     if (acked.length === transaction.countOf('yes')) this.decide(transaction, 'commit', '');
   }
 
-  /** Who does not answer is dead, and will ask when it is back. */
+  /**
+   * A participant that does not acknowledge is presumed crashed and will learn the outcome when it
+   * restarts.
+   */
   protected acksOverdue(transaction: Transaction): void {
     this.decide(transaction, 'commit', '');
   }
@@ -131,11 +138,12 @@ export class ThreePhaseCoordinator extends Coordinator {
       return;
     }
     const verdict = poll.verdict('uncertain', true);
-    // With a pre-committed one among them, those who still live will commit by themselves, and say so when asked again.
+    // If one is pre-committed, the surviving participants will commit on their own and report it in
+    // a later poll.
     if (verdict === 'commit' || verdict === 'abort') this.#learn(transaction, verdict);
   }
 
-  /** Nobody has promised anything, or all have only read: nobody will ever ask. */
+  /** Forgets a transaction that no participant has prepared, so none will ever inquire about it. */
   #drop(gid: string): void {
     this.transactions.delete(gid);
     this.env.cancelTimer(`poll:${gid}`);

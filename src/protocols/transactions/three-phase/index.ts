@@ -1,3 +1,8 @@
+// Overview: Three-phase commit (Skeen 1981), built on the classes in ../two-phase. coordinator.ts
+// adds the pre-commit phase, and participant.ts runs the termination protocol (termination.ts) when
+// the coordinator times out. The protocol does not block on crashes, but it can violate agreement
+// when a partition looks like a crash.
+
 import { bankWorkload } from '../common/bank-workload.ts';
 import { CommitClient, METRICS, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -11,7 +16,6 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Three-phase commit: it does not block when servers die, and disagrees when a partition only looks like death (Skeen 1981). */
 export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor> = defineProtocol({
   name: 'three-phase',
   config: { options: configTable, resolve: resolveConfig },

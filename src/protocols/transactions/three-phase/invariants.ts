@@ -2,7 +2,10 @@ import { invariants as commitInvariants } from '../two-phase/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { definitionOf, type FaultKind } from '../../../sim/faults/fault-kinds.ts';
 
-/** Nothing is presumed here, and who has voted yes may decide with the others. */
+/**
+ * Three-phase commit has no presumed outcome or heuristics, and prepared participants may decide
+ * together.
+ */
 const NOT_HERE = [
   'promise-kept',
   'presumption-true',
@@ -11,22 +14,34 @@ const NOT_HERE = [
   'no-heuristic-damage',
 ];
 
-/** What two-phase commit keeps; a decision taken twice and differently breaks agreement. */
+/**
+ * The applicable invariants of two-phase commit. Two conflicting decisions are reported as
+ * `agreement`.
+ */
 export const invariants: readonly InvariantDefinition[] = commitInvariants.filter(
   ({ name }) => !NOT_HERE.includes(name),
 );
 
-/** What two halves that hold each other for dead decide apart. */
+/**
+ * Properties that are violated when two sides of a partition presume each other crashed and decide
+ * differently.
+ */
 const DECIDED_APART = ['agreement', 'conservation'];
 
-/** The protocol takes silence for death, and knows no better (Skeen 1981): other faults silence servers that live. */
+/**
+ * The protocol treats every timeout as a crash (Skeen 1981), so it is exempt under faults that
+ * delay live servers.
+ */
 export function excuse(property: string, faults: readonly string[]): string | null {
   const silencing = faults.filter((kind) => !leavesNoSilence(kind as FaultKind));
   if (silencing.length === 0 || !DECIDED_APART.includes(property)) return null;
-  return `three-phase commit takes who is silent for dead, and here servers that lived were silent or late (${silencing.join(', ')}); it agrees only where nothing but crashes happens (Skeen 1981)`;
+  return `three-phase commit treats a timeout as a crash, but this run delayed or partitioned live servers (${silencing.join(', ')}); it guarantees agreement only under crash faults (Skeen 1981)`;
 }
 
-/** After such a fault who is silent is dead: it takes a server away, and its answers with it, or wakes one up. */
+/**
+ * Returns true for faults that only crash or restart a server, so that a timeout really means a
+ * crash.
+ */
 function leavesNoSilence(kind: FaultKind): boolean {
   const { on, atOnce, takesDown } = definitionOf(kind);
   return takesDown === true || (on === 'process' && atOnce === true);

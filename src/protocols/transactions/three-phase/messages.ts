@@ -5,14 +5,17 @@ import type { Standing } from './termination.ts';
 interface About extends Message {
   readonly gid: string;
 }
-/** Everyone has voted yes: nobody may abort any more, unless all who know it are dead. */
+/**
+ * Announces that all voted yes. The transaction can now abort only if every pre-committed server
+ * crashes.
+ */
 interface PreCommit extends About {
   readonly type: 'PreCommit';
 }
 interface PreCommitAck extends About {
   readonly type: 'PreCommitAck';
 }
-/** Of who runs the termination protocol: how do you stand? */
+/** Termination protocol: requests the receiver's state for the transaction. */
 interface StateQuery extends About {
   readonly type: 'StateQuery';
 }
@@ -21,7 +24,7 @@ interface StateReply extends About {
   readonly standing: Standing;
 }
 
-/** What a coordinator is sent, too: a pre-commit it only sends. */
+/** Messages that a coordinator can receive, which is all of them except PreCommit. */
 export type ToCoordinator = PreCommitAck | StateQuery | StateReply;
 export type ThreePhaseMessage = PreCommit | ToCoordinator;
 

@@ -4,8 +4,8 @@ import { CommitMonitor, type Ghost, type Outcome } from '../two-phase/index.ts';
 import type { ThreePhaseMessage } from './messages.ts';
 
 /**
- * Judges what two-phase commit's monitor judges, but here participants may decide: the first end is the decision, and
- * whoever decides otherwise breaks agreement.
+ * Checks the two-phase commit invariants, except that participants may decide. The first outcome
+ * counts as the decision, and any different one violates agreement.
  */
 export class ThreePhaseMonitor extends CommitMonitor {
   protected override endedUntold({ gid, decision }: Ghost, _node: NodeId, outcome: Outcome): void {
@@ -19,7 +19,7 @@ export class ThreePhaseMonitor extends CommitMonitor {
       this.judge.violated(
         'agreement',
         [],
-        fact`${gid} was ended with ${decision} by those who took the coordinator for dead, and is now decided ${outcome}.`,
+        fact`The termination protocol ended ${gid} with ${decision}, but it was later decided as ${outcome}.`,
       );
   }
 
@@ -31,7 +31,7 @@ export class ThreePhaseMonitor extends CommitMonitor {
     else if (type === 'PreCommit') this.#preCommits(from, said.gid);
   }
 
-  /** Who is told to pre-commit may commit by itself: all must have voted yes. */
+  /** A pre-committed participant may commit on its own, so all must have voted yes. */
   #preCommits(from: NodeId, gid: string): void {
     const ghost = this.ghosts.get(gid);
     if (ghost !== undefined) this.outcomes.commitNeedsVotes(from, ghost);

@@ -14,7 +14,7 @@ export const CORRECT: ServerClasses = {
   participant: ThreePhaseParticipant,
 };
 
-/** The first server of the topology coordinates; the others manage accounts. */
+/** The first server of the topology is the coordinator, and the others are resource managers. */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<ThreePhaseConfig, ThreePhaseMonitor>,
   classes: ServerClasses,

@@ -9,23 +9,32 @@ import type { ThreePhaseConfig } from './config.ts';
 import type { ThreePhaseMessage } from './messages.ts';
 import { Poll, type Standing } from './termination.ts';
 
-/** One run of the termination protocol takes no longer: question, pre-commit, decision, and disks between. */
+/**
+ * Upper bound, in poll timeouts, on one run of the termination protocol: poll, pre-commit, decision
+ * and their fsyncs.
+ */
 const POLLS_PER_TERMINATION = 6;
 
 /**
- * A participant of three-phase commit: it never blocks, as long as silence means death. When it hears nothing, the first of
- * the living asks the others how they stand and ends the transaction for all (Skeen 1981; Bernstein, Hadzilacos & Goodman
- * 1987, §7.5).
+ * Participant in three-phase commit, which never blocks as long as a timeout means a crash. If the
+ * coordinator times out, the first surviving participant polls the others and terminates the
+ * transaction for all (Skeen 1981; Bernstein, Hadzilacos & Goodman 1987, §7.5).
  */
 export class ThreePhaseParticipant extends Participant {
   readonly #coordinator: NodeId;
   readonly #terminationUs: number;
   readonly #pollUs: number;
-  /** Whose commit it has been told of in advance. */
+  /** Transactions that this participant has pre-committed. */
   readonly preCommitted = new Set<string>();
-  /** It was dead meanwhile: the others may have decided without it. */
+  /**
+   * Transactions that were prepared before a restart, which the others may have decided in the
+   * meantime.
+   */
   readonly #recovered = new Set<string>();
-  /** It has told somebody who terminates that it is uncertain: the old coordinator comes too late. */
+  /**
+   * For each transaction, the terminator to which this participant reported `uncertain`.
+   * Pre-commits from others are ignored.
+   */
   readonly #terminators = new Map<string, NodeId>();
   readonly #polls = new Map<string, Poll>();
 
@@ -93,18 +102,24 @@ export class ThreePhaseParticipant extends Participant {
     });
   }
 
-  /** What the coordinator counts on must outlive a crash. */
+  /** The coordinator relies on the pre-commit, so it must be durable before it is acknowledged. */
   protected beforePreCommitAck(then: () => void): void {
     this.log.force(then);
   }
 
-  /** Who has answered a terminator as uncertain is bound by what that terminator makes of it. */
+  /**
+   * After it has reported `uncertain` to a terminator, a participant accepts a pre-commit only from
+   * that terminator.
+   */
   protected listensTo(gid: string, from: NodeId): boolean {
     const terminator = this.#terminators.get(gid);
     return terminator === undefined || terminator === from;
   }
 
-  /** The first of the living ends it; the next waits long enough to see it succeed. */
+  /**
+   * Staggers the timeouts by rank, so that each participant gives the previous one time to
+   * terminate.
+   */
   protected override armDoubt(gid: string): void {
     const rank = Math.max(0, (this.promised.get(gid) ?? []).indexOf(this.env.id));
     const waitUs = this.#terminationUs + rank * POLLS_PER_TERMINATION * this.#pollUs;
@@ -131,12 +146,13 @@ export class ThreePhaseParticipant extends Participant {
 
   #tellStanding(to: NodeId, gid: string): void {
     const branch = this.manager.branches.get(gid);
-    // Who is asked before it has voted will not vote any more.
+    // A participant that is polled before it has voted aborts, so it can never vote yes.
     if (branch !== undefined && branch.state !== 'prepared') this.dropUnprepared(branch);
     const standing = this.#standing(gid);
     if (standing === 'aborted') this.log.append({ kind: 'abort', gid });
     if (standing === 'uncertain') this.#terminators.set(gid, to);
-    // Somebody is at it; a coordinator that has come back only wants to know.
+    // Another participant is terminating, so restart the timeout. A restarted coordinator only
+    // queries the state.
     if (this.promised.has(gid) && to !== this.#coordinator) this.armDoubt(gid);
     this.log.force(() => {
       this.#send(to, { type: 'StateReply', gid, standing });
@@ -150,7 +166,7 @@ export class ThreePhaseParticipant extends Participant {
     if (poll.complete) this.#conclude(gid);
   }
 
-  /** All who live have answered. */
+  /** Applies the termination rule once every live server has replied or the poll has timed out. */
   #conclude(gid: string): void {
     const poll = this.#polls.get(gid);
     if (poll === undefined) return;
@@ -169,7 +185,10 @@ export class ThreePhaseParticipant extends Participant {
     return poll.verdict(own, recovered);
   }
 
-  /** Before the first commits, all who live know that they will: the next terminator must find that. */
+  /**
+   * Pre-commits all live participants before any commits, so that a later terminator also decides
+   * commit.
+   */
   #bringAlong(gid: string, poll: Poll): void {
     const uncertain = poll.withStanding('uncertain').filter((node) => node !== this.#coordinator);
     poll.preCommitting = true;

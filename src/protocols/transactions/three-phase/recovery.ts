@@ -3,7 +3,7 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
 import type { ThreePhaseConfig } from './config.ts';
 
-/** Participants without a coordinator end its transactions, asking each other in turn. */
+/** Without the coordinator, the participants take turns running the termination protocol. */
 export function recovery(config: ThreePhaseConfig, around: Surroundings): readonly Wait[] {
   return [
     ...decisionWaits(config, around),

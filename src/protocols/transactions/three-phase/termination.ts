@@ -1,16 +1,22 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 
-/** How a server stands to a transaction; `nothing`: it has not heard of it, or voted read-only. */
+/**
+ * A server's state for a transaction. `nothing` means that it does not know the transaction or
+ * voted read-only.
+ */
 export type Standing = 'nothing' | 'uncertain' | 'preCommitted' | 'committed' | 'aborted';
 
-/** What to do now; `preCommit`: bring the uncertain ones to pre-commit, then commit. */
+/**
+ * The terminator's next action. `preCommit` means pre-committing the uncertain participants and
+ * then committing.
+ */
 export type Verdict = 'commit' | 'abort' | 'preCommit' | 'wait';
 
-/** One run of the termination protocol: whom it asks, and what it has heard. */
+/** One run of the termination protocol: the polled servers and their replies. */
 export class Poll {
   readonly #asked: readonly NodeId[];
   readonly standings = new Map<NodeId, Standing>();
-  /** Who has acknowledged the pre-commit of this run. */
+  /** Participants that have acknowledged this run's pre-commit. */
   readonly acked = new Set<NodeId>();
   preCommitting = false;
 
@@ -27,9 +33,9 @@ export class Poll {
   }
 
   /**
-   * The rule of the termination protocol (Skeen 1981; Bernstein, Hadzilacos & Goodman 1987, §7.5). Who does not answer is
-   * dead: that is the assumption the protocol stands on. `recovered`: this server was dead itself, and others may have
-   * decided without it; it needs a decision, or everybody's answer.
+   * The termination rule (Skeen 1981; Bernstein, Hadzilacos & Goodman 1987, §7.5), which assumes
+   * that a server that does not reply has crashed. If `recovered` is true, this server was down and
+   * others may have decided, so it needs either a decision or a reply from every server.
    */
   verdict(own: Standing, recovered: boolean): Verdict {
     const all = [own, ...this.standings.values()];

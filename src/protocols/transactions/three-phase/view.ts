@@ -2,7 +2,7 @@ import { Coordinator, COORDINATOR, PARTICIPANT } from '../two-phase/index.ts';
 import { tellPrograms, told } from '../../kit/program-view.ts';
 import { ThreePhaseParticipant } from './participant.ts';
 
-/** As two-phase commit, and who has been told in advance that all have voted yes. */
+/** The two-phase commit view, extended with the pre-committed transactions. */
 export const { view, lane } = tellPrograms([
   told(Coordinator, COORDINATOR),
   told(ThreePhaseParticipant, {

@@ -3,24 +3,27 @@ import { EndedSpans, type SpanMeasures } from '../common/spans.ts';
 
 interface OpenSpan {
   readonly node: NodeId;
-  /** A branch or a reader. */
+  /** The id of a branch or of a single read. */
   readonly owner: string;
-  /** Null: the span is about no one row. */
+  /** The row, or null if the span covers the whole branch. */
   readonly row: string | null;
   readonly sinceUs: number;
 }
 
-/** Spans of virtual time in the life of branches. Few are open at once: a list finds one sooner than its name could be made. */
+/**
+ * Tracks spans of virtual time for branches. Few are open at once, so a linear search is faster
+ * than building map keys.
+ */
 export class BranchSpans {
   readonly #open: OpenSpan[] = [];
   readonly #ended = new EndedSpans();
 
-  /** The longest of those that have ended. */
+  /** Duration of the longest completed span. */
   get maxUs(): number {
     return this.#ended.maxUs;
   }
 
-  /** One that is open goes on. */
+  /** Starts a span, unless it is already open. */
   begin(node: NodeId, owner: string, row: string | null, nowUs: number): void {
     const open = this.#open;
     for (let at = open.length - 1; at >= 0; at -= 1) {
@@ -30,7 +33,7 @@ export class BranchSpans {
     open.push({ node, owner, row, sinceUs: nowUs });
   }
 
-  /** Ends the span about `row`, if it is open; null: all spans of `owner`. */
+  /** Ends the open span for `row`, or all spans of `owner` if `row` is null. */
   end(node: NodeId, owner: string, row: string | null, nowUs: number): void {
     const open = this.#open;
     for (let at = open.length - 1; at >= 0; at -= 1) {
@@ -42,7 +45,7 @@ export class BranchSpans {
     }
   }
 
-  /** These were cut short, and are no spans of their kind. */
+  /** Discards the matching open spans without counting them. */
   forget(node: NodeId, isMeant: (owner: string) => boolean): void {
     const open = this.#open;
     for (let at = open.length - 1; at >= 0; at -= 1)

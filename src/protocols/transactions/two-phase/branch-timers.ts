@@ -1,6 +1,9 @@
 import type { NodeEnv } from '../../../sim/engine/env.ts';
 
-/** The timers of one branch. Each name is made once, when its timer is first set: what has none needs no cancelling. */
+/**
+ * The timers of one branch. Each name is built on first use, so a timer without a name needs no
+ * cancelling.
+ */
 export class BranchTimers {
   readonly #env: NodeEnv;
   readonly #gid: string;

@@ -9,7 +9,7 @@ import type { ParticipantRecord } from './records.ts';
 import { type Branch, ResourceManager } from './resource-manager.ts';
 import { type Outcome, XA, type XaCode } from './xa.ts';
 
-/** Work that has not got all its rows yet. */
+/** Work that is still waiting for some of its row locks. */
 interface Wait {
   readonly from: NodeId;
   readonly work: Work;
@@ -17,19 +17,19 @@ interface Wait {
 }
 
 /**
- * The branches of a resource manager before they are prepared, and the end they all come to: work under row locks,
- * single reads, and what the log says of them after a restart.
+ * Base class of a resource manager. It handles branches until they are prepared: work under row
+ * locks, single reads, ending a branch, and recovery from the log.
  */
 export abstract class Branches extends LoggedNode<ParticipantRecord> {
   protected readonly config: CommitConfig;
   protected readonly observer: CommitObserver | null;
   manager: ResourceManager;
-  /** Prepared branches whose record is durable, with everyone who takes part. */
+  /** Durably prepared branches, each with the participants of its transaction. */
   protected readonly promised = new Map<string, readonly NodeId[]>();
-  /** Branches that have only read and have left, as long as this incarnation remembers. */
+  /** Branches that have voted read-only since the last restart. */
   protected readonly left = new Set<string>();
   readonly #waits: Wait[] = [];
-  /** Kept when the log is read again: timers go on over that. */
+  /** These survive a replay of the log, because the timers keep running. */
   readonly #timers = new Map<string, BranchTimers>();
   #readers = 0;
 
@@ -66,12 +66,12 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     else this.promised.delete(gid);
   }
 
-  /** Two phases know no such record. */
+  /** Hook for three-phase commit. Two-phase commit writes no pre-commit records. */
   protected redoPrecommit(gid: string): void {
     this.env.log(() => `the log has ${gid} pre-committed`);
   }
 
-  /** A prepared branch keeps its rows over a restart. */
+  /** A prepared branch keeps its row locks across a restart. */
   protected restoreLocks({ gid, rows }: Branch): void {
     this.#lock(rows, gid, () => undefined);
   }
@@ -88,7 +88,8 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   protected work(from: NodeId, work: Work): void {
     const { gid, request } = work;
     const { manager } = this;
-    // A copy of the work that comes after the branch has left would open it again, and hold its rows until it idles out.
+    // A duplicate that arrives after the read-only vote would reopen the branch and hold its locks
+    // until it times out.
     if (this.left.has(gid)) return;
     if (manager.requests.has(request)) {
       this.#replyWork(from, gid, 'done', XA.OK, {});
@@ -116,7 +117,9 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     });
   }
 
-  /** An earlier branch of this request has promised: nobody here knows whether it will be committed. */
+  /**
+   * Returns true if an earlier attempt of this request is prepared here, so its outcome is unknown.
+   */
   #inDoubt(gid: string, request: string): boolean {
     if (this.promised.size === 0) return false;
     for (const other of this.promised.keys())
@@ -124,12 +127,12 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     return false;
   }
 
-  /** Managers cannot see a circle of waits that goes through others: only time ends it. */
+  /** A resource manager cannot detect a distributed deadlock, so lock waits need a timeout. */
   protected limitWait(gid: string): void {
     this.timersOf(gid).setLock(this.config.lockTimeoutUs);
   }
 
-  /** Calls `granted` for each of the rows, when `owner` has it. */
+  /** Calls `granted` once for each row when `owner` acquires its lock. */
   #lock(rows: readonly string[], owner: string, granted: () => void): void {
     const { locks } = this.manager;
     const locked = (row: string): void => {
@@ -143,7 +146,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     }
   }
 
-  /** Takes the wait of this branch off the list; null: it has none. */
+  /** Removes and returns this branch's lock wait, or returns null if it has none. */
   #endWait(gid: string): Wait | null {
     const waits = this.#waits;
     for (let at = 0; at < waits.length; at += 1) {
@@ -158,7 +161,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   #execute(from: NodeId, { gid, request, changes, reads }: Work): void {
     const { manager } = this;
     if (manager.requests.has(request)) {
-      // It was committed in one phase while this attempt waited for its rows.
+      // An earlier attempt committed in one phase while this one was waiting for its locks.
       this.dropUnprepared(manager.branches.get(gid)!);
       this.#replyWork(from, gid, 'done', XA.OK, {});
       return;
@@ -193,12 +196,12 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.transmit(to, { type: 'WorkReply', gid, status, code, amounts });
   }
 
-  /** Before the vote a branch may be given up for any reason. */
+  /** Before it votes, a branch may be rolled back for any reason. */
   protected dropUnprepared(branch: Branch): void {
     this.resolve(branch.gid, 'abort', false);
   }
 
-  /** The wait for rows was too long. */
+  /** Fails a branch whose lock wait has timed out. */
   protected waitOver(branch: Branch): void {
     const { gid } = branch;
     const wait = this.#endWait(gid);
@@ -213,7 +216,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.#endWait(gid);
     this.promised.delete(gid);
     this.#timers.get(gid)?.cancelAll();
-    // Observers are told before the rows go on to the next owner.
+    // Notify the observer before the locks pass to the next owner.
     this.observer?.resolved(this.env.id, gid, outcome, heuristic);
     if (heuristic) manager.decideAlone(gid, outcome);
     else if (outcome === 'commit') manager.commit(gid, state === 'ended');
@@ -239,14 +242,17 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.emit(to, message);
   }
 
-  /** Sends what other protocols of the family add, too. */
+  /** Sends any message, including those that three-phase commit and Paxos Commit add. */
   protected emit(to: NodeId, message: Message): void {
     this.observer?.sending(this.env.id, to, message);
     this.env.send(to, message);
   }
 }
 
-/** In one order everywhere, so that two branches never wait for each other within one manager. */
+/**
+ * Returns the rows in sorted order, so that two branches cannot deadlock within one resource
+ * manager.
+ */
 function rowsOf({ changes, reads }: Work): readonly string[] {
   const rows: string[] = [];
   for (let at = 0; at < reads.length; at += 1) insertInOrder(rows, reads[at]!);
@@ -254,7 +260,10 @@ function rowsOf({ changes, reads }: Work): readonly string[] {
   return rows;
 }
 
-/** Each row once. They are few, and mostly come in order: `sort` takes longer to begin than this to end. */
+/**
+ * Inserts a row unless it is present. The lists are short and nearly sorted, so this is faster than
+ * `sort`.
+ */
 function insertInOrder(rows: string[], row: string): void {
   let at = rows.length;
   while (at > 0 && rows[at - 1]! > row) at -= 1;

@@ -26,23 +26,22 @@ class PatientParticipant extends Participant {
   }
 }
 
-/** Each bug overrides one rule of the correct code. */
+/** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<CommitClasses>[] = [
   ...coordinatorBugs,
   ...participantBugs,
   {
     id: 'new-request-each-time',
-    mutation: 'A client that repeats a request gives it a new name.',
+    mutation: 'A client uses a new request id for each retry.',
     source: 'classic',
     caughtBy: ['once-per-request'],
-    needs: ['a lost answer'],
+    needs: ['a lost response'],
     rarity: 'easy',
     classes: { client: NewRequestEachTime },
   },
   {
     id: 'waits-for-ever',
-    mutation:
-      'Nobody limits the wait for a row: two transfers wait for each other across managers, where neither sees the circle.',
+    mutation: 'Lock waits have no timeout, so two transfers deadlock across resource managers.',
     source: 'classic',
     caughtBy: ['liveness'],
     needs: ['transfers in both directions between two accounts'],

@@ -11,8 +11,9 @@ import type { CommitConfig } from './config.ts';
 import type { Begin, BeginReply, Read, ReadReply } from './messages.ts';
 
 /**
- * A client of the bank. `transfer` and `order` are asked of the coordinator with one request id until it answers;
- * `read` asks the row's owner; `audit` reads several accounts in one transaction (`value`: their names).
+ * Bank client. `transfer` and `order` go to the coordinator and are retried with the same request
+ * id. `read` goes to the row's owner. `audit` reads the accounts listed in `value` in one
+ * transaction.
  */
 export class CommitClient implements ClientProgram {
   protected readonly context: ClientContext<CommitConfig>;
@@ -60,19 +61,21 @@ export class CommitClient implements ClientProgram {
     this.context.complete(token, outcomeOf(reply, f, value));
   }
 
-  /** One for each client: a request that is asked again finds who knows it. */
+  /**
+   * Each client sticks to one coordinator, so that a retry reaches the one that knows the request.
+   */
   protected coordinator(): NodeId {
     const { env, config, servers } = this.context;
     return ownerOf(env.name, servers.slice(0, config.coordinators));
   }
 
-  /** Who owns rows: everyone but the coordinators. */
+  /** Returns the resource managers, which are all servers except the coordinators. */
   protected managers(): readonly NodeId[] {
     const { config, servers } = this.context;
     return servers.slice(config.coordinators);
   }
 
-  /** The same for every attempt: a lost answer must not become a second effect. */
+  /** The id is the same for every attempt, so that a lost response cannot cause a second effect. */
   protected requestName(token: number): string {
     return `${this.context.env.name}/${token}`;
   }

@@ -6,63 +6,69 @@ import { bankRows, clientRows } from '../common/shared-rows.ts';
 export const configTable = {
   presume: choice(
     ['abort', 'nothing', 'commit'],
-    'What a coordinator without a record of the transaction answers, and so need not log: presumed abort, no presumption, or presumed commit.',
+    'Outcome that a coordinator presumes for an unknown transaction: presumed abort, presumed nothing or presumed commit.',
   ),
   coordinators: count(
     1,
-    'Servers, the first of the topology, that coordinate: each its own transactions, over the same resource managers.',
+    'Number of servers, from the start of the topology, that are coordinators; they share the resource managers.',
     [1],
   ),
   readOnlyVote: flag(
     true,
-    'Whether a branch that changed nothing votes read-only, and is over after the first phase.',
+    'Whether a branch without changes votes read-only and skips the second phase.',
   ),
-  onePhase: flag(true, 'Whether a transaction with a single branch commits without a prepare.'),
+  onePhase: flag(true, 'Whether a transaction with a single branch uses one-phase commit.'),
   lastResource: flag(
     false,
-    'Whether the last resource manager of a transaction cannot prepare: it commits in one phase once all others have voted, and its commit is the decision.',
+    'Whether the last resource manager commits in one phase after all others have prepared (last resource commit).',
   ),
   termination: choice(
     ['inquire', 'wait', 'cooperative'],
-    'What a prepared participant does when no decision comes: ask the coordinator, wait, or ask the other participants as well.',
+    'Action of an in-doubt participant: inquire at the coordinator, wait, or also inquire at the other participants.',
   ),
   heuristic: choice(
     ['none', 'rollback', 'commit'],
-    'How a prepared participant ends its branch by itself when no decision comes (a heuristic decision).',
+    'Heuristic decision that an in-doubt participant makes after heuristicTimeout.',
   ),
   heuristicTimeout: duration(
     '60s',
-    'How long a prepared participant waits before a heuristic decision.',
+    'Time that an in-doubt participant waits before a heuristic decision.',
   ),
   ...bankRows,
-  voteTimeout: delay('300ms', 'How long the coordinator waits for votes before it aborts.'),
-  txTimeout: delay('1s', 'Time after which a branch that is not prepared is rolled back.'),
+  voteTimeout: delay('300ms', 'Time that the coordinator waits for votes before it aborts.'),
+  txTimeout: delay('1s', 'Time after which an unprepared branch is rolled back.'),
   lockTimeout: delay(
     '100ms',
-    'How long a branch waits for a locked row before it fails: the cure for deadlocks across resource managers.',
+    'Time that a branch waits for a row lock before it fails, which breaks distributed deadlocks.',
   ),
   groupCommit: duration(
     '0s',
-    'How long decisions are collected to reach the disk with one sync; 0s syncs each by itself.',
+    'Time for which decisions are batched into one fsync; 0s disables group commit.',
   ),
   decisionRetry: delay(
     '100ms',
-    'Pause before the coordinator repeats a decision that is not acknowledged; it doubles with each repetition.',
+    'Initial delay before the coordinator resends an unacknowledged decision; it doubles with each retry.',
   ),
-  decisionRetryMax: duration('800ms', 'Longest pause between two repetitions.'),
-  inquiryTimeout: delay('200ms', 'How often a prepared participant asks for a missing decision.'),
+  decisionRetryMax: duration('800ms', 'Maximum delay between retries of a decision.'),
+  inquiryTimeout: delay(
+    '200ms',
+    'Interval at which an in-doubt participant inquires about the decision.',
+  ),
   recoveryPeriod: duration(
     '1s',
-    'How often the coordinator asks every resource manager for its prepared branches; 0s never.',
+    'Interval at which the coordinator scans the resource managers for prepared branches; 0s disables the scan.',
   ),
   orphanSafety: duration(
     '2s',
-    'How long that recovery leaves a branch alone that the coordinator does not know.',
+    'Time that the recovery scan waits before it resolves a branch that the coordinator does not know.',
   ),
   ...clientRows,
 };
 
-/** Keys that no other commit protocol has: they are about presumption, blocking, and one coordinator's log. */
+/**
+ * Keys that three-phase commit and Paxos Commit omit. They concern presumption, blocking and the
+ * coordinator's log.
+ */
 export const onlyHere: readonly string[] = [
   'presume',
   'coordinators',
@@ -75,50 +81,53 @@ export const onlyHere: readonly string[] = [
   'orphanSafety',
 ];
 
-/** Durations in µs of the node's monotonic clock. */
+/** Resolved configuration. Durations are in microseconds of the node's monotonic clock. */
 export type CommitConfig = ConfigOf<typeof configTable>;
 
-/** Checks the rules between keys and returns the configuration. @throws ConfigError */
+/**
+ * Validates the constraints between keys and returns the resolved configuration.
+ * @throws ConfigError if the keys contradict each other or the topology.
+ */
 export function resolveConfig(config: CommitConfig, { serverCount }: ConfigContext): CommitConfig {
   refuseUnworkable(config);
   refuseNoManagers(serverCount);
   if (serverCount <= config.coordinators)
     throw new ConfigError(
       'coordinators',
-      `${config.coordinators} coordinators of ${serverCount} servers leave no resource manager`,
-      'write fewer coordinators than the topology has servers',
+      `${config.coordinators} coordinators among ${serverCount} servers leave no resource manager`,
+      'use fewer coordinators than the topology has servers',
     );
   return config;
 }
 
-/** The rules between the keys of {@link configTable}. @throws ConfigError with the reason and the fix */
+/** @throws ConfigError if keys of {@link configTable} contradict each other. */
 export function refuseUnworkable(config: CommitConfig): void {
   if (config.decisionRetryMaxUs < config.decisionRetryUs)
     throw new ConfigError(
       'decisionRetryMax',
-      'the longest time between two repetitions is shorter than the first',
-      'write at least decisionRetry',
+      'it is shorter than decisionRetry, the initial delay',
+      'set it to at least decisionRetry',
     );
   if (config.lastResource && !config.onePhase)
     throw new ConfigError(
       'lastResource',
-      'a last resource cannot prepare, and onePhase: false asks it to',
-      'leave onePhase on, or lastResource off',
+      'a last resource cannot prepare, so it requires one-phase commit',
+      'set onePhase: true, or lastResource: false',
     );
   if (config.lockTimeoutUs >= config.txTimeoutUs)
     throw new ConfigError(
       'lockTimeout',
-      'a branch that waits for a row longer than its transaction lives never learns that it waited in vain',
-      'write a lockTimeout below txTimeout',
+      'it is not shorter than txTimeout, so the transaction would time out before the lock wait does',
+      'set lockTimeout below txTimeout',
     );
 }
 
-/** @throws ConfigError for a coordinator that has nothing to coordinate */
+/** @throws ConfigError if the topology has no server for a resource manager. */
 export function refuseNoManagers(serverCount: number): void {
   if (serverCount < 2)
     throw new ConfigError(
       'topology',
-      'one server is a coordinator without resource managers',
-      'give the topology at least two servers: the first coordinates, the others manage accounts',
+      'there is only one server, so the coordinator has no resource managers',
+      'use at least two servers: the first is the coordinator, and the others are resource managers',
     );
 }

@@ -13,11 +13,12 @@ import { isDecided, outcomeOf, Transaction } from './transaction.ts';
 import { splitWork } from './work.ts';
 
 /**
- * The transaction manager: work, votes, and the search for orphans; what follows a decision is below (Gray 1978;
- * presumed abort and commit: Mohan, Lindsay & Obermarck 1986). Each rule is a method of its own.
+ * The transaction manager (Gray 1978; presumed abort and commit: Mohan, Lindsay & Obermarck 1986).
+ * This class handles the work, the votes and the recovery scan, and `Decisions` handles the second
+ * phase. Each rule is a separate method so that a planted bug can override it.
  */
 export class Coordinator extends Decisions {
-  /** Branches that recovery found and the coordinator does not know, by the time it first saw them. */
+  /** Unknown branches that the recovery scan has found, with the time when each was first seen. */
   readonly #strangers = new Map<string, number>();
   #sequence = 0;
 
@@ -69,13 +70,13 @@ export class Coordinator extends Decisions {
     else if (purpose === 'retry') this.retry(transaction);
   }
 
-  /** Unique over restarts: the name, which life of the process, and a number. */
+  /** Returns a transaction id that is unique across restarts. */
   protected newGid(): string {
     this.#sequence += 1;
     return transactionName(this.env.name, this.env.incarnation, this.#sequence);
   }
 
-  /** The transaction that committed this request, or is at it; null when there is none. */
+  /** Returns the transaction that has committed or is running this request, or null. */
   protected knownRequest(request: string): string | null {
     const gid = this.committed.get(request);
     if (gid !== undefined) return gid;
@@ -121,7 +122,8 @@ export class Coordinator extends Decisions {
       return;
     }
     if (status === 'pending') {
-      // Who asks again may hear yes later: no is no answer.
+      // The earlier attempt may still commit, so the client must not be told that the request
+      // aborted.
       transaction.askers.length = 0;
       this.decide(transaction, 'abort', 'an earlier attempt is in doubt');
       return;
@@ -141,12 +143,12 @@ export class Coordinator extends Decisions {
     else this.collect(transaction);
   }
 
-  /** Whoever comes after the decision has no part in the transaction any more. */
+  /** Work that completes after the decision is not part of the transaction. */
   protected workedLate(from: NodeId, gid: string): void {
     this.env.log(() => `${this.env.nameOf(from)} worked for ${gid} too late`);
   }
 
-  /** With a single branch its manager can decide alone. */
+  /** With a single branch, its resource manager can decide alone. */
   protected onePhaseSuits(transaction: Transaction): boolean {
     return this.config.onePhase && transaction.participants.length === 1;
   }
@@ -157,7 +159,10 @@ export class Coordinator extends Decisions {
     this.retry(transaction);
   }
 
-  /** Presumed commit must know after a crash whom it had asked to prepare (R* §3.2). */
+  /**
+   * Presumed commit must log the participants before it sends Prepare, to find them after a crash
+   * (R* §3.2).
+   */
   protected collect(transaction: Transaction): void {
     if (!this.collectFirst()) {
       this.askForVotes(transaction);
@@ -187,7 +192,8 @@ export class Coordinator extends Decisions {
 
   protected voted(from: NodeId, { gid, vote }: Vote): void {
     const transaction = this.transactions.get(gid);
-    // A vote that comes too late crosses the decision; if that was lost, the voter will ask. A stranger has no vote.
+    // Ignore late votes, whose senders will inquire if they miss the decision, and votes from
+    // non-participants.
     if (transaction?.state !== 'voting' || transaction.votes.has(from)) return;
     if (!transaction.participants.includes(from)) return;
     transaction.votes.set(from, vote);
@@ -199,7 +205,7 @@ export class Coordinator extends Decisions {
     else if (transaction.votes.size === this.#voters(transaction)) this.allVoted(transaction);
   }
 
-  /** How many can prepare: the first so many. */
+  /** Returns the number of participants that vote, which excludes a last resource. */
   #voters({ participants }: Transaction): number {
     return participants.length - (this.config.lastResource ? 1 : 0);
   }
@@ -209,7 +215,10 @@ export class Coordinator extends Decisions {
     else this.decide(transaction, 'commit', '');
   }
 
-  /** Its commit is the decision: who restarts in between must know whom to ask (last resource commit). */
+  /**
+   * Last resource commit: that resource's commit is the decision, so its identity is logged first
+   * for recovery.
+   */
   #letLastDecide(transaction: Transaction): void {
     const { gid, participants, request } = transaction;
     transaction.state = 'onePhase';
@@ -224,7 +233,7 @@ export class Coordinator extends Decisions {
     this.log.force(then);
   }
 
-  /** Silence is not consent. */
+  /** A missing vote counts as no. */
   protected votesOverdue(transaction: Transaction): void {
     this.decide(transaction, 'abort', 'votes are missing');
   }
@@ -249,7 +258,7 @@ export class Coordinator extends Decisions {
     this.adopt(from, gid);
   }
 
-  /** Recovery touches only branches that this coordinator began. */
+  /** The recovery scan touches only branches that this coordinator started. */
   protected isOwn(gid: string): boolean {
     return isNameFrom(this.env.name, gid);
   }
@@ -258,7 +267,7 @@ export class Coordinator extends Decisions {
     return !this.transactions.has(gid);
   }
 
-  /** A branch nobody works on any more ends as presumed. */
+  /** An orphaned branch gets the presumed outcome. */
   protected adopt(from: NodeId, gid: string): void {
     this.answerUnknown(from, gid);
   }

@@ -6,40 +6,43 @@ import { BranchSpans } from './branch-spans.ts';
 export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
-  'in-doubt-max': { unit: 'us', description: 'the longest time from a yes to its decision' },
-  'in-doubt-mean': { unit: 'us', description: 'average time from a yes to its decision' },
-  'lock-time-mean': { unit: 'us', description: 'how long a branch held its rows, on average' },
-  'lock-time-max': { unit: 'us', description: 'how long a branch held its rows at most' },
+  'in-doubt-max': { unit: 'us', description: 'longest time from a yes vote to the decision' },
+  'in-doubt-mean': { unit: 'us', description: 'mean time from a yes vote to the decision' },
+  'lock-time-mean': { unit: 'us', description: 'mean time for which a branch held its locks' },
+  'lock-time-max': { unit: 'us', description: 'longest time for which a branch held its locks' },
   'blocked-requests': {
     unit: 'count',
-    description: 'waits for a row of a branch that was in doubt',
+    description: 'lock waits that were blocked by an in-doubt branch',
   },
-  'blocked-max': { unit: 'us', description: 'the longest wait for a row of a branch in doubt' },
+  'blocked-max': {
+    unit: 'us',
+    description: 'longest lock wait that was blocked by an in-doubt branch',
+  },
   'heuristic-ends': {
     unit: 'count',
-    description: 'branches that a resource manager ended without being told',
+    description: 'branches that ended with a heuristic decision',
   },
   audits: AUDITS,
-  committed: { unit: 'count', description: 'transactions that were decided with commit' },
+  committed: { unit: 'count', description: 'committed transactions' },
 } as const;
 
-/** What a run cost: messages, how long promises bound, how long rows were locked, and who waited for them. */
+/** Measures the cost of a run: messages, in-doubt time, lock time and blocked requests. */
 export class CostMeter {
   readonly #sent = new Map<string, { count: number }>();
-  /** From a yes until its decision. */
+  /** Spans from a yes vote until the decision arrives. */
   readonly doubt = new BranchSpans();
-  /** From the first row a branch gets until it ends. */
+  /** Spans from a branch's first lock until it ends. */
   readonly locked = new BranchSpans();
-  /** Waits for a row that a branch in doubt holds: work that is blocked. */
+  /** Spans of waiting for a lock that an in-doubt branch holds. */
   readonly blocked = new BranchSpans();
-  /** Branches ended without being told. */
+  /** Number of heuristic decisions. */
   heuristics = 0;
-  /** Audits that were answered; one that does not add up violates isolation. */
+  /** Number of completed audits. An audit that does not balance violates isolation. */
   audits = 0;
-  /** Transactions decided with commit. */
+  /** Number of committed transactions. */
   committed = 0;
 
-  /** How many were sent, by type. */
+  /** Number of messages sent, by type. */
   get messages(): ReadonlyMap<string, number> {
     return new Map([...this.#sent].map(([type, { count }]) => [type, count]));
   }
@@ -50,7 +53,7 @@ export class CostMeter {
     else sent.count += 1;
   }
 
-  /** A row was asked for, and its holder is in doubt. */
+  /** Records the start of a wait for a row that an in-doubt branch holds. */
   waits(node: NodeId, row: string, owner: string, nowUs: number): void {
     this.blocked.begin(node, owner, row, nowUs);
   }
@@ -60,19 +63,19 @@ export class CostMeter {
     if (!owner.startsWith('reader ')) this.locked.begin(node, owner, null, nowUs);
   }
 
-  /** A branch gave back all it had, and its places in queues. */
+  /** Records that a branch has released its locks and left all lock queues. */
   released(node: NodeId, owner: string, nowUs: number): void {
     this.locked.end(node, owner, null, nowUs);
     this.blocked.end(node, owner, null, nowUs);
   }
 
-  /** The manager's process is gone: with it went who waited, and the rows of branches that were not prepared. */
+  /** Discards the spans that a crash ends: all waits, and the locks of unprepared branches. */
   crashed(node: NodeId, isPrepared: (owner: string) => boolean): void {
     this.blocked.forget(node, () => true);
     this.locked.forget(node, (owner) => !isPrepared(owner));
   }
 
-  /** `forces`: forced writes of all logs. */
+  /** `forces` is the total number of forced writes in all logs. */
   measure(forces: number, nowUs: number): MetricValues<typeof METRICS> {
     const doubt = this.doubt.measure(nowUs);
     const locked = this.locked.measure(nowUs);

@@ -8,16 +8,19 @@ import type { AcceptorRecord, CoordinatorRecord } from './records.ts';
 import { type Asker, isDecided, outcomeOf, Transaction } from './transaction.ts';
 import { type Outcome, XA } from './xa.ts';
 
-/** The second phase: the forced decision, its repetition until it is acknowledged, and what survives a crash. */
+/**
+ * The coordinator's second phase: it logs the decision, resends it until it is acknowledged, and
+ * recovers it after a crash.
+ */
 export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   protected readonly config: CommitConfig;
   protected readonly managers: readonly NodeId[];
   protected readonly observer: CommitObserver | null;
   readonly transactions = new Map<string, Transaction>();
-  /** Requests that were committed, with their transaction: a client that asks again is answered again. */
+  /** Maps each committed request to its transaction, so that a retry gets the same outcome. */
   protected readonly committed = new Map<string, string>();
 
-  /** What waits for the next force of a group of decisions. */
+  /** Callbacks that are waiting for the next group commit. */
   readonly #group: (() => void)[] = [];
 
   constructor(
@@ -60,7 +63,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     }
   }
 
-  /** The last resource has decided, or will when it is asked. */
+  /** Restores a transaction whose outcome must be requested from the last resource. */
   #undecidedLast(record: CoordinatorRecord & { readonly kind: 'lastResource' }): Transaction {
     const { gid, participants, request } = record;
     const transaction = new Transaction(gid, request, participants, this.config.decisionRetryUs);
@@ -70,12 +73,12 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     return transaction;
   }
 
-  /** Two-phase commit has no acceptors. */
+  /** Hook for Paxos Commit. Two-phase commit writes no acceptor records. */
   protected replayAcceptor({ gid, kind }: AcceptorRecord): void {
     this.env.log(() => `the log has ${gid} ${kind}`);
   }
 
-  /** A transaction of which only this is left: who takes part, and how it ends. */
+  /** Creates a decided transaction from just its participants and outcome. */
   protected known(gid: string, participants: readonly NodeId[], outcome: Outcome): Transaction {
     const transaction = new Transaction(gid, '', participants, this.config.decisionRetryUs);
     transaction.state = outcome;
@@ -90,7 +93,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     transaction.state = 'deciding';
     this.observer?.decided(this.env.id, gid, outcome, reason);
     const tell = whoMustLearn(transaction);
-    // Nobody has promised anything before the votes are asked for: nobody needs to confirm.
+    // No participant is prepared before Prepare is sent, so no acknowledgement is needed.
     transaction.unacked = asked && this.awaitsAcks(outcome) ? tell.slice() : [];
     const announce = (): void => {
       transaction.state = outcome;
@@ -104,7 +107,10 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     else announce();
   }
 
-  /** The decision is made when it is on disk, except where its absence says the same (the presumption). */
+  /**
+   * A decision takes effect once it is durable. An abort needs no record unless the protocol
+   * presumes nothing.
+   */
   protected logDecision(
     transaction: Transaction,
     outcome: Outcome,
@@ -121,7 +127,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     this.force(then);
   }
 
-  /** One force for all decisions of a while, if so configured. */
+  /** Forces the log, batching decisions if `groupCommit` is set. */
   protected force(then: () => void): void {
     const { groupCommitUs } = this.config;
     if (groupCommitUs === 0) {
@@ -140,7 +146,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     });
   }
 
-  /** Nobody confirms what everybody would presume. */
+  /** Presumed abort/commit: the presumed outcome needs no acknowledgement. */
   protected awaitsAcks(outcome: Outcome): boolean {
     return this.config.presume !== outcome;
   }
@@ -172,7 +178,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     this.#finish(transaction);
   }
 
-  /** Forgets the transaction, whoever has not answered. */
+  /** Forgets the transaction without waiting for the remaining acknowledgements. */
   protected giveUp(transaction: Transaction): void {
     this.#finish(transaction);
   }
@@ -186,12 +192,14 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     if (this.leavesTrace(transaction, outcome)) this.log.append({ kind: 'end', gid });
   }
 
-  /** Whether the log says something about the transaction that an end record must take back. */
+  /** Returns true if the log has a record for the transaction that an end record must close. */
   protected leavesTrace({ asked, logged }: Transaction, outcome: Outcome): boolean {
     return logged ? this.awaitsAcks(outcome) : asked && this.config.presume === 'commit';
   }
 
-  /** Only when everyone who may ask again has confirmed. */
+  /**
+   * A transaction may be forgotten only when every participant that could inquire has acknowledged.
+   */
   protected mayForget(transaction: Transaction): boolean {
     return transaction.unacked.length === 0;
   }
@@ -202,7 +210,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
       this.#heuristic(from, gid, code, transaction);
     if (transaction === undefined || !removeItem(transaction.unacked, from)) return;
     if (transaction.state === 'onePhase' && transaction.participants.length > 1) {
-      // What the last resource did is what all do.
+      // The last resource's outcome decides the whole transaction.
       transaction.votes.set(from, outcome === 'commit' ? 'readOnly' : 'no');
       this.env.cancelTimer(transaction.retryTimer);
       transaction.retryUs = this.config.decisionRetryUs;
@@ -220,7 +228,10 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     if (isDecided(transaction) && this.mayForget(transaction)) this.#finish(transaction);
   }
 
-  /** A manager ended its branch alone: a person must know; then the manager may forget. */
+  /**
+   * Alerts an operator if a heuristic outcome differs from the decision, and lets the resource
+   * manager forget the branch.
+   */
   #heuristic(from: NodeId, gid: string, code: number, transaction: Transaction | undefined): void {
     const outcome = transaction === undefined ? this.config.presume : outcomeOf(transaction);
     const mixed = (code === XA.HEURCOM) !== (outcome === 'commit');
@@ -229,7 +240,10 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     this.transmit(from, { type: 'Forget', gid });
   }
 
-  /** Tells a participant in doubt. Undecided: silence. No record: the presumption. */
+  /**
+   * Replies to an inquiry with the decision, or with the presumed outcome if there is no record. An
+   * undecided transaction gets no reply.
+   */
   protected answerInquiry(to: NodeId, gid: string): void {
     const transaction = this.transactions.get(gid);
     if (transaction === undefined) this.answerUnknown(to, gid);
@@ -268,14 +282,17 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     this.emit(to, message);
   }
 
-  /** Sends what other protocols of the family add, too. */
+  /** Sends any message, including those that three-phase commit and Paxos Commit add. */
   protected emit(to: NodeId, message: Message): void {
     this.observer?.sending(this.env.id, to, message);
     this.env.send(to, message);
   }
 }
 
-/** Who has voted no or read-only is done with the transaction. */
+/**
+ * Returns the participants that need the decision. Those that voted no or read-only are already
+ * done.
+ */
 function whoMustLearn({ participants, votes }: Transaction): readonly NodeId[] {
   const nodes: NodeId[] = [];
   for (let at = 0; at < participants.length; at += 1) {

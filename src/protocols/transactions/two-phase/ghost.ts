@@ -3,18 +3,20 @@ import type { Vote } from './messages.ts';
 import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
-/** What a monitor remembers of one manager in one transaction. */
+/** Ghost state of one resource manager in one transaction. */
 export class Part {
   readonly node: NodeId;
-  /** Its first vote. */
+  /** The resource manager's first vote. */
   vote: Vote['vote'] | null = null;
-  /** Which outcomes it was told of. */
+  /** Records which decisions were sent to the resource manager. */
   toldCommit = false;
   toldAbort = false;
-  /** How it ended its branch, and whether it had voted yes by then. */
+  /** Outcome of the branch. `promised` is true if it had voted yes before it ended. */
   end: Outcome | null = null;
   promised = false;
-  /** How it ended its branch without being told, and whether it has said so. */
+  /**
+   * Heuristic outcome of the branch, if any. `reported` is true once the coordinator was informed.
+   */
   alone: Outcome | null = null;
   reported = false;
 
@@ -23,15 +25,18 @@ export class Part {
   }
 }
 
-/** What a monitor remembers of a transaction, whatever the nodes forget. */
+/** Ghost state of a transaction, which the monitor keeps even after the nodes forget it. */
 export class Ghost {
   readonly gid: string;
   readonly request: string;
   readonly work: readonly BranchWork[];
   decision: Outcome | null = null;
-  /** Its coordinator has crashed before it decided. */
+  /** True if the coordinator crashed before it decided. */
   orphaned = false;
-  /** Who has voted, has ended, has ended alone: each in the order in which they did, which is the order of a violation's words. */
+  /**
+   * Branches that have voted, ended, and ended heuristically. Each list is in event order, which
+   * violation messages follow.
+   */
   readonly voters: Part[] = [];
   readonly enders: Part[] = [];
   readonly loners: Part[] = [];
@@ -44,7 +49,7 @@ export class Ghost {
     for (let at = 0; at < work.length; at += 1) this.#parts.push(new Part(work[at]!.node));
   }
 
-  /** Also of a node that was given no work. */
+  /** Returns a node's branch, creating one if the node was given no work. */
   partOf(node: NodeId): Part {
     const parts = this.#parts;
     for (let at = 0; at < parts.length; at += 1) if (parts[at]!.node === node) return parts[at]!;

@@ -1,3 +1,9 @@
+// Overview: Two-phase commit (2PC) over XA resource managers, with presumed abort and presumed
+// commit (Gray 1978; R*: Mohan, Lindsay & Obermarck 1986). coordinator.ts and decisions.ts are the
+// transaction manager; participant.ts, branches.ts and resource-manager.ts are the resource
+// manager. monitor.ts checks the atomic commitment properties against ghost state. Three-phase
+// commit and Paxos Commit extend these classes.
+
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, ProtocolSearch } from '../../kit/protocol.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
@@ -11,12 +17,13 @@ import { CORRECT, createServer } from './node.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
-/** Three-phase commit and Paxos Commit extend the monitor, and share this group. */
+/**
+ * State-search settings, shared with three-phase commit and Paxos Commit, which extend the monitor.
+ */
 export const search: ProtocolSearch = {
   monitorState: { ignored: ['metrics', 'config', '#config'] },
 };
 
-/** Two-phase commit with presumptions over XA resource managers (Gray 1978; R*: Mohan, Lindsay & Obermarck 1986). */
 export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = defineProtocol({
   name: 'commit',
   config: { options: configTable, resolve: resolveConfig },
@@ -43,7 +50,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
   search,
 });
 
-/** What three-phase commit and Paxos Commit, the neighbours, stand on. */
+/** Exports that three-phase commit and Paxos Commit build on. */
 export { CommitClient } from './client.ts';
 export {
   configTable,

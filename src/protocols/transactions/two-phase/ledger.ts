@@ -11,32 +11,32 @@ const KINDS: readonly Kind[] = ['money', 'goods'];
 
 type Sums = Record<Kind, number>;
 
-/** What a branch of a committed transaction is still to apply. */
+/** Amounts that a branch of a committed transaction has yet to apply. */
 interface Debt extends Readonly<Sums> {
   readonly gid: string;
 }
 
-/** One manager, since it last recovered. */
+/** State of one resource manager since its last recovery. */
 interface Books {
   readonly node: NodeId;
-  /** The manager's own. */
+  /** Live reference to the resource manager's amounts. */
   readonly amounts: ReadonlyMap<string, number>;
   readonly branches: ReadonlyMap<string, Branch>;
-  /** What its rows held more than at the beginning, when its last branch ended. */
+  /** Difference between its current and initial totals when its last branch ended. */
   readonly drift: Sums;
-  /** Of branches that are prepared and not applied. */
+  /** Pending amounts of committed branches that are prepared but not applied. */
   readonly debts: Debt[];
 }
 
 /**
- * Conservation at every instant: the managers' real amounts, plus what prepared branches of committed transactions are
- * still to apply, add up to what there was at the beginning.
+ * Checks conservation after every change: the resource managers' actual amounts, plus what prepared
+ * branches of committed transactions have yet to apply, must equal the initial totals.
  */
 export class Ledger {
   readonly #config: CommitConfig;
   readonly #judge: Judge;
   readonly #books: Books[] = [];
-  /** Committed transactions: what each manager must change. */
+  /** The work of each committed transaction. */
   readonly #committed = new Map<string, readonly BranchWork[]>();
   readonly #audits: AuditWatch;
 
@@ -94,7 +94,10 @@ export class Ledger {
     books.debts.push(debt);
   }
 
-  /** `changed`: the only manager whose amounts are others than at the last check. `ended`: its branch; null: it recovered. */
+  /**
+   * `changed` is the only resource manager whose amounts changed. `ended` is its ended branch, or
+   * null after a recovery.
+   */
   #check(changed: Books, ended: string | null): void {
     this.#count(changed, ended);
     let money = 0;
@@ -112,16 +115,19 @@ export class Ledger {
     if (goods !== 0) this.#notConserved('goods', goods, this.#when(changed.node, ended));
   }
 
-  /** Takes the drift anew from the manager's real amounts. */
+  /** Recomputes the drift from the resource manager's actual amounts. */
   #count({ node, amounts, drift }: Books, ended: string | null): void {
     drift.money = 0;
     drift.goods = 0;
     amounts.forEach((amount, account) => {
       add(drift, account, amount - this.#initial(account));
       if (amount < 0)
-        this.#judge.violated('conservation', [node], fact`${account} is overdrawn: ${amount}.`, [
-          this.#when(node, ended),
-        ]);
+        this.#judge.violated(
+          'conservation',
+          [node],
+          fact`${account} is overdrawn: its balance is ${amount}.`,
+          [this.#when(node, ended)],
+        );
     });
   }
 
@@ -129,8 +135,8 @@ export class Ledger {
     this.#judge.violated(
       'conservation',
       this.#books.map(({ node }) => node),
-      fact`${Math.abs(surplus)} of ${kind} ${surplus > 0 ? 'came from nowhere' : 'are gone'}.`,
-      [fact`Noticed when ${when}.`],
+      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'}.`,
+      [fact`Detected when ${when}.`],
     );
   }
 
@@ -139,7 +145,7 @@ export class Ledger {
     return ended === null ? `${name} recovered` : `${name} ended its branch of ${ended}`;
   }
 
-  /** An audit of every account of a kind that was ever touched adds up. */
+  /** Checks that an audit balances if it covers every changed account of a kind. */
   audited(node: NodeId, amounts: Readonly<Record<string, number>>): void {
     const surplus = this.#audits.audited(amounts);
     if (surplus === null) return;
@@ -148,8 +154,8 @@ export class Ledger {
         this.#judge.violated(
           'isolation',
           [node],
-          fact`an audit of ${Object.keys(amounts).join(', ')} found ${Math.abs(surplus[kind])} of ${kind} ${surplus[kind] > 0 ? 'too much' : 'too little'}.`,
-          [fact`It saw one side of a transfer and not the other.`],
+          fact`An audit of ${Object.keys(amounts).join(', ')} found ${Math.abs(surplus[kind])} units of ${kind} ${surplus[kind] > 0 ? 'too many' : 'too few'}.`,
+          [fact`It saw only one side of a transfer.`],
         );
   }
 

@@ -9,10 +9,13 @@ interface Prepared {
   readonly rows: readonly string[];
 }
 
-/** The rule about locks: the rows of a prepared branch stay its own until its decision, restarts included. */
+/** Checks that a prepared branch holds its row locks until the decision, even across restarts. */
 export class LockRules {
   readonly #judge: Judge;
-  /** Prepared branches by manager: few, for each keeps rows from all others. */
+  /**
+   * Prepared branches of each resource manager. The lists are short, because each branch locks
+   * rows.
+   */
   readonly prepared = new Map<NodeId, Prepared[]>();
 
   constructor(judge: Judge) {
@@ -47,13 +50,13 @@ export class LockRules {
     if (at >= 0) branches.splice(at, 1);
   }
 
-  /** Whether this branch is prepared and waits for its decision. */
+  /** Returns true if this branch is prepared and waiting for its decision. */
   isPrepared(node: NodeId, gid: string): boolean {
     const branches = this.prepared.get(node);
     return branches !== undefined && placeOf(branches, gid) >= 0;
   }
 
-  /** The manager restarted: prepared branches must have their rows again. */
+  /** Checks that a restarted resource manager has restored the locks of its prepared branches. */
   recovered(node: NodeId, manager: ResourceManager): void {
     for (const { gid, rows } of this.#of(node))
       for (const row of rows)
@@ -61,11 +64,11 @@ export class LockRules {
           this.#judge.violated(
             'locks-kept',
             [node],
-            fact`${this.#judge.name(node)} restarted with ${gid} prepared and its row ${row} unlocked.`,
+            fact`${this.#judge.name(node)} restarted without restoring the lock on row ${row} for the prepared branch ${gid}.`,
           );
   }
 
-  /** Somebody got a row. */
+  /** Checks that a newly granted row is not locked by another prepared branch. */
   granted(node: NodeId, row: string, owner: string): void {
     const branches = this.#of(node);
     for (let at = 0; at < branches.length; at += 1) {
@@ -74,13 +77,13 @@ export class LockRules {
         this.#judge.violated(
           'locks-kept',
           [node],
-          fact`${owner} got row ${row} of ${this.#judge.name(node)}, which prepared ${gid} must keep.`,
+          fact`${owner} acquired the lock on row ${row} at ${this.#judge.name(node)} while the prepared branch ${gid} still needed it.`,
         );
     }
   }
 }
 
-/** -1: it is not among them. */
+/** Returns the index of the branch, or -1. */
 function placeOf(branches: readonly Prepared[], gid: string): number {
   let at = branches.length - 1;
   while (at >= 0 && branches[at]!.gid !== gid) at -= 1;

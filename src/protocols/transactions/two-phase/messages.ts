@@ -2,7 +2,10 @@ import type { Message, NodeId } from '../../../sim/engine/env.ts';
 import type { Change } from '../common/bank.ts';
 import type { Outcome, XaCode } from './xa.ts';
 
-/** A client's transaction; `request` stays the same when the client asks again. */
+/**
+ * A client's request to run a transaction. `request` is an idempotency key that stays the same
+ * across retries.
+ */
 export interface Begin extends Message {
   readonly type: 'Begin';
   readonly request: string;
@@ -14,12 +17,12 @@ export interface BeginReply extends Message {
   readonly type: 'BeginReply';
   readonly gid: string;
   readonly outcome: Outcome;
-  /** Why it was aborted; empty for a commit. */
+  /** Reason for the abort, or empty for a commit. */
   readonly reason: string;
-  /** What was read, by account; empty when the answer is given again. */
+  /** The amounts that were read, by account. It is empty in the response to a duplicate request. */
   readonly amounts: Readonly<Record<string, number>>;
 }
-/** A single row, straight from its owner; waits for the row's lock. */
+/** Reads a single row directly from its owner, waiting for the row's lock. */
 export interface Read extends Message {
   readonly type: 'Read';
   readonly account: string;
@@ -40,14 +43,17 @@ export interface Work extends Branchly {
 }
 export interface WorkReply extends Branchly {
   readonly type: 'WorkReply';
-  /** `done`: this request was committed here before. `pending`: an earlier branch of it is in doubt here. */
+  /**
+   * `done` means that the request was already committed here. `pending` means that an earlier
+   * attempt is in doubt here.
+   */
   readonly status: 'ok' | 'failed' | 'done' | 'pending';
   readonly code: XaCode;
   readonly amounts: Readonly<Record<string, number>>;
 }
 export interface Prepare extends Branchly {
   readonly type: 'Prepare';
-  /** Everyone who takes part, for cooperative termination. */
+  /** All participants, for cooperative termination. */
   readonly peers: readonly NodeId[];
 }
 export interface Vote extends Branchly {
@@ -60,18 +66,21 @@ export interface OnePhase extends Branchly {
 export interface Decision extends Branchly {
   readonly type: 'Decision';
   readonly outcome: Outcome;
-  /** The sender waits for an acknowledgement; the outcome is forced before it. */
+  /** True if the receiver must force the outcome to disk and acknowledge it. */
   readonly ack: boolean;
-  /** The sender had no record of the transaction and presumed. */
+  /** True if the sender has no record of the transaction and sends the presumed outcome. */
   readonly presumed: boolean;
 }
 export interface Ack extends Branchly {
   readonly type: 'Ack';
   readonly outcome: Outcome;
-  /** `XA_OK`, or how the branch had been ended without being told. */
+  /** `XA_OK`, or the code of a heuristic outcome. */
   readonly code: XaCode;
 }
-/** Asked of the coordinator, and with cooperative termination of peers. */
+/**
+ * Request for the decision, sent to the coordinator and, with cooperative termination, to the
+ * peers.
+ */
 export interface Inquiry extends Branchly {
   readonly type: 'Inquiry';
 }
@@ -103,9 +112,9 @@ export type CommitMessage =
   | Recover
   | RecoverReply;
 
-/** What a coordinator is sent. */
+/** Messages that a coordinator receives. */
 export type ToCoordinator = Begin | WorkReply | Vote | Ack | Inquiry | RecoverReply;
-/** What a manager is sent. */
+/** Messages that a resource manager receives. */
 export type ToParticipant =
   Read | Work | Prepare | OnePhase | Decision | Inquiry | Forget | Recover;
 
@@ -128,14 +137,14 @@ export const messageTypes: readonly CommitMessage['type'][] = [
 ];
 
 /**
- * A transaction's name (X/Open XA §4.2: unique everywhere and for ever): its coordinator, which life of the process, and a
- * number.
+ * Builds a globally unique transaction id (X/Open XA §4.2) from the coordinator, its incarnation
+ * and a counter.
  */
 export function transactionName(coordinator: string, incarnation: number, number: number): string {
   return `${coordinator}.${incarnation}.${number}`;
 }
 
-/** Whether `coordinator` gave the name. */
+/** Returns true if `coordinator` created this transaction id. */
 export function isNameFrom(coordinator: string, gid: string): boolean {
   return gid.startsWith(`${coordinator}.`);
 }

@@ -34,8 +34,8 @@ import { type Outcome, XA } from './xa.ts';
 export type CommitLog = ShadowLog<CoordinatorRecord> | ShadowLog<ParticipantRecord>;
 
 /**
- * Judges the invariants at every event, from what the nodes say and do. O(1) or O(managers) each. What another protocol
- * of the family sees differently is a protected method.
+ * Checks the invariants after every event, using the nodes' messages and disk logs. Each check is
+ * O(1) or O(resource managers). Three-phase commit and Paxos Commit override the protected methods.
  */
 export class CommitMonitor implements CommitObserver {
   readonly metrics = new CostMeter();
@@ -47,7 +47,7 @@ export class CommitMonitor implements CommitObserver {
   readonly #coordinators: readonly NodeId[];
   readonly #nameOf: (id: NodeId) => string;
   readonly #nowUs: () => number;
-  /** Decisions that are still being repeated, by coordinator. */
+  /** Decisions that each coordinator is still resending. */
   readonly #unended = new Map<NodeId, string[]>();
   readonly #ledger: Ledger;
   readonly #locks: LockRules;
@@ -93,7 +93,7 @@ export class CommitMonitor implements CommitObserver {
     return log;
   }
 
-  /** A decision that must be acknowledged is repeated until it has an end record. */
+  /** A decision that needs acknowledgements is resent until it has an end record. */
   #noteUnended(node: NodeId, { kind, gid }: CoordinatorRecord): void {
     let unended = this.#unended.get(node);
     if (unended === undefined) {
@@ -105,18 +105,20 @@ export class CommitMonitor implements CommitObserver {
       addUnique(unended, gid);
   }
 
-  /** Who began the transaction: its name says it. */
+  /** Returns the coordinator that started the transaction, which is encoded in its id. */
   #coordinatorOf(gid: string): NodeId {
     const [first] = this.#coordinators as [NodeId];
     return this.#coordinators.find((node) => isNameFrom(this.#nameOf(node), gid)) ?? first;
   }
 
-  /** The commit record on disk is the decision. */
+  /** A durable commit record is the decision. */
   protected coordinatorRecordDurable(_node: NodeId, { kind, gid }: CoordinatorRecord): void {
     if (kind === 'commit') this.decision(gid, 'commit');
   }
 
-  /** What it had not decided, nobody will decide any more but by presumption. */
+  /**
+   * After a restart, the coordinator's undecided transactions can only get the presumed outcome.
+   */
   protected coordinatorRecovered(node: NodeId): void {
     for (const ghost of this.ghosts.values())
       ghost.orphaned ||= ghost.decision === null && this.#coordinatorOf(ghost.gid) === node;
@@ -143,7 +145,7 @@ export class CommitMonitor implements CommitObserver {
     return log;
   }
 
-  /** That commit is the decision, and the vote. */
+  /** A one-phase commit is both the vote and the decision. */
   #committedInOnePhase(node: NodeId, gid: string): void {
     const ghost = this.ghosts.get(gid);
     ghost?.setVote(ghost.partOf(node), 'readOnly');
@@ -156,8 +158,10 @@ export class CommitMonitor implements CommitObserver {
       this.judge.violated(
         'unique-names',
         [this.#coordinatorOf(gid)],
-        fact`a second transaction is called ${gid}.`,
-        [fact`Messages, records and prepared branches of the first may still be about.`],
+        fact`The transaction id ${gid} was used twice.`,
+        [
+          fact`Messages, log records and prepared branches of the first transaction may still exist.`,
+        ],
       );
     this.ghosts.set(gid, new Ghost(gid, request, work));
   }
@@ -170,7 +174,7 @@ export class CommitMonitor implements CommitObserver {
       return;
     }
     this.outcomes.commitNeedsVotes(node, ghost);
-    // With nothing to write there is nothing to log.
+    // A read-only transaction writes no commit record, so it is decided here.
     if (!ghost.hasVote('yes')) this.decision(gid, 'commit');
   }
 
@@ -197,12 +201,12 @@ export class CommitMonitor implements CommitObserver {
     this.outcomes.ended(ghost, part, outcome);
   }
 
-  /** Who has voted yes may not decide. */
+  /** A participant that voted yes must not decide on its own. */
   protected endedUntold({ gid }: Ghost, node: NodeId, outcome: Outcome): void {
     this.judge.violated(
       'promise-kept',
       [node],
-      fact`${this.judge.name(node)} voted yes to ${gid} and ended it with ${outcome}, which nobody had told it.`,
+      fact`${this.judge.name(node)} voted yes on ${gid} and then ended it with ${outcome} without receiving that decision.`,
     );
   }
 
@@ -211,7 +215,7 @@ export class CommitMonitor implements CommitObserver {
     this.#ledger.applied(node, gid);
   }
 
-  /** A process ended; its disk did not. */
+  /** Called when a process crashes. Its disk survives. */
   crashed(node: NodeId): void {
     this.metrics.crashed(node, (gid) => this.#locks.isPrepared(node, gid));
   }
@@ -250,7 +254,10 @@ export class CommitMonitor implements CommitObserver {
     if (ghost !== undefined) this.talk.asksInTime(from, to, ghost);
   }
 
-  /** The last resource decides for all: whoever restarts must know that it was asked. */
+  /**
+   * The last resource decides the transaction, so the coordinator must log that before it sends
+   * OnePhase.
+   */
   #asksLast(from: NodeId, { type, gid }: OnePhase): void {
     if (this.config.lastResource) this.talk.mustBeDurable(from, type, gid, ['lastResource']);
   }
@@ -270,7 +277,8 @@ export class CommitMonitor implements CommitObserver {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
     const part = ghost.partOf(from);
-    // Work that came again after the branch had been given up: only now there is a promise.
+    // Duplicate work reopened a branch that had been rolled back before it prepared, so forget that
+    // earlier end.
     if (vote === 'yes' && part.end !== null && !part.promised) {
       part.end = null;
       removeItem(ghost.enders, part);
@@ -294,7 +302,10 @@ export class CommitMonitor implements CommitObserver {
     return !this.#coordinators.includes(node);
   }
 
-  /** A coordinator tells what its own disk says, except what everybody presumes. */
+  /**
+   * A coordinator's decision must be durable before it is sent, unless it is an abort that needs no
+   * record.
+   */
   protected decisionBacked(from: NodeId, { type, gid, outcome, ack }: Decision): void {
     if (outcome === 'commit' || (ack && this.config.presume === 'nothing'))
       this.talk.mustBeDurable(from, type, gid, [outcome]);
@@ -305,7 +316,8 @@ export class CommitMonitor implements CommitObserver {
     if (ghost === undefined) return;
     if (ghost.decision === null && ghost.orphaned && outcome === 'abort')
       this.decision(gid, 'abort');
-    // A late copy of a question that is settled gets a wrong answer and cannot act on it.
+    // A delayed inquiry may get a wrong presumed outcome, which is harmless unless the sender is
+    // still prepared.
     else this.talk.presumes(from, to, ghost, outcome, this.#locks.isPrepared(to, gid));
   }
 
@@ -318,13 +330,16 @@ export class CommitMonitor implements CommitObserver {
       this.judge.violated(
         'heuristics-reported',
         [from],
-        fact`${this.judge.name(from)} acknowledges the decision on ${gid}, which it had already ended on its own.`,
+        fact`${this.judge.name(from)} acknowledged the decision on ${gid} without reporting its heuristic outcome.`,
       );
     else if (code === XA.OK)
       this.talk.mustBeDurable(from, type, gid, [outcome, 'onePhase', 'forget']);
   }
 
-  /** Prepared branches that wait for their decision, and decisions that are still being repeated. */
+  /**
+   * Returns violations for branches that are still in doubt and decisions that are still being
+   * resent.
+   */
   unfinished(): readonly InvariantViolation[] {
     const lasting: InvariantViolation[] = [];
     this.#locks.prepared.forEach((branches, node) => {
@@ -334,7 +349,7 @@ export class CommitMonitor implements CommitObserver {
     });
     this.#unended.forEach((gids, node) => {
       if (gids.length > 0)
-        lasting.push(this.#lasting(node, `still repeats its decision of ${gids.join(', ')}`));
+        lasting.push(this.#lasting(node, `is still resending its decision on ${gids.join(', ')}`));
     });
     return lasting;
   }
@@ -344,11 +359,11 @@ export class CommitMonitor implements CommitObserver {
     return broken('termination', [node], sentence);
   }
 
-  /** Without an audit nobody sees several accounts at once. */
+  /** Isolation is checked only by audits, so it is reported as not checked if none ran. */
   unasked(): readonly NotJudged[] {
     return this.metrics.audits > 0
       ? []
-      : [{ property: 'isolation', reason: 'no audit has read several accounts' }];
+      : [{ property: 'isolation', reason: 'no audit read several accounts' }];
   }
 
   measure(): MetricValues {
@@ -357,7 +372,7 @@ export class CommitMonitor implements CommitObserver {
   }
 }
 
-/** By its transaction; of an acceptor also by the ballot. */
+/** Identifies a record by kind and transaction, and an acceptor's record also by ballot. */
 function nameOfRecord(record: CoordinatorRecord): RecordName {
   const { kind, gid } = record;
   return [kind, 'ballot' in record ? subjectOf(gid, record.ballot) : gid];

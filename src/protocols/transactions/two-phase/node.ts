@@ -17,7 +17,10 @@ export const CORRECT: CommitClasses = {
   client: CommitClient,
 };
 
-/** The first servers of the topology coordinate, by default one; the others manage accounts. */
+/**
+ * The first `coordinators` servers of the topology are coordinators, and the others are resource
+ * managers.
+ */
 export function createServer(
   { env, config, servers, monitor }: ServerContext<CommitConfig, CommitMonitor>,
   classes: CommitClasses,

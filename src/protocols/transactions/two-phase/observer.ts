@@ -5,22 +5,25 @@ import type { ResourceManager } from './resource-manager.ts';
 import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
-/** What the nodes tell a monitor, at the moment it happens. */
+/** Callbacks that the nodes invoke synchronously, so that the monitor can check the invariants. */
 export interface CommitObserver {
   coordinatorLog(node: NodeId): LogObserver<CoordinatorRecord>;
   participantLog(node: NodeId): LogObserver<ParticipantRecord>;
   sending(from: NodeId, to: NodeId, message: Message): void;
-  /** A transaction begins, with what each manager shall do. */
+  /** Called when a transaction begins, with the work of each resource manager. */
   began(gid: string, request: string, work: readonly BranchWork[]): void;
-  /** The coordinator has made up its mind; nothing is durable yet. `orphan`: recovery gave a branch up. */
+  /** Called when the coordinator has chosen an outcome, before it is durable. */
   decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void;
-  /** A branch ended at a manager, changes applied or dropped. */
+  /** Called when a resource manager is about to commit or roll back a branch. */
   resolved(node: NodeId, gid: string, outcome: Outcome, heuristic: boolean): void;
-  /** A branch is over and its rows go on to the next: the state is what {@link resolved} said. */
+  /**
+   * Called when the outcome from {@link resolved} has been applied, just before the locks are
+   * released.
+   */
   applied(node: NodeId, gid: string): void;
-  /** A manager has rebuilt its state from its log. */
+  /** Called when a resource manager has rebuilt its state from its log. */
   recovered(node: NodeId, manager: ResourceManager): void;
-  /** A branch or reader wants a row that `holder` has, or nobody. */
+  /** Called when a branch or read requests a row lock. `holder` is null if the row is free. */
   asked(node: NodeId, row: string, owner: string, holder: string | null): void;
   locked(node: NodeId, row: string, owner: string): void;
 }

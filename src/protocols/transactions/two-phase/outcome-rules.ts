@@ -6,7 +6,10 @@ import type { Ledger } from './ledger.ts';
 import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
-/** The rules about outcomes: agreement, validity, stability, heuristic damage, one commit a request. */
+/**
+ * Checks the invariants on outcomes: agreement, validity, stability, heuristic damage and one
+ * commit per request.
+ */
 export class OutcomeRules {
   readonly #coordinatorOf: (gid: string) => NodeId;
   readonly #judge: Judge;
@@ -19,7 +22,7 @@ export class OutcomeRules {
     this.#ledger = ledger;
   }
 
-  /** A commit needs the yes of everyone. */
+  /** Checks that every participant has voted yes or read-only. */
   commitNeedsVotes(node: NodeId, ghost: Ghost): void {
     const { gid, work, voters } = ghost;
     const missing: NodeId[] = [];
@@ -31,12 +34,12 @@ export class OutcomeRules {
       this.#judge.violated(
         'commit-validity',
         [node, ...missing],
-        fact`${gid} is to be committed without the yes of ${missing.map((id) => this.#judge.name(id)).join(', ')}.`,
+        fact`${gid} is being committed without a yes vote from ${missing.map((id) => this.#judge.name(id)).join(', ')}.`,
         voters.map((part) => `${this.#judge.name(part.node)} voted ${part.vote!}.`),
       );
   }
 
-  /** The decision is made, and cannot be undone by any crash. */
+  /** Records a final decision, which no crash can undo. */
   decided(ghost: Ghost, outcome: Outcome): void {
     const { gid, decision, enders, loners } = ghost;
     if (decision === outcome) return;
@@ -44,7 +47,7 @@ export class OutcomeRules {
       this.#judge.violated(
         'stability',
         [this.#coordinatorOf(gid)],
-        fact`${gid} was decided ${decision} and is now decided ${outcome}.`,
+        fact`${gid} was decided as ${decision} and then as ${outcome}.`,
       );
       return;
     }
@@ -57,9 +60,9 @@ export class OutcomeRules {
   }
 
   #once({ gid, request: attempt, work }: Ghost): void {
-    // To look twice has no effect.
+    // Repeating a read-only transaction is harmless.
     if (work.every(onlyReads)) return;
-    // What follows a # tells attempts apart; it is one request all the same.
+    // A suffix after `#` only distinguishes attempts of the same request.
     const end = attempt.indexOf('#');
     const request = end < 0 ? attempt : attempt.slice(0, end);
     const other = this.#byRequest.get(request);
@@ -67,14 +70,15 @@ export class OutcomeRules {
       this.#judge.violated(
         'once-per-request',
         [this.#coordinatorOf(gid)],
-        fact`request ${request} was committed twice, as ${other} and as ${gid}.`,
+        fact`Request ${request} was committed twice, as ${other} and as ${gid}.`,
       );
     this.#byRequest.set(request, gid);
   }
 
-  /** A manager ended its branch. */
+  /** Checks a branch's outcome against the other branches and the decision. */
   ended(ghost: Ghost, part: Part, outcome: Outcome): void {
-    // It had left; what a restart let a copy of the work open again has no part in the outcome.
+    // The branch voted read-only. If duplicate work reopened it after a restart, its end does not
+    // affect the outcome.
     if (part.vote === 'readOnly') return;
     const { enders } = ghost;
     for (let at = 0; at < enders.length; at += 1) {
@@ -83,7 +87,7 @@ export class OutcomeRules {
         this.#judge.violated(
           'agreement',
           [part.node, other.node],
-          fact`${ghost.gid} ended with ${outcome} at ${this.#judge.name(part.node)} and with ${other.end} at ${this.#judge.name(other.node)}.`,
+          fact`${ghost.gid} ended with ${outcome} at ${this.#judge.name(part.node)} but with ${other.end} at ${this.#judge.name(other.node)}.`,
         );
     }
     if (part.end === null) enders.push(part);
@@ -92,7 +96,7 @@ export class OutcomeRules {
     this.#compare(ghost, part);
   }
 
-  /** A manager ended its branch without being told. */
+  /** Records a heuristic outcome and checks it against the decision. */
   endedAlone(ghost: Ghost, part: Part, outcome: Outcome): void {
     if (part.alone === null) ghost.loners.push(part);
     part.alone = outcome;
@@ -104,7 +108,7 @@ export class OutcomeRules {
       this.#judge.violated(
         'agreement',
         [this.#coordinatorOf(gid), node],
-        fact`${gid} was decided ${decision}, and ${this.#judge.name(node)} ended it with ${end}.`,
+        fact`${gid} was decided as ${decision}, but ${this.#judge.name(node)} ended it with ${end}.`,
       );
   }
 
@@ -113,7 +117,7 @@ export class OutcomeRules {
       this.#judge.violated(
         'no-heuristic-damage',
         [node],
-        fact`${gid} was decided ${decision}, and ${this.#judge.name(node)} had ended it alone with ${alone}.`,
+        fact`${gid} was decided as ${decision}, but ${this.#judge.name(node)} had made a heuristic decision to ${alone}.`,
       );
   }
 }

@@ -13,8 +13,9 @@ import type { Branch } from './resource-manager.ts';
 import { type Outcome, XA, type XaCode } from './xa.ts';
 
 /**
- * A resource manager as a server: the forced vote, doubt and its end, heuristics. Whatever it promises is on disk first.
- * Each rule is a method of its own.
+ * A resource manager server. It votes, resolves in-doubt branches and makes heuristic decisions,
+ * and it persists its state before each response. Each rule is a separate method so that a planted
+ * bug can override it.
  */
 export class Participant extends Branches {
   readonly #coordinators: readonly NodeId[];
@@ -80,7 +81,7 @@ export class Participant extends Branches {
       return;
     }
     const branch = this.manager.branches.get(gid);
-    // Prepared, not durable yet: the vote is under way.
+    // The prepare record is still being synced, and the vote will follow.
     if (branch?.state === 'prepared') return;
     const code = this.manager.prepare(gid, this.config.readOnlyVote);
     if (code === XA.RDONLY) this.leave(from, gid);
@@ -92,18 +93,18 @@ export class Participant extends Branches {
     }
   }
 
-  /** Who has only read has no part in the outcome. */
+  /** A read-only participant takes no part in the second phase. */
   protected leave(coordinator: NodeId, gid: string): void {
     this.left.add(gid);
     this.vote(coordinator, gid, 'readOnly');
   }
 
-  /** The vote goes to who asked for it. */
+  /** Sends the vote to the coordinator that requested it. */
   protected vote(to: NodeId, gid: string, vote: Vote['vote']): void {
     this.transmit(to, { type: 'Vote', gid, vote });
   }
 
-  /** A branch that was rolled back cannot be committed: the vote is no. */
+  /** A branch that was rolled back cannot commit, so it votes no. */
   protected vetoes(code: XaCode): boolean {
     return code !== XA.OK;
   }
@@ -111,7 +112,7 @@ export class Participant extends Branches {
   #promise(to: NodeId, { gid, request, changes, rows }: Branch, peers: readonly NodeId[]): void {
     this.log.append({ kind: 'prepared', gid, request, changes, rows, peers });
     this.beforePromise(() => {
-      // A decision may have come while the record went to disk.
+      // The decision may have arrived while the record was being synced.
       if (!this.manager.branches.has(gid)) return;
       this.promised.set(gid, peers);
       this.env.mark('prepared', { gid });
@@ -120,7 +121,7 @@ export class Participant extends Branches {
     });
   }
 
-  /** Yes is a promise: it is on disk before it is said. */
+  /** The prepare record must be durable before the yes vote is sent. */
   protected beforePromise(then: () => void): void {
     this.log.force(then);
   }
@@ -131,12 +132,12 @@ export class Participant extends Branches {
       this.timersOf(gid).setHeuristic(this.config.heuristicTimeoutUs);
   }
 
-  /** A participant in doubt waits before it asks, again and again. */
+  /** Sets the timer for the next inquiry of an in-doubt branch. */
   protected armDoubt(gid: string): void {
     this.timersOf(gid).setDoubt(this.config.inquiryTimeoutUs);
   }
 
-  /** A participant that has promised may not decide; it may ask. */
+  /** An in-doubt participant must not decide, so it inquires about the outcome. */
   protected whenUncertain(gid: string): void {
     if (this.config.termination === 'wait') return;
     for (const coordinator of this.#coordinators)
@@ -148,8 +149,9 @@ export class Participant extends Branches {
   }
 
   /**
-   * Cooperative termination: who knows the outcome tells it; who has not promised aborts for all, on disk first, so that
-   * it can never promise later. Who knows nothing may have voted read-only: it stays silent.
+   * Cooperative termination: replies with the outcome if it is known. An unprepared participant
+   * aborts and persists that first, so that it can never vote yes. One that does not know the
+   * transaction stays silent, because it may have voted read-only.
    */
   protected answerPeer(to: NodeId, gid: string): void {
     const { branches, ended } = this.manager;
@@ -187,24 +189,30 @@ export class Participant extends Branches {
     });
   }
 
-  /** Whoever decided alone says so when it is told. */
+  /** Returns the code that reports a heuristic outcome to the coordinator. */
   protected heuristicCode({ state }: Branch): XaCode {
     return state === 'heuristicCommit' ? XA.HEURCOM : XA.HEURRB;
   }
 
-  /** A decision about a branch that is not here: over, never begun, or lost before it promised. Null: no answer. */
+  /**
+   * Handles a decision for a branch that has ended, never began, or was lost before it prepared.
+   * Returns the XA code, or null for no reply.
+   */
   protected endUnknown(gid: string, outcome: Outcome, ack: boolean): XaCode | null {
     const { ended } = this.manager;
     const known = ended.get(gid);
     if (known !== undefined && known !== outcome) return XA.NOTA;
     if (outcome === 'commit') return known === undefined ? XA.NOTA : XA.OK;
-    // Late work and a late prepare must find the door shut: the confirmed abort is forgotten elsewhere.
+    // Remember the abort to reject late work and a late Prepare, because the coordinator will
+    // forget it.
     ended.set(gid, 'abort');
     if (ack) this.log.append({ kind: 'abort', gid });
     return XA.OK;
   }
 
-  /** What is acknowledged will never be asked for again: it is on disk first. */
+  /**
+   * The outcome must be durable before it is acknowledged, because the coordinator then forgets it.
+   */
   protected beforeAck(then: () => void): void {
     this.log.force(then);
   }
@@ -216,11 +224,11 @@ export class Participant extends Branches {
     let outcome: Outcome = known ?? 'abort';
     let code: XaCode = known === undefined ? XA.NOTA : XA.OK;
     if (branch === undefined && outcome === 'abort') {
-      // Unknown, or given up in memory only: what is answered must outlive a crash.
+      // The branch is unknown or was aborted only in memory, so persist the abort before replying.
       manager.ended.set(gid, 'abort');
       this.log.append({ kind: 'abort', gid });
     } else if (branch?.state === 'prepared') {
-      // Under way to the disk, and answered from there.
+      // The commit record is being synced, and the reply will follow.
       return;
     } else if (branch?.state === 'ended' && this.config.lastResource) {
       this.#commitAsLast(from, branch);
@@ -237,7 +245,7 @@ export class Participant extends Branches {
     this.#acknowledge(from, gid, outcome, code);
   }
 
-  /** The record is the decision of the whole transaction: nothing is applied before it is on disk. */
+  /** This record decides the whole transaction, so nothing is applied before it is durable. */
   #commitAsLast(from: NodeId, { gid, request, changes, rows }: Branch): void {
     this.manager.prepare(gid, false);
     this.log.append({ kind: 'onePhase', gid, request, changes, rows, peers: [] });

@@ -3,30 +3,35 @@ import type { Change } from '../common/bank.ts';
 import type { Vote } from './messages.ts';
 import type { Outcome } from './xa.ts';
 
-/** What a coordinator's log holds. */
+/** A record in a coordinator's log. */
 export type CoordinatorRecord =
-  /** Presumed commit only: who will be asked to prepare. */
+  /**
+   * Lists the participants before Prepare is sent. Presumed commit and three-phase commit need it.
+   */
   | { readonly kind: 'collecting'; readonly gid: string; readonly participants: readonly NodeId[] }
   | {
       readonly kind: 'commit' | 'abort';
       readonly gid: string;
-      /** Who must learn it. */
+      /** Participants that need the decision. */
       readonly participants: readonly NodeId[];
       readonly request: string;
     }
-  /** All others have voted; from here on the last resource decides. */
+  /** All other participants have voted, so the last resource now decides. */
   | {
       readonly kind: 'lastResource';
       readonly gid: string;
-      /** The last of them is the last resource. */
+      /** The final element is the last resource. */
       readonly participants: readonly NodeId[];
       readonly request: string;
     }
-  /** Everyone has acknowledged. */
+  /** Every participant has acknowledged the decision. */
   | { readonly kind: 'end'; readonly gid: string }
   | AcceptorRecord;
 
-/** Paxos Commit only: what an acceptor has promised, and what it has accepted of all the votes of a transaction. */
+/**
+ * An acceptor's promise, or its acceptance of a transaction's votes. Only Paxos Commit writes
+ * these.
+ */
 export type AcceptorRecord =
   | { readonly kind: 'promised'; readonly gid: string; readonly ballot: number }
   | {
@@ -37,23 +42,26 @@ export type AcceptorRecord =
       readonly votes: readonly (readonly [NodeId, Vote['vote']])[];
     };
 
-/** What an acceptor's record is about: `g:3`. Nearly all are of ballot 0, for which no name is made. */
+/**
+ * Returns the key of an acceptor's record, such as `g:3`. Ballot 0, the common case, uses the plain
+ * id to avoid building a string.
+ */
 export function subjectOf(gid: string, ballot: number): string {
   return ballot === 0 ? gid : `${gid}:${ballot}`;
 }
 
-/** What a resource manager's log holds. */
+/** A record in a resource manager's log. */
 export type ParticipantRecord =
   | {
-      /** `onePhase` prepares and commits at once. */
+      /** `onePhase` prepares and commits in one record. */
       readonly kind: 'prepared' | 'onePhase';
       readonly gid: string;
       readonly request: string;
       readonly changes: readonly Change[];
-      /** The lock set: a prepared branch keeps its rows over a restart. */
+      /** The locked rows, which a prepared branch reacquires after a restart. */
       readonly rows: readonly string[];
       readonly peers: readonly NodeId[];
     }
-  /** `precommit`: three-phase commit only, everyone has voted yes. */
+  /** `precommit` is written only by three-phase commit, once all have voted yes. */
   | { readonly kind: 'commit' | 'abort' | 'forget' | 'precommit'; readonly gid: string }
   | { readonly kind: 'heuristic'; readonly gid: string; readonly outcome: Outcome };

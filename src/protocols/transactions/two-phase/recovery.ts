@@ -2,7 +2,10 @@ import type { Surroundings, Wait } from '../../kit/protocol.ts';
 import { readsOf, wait } from '../../kit/waits.ts';
 import type { CommitConfig } from './config.ts';
 
-/** Work that was cut off is rolled back, and a decision reaches every manager, whoever has to ask for it. */
+/**
+ * Interrupted work is rolled back, and each decision reaches every resource manager by retry,
+ * inquiry or recovery scan.
+ */
 export function recovery(config: CommitConfig, around: Surroundings): readonly Wait[] {
   return [
     ...decisionWaits(config, around),
@@ -13,7 +16,7 @@ export function recovery(config: CommitConfig, around: Surroundings): readonly W
   ];
 }
 
-/** What three-phase commit and Paxos Commit wait out as well. */
+/** Returns the waits that three-phase commit and Paxos Commit share with two-phase commit. */
 export function decisionWaits(config: CommitConfig, around: Surroundings): readonly Wait[] {
   return [
     wait('txTimeout', config.txTimeoutUs),

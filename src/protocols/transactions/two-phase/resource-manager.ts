@@ -6,25 +6,26 @@ import { type BranchState, MAX_GTRID_BYTES, type Outcome, XA, type XaCode } from
 /** One transaction branch. */
 export interface Branch {
   readonly gid: string;
-  /** The client's request: committed at most once. */
+  /** The client's request id, which is committed at most once. */
   readonly request: string;
   state: BranchState;
   changes: readonly Change[];
-  /** Rows that are locked, read or written. */
+  /** Rows that the branch locks for reading or writing. */
   rows: readonly string[];
 }
 
 /**
- * A resource manager: accounts with row locks and the XA verbs (X/Open C193, chapter 3 and table 6-4), in memory and
- * without time. Who uses it makes prepare and the outcome durable. Verbs in the wrong order answer `XAER_PROTO`, unknown
- * branches `XAER_NOTA`, known names `XAER_DUPID`, and change nothing.
+ * An in-memory resource manager with accounts, row locks and the XA functions (X/Open C193, chapter
+ * 3 and table 6-4). The caller must persist the prepare and the outcome. A call in the wrong state
+ * returns `XAER_PROTO`, one for an unknown branch `XAER_NOTA`, and a duplicate id `XAER_DUPID`;
+ * none of these changes anything.
  */
 export class ResourceManager {
   readonly locks = new RowLocks();
   readonly branches = new Map<string, Branch>();
-  /** Amounts that differ from the initial ones, by account. */
+  /** Amounts of the accounts that have changed. */
   readonly amounts = new Map<string, number>();
-  /** How branches ended that are over; late messages find the answer here. */
+  /** Outcomes of completed branches, used to respond to late messages. */
   readonly ended = new Map<string, Outcome>();
   /** Requests that were committed here. */
   readonly requests = new Set<string>();
@@ -34,7 +35,8 @@ export class ResourceManager {
   readonly #onEnd: (gid: string) => void;
 
   /**
-   * `balance`, `stock`: what accounts and the store begin with. `onEnd`: a branch has ended, its rows are still locked.
+   * `balance` and `stock` are the initial amounts. `onEnd` is called when a branch ends, before its
+   * locks are released.
    */
   constructor(balance: number, stock: number, onEnd: (gid: string) => void) {
     this.#onEnd = onEnd;
@@ -53,7 +55,10 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** Executes the work of an active branch that has its locks; what cannot be done makes the branch rollback-only. */
+  /**
+   * Executes the work of an active branch that holds its locks. An overdraft marks the branch
+   * rollback-only.
+   */
   execute(gid: string, changes: readonly Change[]): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
@@ -79,7 +84,10 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** `XA_OK`: prepared. `XA_RDONLY`: nothing to commit, over. `XA_RB...`: rolled back, over. */
+  /**
+   * Returns `XA_OK` if the branch is prepared. With `XA_RDONLY` (read-only) or `XA_RB*` (rolled
+   * back), the branch is complete.
+   */
   prepare(gid: string, readOnlyVote: boolean): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
@@ -98,7 +106,7 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** `onePhase`: commits an ended branch without prepare. */
+  /** With `onePhase`, commits an ended branch without a prepare. */
   commit(gid: string, onePhase: boolean): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
@@ -114,7 +122,7 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** A branch whose work is not ended cannot be rolled back: `end` comes first (table 6-4). */
+  /** An active branch cannot be rolled back until `end` has been called (table 6-4). */
   rollback(gid: string): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
@@ -125,7 +133,7 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** Ends a prepared branch without being told how; it is remembered until {@link forget}. */
+  /** Completes a prepared branch heuristically. The outcome is remembered until {@link forget}. */
   decideAlone(gid: string, outcome: Outcome): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
@@ -137,7 +145,7 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** Drops a heuristically ended branch. */
+  /** Discards a heuristically completed branch. */
   forget(gid: string): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
@@ -147,7 +155,9 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** The prepared and the heuristically ended branches, in the order they began. */
+  /**
+   * Returns the prepared and heuristically completed branches, in the order in which they began.
+   */
   recover(): readonly string[] {
     const gids: string[] = [];
     for (const branch of this.branches.values())
@@ -155,7 +165,7 @@ export class ResourceManager {
     return gids;
   }
 
-  /** Does what a record of the log says; who recovers gives prepared branches their rows back. */
+  /** Applies a log record. The caller must restore the locks of prepared branches. */
   redo(record: ParticipantRecord): void {
     const { kind, gid } = record;
     if (kind === 'prepared' || kind === 'onePhase') {
@@ -169,7 +179,7 @@ export class ResourceManager {
     else if (kind === 'abort' && this.rollback(gid) === XA.NOTA) this.ended.set(gid, 'abort');
   }
 
-  /** Makes the changes of a branch part of the state. */
+  /** Applies a branch's changes to the accounts. */
   apply({ changes, request }: Branch): void {
     for (let at = 0; at < changes.length; at += 1) {
       const { account, delta } = changes[at]!;

@@ -9,19 +9,24 @@ interface Waiter {
   readonly granted: (row: string) => void;
 }
 
-/** Exclusive row locks with a first-come queue. Who waits is a transaction's or a reader's name. */
+/**
+ * Exclusive row locks with a FIFO queue. An owner is the id of a transaction or of a single read.
+ */
 export class RowLocks {
   readonly #locks = new Map<string, Lock>();
-  /** In the order in which they were taken. */
+  /** Held locks, in order of acquisition. */
   readonly #held: Lock[] = [];
-  /** For all rows, in the order in which they came. */
+  /** Waiters for all rows, in order of arrival. */
   readonly #waiters: Waiter[] = [];
 
   holder(row: string): string | null {
     return this.#locks.get(row)?.holder ?? null;
   }
 
-  /** Calls `granted` at once when the row is free or already `owner`'s, else in turn. */
+  /**
+   * Calls `granted` immediately if the row is free or already held by `owner`, and otherwise queues
+   * the request.
+   */
   acquire(row: string, owner: string, granted: (row: string) => void): void {
     let lock = this.#locks.get(row);
     if (lock === undefined) {
@@ -33,7 +38,7 @@ export class RowLocks {
     else this.#waiters.push({ lock, owner, granted });
   }
 
-  /** Gives back everything `owner` has, and its places in queues. */
+  /** Releases all locks of `owner` and removes it from all queues. */
   release(owner: string): void {
     const waiters = this.#waiters;
     for (let at = waiters.length - 1; at >= 0; at -= 1)
@@ -55,7 +60,10 @@ export class RowLocks {
     this.#held.push(lock);
   }
 
-  /** A reader gives the row back at once, from within: that serves the next. */
+  /**
+   * Grants the lock to one waiter. A read releases it inside its callback, which serves the next
+   * waiter.
+   */
   #grantNext(lock: Lock): void {
     const waiters = this.#waiters;
     for (let at = 0; at < waiters.length && lock.holder === null; at += 1) {

@@ -5,16 +5,19 @@ import type { Ghost } from './ghost.ts';
 import { subjectOf } from './records.ts';
 import type { Outcome } from './xa.ts';
 
-/** What the rules ask of a node's log. */
+/** The part of a node's log that these checks need. */
 interface Durable {
   isDurable(kind: string, gid: string): boolean;
 }
 
-/** The records that end a branch. */
+/** Record kinds that end a branch. */
 const ENDS: readonly string[] = ['commit', 'abort'];
 const ENDS_OR_HEURISTIC: readonly string[] = [...ENDS, 'heuristic'];
 
-/** The rules about what may be said: durable first, presumed truly, forgotten safely, heuristics reported. */
+/**
+ * Checks the invariants on outgoing messages: state is persisted first, presumptions are correct,
+ * transactions are forgotten safely, and heuristics are reported.
+ */
 export class TalkRules {
   readonly #judge: Judge;
   readonly #logs: ReadonlyMap<NodeId, Durable>;
@@ -24,14 +27,14 @@ export class TalkRules {
     this.#logs = logs;
   }
 
-  /** One of the records `kinds` of the transaction must be on the disk of who sends a message of this type. */
+  /** Checks that the sender has a durable record of one of `kinds` for the transaction. */
   mustBeDurable(from: NodeId, type: string, gid: string, kinds: readonly string[]): void {
     const log = this.#logs.get(from);
     if (log !== undefined && firstDurable(log, kinds, gid) === null)
       this.#notDurable(from, type, gid, kinds[0]!);
   }
 
-  /** The same of an acceptor's record, which is about one ballot. */
+  /** Like `mustBeDurable`, for an acceptor's record of one ballot. */
   ballotMustBeDurable(
     from: NodeId,
     { type, gid, ballot }: { readonly type: string; readonly gid: string; readonly ballot: number },
@@ -45,50 +48,56 @@ export class TalkRules {
     this.#judge.violated(
       'durable-before-talk',
       [from],
-      fact`${this.#judge.name(from)} sends ${type} of ${gid}, and what it says is not on its disk.`,
-      [fact`A power loss now would take the ${kind} record, and the promise with it.`],
+      fact`${this.#judge.name(from)} sent ${type} for ${gid} before syncing its record to disk.`,
+      [fact`A power loss now would lose the ${kind} record that the message relies on.`],
     );
   }
 
-  /** Who is asked for a vote after the decision will wait for one that was made without it. */
+  /**
+   * A participant that prepares after the decision would wait for a decision that does not include
+   * it.
+   */
   asksInTime(from: NodeId, to: NodeId, { gid, decision }: Ghost): void {
     if (decision !== null)
       this.#judge.violated(
         'no-orphan',
         [from, to],
-        fact`${this.#judge.name(from)} asks ${this.#judge.name(to)} to prepare ${gid}, which was decided ${decision} before.`,
+        fact`${this.#judge.name(from)} asked ${this.#judge.name(to)} to prepare ${gid}, which was already decided as ${decision}.`,
       );
   }
 
-  /** A yes after the end, which is on the voter's disk: nobody will end the branch a second time. */
+  /**
+   * A yes vote after the branch has durably ended creates an orphan, because no second decision
+   * will come.
+   */
   promisesInTime(from: NodeId, gid: string): void {
     const end = firstDurable(this.#logs.get(from), ENDS, gid);
     if (end !== null)
       this.#judge.violated(
         'no-orphan',
         [from],
-        fact`${this.#judge.name(from)} votes yes to ${gid}, whose ${end} is on its disk already.`,
+        fact`${this.#judge.name(from)} voted yes on ${gid} although its disk already has the ${end} record.`,
       );
   }
 
-  /** Somebody without a record answers with the presumption. `prepared`: the one who is told can act on it. */
+  /** Checks a presumed outcome. `prepared` is true if the receiver could act on it. */
   presumes(from: NodeId, to: NodeId, ghost: Ghost, outcome: Outcome, prepared: boolean): void {
     const { gid, decision } = ghost;
     if (decision === null && outcome === 'abort')
       this.#judge.violated(
         'abort-validity',
         [from, to],
-        fact`${gid} is under way, and ${this.#judge.name(to)} is told to abort it as one nobody knows.`,
+        fact`${gid} is still active, but ${this.#judge.name(to)} was instructed to abort it as an unknown transaction.`,
       );
     else if (decision !== outcome && prepared)
       this.#judge.violated(
         'presumption-true',
         [from, to],
-        fact`${this.#judge.name(from)} has no record of ${gid} and presumes ${outcome}; it was ${decision === null ? 'never decided' : `decided ${decision}`}.`,
+        fact`${this.#judge.name(from)} has no record of ${gid} and presumed ${outcome}, but it was ${decision === null ? 'never decided' : `decided as ${decision}`}.`,
       );
   }
 
-  /** A coordinator forgets a transaction. */
+  /** Checks that no participant is still in doubt when a coordinator forgets a transaction. */
   forgets(node: NodeId, { gid, voters }: Ghost): void {
     const asking: NodeId[] = [];
     for (let at = 0; at < voters.length; at += 1) {
@@ -100,22 +109,22 @@ export class TalkRules {
       this.#judge.violated(
         'forget-safely',
         [node, ...asking],
-        fact`${this.#judge.name(node)} forgets ${gid}, which ${asking.map((id) => this.#judge.name(id)).join(', ')} may still ask about.`,
+        fact`${this.#judge.name(node)} forgot ${gid} although ${asking.map((id) => this.#judge.name(id)).join(', ')} may still inquire about it.`,
       );
   }
 
-  /** A manager forgets that it ended a branch alone. */
+  /** Checks that a resource manager has reported a heuristic outcome before it forgets it. */
   forgetsHeuristic(node: NodeId, ghost: Ghost): void {
     if (!ghost.partOf(node).reported)
       this.#judge.violated(
         'heuristics-reported',
         [node],
-        fact`${this.#judge.name(node)} forgets that it ended ${ghost.gid} alone, and has told nobody.`,
+        fact`${this.#judge.name(node)} forgot its heuristic outcome of ${ghost.gid} without reporting it.`,
       );
   }
 }
 
-/** The first of `kinds` of which the transaction has a record on the disk; null: none. */
+/** Returns the first of `kinds` for which the transaction has a durable record, or null. */
 function firstDurable(
   log: Durable | undefined,
   kinds: readonly string[],

@@ -3,13 +3,13 @@ import type { Vote } from './messages.ts';
 import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
-/** A client's call that waits for its answer. */
+/** A client call that is waiting for its response. */
 export interface Asker {
   readonly from: NodeId;
   readonly replyTo: number;
 }
 
-/** `preCommitting`, `recovering`: of three-phase commit only. */
+/** `preCommitting` and `recovering` occur only in three-phase commit. */
 type TransactionState =
   | 'working'
   | 'collecting'
@@ -20,23 +20,23 @@ type TransactionState =
   | 'deciding'
   | Outcome;
 
-/** A transaction the coordinator has not finished with. */
+/** The coordinator's state for a transaction in progress. */
 export class Transaction {
   readonly gid: string;
   readonly request: string;
   askers: Asker[] = [];
   readonly participants: readonly NodeId[];
-  /** For those who look at the coordinator, as exports do; after a crash nothing is left of it. */
+  /** Kept only for inspection, such as exports. It is lost in a crash. */
   readonly work = new Map<NodeId, BranchWork>();
   state: TransactionState = 'working';
-  /** Who has done the work, and then who has voted what. */
+  /** Participants that have completed their work. */
   readonly worked: NodeId[] = [];
   readonly votes = new Map<NodeId, Vote['vote']>();
-  /** Who must acknowledge the decision. */
+  /** Participants that have yet to acknowledge the decision. */
   unacked: NodeId[] = [];
-  /** Votes were asked for. */
+  /** True once Prepare has been sent. */
   asked = false;
-  /** The decision is in the log. */
+  /** True once the decision has been written to the log. */
   logged = false;
   readonly amounts: Record<string, number> = {};
   retryUs: number;
@@ -54,7 +54,7 @@ export class Transaction {
     return this.#retryTimer;
   }
 
-  /** How many have voted so. */
+  /** Returns the number of participants that cast this vote. */
   countOf(vote: Vote['vote']): number {
     const { participants, votes } = this;
     let count = 0;

@@ -21,7 +21,7 @@ export const { view, lane } = tellPrograms([
   told(Participant, PARTICIPANT),
 ]);
 
-/** What a coordinator has decided, and what it waits for. */
+/** Displays a coordinator's open transactions, their votes and the pending acknowledgements. */
 function coordinatorLane(
   { transactions }: Coordinator,
   nameOf: (node: number) => string,
@@ -32,7 +32,7 @@ function coordinatorLane(
   return {
     tone,
     role:
-      tone === 'lead' ? 'telling a decision' : tone === 'bid' ? 'collecting votes' : 'coordinator',
+      tone === 'lead' ? 'sending a decision' : tone === 'bid' ? 'collecting votes' : 'coordinator',
     label: open.map(({ gid, state }) => `${gid} ${state}`).join(', '),
     fields: Object.fromEntries(
       open.map(({ gid, state, votes, unacked, logged }) => [
@@ -48,7 +48,7 @@ function coordinatorLane(
   };
 }
 
-/** The branches that a participant works at and has promised. */
+/** Displays a participant's active and prepared branches. */
 function participantLane({ manager }: Participant): LaneState {
   const branches = [...manager.branches.values()];
   const prepared = branches.some(({ state }) => state === 'prepared');
@@ -66,7 +66,7 @@ function participantLane({ manager }: Participant): LaneState {
   };
 }
 
-/** `t1 prepared, t2 active`. */
+/** Formats the branches, for example `t1 prepared, t2 active`. */
 function branchesOf({ branches }: Participant['manager']): string {
   return [...branches.values()].map(({ gid, state }) => `${gid} ${state}`).join(', ');
 }

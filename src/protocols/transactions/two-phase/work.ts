@@ -2,12 +2,14 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import { type Change, ownerOf, type Share } from '../common/bank.ts';
 import type { Begin } from './messages.ts';
 
-/** What one manager shall do for a transaction. */
+/** One resource manager's part of a transaction. */
 export interface BranchWork extends Share {
   readonly reads: readonly string[];
 }
 
-/** A transaction's work by whose rows it touches; both lists in the order in which the owners come up. */
+/**
+ * A transaction's work, grouped by resource manager. Both lists are in order of first appearance.
+ */
 export interface SplitWork {
   readonly participants: readonly NodeId[];
   readonly work: readonly BranchWork[];

@@ -21,11 +21,11 @@ export const XA = {
 
 export type XaCode = (typeof XA)[keyof typeof XA];
 
-/** How far a branch is: XA table 6-4, with the heuristic ends. */
+/** State of a branch, as in XA table 6-4, plus the heuristic outcomes. */
 export type BranchState =
   'active' | 'ended' | 'rollbackOnly' | 'prepared' | 'heuristicCommit' | 'heuristicRollback';
 
 export type Outcome = 'commit' | 'abort';
 
-/** The longest `gtrid` an xid may have, in bytes; names here are ASCII. */
+/** Maximum length of an xid's `gtrid`, in bytes. Ids here are ASCII. */
 export const MAX_GTRID_BYTES = 64;

@@ -13,7 +13,8 @@ class EmptyRollbackRefused extends ReservationBook {
 class EmptyRollbackExecuted extends ReservationBook {
   protected override emptyRollback(gid: string): Step {
     this.fence.set(gid, 'cancelled');
-    // The business handler runs on the arguments of the call, here: one coin of x.
+    // Bug: the business handler runs anyway with the call's arguments, modeled here as one coin of
+    // x.
     this.release(gid, [{ account: 'x', delta: -1 }]);
     return { ok: true, write: 'cancelled' };
   }
@@ -47,7 +48,8 @@ class TryOnlyChecks extends ReservationBook {
 
 class CancelRecomputes extends ReservationBook {
   protected override releasable(gid: string): readonly Change[] {
-    // "A tenth of the balance", say: of what it is now, not of what it was at the Try.
+    // Bug: the amount is recomputed from the current balance, not from the balance at the time of
+    // the Try.
     return super.releasable(gid).map(({ account, delta }) => ({
       account,
       delta: delta + (this.amount(account) % 2),
@@ -59,7 +61,8 @@ class HoldsOutsideTransaction extends ReservationBook {
   override tryIt(gid: string, changes: readonly Change[]): Step {
     const debits = changes.filter(({ delta }) => delta < 0);
     const uncovered = debits.findIndex(({ account, delta }) => this.amount(account) + delta < 0);
-    // The holds are no part of the local transaction: what refuses the second takes the fence row back, not the first.
+    // Bug: the holds are outside the local transaction. If the second fails, the fence row is
+    // rolled back but the first hold is not.
     if (uncovered > 0 && !this.fence.has(gid) && !this.frozen.has(gid))
       this.reserve(gid, debits.slice(0, uncovered));
     return super.tryIt(gid, changes);
@@ -84,11 +87,11 @@ class KeyWithoutOperation extends ReservationBook {
   }
 }
 
-/** Bugs of the fence table and of what it guards. */
+/** Bugs in the fence table and the reservations that it guards. */
 export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'empty-rollback-refused',
-    mutation: 'A Cancel without a Try is an error, for ever.',
+    mutation: 'A Cancel without a Try (empty rollback) always fails.',
     source: 'apache/incubator-seata-go#685',
     caughtBy: ['every-transaction-ends'],
     needs: ['a lost Try'],
@@ -97,7 +100,7 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'empty-rollback-executed',
-    mutation: 'A Cancel without a Try gives back what was never taken.',
+    mutation: 'A Cancel without a Try releases an amount that was never reserved.',
     source: 'Seata TCC documentation',
     caughtBy: ['no-empty-effect', 'conservation'],
     needs: ['a lost Try, or one without funds'],
@@ -106,7 +109,7 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'late-try-reserves',
-    mutation: 'A Try that comes after its Cancel reserves.',
+    mutation: 'A Try that arrives after its Cancel still reserves (suspension).',
     source: 'liuyangming/ByteTCC#134',
     caughtBy: ['no-suspension', 'no-lost-reservation'],
     needs: ['a Try delayed beyond its Cancel'],
@@ -116,16 +119,16 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'no-fence',
-    mutation: 'Repeated Confirm and Cancel take effect again.',
+    mutation: 'Duplicate Confirm and Cancel calls take effect again.',
     source: 'classic',
     caughtBy: ['idempotence', 'conservation'],
-    needs: ['a lost or repeated message'],
+    needs: ['a lost or duplicated message'],
     rarity: 'easy',
     classes: { service: withBook(NoFence) },
   },
   {
     id: 'try-only-checks',
-    mutation: 'Try looks at the balance and reserves nothing.',
+    mutation: 'Try checks the balance but does not reserve it.',
     source: 'classic',
     caughtBy: ['conservation'],
     needs: ['contention for one account'],
@@ -135,7 +138,7 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'cancel-recomputes',
-    mutation: 'Cancel releases an amount computed anew.',
+    mutation: 'Cancel recomputes the amount instead of releasing what was reserved.',
     source: 'classic',
     caughtBy: ['conservation'],
     needs: ['a Cancel after other changes'],
@@ -145,17 +148,18 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'holds-outside-transaction',
     mutation:
-      'Try holds one thing after the other outside its local transaction; a half-way failure takes the fence row back and not the hold.',
+      'Try places its holds outside its local transaction, so a partial failure rolls back the fence row but not the holds.',
     source: 'apache/incubator-seata#6374, #5256',
     caughtBy: ['no-lost-reservation', 'conservation'],
-    needs: ['a Try that fails half way: two debits at one service, the second without cover'],
+    needs: ['a Try with two debits at one service, the second without sufficient funds'],
     rarity: 'medium',
     classes: { service: withBook(HoldsOutsideTransaction) },
     setup: { config: { stock: 3 } },
   },
   {
     id: 'fence-deleted-on-duplicate',
-    mutation: 'A repeated Try has the fence row deleted that refuses it, whatever the row says.',
+    mutation:
+      'A duplicate Try deletes the fence row that rejects it, whatever the state of that row.',
     source: 'derived from reading Seata SpringFenceHandler.prepareFence, not run',
     caughtBy: [
       'no-suspension',
@@ -171,8 +175,8 @@ export const bookBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'key-without-operation',
     mutation:
-      'The key of the fence is the branch alone: Confirm and Cancel are swallowed as repetitions of the Try.',
-    source: 'dtm keys its barrier by operation, too',
+      'The fence key omits the operation, so Confirm and Cancel are dropped as duplicates of the Try.',
+    source: 'dtm includes the operation in its barrier key',
     caughtBy: ['durable-before-talk', 'no-lost-reservation'],
     needs: ['nothing'],
     rarity: 'easy',

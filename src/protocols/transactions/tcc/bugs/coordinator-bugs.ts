@@ -13,14 +13,14 @@ class NoCompareAndSet extends TccCoordinator {
   }
   protected override settle(global: Global, outcome: TccOutcome, reason: string): void {
     super.settle(global, outcome, reason);
-    // The timer of the tries is another thread: it has read the old status.
+    // Bug: the Try timeout runs on another thread, which has read the old status.
     this.env.setTimer(global.tryTimer, 1_000);
   }
 }
 
 class StuckTrying extends TccCoordinator {
   protected override recoverTrying(): void {
-    // The recovery query asks for confirming and cancelling ones only.
+    // Bug: the recovery query selects only confirming and cancelling transactions.
   }
 }
 
@@ -49,11 +49,11 @@ class TriesBeforeRegistration extends TccCoordinator {
   }
 }
 
-/** Bugs of the coordinator. */
+/** Bugs in the coordinator. */
 export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'no-compare-and-set',
-    mutation: 'Timeout and success both set the status.',
+    mutation: 'The timeout and the success path both set the status, without a compare-and-set.',
     source: 'apache/incubator-seata#5404',
     caughtBy: ['decision-once', 'one-outcome', 'durable-before-talk'],
     needs: ['a race at the timeout'],
@@ -62,7 +62,7 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'stuck-trying',
-    mutation: 'Recovery skips transactions that were still trying.',
+    mutation: 'Recovery skips transactions that were still in the Try phase.',
     source: 'changmingxie/tcc-transaction#8',
     caughtBy: ['every-transaction-ends', 'no-lost-reservation'],
     needs: ['coordinator crash'],
@@ -71,7 +71,7 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'overdue-try-is-ok',
-    mutation: 'A Try without an answer counts as reserved.',
+    mutation: 'A Try that times out is treated as successful.',
     source: 'classic',
     caughtBy: ['decision-once'],
     needs: ['a slow or lost Try'],
@@ -80,7 +80,7 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'cancels-only-succeeded',
-    mutation: 'Cancel goes only to branches known to have reserved.',
+    mutation: 'Cancel is sent only to branches whose Try is known to have succeeded.',
     source: 'derived',
     caughtBy: ['no-lost-reservation'],
     needs: ['a lost TryReply'],
@@ -89,7 +89,7 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'gives-up',
-    mutation: 'The second phase is tried twice and dropped in silence.',
+    mutation: 'The second phase is attempted twice and then silently abandoned.',
     source: 'Hmily retryMax',
     caughtBy: ['every-transaction-ends', 'no-lost-reservation'],
     needs: ['a long outage'],
@@ -98,10 +98,10 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'tries-before-registration',
-    mutation: 'Try leaves before the branch is registered on disk.',
+    mutation: 'Try is sent before the branch registration is synced to disk.',
     source: 'classic',
     caughtBy: ['registered-first'],
-    needs: ['nothing; a crash makes it visible'],
+    needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { coordinator: TriesBeforeRegistration },
   },

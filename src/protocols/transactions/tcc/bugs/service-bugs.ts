@@ -33,7 +33,7 @@ class AnswersBeforeDisk extends Service {
   }
 }
 
-/** A book that can be told to run the business part of a Cancel whatever was tried. */
+/** A store that can run the business logic of a Cancel without checking for a Try. */
 class BlindBook extends ReservationBook {
   cancelBlindly(gid: string, changes: readonly Change[]): Step {
     if (this.fence.has(gid)) return this.cancel(gid);
@@ -47,16 +47,17 @@ class BarrierErrorIgnored extends withBook(BlindBook) {
   protected override statementFailed(from: NodeId, call: Try | Second): void {
     const { type, gid, changes } = call;
     if (type !== 'Cancel' || !(this.book instanceof BlindBook)) return;
-    // The insert of the Try's row came to nothing: so the row is there, and so there is something to give back.
+    // Bug: the failed insert of the Try's row is taken to mean that the row exists and there is
+    // something to release.
     this.run(from, 'CancelReply', call, this.book.cancelBlindly(gid, changes));
   }
 }
 
-/** How long a Cancel takes from its locking read to its insert. */
+/** Time between a Cancel's locking read and its insert. */
 const READ_TO_INSERT_US = 4_000;
 
 class CancelsDeadlock extends Service {
-  /** Cancels between their locking read of a row that is not there and their insert of it. */
+  /** Cancels that have done a locking read of a missing row and have not inserted it yet. */
   readonly #inGap = new Map<string, () => void>();
   readonly #deadlocked = new Set<string>();
 
@@ -72,7 +73,7 @@ class CancelsDeadlock extends Service {
       return;
     }
     const { gid } = message;
-    // Two gap locks go together; each insert waits until the other's is gone.
+    // Gap locks are compatible with each other, but each insert waits for the other's gap lock.
     if (this.#inGap.has(gid)) this.#deadlocked.add(gid);
     else {
       this.#inGap.set(gid, () => {
@@ -90,11 +91,11 @@ class CancelsDeadlock extends Service {
   }
 }
 
-/** Bugs of a service's local transactions and of how long it keeps things. */
+/** Bugs in a service's local transactions and retention periods. */
 export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'fence-cleaned-early',
-    mutation: 'Fence rows go before the last late message.',
+    mutation: 'Fence rows are deleted while delayed messages can still arrive.',
     source: 'Seata cleans after a day',
     caughtBy: [
       'no-suspension',
@@ -103,13 +104,13 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
       'no-lost-reservation',
       'every-transaction-ends',
     ],
-    needs: ['a Try or a repetition later than the cleaning'],
+    needs: ['a Try or a duplicate that arrives after the cleanup'],
     rarity: 'hard',
     classes: { service: ForgetfulFence },
   },
   {
     id: 'reservation-expires',
-    mutation: 'A service releases a reservation by itself after a while.',
+    mutation: 'A service releases a reservation on its own after a timeout.',
     source: 'derived',
     caughtBy: ['one-outcome', 'no-empty-effect', 'every-transaction-ends', 'conservation'],
     needs: ['a slow Confirm'],
@@ -118,18 +119,18 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
   },
   {
     id: 'answers-before-disk',
-    mutation: 'A service answers before its local transaction is on disk.',
-    source: 'the crash between; Gray 1978',
+    mutation: 'A service responds before its local transaction is synced to disk.',
+    source: 'Gray 1978',
     caughtBy: ['durable-before-talk'],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { service: AnswersBeforeDisk },
   },
   {
     id: 'barrier-error-ignored',
     mutation:
-      'A database error at the insert of the barrier row is read as "the row is there": the business part of a Cancel runs without a Try.',
-    source: 'dtm handles the error of the first insert apart',
+      'A database error while inserting the barrier row is treated as "row exists", so a Cancel runs without a Try.',
+    source: 'dtm handles an error of the first insert separately',
     caughtBy: ['no-empty-effect'],
     needs: ['a database error at the Cancel of a branch that was never tried'],
     rarity: 'hard',
@@ -139,10 +140,10 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'cancels-deadlock',
     mutation:
-      'Two Cancels of a branch that was never tried lock each other out, each with a gap lock, and nothing ends them.',
+      'Two Cancels for a branch without a Try deadlock on gap locks, and nothing breaks the deadlock.',
     source: 'apache/incubator-seata#6679',
     caughtBy: ['every-transaction-ends'],
-    needs: ['a Cancel without a Try that is delivered twice at once'],
+    needs: ['two concurrent deliveries of a Cancel without a Try'],
     rarity: 'medium',
     classes: { service: CancelsDeadlock },
   },

@@ -7,7 +7,7 @@ type BookClass = new (
   onEffect: (gid: string, effect: Effect) => void,
 ) => ReservationBook;
 
-/** A service that keeps its accounts in another kind of book. */
+/** Returns a service class that uses a different reservation store. */
 export function withBook(book: BookClass): typeof Service {
   return class extends Service {
     protected override createBook(

@@ -80,7 +80,8 @@ class OnePhaseWithTwo extends Coordinator {
 class AbandonsAfterError extends Coordinator {
   protected override retry(transaction: Transaction): void {
     super.retry(transaction);
-    // A killed connection was reported as a failed statement: there is no branch to come back to.
+    // Bug: a broken connection was reported as a failed statement, so the branch is assumed to be
+    // gone.
     if (isDecided(transaction)) this.giveUp(transaction);
   }
 }
@@ -96,7 +97,7 @@ class ReusesXids extends Coordinator {
 class TimeoutRacesCommit extends Coordinator {
   protected override timeout(purpose: string, gid: string): void {
     const transaction = this.transactions.get(gid);
-    // The timer's thread has read the old status.
+    // Bug: the timer's thread has read the old status.
     if (purpose === 'vote' && transaction !== undefined)
       this.decide(transaction, 'abort', 'votes are missing');
     else super.timeout(purpose, gid);
@@ -130,47 +131,48 @@ class LastResourceFirst extends Coordinator {
 
 class GroupedUnderAnotherKey extends Coordinator {
   protected override answerInquiry(to: NodeId, gid: string): void {
-    // The record is kept under the name of its group until the group is written; under its own name there is none.
+    // Bug: until the group is written, the record is stored under the group's key and not the
+    // transaction's.
     if (this.transactions.get(gid)?.state === 'deciding') this.answerUnknown(to, gid);
     else super.answerInquiry(to, gid);
   }
 }
 
-/** Bugs of the transaction manager. */
+/** Bugs in the transaction manager. */
 export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
   {
     id: 'no-decision-log',
-    mutation: 'The decision is kept in memory only.',
+    mutation: 'The decision is kept only in memory.',
     source: 'classic',
     caughtBy: ['durable-before-talk', 'presumption-true', 'agreement'],
-    needs: ['nothing; a crash makes it visible'],
+    needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { coordinator: NoDecisionLog },
   },
   {
     id: 'decision-before-force',
-    mutation: 'COMMIT leaves before its record is on disk.',
+    mutation: 'COMMIT is sent before its record is synced to disk.',
     source: 'classic',
     caughtBy: ['durable-before-talk', 'agreement'],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { coordinator: DecisionBeforeForce },
   },
   {
     id: 'unsynced-decision',
-    mutation: 'The decision is written and never synced.',
+    mutation: 'The decision is written but never synced.',
     source: 'facebook/mysql-5.6#1370',
     caughtBy: ['durable-before-talk', 'agreement'],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { coordinator: UnsyncedDecision },
   },
   {
     id: 'majority-commits',
-    mutation: 'More than half the votes commit.',
+    mutation: 'The coordinator commits with a majority of yes votes.',
     source: 'classic',
     caughtBy: ['commit-validity'],
-    needs: ['more than two managers in a transaction'],
+    needs: ['more than two resource managers in a transaction'],
     rarity: 'easy',
     classes: { coordinator: MajorityCommits },
   },
@@ -179,13 +181,13 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     mutation: 'A missing vote counts as yes.',
     source: 'classic',
     caughtBy: ['commit-validity'],
-    needs: ['a slow or dead manager'],
+    needs: ['a slow or crashed resource manager'],
     rarity: 'easy',
     classes: { coordinator: SilenceIsYes },
   },
   {
     id: 'mixed-presumption',
-    mutation: 'The coordinator presumes the opposite of what managers do.',
+    mutation: 'The coordinator and the resource managers use opposite presumptions.',
     source: 'Lampson & Lomet 1993',
     caughtBy: ['presumption-true', 'agreement'],
     needs: ['coordinator crash'],
@@ -194,16 +196,17 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'early-forget',
-    mutation: 'A transaction ends before everyone has acknowledged.',
+    mutation:
+      'The coordinator forgets a transaction before every participant has acknowledged the decision.',
     source: 'Mohan, Lindsay & Obermarck 1986',
     caughtBy: ['forget-safely', 'presumption-true'],
-    needs: ['nothing; a lost decision makes it visible'],
+    needs: ['nothing; a lost decision exposes it'],
     rarity: 'easy',
     classes: { coordinator: ForgetsEarly },
   },
   {
     id: 'no-collecting-record',
-    mutation: 'Presumed commit asks for votes without noting whom.',
+    mutation: 'Presumed commit sends Prepare without first logging the participants.',
     source: 'Lampson & Lomet 1993',
     caughtBy: ['durable-before-talk', 'presumption-true'],
     needs: ['presume: commit'],
@@ -213,7 +216,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'recovery-races-life',
-    mutation: 'The recovery scan takes a transaction that is under way for an orphan.',
+    mutation: 'The recovery scan treats an active transaction as an orphan.',
     source: 'Narayana orphanSafetyInterval',
     caughtBy: ['abort-validity', 'presumption-true'],
     needs: ['a transaction slower than orphanSafety'],
@@ -223,26 +226,26 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'one-phase-with-two',
-    mutation: 'Two managers are told to commit in one phase.',
+    mutation: 'One-phase commit is used with two resource managers.',
     source: 'classic',
     caughtBy: ['agreement', 'conservation'],
-    needs: ['manager crash'],
+    needs: ['resource manager crash'],
     rarity: 'medium',
     classes: { coordinator: OnePhaseWithTwo },
   },
   {
     id: 'abandons-after-error',
     mutation:
-      'A branch whose connection broke is taken for ended, and the transaction is forgotten.',
-    source: 'pgjdbc/pgjdbc#4438: XAER_RMERR where XAER_RMFAIL was due',
+      'A branch whose connection broke is treated as ended, and the transaction is forgotten.',
+    source: 'pgjdbc/pgjdbc#4438: XAER_RMERR instead of XAER_RMFAIL',
     caughtBy: ['forget-safely'],
-    needs: ['a manager that does not answer its decision'],
+    needs: ['a resource manager that does not acknowledge the decision'],
     rarity: 'medium',
     classes: { coordinator: AbandonsAfterError },
   },
   {
     id: 'xid-reused',
-    mutation: 'Names of transactions begin again with every restart.',
+    mutation: 'Transaction ids are reused after a restart.',
     source: 'facebook/rocksdb#6418',
     caughtBy: ['unique-names'],
     needs: ['coordinator restart'],
@@ -252,16 +255,16 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
   {
     id: 'timeout-races-commit',
     mutation:
-      'The timer of the votes aborts what has been decided: no compare-and-set on the status.',
+      'The vote timeout aborts a decided transaction, because the status has no compare-and-set.',
     source: 'apache/incubator-seata#5404',
     caughtBy: ['stability', 'agreement'],
-    needs: ['a decision that is not acknowledged when the votes are due'],
+    needs: ['a decision that is still unacknowledged at the vote timeout'],
     rarity: 'medium',
     classes: { coordinator: TimeoutRacesCommit },
   },
   {
     id: 'drops-valid-tail',
-    mutation: 'Recovery holds the last record for torn and drops it.',
+    mutation: 'Recovery discards the last log record as torn although it is valid.',
     source: 'Bitronix skipCorruptedLogs',
     caughtBy: ['presumption-true', 'agreement', 'stability', 'once-per-request', 'termination'],
     needs: ['coordinator crash right after a decision'],
@@ -271,30 +274,29 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
   {
     id: 'foreign-branches-adopted',
     mutation:
-      'The recovery scan ends branches of another transaction manager that it finds at a shared resource manager.',
+      'The recovery scan ends the branches of another transaction manager on a shared resource manager.',
     source: 'pgjdbc/pgjdbc#178',
     caughtBy: ['abort-validity', 'presumption-true'],
-    needs: ['two coordinators over the same managers; a scan that meets a branch in doubt'],
+    needs: ['two coordinators that share resource managers; a scan that finds an in-doubt branch'],
     rarity: 'medium',
     classes: { coordinator: AdoptsForeignBranches },
     setup: { config: { coordinators: 2, orphanSafety: '5ms', recoveryPeriod: '10ms' } },
   },
   {
     id: 'late-branch-registered',
-    mutation:
-      'A branch that reports after the decision is registered all the same, and asked to prepare.',
+    mutation: 'A branch that reports after the decision is still registered and asked to prepare.',
     source: 'apache/incubator-seata#3220, #4969',
     caughtBy: ['no-orphan'],
-    needs: ['work that ends after another branch has failed or the time was up'],
+    needs: ['work that completes after another branch has failed or timed out'],
     rarity: 'medium',
     classes: { coordinator: RegistersLateBranches },
   },
   {
     id: 'last-resource-first',
-    mutation: 'The last resource commits before the record says that it may have.',
+    mutation: 'The last resource commits before the coordinator has logged that it may do so.',
     source: 'Bitronix allowMultipleLrc',
     caughtBy: ['durable-before-talk', 'presumption-true', 'agreement'],
-    needs: ['lastResource; a crash makes it visible'],
+    needs: ['lastResource; a crash exposes it'],
     rarity: 'medium',
     classes: { coordinator: LastResourceFirst },
     setup: { config: { lastResource: true } },
@@ -302,10 +304,10 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
   {
     id: 'grouped-under-another-key',
     mutation:
-      'A decision that waits for its group is not found under the name of its transaction: an inquiry is answered by presumption.',
+      'A decision that waits for group commit is not found by transaction id, so an inquiry gets the presumed outcome.',
     source: 'scalar-labs/scalardb#2135',
     caughtBy: ['abort-validity', 'presumption-true', 'agreement'],
-    needs: ['groupCommit; a participant that asks while the group is collected'],
+    needs: ['groupCommit; an inquiry while the group is being collected'],
     rarity: 'hard',
     classes: { coordinator: GroupedUnderAnotherKey },
     setup: { config: { groupCommit: '40ms', inquiryTimeout: '20ms' } },

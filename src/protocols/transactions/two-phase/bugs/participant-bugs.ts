@@ -29,7 +29,7 @@ class YesBeforeRecord extends Participant {
 
 class LocksNotRestored extends Participant {
   protected override restoreLocks(): void {
-    // The lock table was in memory.
+    // Bug: the lock table existed only in memory.
   }
 }
 
@@ -92,7 +92,8 @@ class LatePrepareRevives extends Participant {
   }
   protected override prepare(from: NodeId, message: Prepare): void {
     const work = this.#done.get(message.gid);
-    // The rollback has left nothing that would refuse; a prewrite carries its work, which is done again.
+    // Bug: the rollback left no record that rejects the prepare, which carries its work and runs it
+    // again.
     if (work !== undefined && this.manager.ended.get(message.gid) === 'abort') {
       this.manager.ended.delete(message.gid);
       super.work(from, work);
@@ -101,14 +102,14 @@ class LatePrepareRevives extends Participant {
   }
 }
 
-/** A branch that ends alone may end otherwise than was decided, and then half of a transfer stands. */
+/** A heuristic outcome can differ from the decision, which leaves half of a transfer applied. */
 const HEURISTIC = ['no-heuristic-damage', 'conservation'];
 
-/** Bugs of the resource manager. */
+/** Bugs in the resource manager. */
 export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
   {
     id: 'unilateral-commit',
-    mutation: 'A prepared manager in doubt commits.',
+    mutation: 'An in-doubt resource manager commits unilaterally.',
     source: 'classic',
     caughtBy: ['promise-kept', 'agreement'],
     needs: ['partition'],
@@ -117,7 +118,7 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'unilateral-abort',
-    mutation: 'A prepared manager in doubt aborts.',
+    mutation: 'An in-doubt resource manager aborts unilaterally.',
     source: 'classic',
     caughtBy: ['promise-kept', 'agreement'],
     needs: ['partition'],
@@ -126,26 +127,26 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'yes-before-record',
-    mutation: 'A manager votes yes before its record is on disk.',
+    mutation: 'A resource manager votes yes before its prepare record is synced to disk.',
     source: 'classic',
     caughtBy: ['durable-before-talk'],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { participant: YesBeforeRecord },
   },
   {
     id: 'locks-not-restored',
-    mutation: 'Recovery forgets the lock set of prepared branches.',
+    mutation: 'Recovery does not restore the locks of prepared branches.',
     source: 'classic',
     caughtBy: ['locks-kept'],
-    needs: ['manager crash'],
+    needs: ['resource manager crash'],
     rarity: 'medium',
     classes: { participant: LocksNotRestored },
   },
   {
     id: 'yes-on-failed-work',
-    mutation: 'The answer of a failed statement is not read, and the vote is yes.',
-    source: 'PostgreSQL 15: PREPARE TRANSACTION in a failed transaction answers ROLLBACK',
+    mutation: 'A resource manager ignores a failed statement and votes yes.',
+    source: 'PostgreSQL 15: PREPARE TRANSACTION in a failed transaction returns ROLLBACK',
     caughtBy: ['durable-before-talk', 'commit-validity'],
     needs: ['an overdraft'],
     rarity: 'easy',
@@ -153,10 +154,10 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'ack-before-durable',
-    mutation: 'A manager acknowledges before the outcome is on disk.',
+    mutation: 'A resource manager acknowledges the decision before it is synced to disk.',
     source: 'classic',
     caughtBy: ['durable-before-talk'],
-    needs: ['nothing; power loss makes it visible'],
+    needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { participant: AckBeforeDurable },
   },
@@ -172,26 +173,27 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'unknown-is-committed',
-    mutation: 'XAER_NOTA on commit counts as success.',
+    mutation: 'XAER_NOTA on commit is treated as success.',
     source: 'MongoDB SERVER-105751',
     caughtBy: ['durable-before-talk', 'agreement'],
-    needs: ['a branch that a restart or a timeout has taken away before its one-phase commit'],
+    needs: ['a branch that a restart or timeout removed before its one-phase commit'],
     rarity: 'medium',
     classes: { participant: UnknownIsCommitted },
   },
   {
     id: 'unknown-rollback-fails',
-    mutation: 'XAER_NOTA on rollback is a failure, and the rollback is repeated for ever.',
+    mutation: 'XAER_NOTA on rollback is treated as a failure, so the rollback is retried forever.',
     source: 'apache/incubator-seata#5832',
     caughtBy: ['termination'],
-    needs: ['presume: nothing; a branch that ended before it was told'],
+    needs: ['presume: nothing; a branch that ended before the decision arrived'],
     rarity: 'easy',
     classes: { participant: UnknownRollbackFails },
     setup: { config: { presume: 'nothing' } },
   },
   {
     id: 'silent-heuristic',
-    mutation: 'A branch that was ended alone is acknowledged as if it had been told.',
+    mutation:
+      'A heuristically completed branch acknowledges the decision without reporting the heuristic.',
     source: 'X/Open XA §2.3.3',
     caughtBy: ['heuristics-reported'],
     needs: ['heuristic decisions; a long partition'],
@@ -201,7 +203,8 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'reads-release-early',
-    mutation: 'A branch that has only read gives its rows back before the others have worked.',
+    mutation:
+      'A read-only branch releases its locks before the other branches have done their work.',
     source: 'Mohan, Lindsay & Obermarck 1986',
     caughtBy: ['isolation'],
     needs: ['an audit among transfers'],
@@ -210,7 +213,7 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
   },
   {
     id: 'late-prepare-revives',
-    mutation: 'A prepare that comes after the rollback brings the branch back.',
+    mutation: 'A prepare that arrives after the rollback revives the branch.',
     source: 'tikv/tikv#7364',
     caughtBy: ['no-orphan'],
     needs: ['presume: nothing; a prepare slower than the abort'],
